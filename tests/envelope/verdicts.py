@@ -6,8 +6,8 @@ An excuse that is too generous gives a pass, which no sound scenario can reveal.
 the four families in turn, and generate a scenario that fails each.
 
   earlier    With a brief fault of the victim long before the failure, the check still fails, and every warning stays.
-  later      With a fault of the victim after all deadlines, the check still fails. For `catch_up`, `tree` and `prediction` that
-             fault ends, because they judge the end of the run.
+  later      With a fault of the victim after all deadlines, the check still fails. For `tree`, `prediction` and a derived
+             bound of `catch_up`, that fault ends.
   neighbour  With one more healthy agent that offers work, the run still fails under `strict`.
 """
 
@@ -33,7 +33,7 @@ class Failure:
     agents: list
     faults: list
     options: dict = dataclasses.field(default_factory=dict)
-    # The check judges the state in which the run ends, and demands none of an agent that is gone by then.
+    # The check demands nothing of an agent that is gone when the run ends, or its deadline may lie long after that end.
     judges_end: bool = False
 
 
@@ -72,7 +72,8 @@ def deadlock(draw, start):
 
 def catch_up(draw, start):
     victim = f"replica[{draw.randrange(4)}]"
-    return Failure(victim, consensus(draw), cut_off(victim, start), judges_end=True)
+    options = draw.choice([{}, {"within": "10s"}])
+    return Failure(victim, consensus(draw), cut_off(victim, start), options, judges_end=not options)
 
 
 def reliable_broadcast(draw, start):

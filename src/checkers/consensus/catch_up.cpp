@@ -93,7 +93,11 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
 
   void observe(const Event& event) override {
     changes_.observe(event);
-    if (timeline_.observe(event) || roster_.excuses_for_good(event.agent)) return;
+    if (timeline_.observe(event)) return;
+    if (roster_.excuses_for_good(event.agent)) {
+      note_excused_report(event);
+      return;
+    }
 
     if (const auto* decided = event.record->as<Decided>()) {
       lagging_.on_decided(event, decided->sequence);
@@ -186,7 +190,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
   }
 
   void judge_group(const Group& group, const RequiredSlots& slots, const RunEnd& end, CaseCounts& cases) {
-    const std::vector<Member> members = lagging_.members(group, slots.all(), end.at);
+    const std::vector<Member> members = lagging_.all_members(group, slots.all());
 
     for (const AgentId id : group.agents) {
       const auto member = std::ranges::lower_bound(members, id, {}, &Member::id);
@@ -199,22 +203,40 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
     }
   }
 
-  /// A fault that has ended only moves the deadline, as a downtime does.
-  bool is_still_excused(const Member& member, Time due, Time end) const {
-    const auto still_omits = [end](const PlannedFault& fault) {
-      return fault.window.overlaps(instant_before(end)) &&
-             traits_of(BehaviourKind::kName, fault.behaviour).fault.only_omits;
-    };
-    if (roster_.excuses(member.id, {end, end})) return true;
+  /// A replica that is excused for good may lie. So its reports make no slot required, and only show that it has moved.
+  void note_excused_report(const Event& event) {
+    std::uint64_t sequence = 0;
+    if (const auto* decided = event.record->as<Decided>()) sequence = decided->sequence;
+    if (const auto* snapshot = event.record->as<Checkpointed>()) sequence = snapshot->sequence;
+    if (const auto* executed = event.record->as<Executed>()) sequence = executed->sequence;
 
-    return std::ranges::any_of(roster_.planned_faults(member.id), still_omits) &&
-           excuses_state(roster_, member.id, {member.behind_since, due}, within_, end);
+    std::uint64_t& highest = reported_while_excused_[event.agent];
+    highest = std::max(highest, sequence);
+  }
+
+  bool has_reported(AgentId id, std::uint64_t sequence) const {
+    const auto highest = reported_while_excused_.find(id);
+    return highest != reported_while_excused_.end() && highest->second >= sequence;
+  }
+
+  /// True if a fault that began by the deadline lasts until the end. One that has ended only moves the deadline.
+  bool is_still_excused(const Member& member, Time due, Time end) const {
+    const bool is_absent = lagging_.is_absent(member.id, end) || roster_.excuses(member.id, {end, end});
+    if (is_absent && (due >= end || roster_.excuses(member.id, {due, due}))) return true;
+
+    // The excuse of an `omit` can end with its latest loss, although more may follow.
+    return std::ranges::any_of(roster_.planned_faults(member.id), [&](const PlannedFault& fault) {
+      if (fault.window.from > due || !fault.window.overlaps(instant_before(end))) return false;
+      return traits_of(BehaviourKind::kName, fault.behaviour).fault.only_omits &&
+             roster_.excuses(member.id, {std::max(member.behind_since, fault.window.from), due}) &&
+             roster_.excuses(member.id, {end - within_, end});
+    });
   }
 
   void judge_lag(const Member& member, const RequiredSlots& slots, const RunEnd& end, CaseCounts& cases) {
     CONCLAVE_ASSERT(member.behind_since != kNever);
     const Time due = lagging_.deadline(member, within_, heal_at_, end.at);
-    if (is_still_excused(member, due, end.at)) {
+    if (is_still_excused(member, due, end.at) || has_reported(member.id, slots.all()[member.first_missing].sequence)) {
       cases.excused++;
       return;
     }
@@ -246,7 +268,8 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
   FaultTimeline timeline_;
   WorkView<MemberChanges> changes_;
   LaggingReplicas lagging_;
-  std::map<AgentId, RequiredSlots> groups_;  ///< The key is the group's first agent.
+  std::map<AgentId, RequiredSlots> groups_;                  ///< The key is the group's first agent.
+  std::map<AgentId, std::uint64_t> reported_while_excused_;  ///< The highest such slot of each replica.
   Violation violation_;
   std::uint64_t followers_ = 0;  ///< The number of undecided replicas that have reached an earlier slot of another.
   std::string long_lag_;         ///< It describes an undecided replica that has long been behind, if there is one.
@@ -257,13 +280,14 @@ const bool registered = CheckerCatalog::add<ReplicaCatchUp>(
     {.name = "catch_up",
      .family = "consensus",
      .summary = "every live replica reaches the last slot that an honest replica has decided",
-     .about = "A case is a replica that another one has been ahead of. A replica reaches a slot with the event "
-              "`executed` or `checkpointed`, or with `decided` if it executes no requests. Once the group has executed "
-              "a request, a replica may lack slots without requests at the end of the log. It is excused if it is down "
-              "for good, or is not a member at the end. A replica that has lost its state must reach the slots again. "
-              "One that is behind and not yet overdue is undecided, and leaves the check untested if that has lasted "
-              "for 1 s. Unless the replica is cut off, it must also have lasted for a tenth of `within` or a quarter "
-              "of the run.",
+     .about =
+         "A case is a replica that another one has been ahead of. A replica reaches a slot with the event "
+         "`executed` or `checkpointed`, or with `decided` if it executes no requests. Once the group has executed "
+         "a request, a replica may lack slots without requests at the end of the log. It is excused if it goes down "
+         "for good before it is overdue, or is not a member at the end. A replica that has lost its state must reach "
+         "the slots again. One that is behind and not yet overdue is undecided, and leaves the check untested if that "
+         "has lasted for 1 s. Unless the replica is cut off, it must also have lasted for a tenth of `within` or a "
+         "quarter of the run.",
      .traits = {.checker = {.property = PropertyKind::liveness},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::group}}});

@@ -92,20 +92,31 @@ Time LaggingReplicas::start_of_lag(AgentId replica, std::span<const ExecutedSlot
   return std::min(since, std::max(loss.at, missing.front().at));
 }
 
-std::vector<LaggingReplicas::Member> LaggingReplicas::members(const Group& group, std::span<const ExecutedSlot> slots,
-                                                              Time end) const {
+std::vector<LaggingReplicas::Member> LaggingReplicas::all_members(const Group& group,
+                                                                  std::span<const ExecutedSlot> slots) const {
   const std::vector<ConfigurationPeriod> periods = changes_.periods(group);
-  const Time last = end - Duration(1);
 
   std::vector<Member> all;
   for (const AgentId id : group.agents) {
     const Time joined = start_of_membership(periods, group.agents.rank(id));
-    if (joined == kNever || roster_.excuses(id, {last, last}) || faults_.is_down_for_good(id, last)) continue;
+    if (joined == kNever) continue;
     const auto missing = std::ranges::upper_bound(slots, reached(id), {}, &ExecutedSlot::sequence);
     const Time since = std::max(joined, start_of_lag(id, {missing, slots.end()}));
     all.push_back({id, static_cast<std::size_t>(missing - slots.begin()), since});
   }
   return all;
+}
+
+bool LaggingReplicas::is_absent(AgentId replica, Time end) const {
+  const Time last = end - Duration(1);
+  return roster_.excuses(replica, {last, last}) || faults_.is_down_for_good(replica, last);
+}
+
+std::vector<LaggingReplicas::Member> LaggingReplicas::members(const Group& group, std::span<const ExecutedSlot> slots,
+                                                              Time end) const {
+  std::vector<Member> present = all_members(group, slots);
+  std::erase_if(present, [&](const Member& member) { return is_absent(member.id, end); });
+  return present;
 }
 
 std::vector<TimeWindow> LaggingReplicas::ended_excuses(AgentId replica, Time now) const {

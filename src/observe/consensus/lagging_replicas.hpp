@@ -60,7 +60,11 @@ class LaggingReplicas {
 
   /// The highest slot that the replica has reached since it last lost its state.
   std::uint64_t reached(AgentId replica) const;
-  /// The members that are neither excused nor down for good, in ascending order, compared with these ascending slots.
+  /// The members at the end, in ascending order, compared with these ascending slots.
+  std::vector<Member> all_members(const Group& group, std::span<const ExecutedSlot> slots) const;
+  /// True if the replica is excused or down for good in the last instant before `end`.
+  bool is_absent(AgentId replica, Time end) const;
+  /// The members that are not absent.
   std::vector<Member> members(const Group& group, std::span<const ExecutedSlot> slots, Time end) const;
   /// The highest slot that all these members have reached.
   std::uint64_t reached_by_all(const Group& group, Time end) const;
