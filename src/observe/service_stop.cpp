@@ -50,7 +50,7 @@ class RecentLatencies {
 };
 
 bool is_undone_unit(const WorkUnit& unit) {
-  return !unit.served() && unit.state != WorkState::cancelled;
+  return !unit.served() && unit.state != WorkState::cancelled && !unit.stalled_before_excuse;
 }
 
 /// Units that show no service.
