@@ -8,6 +8,11 @@ from support import CHECK_FAILED, CliTest, OK
 
 LOAD = {"rate": "10/s", "duration": "20s"}
 CHURN = {"behaviour": "churn", "down": "1s"}
+# The conversation of the first pair never gets beyond the gap.
+PAIRS = [{"group": "a", "count": 2, "stack": ["fifo", "traffic"], "fifo": {"naks": 0},
+          "traffic": {"to": "b", "pattern": "pair"}, "workload": {**LOAD, "duration": "10s"}},
+         {"group": "b", "count": 2, "stack": ["fifo", "traffic"], "fifo": {"naks": 0}}]
+GAP = {"link": "partition", "between": ["a[0]", "b[0]"], "from": "1s", "until": "2s"}
 
 
 def replicated(protocol, count, clients=1, load=LOAD, **options):
@@ -62,6 +67,20 @@ class Silence(ExcuseTest):
         report = self.simulate(peers, silent("peer[0]", until="2s"), strict=True, code=CHECK_FAILED)
         self.assertIn("incomplete_work", str(report["advisories"]))
 
+    def test_a_late_silence_does_not_explain_a_stream_that_had_stalled(self):
+        late = {"behaviour": "silent", "agents": "a[0]", "from": "9s"}
+        self.simulate(PAIRS, late, strict=True)
+
+        report = self.simulate(PAIRS, GAP, late, checks=[], strict=True, code=CHECK_FAILED)
+        self.assertIn("incomplete_work", str(report["advisories"]))
+        self.assertLessEqual(report["work"]["messages"]["excused"], 10)
+
+    def test_a_silence_that_prevents_a_recovery_is_no_stop_of_service(self):
+        producer, consumer = stream("at_most_once")
+        brief = {**producer, "group": "brief", "workload": {**LOAD, "duration": "1s"}}
+        self.simulate([producer, brief, consumer], cut_off("producer[0]", "2s", until="18500ms"),
+                      {"behaviour": "silent", "agents": "producer[0]", "from": "18s"})
+
     def test_a_receiver_is_evidence_again_afterwards(self):
         self.simulate(stream("exactly_once", 2), silent("consumer[1]"), cut_off("consumer[0]", "5s"))
 
@@ -97,6 +116,21 @@ class CatchUp(ExcuseTest):
             with self.subTest(fault):
                 report = self.simulate(self.RAFT, fault, checks=["catch_up"], stop_at="20s", strict=True)
                 self.assertEqual(1, check(report, "catch_up")["cases"]["undecided"])
+
+    def test_only_a_fault_before_the_deadline_excuses(self):
+        sections = {"checks": [{"catch_up": {"within": "5s"}}], "stop_at": "8s"}
+        cut = cut_off("replica[4]", "2s")
+        for behaviour, key, more in (("crash_recover", "at", {"lasts": "10s"}), ("crash", "at", {}), ("silent", "from", {}),
+                                     ("pause", "from", {"until": "20s"}), ("replay", "from", {})):
+            with self.subTest(behaviour):
+                fault = {"behaviour": behaviour, "agents": "replica[4]", **more}
+                self.assert_violates("catch_up", self.RAFT, cut, {**fault, key: "7500ms"}, **sections)
+                self.simulate(self.RAFT, cut, {**fault, key: "6500ms"}, **sections)
+
+    def test_an_overdue_replica_may_catch_up_as_an_attacker(self):
+        self.simulate(self.RAFT, cut_off("replica[4]", "2s", until="8s"),
+                      {"behaviour": "replay", "agents": "replica[4]", "from": "7500ms"},
+                      checks=[{"catch_up": {"within": "5s"}}], stop_at="20s")
 
     def test_a_loss_of_state_resets_no_lag(self):
         lost = {"agents": "replica[4]", "state": "lost"}
@@ -155,6 +189,10 @@ class OtherChecks(ExcuseTest):
                 loss = {"link": "loss", "agents": member, "from": "3s"}
                 self.assertEqual(1, check(self.simulate(self.HIERARCHY, loss, stop_at="30s"), "tree")["cases"]["undecided"])
                 self.assert_violates("tree", self.HIERARCHY, loss)
+
+    def test_an_omit_that_loses_nothing_excuses_no_stalled_stream(self):
+        omit = {"behaviour": "omit", "sends": "100%", "agents": "b[0]", "from": "100ms", "until": "200ms"}
+        self.assert_violates("delivery_recovery", PAIRS, GAP, omit, checks=[{"delivery_recovery": {"recovery": "1s"}}])
 
     def test_a_queue_at_the_sender_is_no_loss(self):
         report = self.simulate(stream("at_most_once", 5, {**LOAD, "payload": "500kB"}), checks=["delivery_recovery"],
