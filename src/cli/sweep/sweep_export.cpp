@@ -64,8 +64,12 @@ CaptionedTables exported_results(const Store& store, const SweepPlan& plan, cons
 
 std::size_t write_paper_tables(const SweepExportCommand& command, const SweepPlan& plan, CaptionedTables tables,
                                Output& out) {
-  if (!command.where.empty()) tables.caption.insert(tables.caption.begin(), "selection: " + command.where);
-  tables.caption.insert(tables.caption.begin(), plan.title);
+  std::vector<std::string> opening{plan.title};
+  if (!command.where.empty()) opening.push_back("selection: " + command.where);
+  if (!plan.held.empty())
+    opening.emplace_back("the sweep uses hold, so points take options from their reference point");
+  tables.caption.insert(tables.caption.begin(), opening.begin(), opening.end());
+
   const std::string name = plan.sweep + (command.settings ? "-settings" : "");
 
   if (command.format == "latex") {

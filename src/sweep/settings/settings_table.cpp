@@ -19,10 +19,6 @@ SettingsTable::SettingsTable(const Store& store, const SweepPlan& plan, const Wh
   for (std::size_t point = 0; point < plan.points.size(); point++)
     if (where.has(plan.points[point], point)) selected_points_++;
   store.each_point_settings([&](std::size_t point, const std::string& stored) {
-    if (!plan.held.empty())
-      for (const PointSetting& setting : PointSettings::from_text(stored).settings)
-        if (setting.origin == "default") defaults_.emplace(setting.path, setting.value);
-
     if (!where.has(plan.points.at(point), point)) return;
     PointSettings& own = points_[point] = PointSettings::from_text(stored);
     std::erase_if(own.settings, [](const PointSetting& setting) { return setting.value.empty(); });
@@ -67,8 +63,6 @@ std::vector<SettingsTable::Row> SettingsTable::rows() const {
       if (row == all.end())  // A setting that earlier points lack goes beside its neighbour.
         row = all.insert(next, {setting.path, {}, std::vector<std::string>(points_.size())});
 
-      const bool holds_default = setting.origin == kHeldOrigin && defaults_.contains({setting.path, setting.value});
-      if (setting.origin != "default" && !holds_default) row->is_default = false;
       row->origins.insert(setting.origin);
       row->values[column] = setting.value;
       next = row + 1;
@@ -120,7 +114,7 @@ CaptionedTables SettingsTable::for_paper() const {
     std::vector<TextTable> by_origin;
     for (const Row& row : all) {
       const std::string origin = join_text(row.origins, " or ");
-      if (row.varies() != varying || row.is_default) continue;
+      if (row.varies() != varying || origin == "default") continue;
 
       auto table = std::ranges::find(by_origin, origin, &TextTable::heading);
       if (table == by_origin.end()) table = by_origin.insert(table, {origin, header, header.size()});
@@ -132,8 +126,8 @@ CaptionedTables SettingsTable::for_paper() const {
     result.tables.insert(result.tables.end(), by_origin.begin(), by_origin.end());
   }
 
-  result.caption.push_back(
-      fmt::format("settings by their origin, without the defaults of Conclave {}", plan_.provenance.version));
+  result.caption.push_back(fmt::format("settings by their origin, without the defaults of Conclave {}{}",
+                                       plan_.provenance.version, plan_.held.empty() ? "" : " unless they are held"));
   if (missing_points() > 0) result.caption.push_back("not shown: " + counted(missing_points(), "point"));
   return result;
 }

@@ -5,7 +5,6 @@
 #include <map>
 #include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "sweep/design/where.hpp"
@@ -33,6 +32,7 @@ class SettingsTable {
   /// Writes a JSON line for each point.
   std::size_t write_json_lines(Output& out) const;
   /// Returns the settings that are not defaults, by origin: first those that all points share, and then the others.
+  /// A held default is listed too, because the point may derive another value unless it is stated.
   CaptionedTables for_paper() const;
 
  private:
@@ -40,7 +40,6 @@ class SettingsTable {
     std::string path;
     std::set<std::string> origins;
     std::vector<std::string> values;  ///< Each point has one, which is empty if it lacks the setting.
-    bool is_default = true;           ///< Each value is a default, which may be held.
 
     bool varies() const;
   };
@@ -50,8 +49,6 @@ class SettingsTable {
 
   const SweepPlan& plan_;
   std::map<std::size_t, PointSettings> points_;
-  /// Under `hold`, some point has each of these paths and values as a default. That point need not be selected.
-  std::set<std::pair<std::string, std::string>> defaults_;
   std::size_t selected_points_ = 0;
 };
 

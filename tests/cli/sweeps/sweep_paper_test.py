@@ -158,13 +158,13 @@ class Tables(Paper):
         self.assertIn("handling", self.export("sweep.yaml", "--settings"))
         self.assertNotIn("handling", table)
 
-    def test_held_defaults_are_left_out_too(self):
-        self.study(SIZES + "hold: count = 10")
-        self.assertRegex(self.export("sweep.yaml", "--settings", "--wide"), r"pbft.checkpoint\w*,default or held")
-        for where in ("count > 0", "count = 4"):
+    def test_a_held_default_is_listed_and_the_captions_mention_hold(self):
+        self.study(SIZES + "designs: { usual: {}, fast: { agents.replica.pbft.view_timeout: 100ms } }\nhold: design = usual")
+        for where in ("count > 0", "design = fast"):
             table = self.export("sweep.yaml", "--format", "markdown", "--settings", "--where", where)
-            self.assertIn("pbft.batch", table)
-            self.assertNotIn("pbft.checkpoint", table)
+            self.assertIn("client.retry | 1s |", table)
+            self.assertRegex(table, "uses hold.*unless they are held")
+        self.assertIn("uses hold", self.export("sweep.yaml", "--format", "markdown"))
 
     def test_characters_that_pdflatex_lacks_get_a_warning(self):
         self.study(SIZES + "title: Größe √t₁ 10⁻³ 5€ Wałęsa Nguyễn ę")
