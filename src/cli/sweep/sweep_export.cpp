@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
 #include "core/text/wording.hpp"
 #include "sweep/settings/settings_table.hpp"
 #include "sweep/statistics/comparison.hpp"
+#include "sweep/statistics/summary.hpp"
 #include "sweep/storage/export.hpp"
 #include "sweep/tables/markup_text.hpp"
 #include "sweep/tables/paper_table.hpp"
@@ -62,14 +64,38 @@ CaptionedTables exported_results(const Store& store, const SweepPlan& plan, cons
   return {std::move(comparison.tables), std::move(comparison.caption)};
 }
 
-std::size_t write_paper_tables(const SweepExportCommand& command, const SweepPlan& plan, CaptionedTables tables,
-                               Output& out) {
-  std::vector<std::string> opening{plan.title};
-  if (!command.where.empty()) opening.push_back("selection: " + command.where);
-  if (!plan.held.empty())
-    opening.emplace_back("the sweep uses hold, so points take options from their reference point");
-  tables.caption.insert(tables.caption.begin(), opening.begin(), opening.end());
+/// Returns a text such as `runs per point: 5 to 20; first seed: 1`. Only runs with results count, and the text is empty
+/// if there are none.
+std::string runs_and_seeds_text(const Store& store, const SweepPlan& plan, const Where& where) {
+  const SweepSummary summary(store, plan, where, {"verdict"});
+  std::set<std::uint64_t> runs, seeds;
+  for (const std::size_t point : summary.points) {
+    const std::size_t count = summary.statistics.caveats(point).with_results;
+    if (count == 0) continue;
+    runs.insert(count);
+    seeds.insert(plan.first_seed(point));
+  }
+  if (runs.empty()) return {};
 
+  const auto range = [](const std::set<std::uint64_t>& values) {
+    return values.size() == 1 ? std::to_string(*values.begin())
+                              : fmt::format("{} to {}", *values.begin(), *values.rbegin());
+  };
+  return fmt::format("runs per point: {}; first seed: {}", range(runs), range(seeds));
+}
+
+/// Returns the lines with which the captions of the results and of the settings begin.
+std::vector<std::string> caption_opening(const SweepExportCommand& command, const Store& store, const SweepPlan& plan,
+                                         const Where& where) {
+  std::vector<std::string> lines{plan.title};
+  if (!command.where.empty()) lines.push_back("selection: " + command.where);
+  lines.push_back(runs_and_seeds_text(store, plan, where));
+  if (!plan.held.empty()) lines.emplace_back("the sweep uses hold, so points take options from their reference point");
+  return lines;
+}
+
+std::size_t write_paper_tables(const SweepExportCommand& command, const SweepPlan& plan, const CaptionedTables& tables,
+                               Output& out) {
   const std::string name = plan.sweep + (command.settings ? "-settings" : "");
 
   if (command.format == "latex") {
@@ -110,7 +136,8 @@ int execute(const SweepExportCommand& command) {
   const Store store(source.database, Store::Access::read);
   const SweepPlan plan = source.plan(store);
   const auto settings = command.settings ? std::optional(exported_settings(command, store, plan)) : std::nullopt;
-  const ExportOptions options{settings ? Where() : chosen_by(command.where, plan, &store), command.wide, command.times};
+  const ExportOptions options{settings ? points_chosen_by(command.where, plan) : chosen_by(command.where, plan, &store),
+                              command.wide, command.times};
   if (command.summary && (command.wide || command.times))
     throw UserError("--summary writes no single runs, so it goes with neither --wide nor --times");
   if (command.wide && command.format == "jsonl")
@@ -123,6 +150,9 @@ int execute(const SweepExportCommand& command) {
       throw UserError(
           fmt::format("--format {} writes no single runs, so it goes with neither --wide nor --times", command.format));
     paper = settings ? settings->for_paper() : exported_results(store, plan, options.where);
+
+    const std::vector<std::string> opening = caption_opening(command, store, plan, options.where);
+    paper->caption.insert(paper->caption.begin(), opening.begin(), opening.end());
   }
 
   const auto write = [&](Output& out) {

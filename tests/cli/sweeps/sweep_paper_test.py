@@ -185,6 +185,11 @@ class Tables(Paper):
         self.study(SIZES)
         self.assertIn("Selection: count = 7.", self.export("sweep.yaml", "--format", "latex", "--where", "count = 7"))
 
+    def test_the_captions_state_the_runs_and_the_first_seed(self):
+        self.study(SIZES + "set: { seed: 41 }")
+        for options in (["markdown"], ["latex"], ["markdown", "--settings"]):
+            self.assertIn("Runs per point: 2; first seed: 41.", self.export("sweep.yaml", "--format", *options))
+
     def compiled(self, sweep):
         """Follows the manual, and returns the text of the PDF."""
         self.study(sweep)
