@@ -213,7 +213,8 @@ class Tables(Paper):
 
     @only_in_full
     def test_wide_and_long_tables_fit_their_pages(self):
-        self.assertIn("continued", self.compiled(SIGNS.replace("[4, 7, 10]", "4..11") + REFERENCES + "hold: count = 11"))
+        text = self.compiled(SIGNS.replace("[4, 7, 10]", "4..11") + REFERENCES + "hold: count = 11")
+        self.assertRegex(text, r"Table \d+, continued")
 
 
 if __name__ == "__main__":
