@@ -10,6 +10,7 @@
 #include "core/text/wording.hpp"
 #include "scenario/files/input_files.hpp"
 #include "sweep/design/derived.hpp"
+#include "sweep/design/presentation.hpp"
 #include "sweep/design/unit_conversion.hpp"
 #include "sweep/references/reference_table.hpp"
 
@@ -41,6 +42,15 @@ double in_unit_of(const MetricSpec& metric, const Expression::Measure& measure) 
                   described(measure.unit), metric.name, described(metric.unit)));
 }
 
+/// Throws ExpressionError for a share above 1 in a formula without `%`, where it may be meant as a percentage.
+void check_formula_share(const std::string& formula, const MetricSpec& metric, const Expression::Measure& measure) {
+  constexpr double kShareMax = 1 + 1e-9;  // The margin allows for rounding errors.
+  const bool is_share = is_share_metric(metric) || metric.unit == "%";
+  if (is_share && measure.value > kShareMax && formula.find('%') == std::string::npos)
+    throw ExpressionError(
+        fmt::format("found {:g}, expected a share of at most 1, or `%` in the formula, as in `95%`", measure.value));
+}
+
 /// Throws ExpressionError.
 ReferenceValues formula_values(const std::string& formula, const MetricSpec& metric, const Sweep& sweep,
                                std::vector<std::string>& warnings) {
@@ -54,6 +64,7 @@ ReferenceValues formula_values(const std::string& formula, const MetricSpec& met
     if (!measure) continue;
 
     if (const double value = in_unit_of(metric, *measure); std::isfinite(value)) {
+      check_formula_share(formula, metric, *measure);
       values.emplace_back(point.key(), value);
     } else {
       undefined.push_back(&point);

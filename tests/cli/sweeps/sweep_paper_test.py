@@ -123,6 +123,13 @@ references:
             self.write(name, (self.folder / name).read_text().replace("# references:", "references:"))
             self.assertRegex(self.conclave("sweep", "run", name).stdout, r"paper +32 ")
 
+    def test_a_share_above_one_needs_a_percent_sign(self):
+        for metric in ("performance.completed_share", '{ path: performance.completed_share, unit: "%" }'):
+            sweep = SCENARIO + f"metrics: {{ done: {metric} }}\nreferences:\n  done:\n    target: "
+            self.assertIn("expected a share of at most 1, or `%`", self.study(sweep + "95", USAGE).stderr)
+        for share in ("0.95", "95%"):
+            self.assertRegex(self.study(sweep + share).stdout, r"target +95 ")
+
     def test_mistakes_are_named(self):
         file = "{ paper: { file: t.csv } }"
         for reference, table, error in (
