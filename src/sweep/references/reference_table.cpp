@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "core/text/join_text.hpp"
 #include "core/text/json.hpp"
 #include "core/text/utf8.hpp"
 #include "core/text/wording.hpp"
@@ -43,6 +44,19 @@ std::optional<double> counting_factor(const std::string& word) {
     if (kThings.contains(thing)) return factor;
   }
   return std::nullopt;
+}
+
+/// Says what is expected of a cell whose unit `found` cannot be converted to `wanted`. `found` may be empty.
+std::string expected_unit_text(const std::string& found, const std::string& wanted) {
+  if (!has_dimension(wanted)) return "no unit";
+
+  std::vector<std::string> examples{"us",   "ms",   "s",  "B",  "kB",  "MB",  "kbps",
+                                    "Mbps", "Gbps", "Mf", "Gf", "1/s", "kB/s"};
+  std::erase_if(examples, [&](const std::string& unit) { return unit == wanted || !unit_factor(unit, wanted); });
+  examples.insert(examples.begin(), wanted);
+
+  const std::string place = found.empty() ? "in the cell or the title" : fmt::format("instead of `{}`", found);
+  return fmt::format("a unit such as `{}` {}", join_text(examples, "`, `"), place);
 }
 
 /// The columns are the sweep's parameters in their order, and then the metric.
@@ -153,9 +167,7 @@ class ReferenceTable {
     }
 
     const std::optional<double> factor = unit_factor(unit, wanted);
-    if (!factor && value != 0)
-      throw reject(has_dimension(wanted) ? fmt::format("a unit such as `{}` in the cell or the title", wanted)
-                                         : "no unit");
+    if (!factor && value != 0) throw reject(expected_unit_text(unit, wanted));
 
     const std::string word = unit.substr(0, unit.find('/'));
     if (word != "1" && word != wanted.substr(0, wanted.find('/')) && !has_dimension(word)) {

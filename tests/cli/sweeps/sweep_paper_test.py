@@ -130,6 +130,12 @@ references:
         for share in ("0.95", "95%"):
             self.assertRegex(self.study(sweep + share).stdout, r"target +95 ")
 
+    def test_a_wrong_unit_gets_the_expected_ones(self):
+        self.write("published.csv", "bandwidth (MB/s),messages\n12.5,50\n")
+        sweep = SIZES.replace("agents.replica.count: [4, 7, 10]", "platform.star.bandwidth: [100Mbps]")
+        refused = self.study(sweep + "references: { messages: { paper: { file: published.csv } } }", USAGE).stderr
+        self.assertIn("`bps`, `kbps`, `Mbps`, `Gbps` instead of `MB/s`", refused)
+
     def test_mistakes_are_named(self):
         file = "{ paper: { file: t.csv } }"
         for reference, table, error in (
