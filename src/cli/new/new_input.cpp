@@ -65,6 +65,7 @@ int create_scenario(const NewInputCommand& command) {
 struct SuggestedParameter {
   std::string path;
   std::vector<std::string> values;
+  bool has_baseline = false;  ///< The first value switches a fault off.
 };
 
 /// Returns the quantity times each factor, or no values if there is no quantity.
@@ -76,6 +77,9 @@ SuggestedParameter scaled_parameter(const std::string& path, const std::optional
     const auto steps = static_cast<std::uint64_t>(std::llround(static_cast<double>(quantity->steps) * factor));
     parameter.values.push_back(text(Quantity{quantity->kind, steps}));
   }
+
+  // Rounding can make small integers equal.
+  parameter.values.erase(std::unique(parameter.values.begin(), parameter.values.end()), parameter.values.end());
   return parameter;
 }
 
@@ -88,43 +92,67 @@ std::optional<Quantity> written_quantity(const Value* map, std::string_view key)
 /// so probabilities go up to at least 10%.
 SuggestedParameter amounts_from(const std::string& path, Quantity off, Quantity stated) {
   constexpr double kHighestLeast = 0.1, kStepsOfCertainty = 1e8;
+  constexpr std::uint64_t kUsualDurationNs = 10'000'000;
   if (off.kind == Quantity::Kind::probability) {
     const double highest = std::round(std::max(stated.number(), kHighestLeast) * kStepsOfCertainty);
-    return scaled_parameter(path, Quantity{off.kind, static_cast<std::uint64_t>(highest)}, {0, 0.1, 0.2, 0.5, 1});
+    const Quantity most{off.kind, static_cast<std::uint64_t>(highest)};
+    return {path, scaled_parameter(path, most, {0, 0.1, 0.2, 0.5, 1}).values, true};
   }
 
-  if (stated.number() <= off.number()) return {};
-  SuggestedParameter parameter = scaled_parameter(path, stated, {0.5, 1, 2});
-  if (stated.number() <= 2 * off.number()) parameter.values.erase(parameter.values.begin());
-  parameter.values.insert(parameter.values.begin(),
-                          off.kind == Quantity::Kind::duration && off.steps == 0 ? "0s" : text(off));
-  return parameter;
+  // A fault that is switched off gives no scale for its amount.
+  const bool is_zero_duration = off.kind == Quantity::Kind::duration && off.steps == 0;
+  if (stated.number() <= off.number())
+    stated = {off.kind, is_zero_duration ? kUsualDurationNs : std::max<std::uint64_t>(2 * off.steps, 2)};
+
+  std::vector<std::string> values = scaled_parameter(path, stated, {0.5, 1, 2}).values;
+  if (stated.number() <= 2 * off.number()) values.erase(values.begin());
+  values.insert(values.begin(), is_zero_duration ? "0s" : text(off));
+  return {path, values, true};
 }
 
-/// An amount is an option for which the fault's condition `off_if` has a test `KEY is QUANTITY`. The defaults count
-/// only if the entry states no amount.
+/// Returns the quantity of the test `OPTION is QUANTITY` in a fault's condition `off_if`, if there is such a test.
+std::optional<Quantity> switching_off_value(const std::string& off_if, const std::string& option) {
+  const std::string condition = " " + off_if, test = " " + option + " is ";
+  const std::size_t at = condition.find(test);
+  if (at == std::string::npos) return std::nullopt;
+
+  const std::string rest = condition.substr(at + test.size());
+  return parse_quantity(rest.substr(0, rest.find(' ')));
+}
+
+/// True for the keys that say when or how often any fault acts.
+bool is_fault_schedule_key(std::string_view key) {
+  return key == "at" || key == "from" || key == "until" || key == "lasts" || key == "probability";
+}
+
+/// An amount is a quantity that can switch the fault off, or else one that the fault requires. The amounts that the
+/// entry states are preferred to those that it switches off, and those to the defaults.
 std::vector<SuggestedParameter> fault_amounts(const std::string& prefix, const Value& fault) {
   const Value *link = fault.find("link"), *name = link ? link : fault.find("behaviour");
   const std::string_view kind = link ? LinkKind::kName : BehaviourKind::kName;
   const ComponentInfo* component = name ? find_component(kind, name->text) : nullptr;
   if (!component) return {};
 
-  std::vector<SuggestedParameter> stated, by_default;
+  std::vector<SuggestedParameter> stated, switched_off, by_default, required;
   for (const ParamTable::Param& option : component->params->params()) {
-    const std::string condition = " " + fault_options_of(kind, name->text).off_if, test = " " + option.name + " is ";
-    const std::size_t at = condition.find(test);
-    if (at == std::string::npos) continue;
-    const std::string rest = condition.substr(at + test.size());
-    const std::optional<Quantity> off = parse_quantity(rest.substr(0, rest.find(' ')));
-    if (!off) continue;
+    const std::string path = prefix + option.name;
+    const std::optional<Quantity> off = switching_off_value(fault_options_of(kind, name->text).off_if, option.name);
+    const std::optional<Quantity> written = written_quantity(&fault, option.name);
+    const std::optional<Quantity> usual = parse_quantity(option.default_value);
 
-    if (const std::optional<Quantity> written = written_quantity(&fault, option.name)) {
-      stated.push_back(amounts_from(prefix + option.name, *off, *written));
-    } else if (const auto usual = parse_quantity(option.default_value); usual && usual->number() > off->number()) {
-      by_default.push_back(amounts_from(prefix + option.name, *off, *usual));
+    if (off && written) {
+      std::vector<SuggestedParameter>& amounts = written->number() > off->number() ? stated : switched_off;
+      amounts.push_back(amounts_from(path, *off, *written));
+    } else if (off && usual && usual->number() > off->number()) {
+      by_default.push_back(amounts_from(path, *off, *usual));
+    } else if (written && option.required && !is_fault_schedule_key(option.name)) {
+      required.push_back(scaled_parameter(path, written, {0.5, 1, 2}));
     }
   }
-  return stated.empty() ? by_default : stated;
+
+  if (!stated.empty()) return stated;
+  if (!switched_off.empty()) return switched_off;
+  return by_default.empty() ? required : by_default;
 }
 
 /// The counts go from 0 to the stated one, and at least to 3. The caller removes those that exceed the fault's agents.
@@ -149,7 +177,9 @@ std::vector<SuggestedParameter> fault_parameters(const std::vector<Value>& fault
     const std::vector<SuggestedParameter> own = fault_amounts(prefix, faults[i]);
     amounts.insert(amounts.end(), own.begin(), own.end());
 
-    if (has_agent_count(faults[i]) || (!probability && own.empty())) counts.push_back(victim_counts(prefix, faults[i]));
+    // A count of 0 is the baseline of a fault that nothing else switches off.
+    const bool has_baseline = probability || std::ranges::any_of(own, &SuggestedParameter::has_baseline);
+    if (has_agent_count(faults[i]) || !has_baseline) counts.push_back(victim_counts(prefix, faults[i]));
   }
 
   all.insert(all.end(), amounts.begin(), amounts.end());
@@ -241,9 +271,9 @@ std::string first_metrics_text(const Scenario& scenario) {
 std::string first_sweep_text(const fs::path& named, const Scenario& scenario) {
   std::string grids;
   const std::vector<SuggestedParameter> parameters = suggested_parameters(scenario.file);
-  for (const auto& [path, values] : parameters)
-    grids += fmt::format("{}- grid: {{ \"{}\": [{}] }}\n", grids.empty() ? "parameters:\n  " : "  # ", path,
-                         join_text(values, ", "));
+  for (const SuggestedParameter& parameter : parameters)
+    grids += fmt::format("{}- grid: {{ \"{}\": [{}] }}\n", grids.empty() ? "parameters:\n  " : "  # ", parameter.path,
+                         join_text(parameter.values, ", "));
 
   const auto is_size = [](const SuggestedParameter& each) {
     return each.path.starts_with("agents.") && each.path.ends_with(".count");

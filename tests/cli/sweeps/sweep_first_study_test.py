@@ -31,6 +31,19 @@ faults:
         self.assertEqual([("[0].sends", "0%, 1%, 2%, 5%, 10%"), ("[1].spread", "0s, 2ms, 4ms, 8ms"), ("[1].count", "0, 1, 2, 3"),
                           ("[2].count", "0, 1")], re.findall(r'"faults(.*)": \[(.*)\]', (self.folder / "s_sweep.yaml").read_text()))
 
+    def test_a_new_sweep_offers_required_amounts_and_those_that_are_zero(self):
+        self.write("s.yaml", PBFT + """\
+faults:
+  - { link: bandwidth, agents: replica, limit: 1Mbps }
+  - { behaviour: clock_drift, agents: replica, rate: 1.5 }
+  - { link: jitter, mean: 0s }
+  - { behaviour: pause, agents: "replica[6]", from: 100ms, until: 400ms }
+""")
+        self.expect(OK, self.conclave("new", "sweep", "s.yaml"))
+        offered = dict(re.findall(r'"faults(.*)": \[(.*)\]', (self.folder / "s_sweep.yaml").read_text()))
+        self.assertEqual(["[0].limit", "[1].rate", "[2].mean", "[0].count", "[1].count", "[3].count"], list(offered))
+        self.assertEqual(["500kbps, 1Mbps, 2Mbps", "0s, 5ms, 10ms, 20ms"], [offered["[0].limit"], offered["[2].mean"]])
+
     def test_a_fault_of_the_leader_has_a_baseline(self):
         self.study(PBFT + 'faults: [{ behaviour: crash, agents: "replica[leader]", at: 500ms }]',
                    'parameters: [{ grid: { "faults[0].count": [0, 1] } }]\nmetrics: [performance.latency_ns.max]')
