@@ -123,6 +123,19 @@ references:
             self.write(name, (self.folder / name).read_text().replace("# references:", "references:"))
             self.assertRegex(self.conclave("sweep", "run", name).stdout, r"paper +32 ")
 
+    def test_a_share_above_one_needs_a_percent_sign(self):
+        for metric in ("performance.completed_share", '{ path: performance.completed_share, unit: "%" }'):
+            sweep = SCENARIO + f"metrics: {{ done: {metric} }}\nreferences:\n  done:\n    target: "
+            self.assertIn("expected a share of at most 1, or `%`", self.study(sweep + "95", USAGE).stderr)
+        for share in ("0.95", "95%"):
+            self.assertRegex(self.study(sweep + share).stdout, r"target +95 ")
+
+    def test_a_wrong_unit_gets_the_expected_ones(self):
+        self.write("published.csv", "bandwidth (MB/s),messages\n12.5,50\n")
+        sweep = SIZES.replace("agents.replica.count: [4, 7, 10]", "platform.star.bandwidth: [100Mbps]")
+        refused = self.study(sweep + "references: { messages: { paper: { file: published.csv } } }", USAGE).stderr
+        self.assertIn("`bps`, `kbps`, `Mbps`, `Gbps` instead of `MB/s`", refused)
+
     def test_mistakes_are_named(self):
         file = "{ paper: { file: t.csv } }"
         for reference, table, error in (
@@ -158,13 +171,13 @@ class Tables(Paper):
         self.assertIn("handling", self.export("sweep.yaml", "--settings"))
         self.assertNotIn("handling", table)
 
-    def test_held_defaults_are_left_out_too(self):
-        self.study(SIZES + "hold: count = 10")
-        self.assertRegex(self.export("sweep.yaml", "--settings", "--wide"), r"pbft.checkpoint\w*,default or held")
-        for where in ("count > 0", "count = 4"):
+    def test_a_held_default_is_listed_and_the_captions_mention_hold(self):
+        self.study(SIZES + "designs: { usual: {}, fast: { agents.replica.pbft.view_timeout: 100ms } }\nhold: design = usual")
+        for where in ("count > 0", "design = fast"):
             table = self.export("sweep.yaml", "--format", "markdown", "--settings", "--where", where)
-            self.assertIn("pbft.batch", table)
-            self.assertNotIn("pbft.checkpoint", table)
+            self.assertIn("client.retry | 1s |", table)
+            self.assertRegex(table, "uses hold.*unless they are held")
+        self.assertIn("uses hold", self.export("sweep.yaml", "--format", "markdown"))
 
     def test_characters_that_pdflatex_lacks_get_a_warning(self):
         self.study(SIZES + "title: Größe √t₁ 10⁻³ 5€ Wałęsa Nguyễn ę")
@@ -184,6 +197,11 @@ class Tables(Paper):
     def test_the_caption_names_the_selection(self):
         self.study(SIZES)
         self.assertIn("Selection: count = 7.", self.export("sweep.yaml", "--format", "latex", "--where", "count = 7"))
+
+    def test_the_captions_state_the_runs_and_the_first_seed(self):
+        self.study(SIZES + "set: { seed: 41 }")
+        for options in (["markdown"], ["latex"], ["markdown", "--settings"]):
+            self.assertIn("Runs per point: 2; first seed: 41.", self.export("sweep.yaml", "--format", *options))
 
     def compiled(self, sweep):
         """Follows the manual, and returns the text of the PDF."""
@@ -208,7 +226,8 @@ class Tables(Paper):
 
     @only_in_full
     def test_wide_and_long_tables_fit_their_pages(self):
-        self.assertIn("continued", self.compiled(SIGNS.replace("[4, 7, 10]", "4..11") + REFERENCES + "hold: count = 11"))
+        text = self.compiled(SIGNS.replace("[4, 7, 10]", "4..11") + REFERENCES + "hold: count = 11")
+        self.assertRegex(text, r"Table \d+, continued")
 
 
 if __name__ == "__main__":
