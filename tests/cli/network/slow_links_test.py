@@ -82,6 +82,10 @@ class Times(SlowLinks):
         self.assert_longest(1.875, self.simulate(sender(), RECEIVER, platform="{ star: { download: 8Mbps } }", faults=faults))
         self.assert_longest(1.88, self.simulate(sender(more=NEAR), FAR_RECEIVER, platform=REGIONS, faults=faults))
 
+    def test_a_senders_limit_slows_the_messages_that_wait_for_a_core_link(self):
+        faults = limit("800kbps, agents: a, at: 500ms, until: 5500ms")
+        self.assert_longest(7.5, self.simulate(sender(burst=3, more=NEAR), FAR_RECEIVER, platform=REGIONS, faults=faults))
+
     def test_a_flow_begins_behind_messages_at_a_limited_receiver(self):
         self.assert_longest(2.9, self.simulate(sender("large", "2MB", start="100ms"), sender("small", "20kB", burst=50), RECEIVER,
                                                network="{ flow_above: 100kB }", faults=limit("8Mbps, agents: b")))
