@@ -344,7 +344,7 @@ template <class FeedOf>
   const Time first_bit = now_ - (simulation_.trickles ? std::max(takes, feed().lasts) : takes);
   to.receiving.busy += takes;
   const Time through = to.downlink.pass(takes, {first_bit, now_}, reach);
-  to.receiving.waited += through - now_;
+  to.receiving.waited += std::min(through, simulation_.stop_at) - now_;
   return through;
 }
 
@@ -354,7 +354,7 @@ Time Mechanics<Derived>::queue_at_downlink(Agent& to, Duration takes) {
   const Time start = std::max(now_, to.downlink.free_at());
   to.receiving.busy += takes;
   to.copies_accepted++;
-  to.receiving.waited += start - now_;
+  to.receiving.waited += std::min(start, simulation_.stop_at) - now_;
   to.downlink.occupy(start, takes, now_);
   return to.downlink.free_at();
 }
@@ -469,7 +469,7 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
   if (simulation_.mobility) simulation_.mobility->switch_host(agent.id, now_, false);
   agent.timers.clear();
   agent.link.each([&](const OnLink& message) { drop(agent, {message.id, message.body}, DropReason::host_off); });
-  agent.empty_downlink(now_);
+  agent.empty_downlink(now_, simulation_.stop_at);
   agent.link.clear();
   agent.inbox.each([&](const WaitingInput& input) {
     if (input.kind == WaitingInput::Kind::message) drop(agent, carried(input), DropReason::host_off);
@@ -663,10 +663,11 @@ void Mechanics<Derived>::step(Agent& agent, const Input& input) {
     return step_of_process(agent, input);
   const Duration work = run_protocol(agent, input);
   Processors::Turn turn{now_, now_ + work};
-  if (!simulation_.processors.own()) [[unlikely]]
+  if (!simulation_.processors.own()) [[unlikely]] {
     turn = simulation_.last_turns[index(agent.id)] = simulation_.processors.take(agent.host, now_, work);
+    agent.stepping.waited += std::min(turn.begins, simulation_.stop_at) - now_;
+  }
   const Time done = agent.busy_until = turn.done;
-  agent.stepping.waited += turn.begins - now_;
   agent.stepping.busy += done - turn.begins;
   if (!out_.empty()) execute(agent, done);
 }

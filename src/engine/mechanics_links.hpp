@@ -60,7 +60,7 @@ Time Mechanics<Derived>::pass_inflow(Agent& to, const Inflow& inflow) {
 
   to.copies_accepted++;
   to.receiving.busy += busy;
-  to.receiving.waited += through - now_;
+  to.receiving.waited += std::min(through, simulation_.stop_at) - now_;
   if (simulation_.one_links) note_duplex_use(to, inflow.first_bit(), through, busy);
   return through;
 }

@@ -58,7 +58,7 @@ void Mechanics<Derived>::continue_step(Agent& agent, Time begun, Duration left) 
   if (!simulation_.processors.own() && left > Duration::zero())
     turn = simulation_.processors.take_until(agent.host, now_, left, limit);
   const Time begins = std::min(turn.begins, limit), done = agent.busy_until = std::min(turn.done, limit);
-  agent.stepping.waited += begins - now_;
+  agent.stepping.waited += std::min(begins, simulation_.stop_at) - now_;
   agent.stepping.busy += done - begins;
   simulation_.last_turns[index(agent.id)] = {begins, done};
 

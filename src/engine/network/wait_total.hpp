@@ -13,7 +13,7 @@ class WaitTotal {
   static constexpr Duration kMost = kFarFuture.time_since_epoch();
 
   /// The total of a broadcast whose first copy waits for `first`, and each further one `turn` longer.
-  /// No copy waits longer than `longest`, when an outage discards it.
+  /// No copy waits longer than `longest`, when an outage discards it or the run ends.
   static Duration of_broadcast(std::int64_t copies, Duration first, Duration turn, Duration longest) {
     __extension__ using Wide = __int128;
     Wide leaving = copies;
