@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/groups/geography.hpp"
+#include "engine/network/link_rate_reader.hpp"
 #include "engine/simulation.hpp"
 #include "observe/fault_recorder.hpp"
 #include "observe/movement_log.hpp"
@@ -158,6 +159,7 @@ void share_link_cuts(const Simulation& simulation, const std::vector<std::string
     }
     if (auto* reader = dynamic_cast<LinkCutsReader*>(observer); reader && schedule()->any())
       reader->set_link_cuts(cuts);
+    if (auto* reader = dynamic_cast<LinkRateReader*>(observer)) reader->set_link_faults(simulation.link_faults);
   }
 }
 

@@ -8,7 +8,9 @@
 
 #include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/link_rule.hpp"
 #include "core/text/join_text.hpp"
+#include "engine/network/link_faults.hpp"
 
 namespace conclave {
 
@@ -49,6 +51,12 @@ StallTraffic::StallTraffic(const Scenario& scenario, const RunFacts& facts)
     for (std::uint32_t rank = 0; rank < group.agents.count; rank++)
       links_.insert(links_.end(), {Span{agents.bandwidth}, Span{download}});
   }
+
+  for (const LinkFault& fault : scenario.link_faults) {
+    if (!find_component(LinkKind::kName, fault.rule.name)->built_in) continue;  // A user's rule is made only once.
+    if (const auto limit = fault.rule.make({scenario.roster, Stream(0, "check")})->bandwidth())
+      small_bytes_ = std::min(small_bytes_, limit->bits_per_second / 8 / kSampledPerSecond);
+  }
 }
 
 void StallTraffic::observe(const Event& event) {
@@ -56,18 +64,24 @@ void StallTraffic::observe(const Event& event) {
   const std::uint64_t weight = send_weight(event.agent, event.message, receivers * event.amount, small_bytes_);
   if (weight == 0 || event.peer == event.agent) return;
 
-  const RecordType* kind = event.record->innermost().type;
-  const auto share_of = [&](std::size_t link, std::uint64_t copies) {
-    return Share{kind, event.agent,
-                 AgentsEstimate{.bandwidth = links_[link].bandwidth}.transmission(copies * event.amount)};
-  };
-
   const std::size_t uplink = std::size_t{2} * index(event.agent), downlink = std::size_t{2} * index(event.peer) + 1;
-  const Time leaves = transmit(uplink, event.time, share_of(uplink, weight * receivers));
-  if (downlink < links_.size()) transmit(downlink, leaves, share_of(downlink, weight));
+  const Time leaves = transmit(uplink, event.time, event, weight * receivers);
+  if (downlink < links_.size()) transmit(downlink, leaves, event, weight);
 }
 
-Time StallTraffic::transmit(std::size_t link, Time ready, const Share& sent) {
+Duration StallTraffic::crossing(std::size_t link, std::uint64_t bytes, Time begins) const {
+  const AgentId owner = agent(static_cast<std::uint32_t>(link / 2));
+  const Bandwidth bandwidth = links_[link].bandwidth;
+  if (!link_faults_ || !link_faults_->cuts(owner)) return AgentsEstimate{.bandwidth = bandwidth}.transmission(bytes);
+
+  const auto bits_per_second = static_cast<double>(bandwidth.bits_per_second);
+  const SerialisationRate nominal =
+      bits_per_second > 0 ? SerialisationRate(std::max(bits_per_second, kBandwidthMin)) : SerialisationRate::instant();
+  const AccessDirection direction = link % 2 == 0 ? AccessDirection::up : AccessDirection::down;
+  return link_faults_->rate_of(owner, direction, nominal).crossing(bytes, begins);
+}
+
+Time StallTraffic::transmit(std::size_t link, Time ready, const Event& sent, std::uint64_t copies) {
   Span& span = links_[link];
   const Time begin = std::max(ready, span.window.until);
   if (begin - span.window.from >= kLinkSpanLength) {
@@ -75,13 +89,16 @@ Time StallTraffic::transmit(std::size_t link, Time ready, const Share& sent) {
     span.window.from = begin;
   }
 
-  span.window.until = std::min(begin + sent.busy, Time(kLongestDuration));
-  span.busy += sent.busy;
-  const auto share = std::ranges::find(span.shares, sent.kind, &Share::kind);
+  const RecordType* kind = sent.record->innermost().type;
+  const Duration busy = crossing(link, copies * sent.amount, begin);
+  span.window.until = std::min(begin + busy, Time(kLongestDuration));
+  span.busy += busy;
+
+  const auto share = std::ranges::find(span.shares, kind, &Share::kind);
   if (share == span.shares.end()) {
-    span.shares.push_back(sent);
+    span.shares.push_back({kind, sent.agent, busy});
   } else {
-    share->busy += sent.busy;
+    share->busy += busy;
   }
   return begin;
 }

@@ -1,6 +1,7 @@
 // Finds the kind of message that filled an access link during a run's longest stall, which is the longest time in which
-// work was open and none ended. Link times are estimated from the sizes of the messages. Only unicasts count towards a
-// downlink, because events do not list the receivers of a multicast. Small messages are sampled.
+// work was open and none ended. Link times are estimated from the sizes of the messages and the links' limits. Only
+// unicasts count towards a downlink, because events do not list the receivers of a multicast. Small messages are
+// sampled.
 #pragma once
 
 #include <cstdint>
@@ -11,6 +12,7 @@
 #include "core/advisory.hpp"
 #include "core/checker.hpp"
 #include "core/estimate.hpp"
+#include "engine/network/link_rate_reader.hpp"
 #include "run/results/report.hpp"
 #include "run/results/work/work_ledger.hpp"
 #include "trace/counters/send_sample.hpp"
@@ -20,13 +22,14 @@ namespace conclave {
 /// The longest time in which work was open and none ended.
 TimeWindow longest_stall(const WorkLedger& ledger);
 
-class StallTraffic final : public SendSampler {
+class StallTraffic final : public SendSampler, public LinkRateReader {
  public:
   /// Watches only scenarios with faults, so that other runs need not build an event for each message.
   StallTraffic(const Scenario& scenario, const RunFacts& facts);
 
   EventKinds interests() const override { return links_.empty() ? EventKinds{} : EventKinds{EventKind::sent}; }
   std::uint64_t small_bytes() const override { return small_bytes_; }
+  void set_link_faults(const LinkFaults& faults) override { link_faults_ = &faults; }
   void observe(const Event& event) override;
   /// Call it once, after the run.
   std::optional<Advisory> note(const WorkLedger& ledger, const RunResult& result);
@@ -40,7 +43,7 @@ class StallTraffic final : public SendSampler {
   };
   /// A short period of one link.
   struct Span {
-    Bandwidth bandwidth;
+    Bandwidth bandwidth;  ///< The link's rate without any limit.
     TimeWindow window{kStartOfRun, kStartOfRun};
     Duration busy{};  ///< the sum of the shares
     std::vector<Share> shares{};
@@ -53,12 +56,14 @@ class StallTraffic final : public SendSampler {
   };
 
   /// Returns when the transmission begins.
-  Time transmit(std::size_t link, Time ready, const Share& sent);
+  Time transmit(std::size_t link, Time ready, const Event& sent, std::uint64_t copies);
+  Duration crossing(std::size_t link, std::uint64_t bytes, Time begins) const;
   void close(std::size_t link);
   Advisory describe(TimeWindow stall, std::size_t link, const Share& share) const;
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
+  const LinkFaults* link_faults_ = nullptr;
   std::vector<Span> links_;  ///< the current span of each agent's uplink and then its downlink
   std::vector<FilledSpan> filled_;
   std::uint64_t small_bytes_ = UINT64_MAX;

@@ -225,6 +225,13 @@ class Figures(SlowLinks):
         result = self.simulate(sender(), "{ group: b, count: 4, stack: [traffic] }", platform=SLOW_STAR)
         self.assert_near(6e9, self.host(result, "host-0")["waited_ns"])
 
+    def test_a_stall_is_attributed_to_the_link_that_a_limit_has_filled(self):
+        for transport in "none", "tcp":
+            result = self.simulate(sender(burst=3), RECEIVER, platform=SLOW_STAR, network=f"{{ transport: {transport} }}",
+                                   faults=limit("800kbps, agents: b, at: 500ms, until: 5500ms"))
+            (note,) = self.advisories(result, "stall_on_full_link")
+            self.assertRegex(note["text"], r"the downlink of b\[0\] for about (9\d|100)%")
+
     def test_the_summary_names_a_link_that_flows_fill(self):
         self.simulate(sender(more="count: 3"), RECEIVER, platform=SLOW_STAR, network="{ model: flow }")
         self.assertIn("bottleneck: b[0] downlink, 100% utilised", self.conclave("run", "s.yaml").stdout)
