@@ -13,6 +13,7 @@ struct RunEnd;
 struct RunCause {
   enum Kind : std::uint8_t {
     assumption,    ///< The faults exceeded what a component tolerates, or a quorum was lost.
+    quorum_gap,    ///< A cut took the quorum away for a time, which explains only a delay.
     resource,      ///< A link, processor or disk delayed the work.
     setting,       ///< A setting does not suit such a resource.
     reason,        ///< A component has recorded why work failed.

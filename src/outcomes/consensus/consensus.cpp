@@ -251,7 +251,7 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
 
   RunCauses find_causes(const RunEnd& end, std::string_view) const override {
     if (empty() && workload_.account().count(end.at).offered == 0) return {};
-    RunCauses causes = diagnosis_.causes(end.at);
+    RunCauses causes = diagnosis_.causes(workload_.account(), end.at);
     std::map<std::string, std::size_t> refusals;
     std::set<Digest> open;
     for (const auto& [name, digest] : requests_.open()) open.insert(digest);

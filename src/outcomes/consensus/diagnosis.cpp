@@ -108,13 +108,19 @@ std::string ConsensusDiagnosis::untolerated_liars(const Group& group, const Conf
                      verb, group.protocol);
 }
 
-RunCauses ConsensusDiagnosis::causes(Time end) const {
+RunCauses ConsensusDiagnosis::causes(const WorkAccount& requests, Time end) const {
+  TimeWindow longest_wait{kStartOfRun, kStartOfRun};
+  requests.each(end, [&](const WorkUnit& request) {
+    const Time ended = std::min(request.ended, end);
+    if (ended - request.offered > longest_wait.until - longest_wait.from) longest_wait = {request.offered, ended};
+  });
+
   RunCauses causes;
   for (const auto& [first, replicas] : groups_) {
     const Group& group = roster_.group_of(first);
     for (const ConfigurationPeriod& members : changes_.periods(group)) add_excess_faults(group, members, causes);
     // Without a quorum, views time out whatever the timeout is.
-    if (!explain_lost_quorum(group, end, causes)) add_leader_changes(group, replicas, causes);
+    if (!explain_lost_quorum(group, longest_wait, end, causes)) add_leader_changes(group, replicas, causes);
     add_laggards(group, replicas, end, causes);
   }
   return causes;
@@ -215,15 +221,32 @@ void ConsensusDiagnosis::add_lost_states(const Group& group, const Configuration
                       RunCause::assumption});
 }
 
-bool ConsensusDiagnosis::explain_lost_quorum(const Group& group, Time end, RunCauses& causes) const {
+bool ConsensusDiagnosis::explain_lost_quorum(const Group& group, TimeWindow wait, Time end, RunCauses& causes) const {
   if (!connectivity_) return false;
-  const ConfigurationPeriod members = changes_.periods(group).back();
-  const std::uint64_t reachable = connectivity_->most_reachable(group.agents, members.stake, end);
+  const std::vector<ConfigurationPeriod> periods = changes_.periods(group);
+  if (lacks_quorum(group, periods.back(), end, "the end", RunCause::assumption, causes)) return true;
+  if (wait.until <= wait.from || !connectivity_->divides(group.agents, wait)) return false;
+
+  // The steps double, so a cut is missed only if it is shorter than the part of the wait before it.
+  constexpr Duration kFirstStep = std::chrono::milliseconds(1);
+  const std::size_t before = causes.size();
+  for (Time at = wait.from; at < wait.until && causes.size() == before; at += std::max(at - wait.from, kFirstStep))
+    for (const ConfigurationPeriod& members : periods)
+      if (members.window.contains(at))
+        lacks_quorum(group, members, at + Duration(1), rounded(at - kStartOfRun), RunCause::quorum_gap, causes);
+  return false;
+}
+
+bool ConsensusDiagnosis::lacks_quorum(const Group& group, const ConfigurationPeriod& members, Time until,
+                                      std::string_view when, RunCause::Kind kind, RunCauses& causes) const {
+  const std::uint64_t reachable = connectivity_->most_reachable(group.agents, members.stake, until);
   if (reachable >= quorum(group, members)) return false;
-  if (connectivity_->divides(group.agents, instant_before(end)))
-    causes.push_back({fmt::format("at most {} could reach each other at the end, and {} needs a quorum of {}",
-                                  replicas_text(group, members, reachable), group.protocol, quorum(group, members)),
-                      RunCause::assumption});
+
+  if (connectivity_->divides(group.agents, instant_before(until)))
+    causes.push_back(
+        {fmt::format("at most {} could reach each other at {}, and {} needs a quorum of {}",
+                     replicas_text(group, members, reachable), when, group.protocol, quorum(group, members)),
+         kind});
   return true;
 }
 

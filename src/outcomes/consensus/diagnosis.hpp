@@ -28,7 +28,7 @@ class ConsensusDiagnosis {
   /// Requires an event that a truthful agent has emitted.
   void observe(const Event& event);
   /// The causes that lie with the replicas.
-  RunCauses causes(Time end) const;
+  RunCauses causes(const WorkAccount& requests, Time end) const;
   /// Names each group whose first election took at least half as long as the longest wait of a request.
   std::vector<std::string> late_first_leaders(const WorkAccount& requests, Time end) const;
   /// The weight of faulty replicas that the group is configured to tolerate. Without stake that is their number.
@@ -63,8 +63,13 @@ class ConsensusDiagnosis {
                        RunCauses& causes) const;
   /// True if every member that was down at that time has returned with its state or from its disk.
   bool returned_with_state(const Group& group, const Stake& stake, Time at) const;
-  /// True if no replica could reach a quorum at the end. Adds a cause if cuts have a part in that.
-  bool explain_lost_quorum(const Group& group, Time end, RunCauses& causes) const;
+  /// True if no replica could reach a quorum at the end. Adds a cause if cuts have a part in that, or else if they
+  /// took the quorum away during `wait`.
+  bool explain_lost_quorum(const Group& group, TimeWindow wait, Time end, RunCauses& causes) const;
+  /// True if no replica could reach a quorum just before `until`. Adds a cause of this kind if cuts have a part in
+  /// that; `when` names the time.
+  bool lacks_quorum(const Group& group, const ConfigurationPeriod& members, Time until, std::string_view when,
+                    RunCause::Kind kind, RunCauses& causes) const;
   void add_leader_changes(const Group& group, const Replicas& replicas, RunCauses& causes) const;
   void add_laggards(const Group& group, const Replicas& replicas, Time end, RunCauses& causes) const;
   Replicas& replicas_of(AgentId id) { return groups_[roster_.group_of(id).agents.first]; }

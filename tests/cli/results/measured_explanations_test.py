@@ -13,6 +13,7 @@ agents:
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 10s } }
 faults: [%s]
 """
+PROMPT = "checks: [{ progress: { within: 500ms } }]\n"
 HIERARCHY = """edition: 4
 agents:
   - { group: member, stack: [hierarchy_member], %s }
@@ -65,6 +66,12 @@ class Causes(ExplanationTest):
         causes = self.report(CLUSTER % ("raft", faults), "agents.replica.count=5", "agents.client.count=2")["causes"]
         self.assertRegex(causes[0], "1 of 5 .* raft tolerates no Byzantine replica$")
         self.assertNotIn("election", str(causes))
+
+    def test_a_quorum_that_a_cut_took_away_for_a_time_comes_first(self):
+        for protocol, cut in ("pbft", "link: partition"), ("raft", "behaviour: isolate"):
+            fault = '{ %s, agents: "replica[0..1]", at: 1s, until: 9s }' % cut
+            self.assertEqual(f"at most 2 of 4 `replica` could reach each other at 1 s, and {protocol} needs a quorum of 3",
+                             self.report(CLUSTER % (protocol, fault) + PROMPT)["causes"][0])
 
     def test_a_symptom_names_its_option_only_without_a_fault(self):
         self.assertIn("no bidder with free capacity (`busy_wait`", self.report(BURST)["causes"][0])
