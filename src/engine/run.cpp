@@ -92,6 +92,32 @@ std::unique_ptr<Executor> with_pauses(std::unique_ptr<Executor> executor, Simula
                                            options.end_rule_ends);
 }
 
+/// A host with several agents gets the longest times of any of them.
+std::map<std::string, LimitedTimes> limited_times_of_hosts(const Simulation& simulation,
+                                                           const std::vector<std::string>& hosts, Time end) {
+  const LinkFaults& faults = simulation.link_faults;
+  std::map<std::string, LimitedTimes> longest;
+  if (faults.limit_changes().empty()) return longest;
+
+  for (const Agent& agent : simulation.agents) {
+    const auto& access = simulation.routes.access[agent.host];
+    LimitedTimes own;
+    Time from = kStartOfRun;
+    for (const Time change : faults.limit_changes()) {
+      const Time until = std::min(change, end);
+      const SerialisationRate* limit = faults.limit(agent.id, from);
+      if (limit && slower(access.up, *limit) != access.up) own.up += until - from;
+      if (limit && slower(access.down, *limit) != access.down) own.down += until - from;
+      from = until;
+    }
+
+    if (own.up + own.down == Duration::zero()) continue;
+    LimitedTimes& times = longest[hosts[agent.host]];
+    times = {std::max(times.up, own.up), std::max(times.down, own.down)};
+  }
+  return longest;
+}
+
 }  // namespace
 
 struct Run::Parts {
@@ -339,6 +365,7 @@ RunResult Run::start(const RunOptions& options) {
   if (auto note = crashed_sender_note(simulation)) result.notes.push_back(std::move(*note));
   if (simulation.tcp) simulation.tcp->conclude(result.metrics.tcp ? *result.metrics.tcp : result.metrics.tcp.emplace());
   usage.conclude(executor, result.metrics, result.warnings);
+  result.limited_hosts = limited_times_of_hosts(simulation, parts_->placement.hosts, result.metrics.period.until);
   return result;
 }
 

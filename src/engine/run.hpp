@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -33,6 +34,12 @@ struct RunOptions {
   bool* interests_shrunk = nullptr;
 };
 
+/// How long the `limit` of a fault kept each direction of an access link below its own rate.
+struct LimitedTimes {
+  Duration up{};
+  Duration down{};
+};
+
 struct RunResult {
   RunEnd end;
   Time last_event;                ///< when something happened for the last time
@@ -50,6 +57,7 @@ struct RunResult {
   bool end_moved = false;                         ///< by RunOptions::end_rule, so `end` is before `stop_at`
   /// By entry of the scenario's link faults; see LinkFaults::first_effects().
   std::vector<std::vector<Time>> first_link_effects{};
+  std::map<std::string, LimitedTimes> limited_hosts{};  ///< Hosts without such a time are left out.
 };
 
 /// A platform that is ready to run: what is known before the first event, for the head of the trace.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <stdexcept>
 #include <vector>
 
@@ -121,15 +122,22 @@ CauseJson tested_faults_value(const Scenario& scenario, const Value& resolved) {
   return faults;
 }
 
-/// True if every check is decided, and some fault is in none of their sufficient sets.
-bool rules_out_a_fault(const CauseJson& test) {
-  std::vector<bool> needed(test.at("faults").size());
+/// The observed causes about faults that the test has ruled out. That takes a decision for every check, and a fault
+/// that is in none of their sufficient sets.
+std::vector<std::string> superseded_causes(const CauseJson& test, const Report& report, const Value& resolved) {
+  const std::vector<ListedFault> faults = list_faults(resolved);
+  std::set<std::size_t> needed;
   for (const CauseJson& check : test.at("checks")) {
-    if (check.at("result") == "undecided") return false;
+    if (check.at("result") == "undecided") return {};
     for (const CauseJson& fault : check.value("sufficient", CauseJson::array()))
-      needed[fault.get<std::size_t>()] = true;
+      needed.insert(fault.get<std::size_t>());
   }
-  return std::ranges::find(needed, false) != needed.end();
+  if (needed.size() == faults.size()) return {};
+
+  std::vector<std::string> causes = report.fault_causes;
+  const auto is_link_fault = [&](std::size_t fault) { return faults[fault].type == ListedFault::Type::link; };
+  if (!report.limit_cause.empty() && std::ranges::none_of(needed, is_link_fault)) causes.push_back(report.limit_cause);
+  return causes;
 }
 
 /// The options that were derived for permanent faults. The repeated runs keep them, even without those faults.
@@ -192,7 +200,7 @@ void CauseTester::test(Report& report, const Value& resolved) {
   if (result.contains("checks")) {
     result["faults"] = tested_faults_value(report.scenario, resolved);
     if (const auto kept = options_chosen_by_faults(report); !kept.empty()) result["kept_options"] = kept;
-    result["superseded_causes"] = rules_out_a_fault(result) ? report.fault_causes : std::vector<std::string>();
+    result["superseded_causes"] = superseded_causes(result, report, resolved);
   }
   result["summary"] = cause_summary(result);
   report.cause_test = std::move(result);

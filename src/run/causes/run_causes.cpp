@@ -40,8 +40,18 @@ std::string resource_options(ResourceUse::Kind kind, const Scenario& scenario, c
   return has_costs ? "`behaviour: slow`, `handling`, `crypto`" : "`behaviour: slow`";
 }
 
+/// True for an access link that a fault has limited for at least half as long as the link was busy.
+bool is_bound_by_limit(const ResourceUse& use, const RunResult& result) {
+  const bool is_uplink = use.kind == ResourceUse::Kind::uplink;
+  const auto host = result.limited_hosts.find(use.owner);
+  if (host == result.limited_hosts.end() || (!is_uplink && use.kind != ResourceUse::Kind::downlink)) return false;
+
+  const double busy_s = use.utilisation * seconds(result.metrics.period.until - result.metrics.period.from);
+  return 2 * seconds(is_uplink ? host->second.up : host->second.down) >= busy_s;
+}
+
 /// Names the bottleneck of the summary's network row. A busy CPU explains only work that is late.
-void add_saturation(const Report& report, const WorkResources& resources, const FaultLog& faults, bool is_late,
+void add_saturation(Report& report, const WorkResources& resources, const FaultLog& faults, bool is_late,
                     RunCauses& causes) {
   const ResourceUse most = report.bottleneck();
   const bool has_queued = most.is_saturated_at_times(report.result.metrics.period);
@@ -51,9 +61,14 @@ void add_saturation(const Report& report, const WorkResources& resources, const 
   const std::string_view state = most.is_saturated() ? "saturated"
                                  : has_queued        ? "saturated at times"
                                                      : "the bottleneck";
+  const bool is_limited = is_bound_by_limit(most, report.result);
+  const std::string options =
+      is_limited ? "`limit` of the `bandwidth` fault" : resource_options(most.kind, report.scenario, faults);
+
   causes.push_back({fmt::format("{} was {}, busy for {:.0f}% of the run ({})", resources.named(most).name, state,
-                                most.utilisation * 100, resource_options(most.kind, report.scenario, faults)),
+                                most.utilisation * 100, options),
                     RunCause::resource});
+  if (is_limited) report.limit_cause = causes.back().text;
 }
 
 /// Returns the losses of the kinds of work that no family's outcome explains.

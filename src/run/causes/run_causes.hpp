@@ -14,7 +14,8 @@ struct ExplainingOutcomes {
   std::vector<const Outcome*> of_run, of_failed_instances, of_sound_instances;
 };
 
-/// Sets the report's `causes` and `fault_causes`. Requires `facts.faults`, and a report that summarise_work() has seen.
+/// Sets the report's `causes`, `fault_causes` and `limit_cause`. Requires `facts.faults`, and a report that
+/// summarise_work() has seen.
 void explain_run(const RunFacts& facts, const WorkLedger& ledger, UndoneWork undone, const ExplainingOutcomes& outcomes,
                  Report& report);
 

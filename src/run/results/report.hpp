@@ -73,6 +73,7 @@ struct Report {
   std::map<std::string, std::uint64_t> never_offered{};
   std::vector<std::string> long_timers{};  ///< the derived timers far above their base values, in words
   nlohmann::ordered_json fault_counts{};   ///< the list `faults` of the metrics; null if it is empty
+  std::string limit_cause{};  ///< the entry of `causes` about a link that a fault has limited, if there is one
 
   /// The busiest resource of the whole run.
   ResourceUse bottleneck() const;

@@ -73,6 +73,15 @@ class Causes(ExplanationTest):
             self.assertEqual(f"at most 2 of 4 `replica` could reach each other at 1 s, and {protocol} needs a quorum of 3",
                              self.report(CLUSTER % (protocol, fault) + PROMPT)["causes"][0])
 
+    def test_a_limited_link_names_the_limit_and_is_no_cause_if_the_failure_does_not_need_it(self):
+        def causes(agents, *edits):
+            content = CLUSTER % ("pbft", '{ link: bandwidth, agents: "%s", limit: 100kbps }' % agents) + PROMPT
+            summary = self.summary(content, "--set=agents.client.workload.payload=5kB", *edits, code=CHECK_FAILED)
+            return "\n".join(re.findall(r"cause: .*", summary))
+
+        self.assertRegex(causes("client"), r"^cause: client\[0\]'s uplink was saturated.* \(`limit` of")
+        self.assertNotIn("downlink", causes("replica[3]", "--set=platform={ star: { latency: 100ms } }"))
+
     def test_a_symptom_names_its_option_only_without_a_fault(self):
         self.assertIn("no bidder with free capacity (`busy_wait`", self.report(BURST)["causes"][0])
         self.assertEqual([], self.report(BURST, "agents.buyer.auctioneer.busy_wait=1min")["causes"])
