@@ -82,6 +82,10 @@ class Causes(ExplanationTest):
         self.assertRegex(causes("client"), r"^cause: client\[0\]'s uplink was saturated.* \(`limit` of")
         self.assertNotIn("downlink", causes("replica[3]", "--set=platform={ star: { latency: 100ms } }"))
 
+    def test_elections_on_slow_links_come_with_the_measured_delay(self):
+        self.assertRegex(self.report(CLUSTER % ("raft", "{ link: slow, by: 300ms }") + PROMPT)["causes"][0],
+                         r"^the median message took 3\d\d(\.\d)? ms, so a round trip outlasted the leader timeout .* split votes$")
+
     def test_a_symptom_names_its_option_only_without_a_fault(self):
         self.assertIn("no bidder with free capacity (`busy_wait`", self.report(BURST)["causes"][0])
         self.assertEqual([], self.report(BURST, "agents.buyer.auctioneer.busy_wait=1min")["causes"])
