@@ -86,6 +86,11 @@ class Causes(ExplanationTest):
         self.assertRegex(self.report(CLUSTER % ("raft", "{ link: slow, by: 300ms }") + PROMPT)["causes"][0],
                          r"^the median message took 3\d\d(\.\d)? ms, so a round trip outlasted the leader timeout .* split votes$")
 
+    def test_the_first_late_request_has_the_earliest_deadline(self):
+        outages = "outages: [{ host: host-0, at: 1s, until: 9s }, { host: host-1, at: 1s, until: 9s }]\n"
+        summary = self.summary(CLUSTER % ("pbft", "") + PROMPT + outages, "--set=agents.client.workload.duration=5s", code=CHECK_FAILED)
+        self.assertIn("The first: request 11 of client[0]", summary)
+
     def test_a_symptom_names_its_option_only_without_a_fault(self):
         self.assertIn("no bidder with free capacity (`busy_wait`", self.report(BURST)["causes"][0])
         self.assertEqual([], self.report(BURST, "agents.buyer.auctioneer.busy_wait=1min")["causes"])
