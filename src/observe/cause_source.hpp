@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/time.hpp"
+
 namespace conclave {
 
 struct RunEnd;
@@ -25,6 +27,7 @@ struct RunCause {
   /// The options concerned stand in brackets at the end, as in "3 views timed out (`timeout`)".
   std::string text;
   Kind kind = reason;
+  Duration timeout{};  ///< If a symptom counts the expiries of a timer, this is its longest value without backoff.
 };
 using RunCauses = std::vector<RunCause>;
 

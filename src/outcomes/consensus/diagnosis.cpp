@@ -252,12 +252,13 @@ bool ConsensusDiagnosis::lacks_quorum(const Group& group, const ConfigurationPer
 
 void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& replicas, RunCauses& causes) const {
   const std::string_view option = leader_timeout_option(estimate_, group);
+  const Duration timeout = leader_timeout(estimate_, group);
   if (replicas.elections.empty()) {
     if (const std::size_t views = replicas.timed_out.size(); views > 0)
       causes.push_back({fmt::format("{} {}{} of `{}` timed out (`{}`)", views,
                                     replica_traits(group).rounds_per_slot ? "round" : "view", views == 1 ? "" : "s",
                                     group.name, option),
-                        RunCause::symptom});
+                        RunCause::symptom, timeout});
     return;
   }
 
@@ -273,7 +274,7 @@ void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& 
   causes.push_back(
       {fmt::format("`{}` held {}, of which {} found a leader and {} ended with split votes (`{}`)", group.name,
                    counted(replicas.elections.size(), "election"), won, split, always_splits ? spread : option),
-       RunCause::symptom});
+       RunCause::symptom, timeout});
 }
 
 /// A member is behind if it has been up, and has lacked a slot that others executed, for two leader timeouts.

@@ -15,7 +15,6 @@
 #include "run/results/usage/tcp_summary.hpp"
 #include "run/results/work/work_ledger.hpp"
 #include "scenario/planned_times.hpp"
-#include "words/consensus/configured.hpp"
 
 namespace conclave {
 
@@ -151,25 +150,16 @@ void add_outcome_causes(const ExplainingOutcomes& outcomes, bool is_late, const 
     if (!bystanders.contains(cause.text)) causes.push_back(cause);
 }
 
-/// Adds the measured delay to a group's timeouts or elections, if a round trip is longer than their timer.
-void explain_timeouts_by_latency(const RunFacts& facts, const Metrics& metrics, RunCauses& causes) {
+/// Adds the measured delay to each symptom whose timeout is shorter than a round trip.
+void explain_timeouts_by_latency(const Metrics& metrics, RunCauses& causes) {
   // On a saturated resource, the delays are symptoms too.
   if (metrics.latency.count() == 0 || std::ranges::count(causes, RunCause::resource, &RunCause::kind) > 0) return;
   const Duration median = metrics.latency.percentile(50);
 
-  for (const Group& group : facts.roster.groups()) {
-    const std::string_view option = leader_timeout_option(facts.estimate, group);
-    const auto symptom = std::ranges::find_if(causes, [&](const RunCause& cause) {
-      return cause.kind == RunCause::symptom && cause.text.find("`" + group.name + "`") != std::string::npos &&
-             cause.text.ends_with(fmt::format(" (`{}`)", option));
-    });
-    if (symptom == causes.end()) continue;
-    const Duration timeout = leader_timeout(facts.estimate, group);
-    if (timeout == Duration::zero() || 2 * median <= timeout) continue;
-
-    symptom->text = fmt::format("the median message took {}, so a round trip outlasted the leader timeout of {}: {}",
-                                rounded(median), rounded(timeout), symptom->text);
-  }
+  for (RunCause& cause : causes)
+    if (cause.timeout > Duration::zero() && 2 * median > cause.timeout)
+      cause.text = fmt::format("the median message took {}, so a round trip outlasted the timeout of {}: {}",
+                               rounded(median), rounded(cause.timeout), cause.text);
 }
 
 /// Rewrites the brackets at the end of a cause, in which `stop_at` is always the last option.
@@ -230,7 +220,7 @@ void explain_run(const RunFacts& facts, const WorkLedger& ledger, UndoneWork und
 
   add_causes(losses_in_downtime(ledger), may_be_late ? RunCause::circumstance : RunCause::reason, causes);
   add_outcome_causes(outcomes, is_late, report, causes);
-  if (!report.scenario.link_faults.empty()) explain_timeouts_by_latency(facts, report.result.metrics, causes);
+  if (!report.scenario.link_faults.empty()) explain_timeouts_by_latency(report.result.metrics, causes);
   report.fault_causes = faults.causes(end.at, report.scenario.faults, report.result.leaders_found);
   add_causes(report.fault_causes, RunCause::circumstance, causes);
 

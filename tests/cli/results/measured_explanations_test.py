@@ -84,7 +84,7 @@ class Causes(ExplanationTest):
 
     def test_elections_on_slow_links_come_with_the_measured_delay(self):
         self.assertRegex(self.report(CLUSTER % ("raft", "{ link: slow, by: 300ms }") + PROMPT)["causes"][0],
-                         r"^the median message took 3\d\d(\.\d)? ms, so a round trip outlasted the leader timeout .* split votes$")
+                         r"^the median message took 3\d\d(\.\d)? ms, so a round trip outlasted the timeout .* split votes$")
 
     def test_the_first_late_request_has_the_earliest_deadline(self):
         outages = "outages: [{ host: host-0, at: 1s, until: 9s }, { host: host-1, at: 1s, until: 9s }]\n"
