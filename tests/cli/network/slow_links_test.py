@@ -187,7 +187,8 @@ class Figures(SlowLinks):
         self.assert_near((1 + 2 + 7 * 2.5) * 1e9, self.host(result, "host-0")["waited_ns"])
 
     def test_no_wait_counts_beyond_stop_at(self):
-        for groups, waited_s in (((sender(burst=10), RECEIVER), 1 + 2 + 7 * 2.5), ((RECEIVER, sender(more="count: 10")), 1 + 8 * 1.5),
+        for groups, waited_s in (((sender(burst=10), RECEIVER), 1 + 2 + 7 * 2.5),
+                                 ((RECEIVER, sender(more="count: 10")), 1 + 8 * 1.5),
                                  ((sender(), "{ group: b, count: 10, stack: [traffic] }"), 1 + 2 + 7 * 2.5)):
             result = self.simulate(*groups, platform=SLOW_STAR, stop_at="2500ms")
             self.assert_near(waited_s * 1e9, self.host(result, "host-0")["waited_ns"])

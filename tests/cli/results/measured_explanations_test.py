@@ -88,7 +88,8 @@ class Causes(ExplanationTest):
 
     def test_the_first_late_request_has_the_earliest_deadline(self):
         outages = "outages: [{ host: host-0, at: 1s, until: 9s }, { host: host-1, at: 1s, until: 9s }]\n"
-        summary = self.summary(CLUSTER % ("pbft", "") + PROMPT + outages, "--set=agents.client.workload.duration=5s", code=CHECK_FAILED)
+        summary = self.summary(CLUSTER % ("pbft", "") + PROMPT + outages, "--set=agents.client.workload.duration=5s",
+                               code=CHECK_FAILED)
         self.assertIn("The first: request 11 of client[0]", summary)
 
     def test_a_symptom_names_its_option_only_without_a_fault(self):
