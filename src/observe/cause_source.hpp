@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/time.hpp"
+
 namespace conclave {
 
 struct RunEnd;
@@ -13,6 +15,7 @@ struct RunEnd;
 struct RunCause {
   enum Kind : std::uint8_t {
     assumption,    ///< The faults exceeded what a component tolerates, or a quorum was lost.
+    quorum_gap,    ///< A cut took the quorum away for a time, which explains only a delay.
     resource,      ///< A link, processor or disk delayed the work.
     setting,       ///< A setting does not suit such a resource.
     reason,        ///< A component has recorded why work failed.
@@ -24,6 +27,7 @@ struct RunCause {
   /// The options concerned stand in brackets at the end, as in "3 views timed out (`timeout`)".
   std::string text;
   Kind kind = reason;
+  Duration timeout{};  ///< If a symptom counts the expiries of a timer, this is its longest value without backoff.
 };
 using RunCauses = std::vector<RunCause>;
 

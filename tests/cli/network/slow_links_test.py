@@ -82,6 +82,10 @@ class Times(SlowLinks):
         self.assert_longest(1.875, self.simulate(sender(), RECEIVER, platform="{ star: { download: 8Mbps } }", faults=faults))
         self.assert_longest(1.88, self.simulate(sender(more=NEAR), FAR_RECEIVER, platform=REGIONS, faults=faults))
 
+    def test_a_senders_limit_slows_the_messages_that_wait_for_a_core_link(self):
+        faults = limit("800kbps, agents: a, at: 500ms, until: 5500ms")
+        self.assert_longest(7.5, self.simulate(sender(burst=3, more=NEAR), FAR_RECEIVER, platform=REGIONS, faults=faults))
+
     def test_a_flow_begins_behind_messages_at_a_limited_receiver(self):
         self.assert_longest(2.9, self.simulate(sender("large", "2MB", start="100ms"), sender("small", "20kB", burst=50), RECEIVER,
                                                network="{ flow_above: 100kB }", faults=limit("8Mbps, agents: b")))
@@ -182,6 +186,13 @@ class Figures(SlowLinks):
         self.assert_near(2.5 / 20, self.host(result, "host-0")["sending"])
         self.assert_near((1 + 2 + 7 * 2.5) * 1e9, self.host(result, "host-0")["waited_ns"])
 
+    def test_no_wait_counts_beyond_stop_at(self):
+        for groups, waited_s in (((sender(burst=10), RECEIVER), 1 + 2 + 7 * 2.5),
+                                 ((RECEIVER, sender(more="count: 10")), 1 + 8 * 1.5),
+                                 ((sender(), "{ group: b, count: 10, stack: [traffic] }"), 1 + 2 + 7 * 2.5)):
+            result = self.simulate(*groups, platform=SLOW_STAR, stop_at="2500ms")
+            self.assert_near(waited_s * 1e9, self.host(result, "host-0")["waited_ns"])
+
     def test_copies_wait_at_a_receiver_only_until_its_outage(self):
         result = self.simulate(RECEIVER, sender(more="count: 10"), platform=SLOW_STAR, outages="[{ host: host-0, at: 3500ms }]",
                                code=CHECK_FAILED)
@@ -214,6 +225,13 @@ class Figures(SlowLinks):
     def test_a_hosts_wait_counts_every_copy_of_a_broadcast(self):
         result = self.simulate(sender(), "{ group: b, count: 4, stack: [traffic] }", platform=SLOW_STAR)
         self.assert_near(6e9, self.host(result, "host-0")["waited_ns"])
+
+    def test_a_stall_is_attributed_to_the_link_that_a_limit_has_filled(self):
+        for transport in "none", "tcp":
+            result = self.simulate(sender(burst=3), RECEIVER, platform=SLOW_STAR, network=f"{{ transport: {transport} }}",
+                                   faults=limit("800kbps, agents: b, at: 500ms, until: 5500ms"))
+            (note,) = self.advisories(result, "stall_on_full_link")
+            self.assertRegex(note["text"], r"the downlink of b\[0\] for about (9\d|100)%")
 
     def test_the_summary_names_a_link_that_flows_fill(self):
         self.simulate(sender(more="count: 3"), RECEIVER, platform=SLOW_STAR, network="{ model: flow }")

@@ -13,6 +13,7 @@ agents:
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 10s } }
 faults: [%s]
 """
+PROMPT = "checks: [{ progress: { within: 500ms } }]\n"
 HIERARCHY = """edition: 4
 agents:
   - { group: member, stack: [hierarchy_member], %s }
@@ -65,6 +66,31 @@ class Causes(ExplanationTest):
         causes = self.report(CLUSTER % ("raft", faults), "agents.replica.count=5", "agents.client.count=2")["causes"]
         self.assertRegex(causes[0], "1 of 5 .* raft tolerates no Byzantine replica$")
         self.assertNotIn("election", str(causes))
+
+    def test_a_quorum_that_a_cut_took_away_for_a_time_comes_first(self):
+        for protocol, cut in ("pbft", "link: partition"), ("raft", "behaviour: isolate"):
+            fault = '{ %s, agents: "replica[0..1]", at: 1s, until: 9s }' % cut
+            self.assertEqual(f"at most 2 of 4 `replica` could reach each other at 1 s, and {protocol} needs a quorum of 3",
+                             self.report(CLUSTER % (protocol, fault) + PROMPT)["causes"][0])
+
+    def test_a_limited_link_names_the_limit_and_is_no_cause_if_the_failure_does_not_need_it(self):
+        def causes(agents, *edits):
+            content = CLUSTER % ("pbft", '{ link: bandwidth, agents: "%s", limit: 100kbps }' % agents) + PROMPT
+            summary = self.summary(content, "--set=agents.client.workload.payload=5kB", *edits, code=CHECK_FAILED)
+            return "\n".join(re.findall(r"cause: .*", summary))
+
+        self.assertRegex(causes("client"), r"^cause: client\[0\]'s uplink was saturated.* \(`limit` of")
+        self.assertNotIn("downlink", causes("replica[3]", "--set=platform={ star: { latency: 100ms } }"))
+
+    def test_elections_on_slow_links_come_with_the_measured_delay(self):
+        self.assertRegex(self.report(CLUSTER % ("raft", "{ link: slow, by: 300ms }") + PROMPT)["causes"][0],
+                         r"^the median message took 3\d\d(\.\d)? ms, so a round trip outlasted the timeout .* split votes$")
+
+    def test_the_first_late_request_has_the_earliest_deadline(self):
+        outages = "outages: [{ host: host-0, at: 1s, until: 9s }, { host: host-1, at: 1s, until: 9s }]\n"
+        summary = self.summary(CLUSTER % ("pbft", "") + PROMPT + outages, "--set=agents.client.workload.duration=5s",
+                               code=CHECK_FAILED)
+        self.assertIn("The first: request 11 of client[0]", summary)
 
     def test_a_symptom_names_its_option_only_without_a_fault(self):
         self.assertIn("no bidder with free capacity (`busy_wait`", self.report(BURST)["causes"][0])
