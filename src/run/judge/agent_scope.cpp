@@ -118,7 +118,7 @@ void AgentScope::plan(Roster& observed) {
       }
 
       if (excuse.standing == Standing::cooperative) continue;
-      if (excuse.ends_at_last_report || (fault.has_suspects && scenario_.suspects.contains(id))) {
+      if (excuse.begins_at_first_report || (fault.has_suspects && scenario_.suspects.contains(id))) {
         possible_.emplace(id, excuse);
       } else {
         observed.plan_period(id, excuse.standing, excuse.period);
@@ -136,7 +136,7 @@ AgentScope::PossibleFault AgentScope::excuse_in_group(const BehaviourFault& faul
 
   TimeWindow period = fault.behaviour.window;
   if (leaves_gap || period.until >= Time(scenario_.stop_at)) period.until = kNever;
-  return {fault.behaviour.name, period, standing, is_unrepaired && !leaves_gap};
+  return {fault.behaviour.name, period, standing, is_unrepaired, is_unrepaired && !leaves_gap};
 }
 
 // A behaviour reports at the end of a step, which can be after its period. So each report excuses its own instant too.

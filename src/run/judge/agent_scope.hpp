@@ -55,6 +55,7 @@ class AgentScope final : public Observer {
     std::string_view behaviour;
     TimeWindow period;  ///< The excuse lies within this period.
     Standing standing;
+    bool begins_at_first_report;
     bool ends_at_last_report;
     Time first_report = kNever;
   };
