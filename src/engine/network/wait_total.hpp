@@ -16,6 +16,8 @@ class WaitTotal {
   /// No copy waits longer than `longest`, when an outage discards it or the run ends.
   static Duration of_broadcast(std::int64_t copies, Duration first, Duration turn, Duration longest) {
     __extension__ using Wide = __int128;
+    if (longest <= Duration::zero()) return {};
+
     Wide leaving = copies;
     if (first > longest) {
       leaving = 0;
@@ -28,8 +30,8 @@ class WaitTotal {
     return Duration(static_cast<std::int64_t>(std::min<Wide>(total, kMost.count())));
   }
 
-  /// Requires a wait of at most kMost.
-  void add(Duration wait) { total_ = std::min(total_ + wait, kMost); }
+  /// Requires a wait of at most kMost. That of a copy which departs after the run's end is negative, and adds nothing.
+  void add(Duration wait) { total_ = std::min(total_ + std::max(wait, Duration::zero()), kMost); }
   void take_back(Duration wait) { total_ -= std::clamp(wait, Duration::zero(), total_); }
   Duration total() const { return total_; }
 
