@@ -17,6 +17,7 @@ bool admit_request(const View& view, AgentId from, const ClientRequestPtr& reque
                          .number = request->number, .request_digest = request->digest(), .reason = std::move(reason)}));
     return false;
   }
+
   const Service::Admission admission = service.admit(view, request, out);
   if (admission == Service::Admission::forged) accusations.report_invalid_signature(from, request, out);
   return admission == Service::Admission::kept;

@@ -6,11 +6,13 @@ bool SourceChoice::follows(const View& view, AgentId peer, std::uint64_t positio
   if (position != position_) *this = {};
   position_ = position;
   if (view.now < waits_until_) return false;
+
   if (asked_.contains(peer)) {
     if (!repeats_from_) repeats_from_ = view.now + pacing.period() / 2;
     if (view.now < *repeats_from_) return false;
     asked_.clear();
   }
+
   asked_.insert(peer);
   repeats_from_.reset();
   waits_until_ = view.now + pacing.period() / 2;
@@ -21,7 +23,9 @@ void RequestRelay::hear(const View& view, const Message& message, const Service&
                         const RetransmitPacing& pacing, Outbox& out) {
   if (const auto* notice = message.body->as<RequestNotice>()) {
     if (!service.lacks({notice->client, notice->number})) return;
-    if (sources_.size() > pacing.sessions_max() + view.peers.count) sources_.clear();  // invented sessions
+
+    // More sessions than the clients can open have been invented by a Byzantine peer.
+    if (sources_.size() > pacing.sessions_max() + view.peers.count) sources_.clear();
     if (sources_[ClientSession::of(notice->client, notice->number)].follows(view, message.from, notice->number, pacing))
       out.send(message.from, share(RequestFetch{.client = notice->client, .number = notice->number}));
   } else if (const auto* fetch = message.body->as<RequestFetch>()) {

@@ -24,18 +24,18 @@ namespace {
 /// A group of agents that sends requests to the replicas.
 struct Clients {
   const Group* group;
-  PathEstimate path;           ///< to the replicas
+  PathEstimate path;           ///< the path to the replicas
   const OfferedLoad* offered;  ///< null if the estimate does not know the workload
   MessageEstimate mean;        ///< a request of the mean size
-  Duration cost;               ///< of such a request, on the leader's link, processor or disk
-  Duration arrival_cost;       ///< the same without sending it on
-  Duration idle_latency;       ///< from a request to its result, if it meets no queue
+  Duration cost;               ///< a mean request's time on the leader's link, processor or disk
+  Duration arrival_cost;       ///< that time without sending the request on
+  Duration idle_latency;       ///< the time from a request to its result, if it meets no queue
   std::optional<std::uint32_t> outstanding;
   bool open_loop;
-  Duration latency{};          ///< few requests exceed it, unless they queue
+  Duration latency{};          ///< a latency that few requests exceed, unless they queue
   std::uint64_t sessions = 0;  ///< the open requests of the whole group that timers allow for
 
-  /// The requests that can be open if each stays so for this long.
+  /// The number of requests that can be open if each stays open for this long.
   std::uint64_t open_within(Duration window) const {
     return offered ? std::min(sessions, offered->most_within(window)) : sessions;
   }
@@ -65,12 +65,14 @@ bool derives_limits(const Deployment& deployment, const Group& replicas) {
 Duration concurrent_votes(const Deployment& deployment, const Group& replicas, std::uint64_t requests) {
   const ReplicaTraits& traits = replica_traits(replicas);
   if (traits.rotates_leader) return {};
+
   const AgentsEstimate replica = deployment.estimate.of(replicas.agents);
   if (traits.votes == VotePattern::to_leader) {
     constexpr std::uint64_t kQueuedAppends = 3;  // a derived limit allows more only if their replies do not queue
     const std::uint64_t appends = derives_limits(deployment, replicas) ? std::min(requests, kQueuedAppends) : requests;
     return repeated(replica.handling, appends * replica.count);
   }
+
   const std::uint64_t slots = configured_option<std::uint32_t>(deployment.estimate, replicas, "pipeline").value_or(1);
   return repeated(replica.handling + replica.verify, std::min(requests, slots) * traits.phases * replica.count);
 }
@@ -79,16 +81,19 @@ Duration idle_latency(const Deployment& deployment, const Group& replicas, const
   const PathEstimate peers = deployment.estimate.between(replicas.agents, replicas.agents);
   const MessageEstimate request{.bytes = path.senders.payload_bytes + kRequestOverheadBytes, .signatures = 1};
   const ReplicaTraits& traits = replica_traits(replicas);
+
   const Duration phase = traits.votes == VotePattern::all_to_all
                              ? peers.all_to_all(kVoteEstimate)
                              : peers.fan_in(kVoteEstimate) + peers.broadcast(kVoteEstimate);
   const Duration voting =
       traits.votes == VotePattern::to_leader ? peers.fan_in(kVoteEstimate) : repeated(phase, traits.phases);
   const Duration sending = traits.every_replica_proposes ? path.message(request) : path.broadcast(request);
+
   Duration latency = sending + peers.broadcast(request) + voting + path.reversed().fan_in(kVoteEstimate) +
                      sync_latency(deployment, replicas);
   for (const std::string_view pause : {"batch_delay", "timeout_commit"})
     latency += configured_option<Duration>(deployment.estimate, replicas, pause).value_or(Duration{});
+
   return std::clamp(latency, Duration(1), kLongestDuration);
 }
 
@@ -109,28 +114,32 @@ std::uint32_t receiving_replicas(const Deployment& deployment, const Group& clie
   const NetworkEstimate& estimate = deployment.estimate;
   if (!replica_traits(replicas).every_replica_proposes || !derives_limits(deployment, replicas)) return 1;
   if (ask != Asked::nearest) return ask == Asked::spread ? replicas.agents.count : 1;
+
   std::vector<Duration> distances;
   for (const AgentId replica : replicas.agents) distances.push_back(estimate.latency(clients.agents.first, replica));
   return static_cast<std::uint32_t>(std::ranges::count(distances, std::ranges::min(distances)));
 }
 
-/// Nothing if the group has no requests.
+/// Describes a group as clients of the replicas. Returns nothing if the group has no requests.
 std::optional<Clients> clients_of(const Deployment& deployment, const Group& group, const Group& replicas) {
   PathEstimate path = deployment.estimate.between(group.agents, replicas.agents);
   if (path.senders.requests == 0) return std::nullopt;
   const std::optional<ClientOptions> options = client_options_of(deployment.estimate, group);
   if (options && path.receivers.handling > Duration::zero() && replicas.agents.count > 1)
     path.receivers.handling /= receiving_replicas(deployment, group, options->ask.value_or(Asked::nearest), replicas);
+
   const OfferedLoad* offered = offered_load(deployment.estimate, group.agents);
   const std::uint64_t largest = path.senders.payload_bytes;
   const std::uint64_t bytes =
       std::min(offered ? offered->mean_payload_bytes() : largest, largest) + kRequestOverheadBytes;
   const AgentsEstimate& leader = path.receivers;
+
   const std::uint64_t copies = transmissions_per_request(deployment, replicas);
   const Duration processing = leader.handling + leader.verify, writing = disk_time(deployment, replicas, bytes);
   const bool acknowledged =
       replica_traits(replicas).votes == VotePattern::to_leader && !derives_limits(deployment, replicas);
   const Duration replies = acknowledged ? concurrent_votes(deployment, replicas, 1) : Duration::zero();
+
   return Clients{.group = &group,
                  .path = path,
                  .offered = offered,
@@ -181,6 +190,7 @@ std::uint32_t usual_backlog(const Clients& clients, const Deployment& deployment
   constexpr std::uint64_t kSessionsMin = 8;  // few arrivals vary by more than three standard deviations
   constexpr Duration kPlainTimeout = std::chrono::seconds(1);
   if (!clients.open_loop) return 1;
+
   // A faulty leader that rotates stalls the group in each turn. Only full batches drain the backlog between the turns.
   const ReplicaTraits& traits = replica_traits(replicas);
   const bool stalls_recur =
@@ -189,6 +199,7 @@ std::uint32_t usual_backlog(const Clients& clients, const Deployment& deployment
           : traits.rotates_leader;
   const Duration open_for = clients.latency + (stalls_recur ? kPlainTimeout : Duration::zero());
   const std::uint64_t needed = std::max(clients.offered->most_for_one_agent(open_for), kSessionsMin);
+
   // More than keep the leader busy for twice that time are an overload.
   const Duration cost_of_all = std::max(repeated(clients.cost, clients.path.senders.count), Duration(1));
   const auto useful = static_cast<std::uint64_t>(2 * open_for / cost_of_all) + 2;
@@ -202,6 +213,7 @@ std::vector<Clients> all_clients(const Deployment& deployment, const Group& repl
   for (const Group* group : deployment.estimate.groups_naming(deployment.roster, replicas))
     if (sends_requests(deployment, *group, replicas))
       if (const std::optional<Clients> clients = clients_of(deployment, *group, replicas)) all.push_back(*clients);
+
   const std::int64_t busy = peak_utilisation(all);
   for (Clients& clients : all) {
     const Duration loaded = loaded_latency(deployment, replicas, clients.idle_latency, busy);
@@ -225,6 +237,7 @@ Duration longest_queue(const std::vector<Clients>& all, Duration Clients::*cost)
       work = std::min(work + repeated(clients.*cost, offered), kLongestDuration);
       most = std::min(most + repeated(clients.*cost, clients.sessions), kLongestDuration);
     }
+
     longest = std::clamp(work - window, longest, most);
     if (longest == most) break;
   }
@@ -252,6 +265,7 @@ double in_seconds(Duration duration) {
 void add_open_loops(ClientLoad& load, std::vector<Clients> all, const Deployment& deployment, const Group& replicas) {
   if (replica_traits(replicas).every_replica_proposes)
     if (const std::optional<Clients> own = clients_of(deployment, replicas, replicas)) all.push_back(*own);
+
   double rate = 0, work = 0, bytes = 0;
   Duration idle{};
   for (const Clients& clients : all) {
@@ -265,6 +279,7 @@ void add_open_loops(ClientLoad& load, std::vector<Clients> all, const Deployment
     bytes += own * static_cast<double>(clients.mean.bytes);
     idle = std::max(idle, clients.idle_latency);
   }
+
   if (rate == 0) return;
   load.open_loop = true;
   load.utilisation = std::min(work, kUtilisationPercentMax / 100.0);
@@ -279,7 +294,8 @@ constexpr std::uint64_t kEmptyViewsPerBatchMin = 4, kEmptyViewsPerBatchMax = 12;
 /// A backlog drains if a batch can hold the arrivals of this many usual views.
 constexpr double kViewsPerDrainingBatch = 3;
 
-/// Slow start and relays add time that does not grow in proportion to the batch.
+/// Returns the time of a view without its batch. Slow start and relays add time that does not grow in proportion to the
+/// batch, so that part counts too.
 Duration empty_view(const ViewTime& view_time, MessageEstimate batch) {
   const Duration once = view_time({.bytes = batch.bytes});
   return std::max(view_time({}), once - (view_time({.bytes = 2 * batch.bytes}) - once));
@@ -314,8 +330,10 @@ std::uint64_t bytes_despite_limit(const PathEstimate& peers, double share, Durat
 void limit_batch_bytes(ByteCount& batch_bytes, std::uint64_t carried, const ClientLoad& load, Derivation& derivation) {
   if (carried >= batch_bytes.bytes) return;
   const std::uint64_t wanted = std::exchange(batch_bytes.bytes, carried);
+
   const std::uint64_t fitting = carried / std::max<std::uint64_t>(load.mean_request_bytes, 1);
   if (std::max(load.sessions, load.sessions_max) <= std::max<std::uint64_t>(fitting, 1)) return;
+
   derivation.note("batch_limited_by_fault", "batch_bytes",
                   fmt::format("is {} instead of {}, so that a batch arrives in time on links that are limited or "
                               "lossy during the whole run",
@@ -345,6 +363,7 @@ MessageEstimate ClientLoad::batch(std::uint64_t requests_max, const std::optiona
   const std::uint64_t requests = std::min(requests_max, sessions);
   const std::uint64_t for_load = bytes_max ? 0 : std::min(requests_max, per_round) * arrival_bytes;
   const std::uint64_t for_sessions = bytes_max ? 0 : std::min(requests * request_bytes, direct_bytes);
+
   return {.bytes = std::max({std::min(requests, fitting) * request_bytes, for_load, for_sessions}),
           .signatures = 1 + requests};
 }
@@ -359,6 +378,7 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
   const Duration queue = longest_queue(all, &Clients::cost);
   const Duration arrival_queue = longest_queue(all, &Clients::arrival_cost);
   add_open_loops(load, all, deployment, replicas);
+
   std::uint64_t closed_bytes = 0;
   for (const Clients& clients : all) {
     const MessageEstimate largest{.bytes = clients.path.senders.payload_bytes + kRequestOverheadBytes, .signatures = 1};
@@ -367,6 +387,7 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
       return local.fan_in(clients.mean, requests) + local.message(largest) - local.message(clients.mean);
     };
     const std::uint64_t sessions = clients.open_within(clients.latency + queue);
+
     load.request_bytes = std::max(load.request_bytes, largest.bytes);
     load.mean_request_bytes = std::max(load.mean_request_bytes, clients.mean.bytes);
     load.sessions += sessions;
@@ -374,15 +395,18 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
     const bool to_one = replica_traits(replicas).every_replica_proposes;
     load.request_broadcast =
         std::max(load.request_broadcast, to_one ? clients.path.message(largest) : clients.path.broadcast(largest));
+
     const std::uint64_t together = clients.open_loop ? clients.open_within(arrival_queue) : sessions;
     load.burst = std::min(load.burst + receiving(together), kLongestDuration);
     load.queue =
         std::min(load.queue + receiving(clients.open_loop ? together : clients.open_within(queue)), kLongestDuration);
+
     if (!clients.open_loop) {
       load.closed_sessions += sessions;
       closed_bytes += sessions * clients.mean.bytes;
       continue;
     }
+
     const Duration writing = disk_time(deployment, replicas, together * clients.mean.bytes);
     load.writing = std::min(load.writing + writing, kLongestDuration);
     // A leader that only collects votes keeps sending heartbeats while its disk is busy.
@@ -391,11 +415,14 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
                               : concurrent_votes(deployment, replicas, sessions) + writing;
     load.burst = std::min(load.burst + more, kLongestDuration);
   }
+
   load.sessions = std::max<std::uint64_t>(load.sessions, 1);
+
   if (const ReplicaTraits& traits = replica_traits(replicas);
       !traits.every_replica_proposes && traits.votes != VotePattern::to_leader)
     load.bulk = bulk_estimate(deployment.estimate, replicas);
   if (load.bulk) load.direct_bytes = load.bulk->least_bytes;
+
   load.slow_start_bytes = bytes_in_slow_start(deployment, replicas, closed_bytes);
   return load;
 }
@@ -403,6 +430,7 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
 ClientLoad load_for_timers(const Deployment& deployment, const Derivation& derivation) {
   ClientLoad load = client_load(deployment, deployment.group);
   if (!derivation.given(replica_traits(deployment.group).leader_timeout)) return load;
+
   load.burst = load.queue;
   load.direct_bytes = load.slow_start_bytes = 0;
   return load;
@@ -445,6 +473,7 @@ Duration longest_limited_backlog(const Deployment& deployment, const Group& repl
   const PathEstimate peers = deployment.estimate.between(replicas.agents, replicas.agents);
   const std::uint64_t copies = transmissions_per_request(deployment, replicas);
   std::vector<Clients> all = all_clients(deployment, replicas);
+
   for (Clients& clients : all) {
     const Duration unlimited = AgentsEstimate{.bandwidth = peers.bandwidth}.transmission(copies * clients.mean.bytes);
     clients.cost = std::chrono::duration_cast<Duration>(unlimited / peers.bandwidth_share.lasting);
@@ -463,16 +492,19 @@ void derive_request_limit(std::string_view option, std::uint32_t& limit, const D
   constexpr Duration kQuarterOfPlainTimeout = std::chrono::milliseconds(250);
   constexpr std::uint64_t kRequestsMax = 1'000'000;
   if (derivation.given(option)) return;
+
   const Group& replicas = deployment.group;
   const PathEstimate peers = deployment.estimate.between(replicas.agents, replicas.agents);
   Duration time =
       std::max(kQuarterOfPlainTimeout, repeated(idle_latency(deployment, replicas, peers), kEmptyViewsPerBatchMin));
   if (derivation.given(leader_timeout_option(deployment.estimate, replicas)))
     time = std::min(time, leader_timeout(deployment.estimate, replicas) / 2);
+
   // A replica verifies each request and signs its reply. A proposal carries at least its digest.
   const Duration cost = std::max(
       {peers.senders.verify + peers.senders.sign,
        peers.senders.transmission(sizeof(Digest) * transmissions_per_request(deployment, replicas)), Duration(1)});
+
   const std::uint64_t requests = std::min(static_cast<std::uint64_t>(time / cost) / concurrent, kRequestsMax);
   limit = std::max(limit, static_cast<std::uint32_t>(two_digits_down(requests)));
 }
@@ -493,6 +525,7 @@ std::uint64_t bytes_within(Bandwidth bandwidth, Duration time) {
 std::uint64_t bytes_despite_loss(const PathEstimate& path, double loss, Duration time) {
   constexpr double kSegmentsMax = 1e12;
   if (loss <= 0) return std::numeric_limits<std::uint64_t>::max();
+
   const double round_trip = 2 * in_seconds(path.typical), timeout = round_trip + in_seconds(kRetransmissionMarginMin);
   const double timeouts = std::min(1.0, 3 * std::sqrt(3 * loss / 8)) * loss * (1 + 32 * loss * loss);
   const double segments = in_seconds(time) / (round_trip * std::sqrt(2 * loss / 3) + timeout * timeouts);
@@ -508,11 +541,13 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
                         const std::optional<BulkEstimate>& bulk, std::uint64_t concurrent) {
   constexpr std::uint64_t kLargest = 1'000'000'000'000;
   if (batch_bytes || peers.bandwidth.bits_per_second == 0) return;
+
   const std::uint64_t copies = std::max<std::uint32_t>(peers.receivers.count, 2) - 1;
   std::uint64_t bytes = bytes_within(peers.bandwidth, time) / copies;
   // A batch that is not full can be just too small to be relayed. Derived timers allow twice the time for that.
   if (bulk && bulk->least_bytes <= bytes_within(bulk->direct.bandwidth, repeated(time, 2)) / copies)
     bytes = std::max(bytes, bytes_within(bulk->direct.bandwidth, time) / bulk->transmissions / concurrent);
+
   batch_bytes = ByteCount{two_digits_down(std::clamp<std::uint64_t>(bytes, 1, kLargest))};
 }
 
@@ -555,6 +590,7 @@ ViewBatches::ViewBatches(const ClientLoad& load, std::uint64_t requests_max, con
       usual_(load.batch(requests_max, bytes_max)),
       full_(usual_) {
   if (!load.open_loop) return;
+
   const double cost = load.utilisation / load.arrivals_per_s * static_cast<double>(concurrent);  // seconds per request
   const auto full_batch = [&](Duration empty) {
     const Duration time = std::clamp(kFullBatchTime, repeated(view_time_({}), kEmptyViewsPerBatchMin),
@@ -562,6 +598,7 @@ ViewBatches::ViewBatches(const ClientLoad& load, std::uint64_t requests_max, con
     return batch_of(cost > 0 ? std::round(in_seconds(time) / cost) : static_cast<double>(requests_max));
   };
   if (!bytes_max) full_ = full_batch(empty_view(view_time_, full_batch(view_time_({}))));
+
   usual_ = batch_of(usual_arrivals(load, view_time_, concurrent, [this](double count) { return batch_of(count); }));
   if (usual_.bytes > full_.bytes) usual_ = full_;
 }
@@ -573,12 +610,14 @@ MessageEstimate ViewBatches::least() const {
 Duration ViewBatches::leader_timeout(Duration start, Duration untimed) const {
   const Duration usual = repeated(start + view_time_(least()) - untimed, 2);
   if (!load_.open_loop || bytes_max_) return usual;
+
   // The requests of a full batch are waiting already. The estimate of its view assumes cold connections and one copy
   // too many, so it needs less of a margin than the leader's own work.
   const double requests = static_cast<double>(full_.bytes) / static_cast<double>(load_.arrival_bytes);
   const Duration work(std::llround(1e9 * requests * load_.utilisation / load_.arrivals_per_s));
   const Duration warm = std::min(work + view_time_({.signatures = full_.signatures}), full_view()) - untimed;
   const Duration cold = full_view() - untimed;
+
   // If batches stay far below a full one, they are the largest that the timeout has to cover.
   const double arrivals =
       usual_arrivals(load_, view_time_, concurrent_, [this](double count) { return batch_of(count); });
@@ -606,16 +645,19 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
   if (batch_bytes) return;
   conclave::derive_batch_bytes(batch_bytes, peers, time, load_.bulk, concurrent_);
   if (!batch_bytes) return;
+
   // After one late view, each leader would otherwise propose the whole backlog, which grows faster than its timeout.
   // A quorum includes connections below the mean rate, so the batch gets half of the time that the timeout leaves.
   const Duration spare = (view_max - view_time_({})) / 2;
   const std::uint64_t carried = bytes_despite_loss(peers, peers.segment_loss.lasting, spare);
   const std::uint64_t limited = std::min(carried, bytes_despite_limit(peers, peers.bandwidth_share.lasting,
                                                                       std::max(spare, time), load_.bulk, concurrent_));
+
   if (!load_.open_loop) {
     limit_batch_bytes(*batch_bytes, limited, load_, derivation);
     return note_capped_batch("batch", requests_max_, batch_bytes, load_, derivation);
   }
+
   std::optional<ByteCount> plain;
   conclave::derive_batch_bytes(plain, peers, plain_time, load_.bulk, concurrent_);
   // A batch that is larger than the load needs only delays the first results after a stall.
@@ -624,13 +666,16 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
       std::ranges::min(batch_of(kViewsPerDrainingBatch * usual), full_, {}, &MessageEstimate::bytes);
   const std::uint64_t least = std::min(batch_bytes->bytes, carried),
                       wanted = std::min(std::max({least, plain->bytes, draining.bytes}), carried);
+
   std::uint64_t bytes = wanted;
   while (bytes > least && view_time_({.bytes = bytes, .signatures = draining.signatures}) > view_max)
     bytes = std::max(least, two_digits_down(bytes - 1));
+
   // If loss has decided the size, the note compares it with the size without loss.
   batch_bytes = ByteCount{bytes < carried ? bytes : std::max({batch_bytes->bytes, plain->bytes, draining.bytes})};
   limit_batch_bytes(*batch_bytes, limited, load_, derivation);
   note_capped_batch("batch", requests_max_, batch_bytes, load_, derivation);
+
   if (bytes < std::min(draining.bytes, limited) && draining.bytes > load_.request_bytes)
     derivation.note("batch_limited_by_timeout", "batch_bytes",
                     fmt::format("is {} instead of {}, because a larger batch would not be ordered within the timeout "
@@ -647,6 +692,7 @@ void derive_resend(std::optional<Duration>& resend, Duration timeout, Duration u
                    const PathEstimate& peers) {
   constexpr Duration kPlainResend = std::chrono::milliseconds(500);
   if (resend) return;
+
   const Duration period =
       load.open_loop ? std::max(rounded_up(retransmission_period(usual_view)), kPlainResend) : kLongestDuration;
   resend = std::max({std::min(timeout / 2, period), peers.round_trip(), Duration(1)});

@@ -20,8 +20,8 @@ struct ClientLoad {
   std::uint64_t sessions = 1;
   /// The time until the slowest client's request has reached every replica.
   Duration request_broadcast{};
-  /// For one replica to receive and verify the requests that arrive together, latency excluded. Without an open loop
-  /// these are one of every session.
+  /// The time for one replica to receive and verify the requests that arrive together, without latency. Without an open
+  /// loop, one request of every session arrives at once.
   Duration burst{};
   /// The time for one replica to receive and verify the requests that queue at it without a fault.
   Duration queue{};
@@ -125,7 +125,7 @@ std::uint64_t client_count(const Deployment& deployment, const Group& replicas);
 
 /// The longest wait at the leader's busiest resource that open loops without `outstanding` cause, also in an overload.
 Duration longest_backlog(const Deployment& deployment, const Group& replicas);
-/// The same at its processor, where its timers wait too.
+/// The longest such wait at the leader's processor, where its timers wait too.
 Duration longest_processor_backlog(const Deployment& deployment, const Group& replicas);
 /// The longest such wait at the leader's link, if a permanent `bandwidth` fault limits it.
 Duration longest_limited_backlog(const Deployment& deployment, const Group& replicas);
@@ -141,7 +141,7 @@ inline constexpr EditionOption kReplicaEditionOptions[] = {{4, "derive_limits", 
 void derive_request_limit(std::string_view option, std::uint32_t& limit, const Deployment& deployment,
                           const Derivation& derivation, std::uint32_t concurrent = 1);
 
-/// The same path without latency, which leaves the time spent on links and processors.
+/// Returns the path without its latency, which leaves the time spent on links and processors.
 PathEstimate without_latency(PathEstimate path);
 
 /// The bytes that a link carries in this time; the maximum if bandwidth is unlimited.
@@ -153,14 +153,15 @@ std::uint64_t bytes_despite_loss(const PathEstimate& path, double loss, Duration
 
 /// Sets an absent `batch_bytes` to the size that a leader can send to all replicas in `time`.
 void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time);
-/// The same if a layer may relay large proposals. It is then at least the size of which the layer carries `concurrent`
-/// in that time.
+/// Sets an absent `batch_bytes` for a leader whose large proposals a layer may relay. The size is then at least that of
+/// which the layer carries `concurrent` proposals in `time`.
 void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                         const std::optional<BulkEstimate>& bulk, std::uint64_t concurrent = 1);
-/// The same without such a layer, if faults leave only `share` of the bandwidth. A note says if that can limit `load`.
+/// Sets an absent `batch_bytes` for links without such a layer, of whose bandwidth faults leave only `share`. A note
+/// says if that size can limit `load`.
 void derive_limited_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                                 double share, const ClientLoad& load, Derivation& derivation);
-/// The same if lossy connections carry only `despite_loss` bytes in time.
+/// Like derive_limited_batch_bytes(), if lossy connections also carry only `despite_loss` bytes in time.
 void derive_carried_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                                 double share, std::uint64_t despite_loss, const ClientLoad& load,
                                 Derivation& derivation);
@@ -189,7 +190,8 @@ void derive_timeout_max(Duration& timeout_max, Duration timeout, Derivation& der
 void note_capped_option(std::string_view option, std::uint64_t value, std::string_view limit, std::uint64_t allowed,
                         Derivation& derivation);
 
-/// The same for a limit on the requests in a batch, if the clients can offer more than a derived `batch_bytes` holds.
+/// Like note_capped_option() for a limit on the requests in a batch, if the clients can offer more than a derived
+/// `batch_bytes` holds.
 void note_capped_batch(std::string_view option, std::uint64_t requests, const std::optional<ByteCount>& batch_bytes,
                        const ClientLoad& load, Derivation& derivation);
 

@@ -1,4 +1,4 @@
-// Which groups the clients of consensus can address.
+// Declares the groups that the clients of consensus can address.
 
 #include "core/groups/addressed_groups.hpp"
 

@@ -1,4 +1,4 @@
-// For components that count the signed replies of a group of replicas against one threshold.
+// A check for components that count the signed replies of a group of replicas against one threshold.
 #pragma once
 
 #include <fmt/format.h>

@@ -34,6 +34,7 @@ inline void check_first_leader(std::optional<std::uint32_t> rank, const Deployme
   if (rank && deployment.group.stake)
     return diagnostics.error(key ? key->at : written.at, "the group's `stake` determines the order of leaders",
                              "remove `first_leader`");
+
   if (!rank || *rank < n || n == 0) return;
   diagnostics.error(key ? key->at : written.at, fmt::format("there is no replica of rank {}", *rank),
                     fmt::format("replicas count from 0: the last one has rank {}", n - 1));

@@ -1,5 +1,5 @@
-// A memo of a function of an object and of one argument more, for which nearly all who ask have the same value: equal
-// replicas that do the same to the same message. Others compute for themselves.
+// Caches a function of an object and of one further argument, which nearly all callers pass with the same value: equal
+// replicas that process the same message. A caller with another value computes the result itself.
 #pragma once
 
 #include <utility>

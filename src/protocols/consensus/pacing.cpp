@@ -36,6 +36,7 @@ constexpr std::uint64_t kLeaderTimePerRelayTime = 10;
 Bandwidth paced_bandwidth(Duration period, const Deployment& deployment, const Group& replicas) {
   const PathEstimate path = deployment.estimate.between(deployment.group.agents, replicas.agents);
   if (path.bandwidth_share.lasting >= 1) return path.bandwidth;
+
   const double bits_per_second = static_cast<double>(path.bandwidth.bits_per_second) * path.bandwidth_share.lasting;
   const Bandwidth limited{static_cast<std::uint64_t>(std::llround(bits_per_second))};
   const ClientLoad load = client_load(deployment, replicas);
@@ -54,6 +55,7 @@ void SendHistory::record(const View& view, const Outbox& out) {
   for (const Effect& effect : out.effects()) {
     const auto* send = std::get_if<Send>(&effect);
     if (!send) continue;
+
     if (std::exchange(link_is_idle, false)) sends_.clear();
     if (sends_.size() == 2 * kSendsKept) sends_.erase(sends_.begin(), sends_.begin() + kSendsKept);
     sends_.push_back({view.now, std::max(view.sent_until, view.now), *send});
@@ -67,9 +69,11 @@ bool SendHistory::queued(const View& view, AgentId peer, Time sent_at, Bandwidth
       if (is_recipient(sent->send.to, peer)) held -= std::min(held, sent->send.body->encode().wire_bytes());
     return held > 0;
   }
+
   // A message that is about to leave says nothing about a loss before it, and repeating it delays nothing.
   const Time soon = view.now + std::chrono::milliseconds(1);
   if (view.sent_until <= soon) return false;
+
   const auto last = std::find_if(sends_.rbegin(), sends_.rend(), [&](const Sent& sent) { return sent.at <= sent_at; });
   if (last == sends_.rend()) return false;
   std::uint64_t bytes = 0;
@@ -88,6 +92,7 @@ RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const D
   const ClientLoad load = client_load(deployment, replicas);
   sessions_ = load.sessions;
   sessions_max_ = std::max(load.sessions_max, load.sessions);
+
   // After a failover, each client retries about once a second until it knows the leader.
   const double retries_per_s = std::min(load.arrivals_per_s, static_cast<double>(client_count(deployment, replicas)));
   const double utilisation = retries_per_s * seconds(duplicate_cost(deployment, replicas)) * replicas_;
@@ -118,6 +123,7 @@ void RetransmitPacing::broadcast_again(const View& view, AgentRange peers, const
     if (!queued(view, peers.first, sent_at)) out.broadcast(peers, message);
     return;
   }
+
   std::vector<AgentId> receivers;
   for (const AgentId peer : peers)
     if (peer != view.self && !queued(view, peer, sent_at)) receivers.push_back(peer);
@@ -144,6 +150,7 @@ RelayBudget::RelayBudget(RetransmitMode mode, Duration burst, const Deployment& 
     const std::optional<ClientOptions> options = client_options_of(deployment.estimate, *clients);
     return options && (options->ask == Asked::nearest || options->ask == Asked::spread);
   };
+
   if (mode == RetransmitMode::paced &&
       std::ranges::none_of(deployment.estimate.groups_naming(deployment.roster, replicas), chooses_followers))
     interval_ = repeated(duplicate_cost(deployment, replicas), kLeaderTimePerRelayTime * (replicas.agents.count - 1));

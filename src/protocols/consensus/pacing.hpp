@@ -55,7 +55,8 @@ class ByteBudget {
   bool first_ = true;
 };
 
-/// `timeout` times `factor` for each failure, and at most kLongestDuration. Requires a factor of at least 1.
+/// Returns `timeout` multiplied by `factor` for each failure, but at most kLongestDuration. Requires a factor of at
+/// least 1.
 Duration grown_timeout(Duration timeout, Factor factor, std::uint64_t failures);
 /// The sum of the timeouts after 1 to `failures` failures, of which none exceeds `most`. It is at most
 /// kLongestDuration.
@@ -71,7 +72,8 @@ class SendHistory {
   bool queued(const View& view, AgentId peer, Time sent_at, Bandwidth link) const;
 
  private:
-  /// At least so many are kept. Under TCP, forgetting one only makes earlier ones count as queued for longer.
+  /// The minimum number of sends that are kept. Under TCP, forgetting one only makes earlier ones count as queued for
+  /// longer.
   static constexpr std::size_t kSendsKept = 64;
 
   struct Sent {
@@ -100,7 +102,7 @@ class RetransmitPacing {
   bool small(std::uint64_t bytes) const { return bytes <= small_bytes_; }
   /// True if the link needs more than half a period for its backlog and `more_bytes`.
   bool congested(const View& view, std::uint64_t more_bytes = 0) const;
-  /// The same for the messages to one peer, which under TCP also wait for their connection.
+  /// Like congested(), but for the messages to one peer, which under TCP also wait for their connection.
   bool congested_to(const View& view, AgentId peer) const { return paced_ && view.backlog_to(peer) > period_ / 2; }
   /// Notes the messages of a step for queued(). Call it at the end of every step.
   void record(const View& view, const Outbox& out) {
@@ -117,16 +119,16 @@ class RetransmitPacing {
   /// The wait after `attempts` unsuccessful retries that each cause `bytes` of traffic. It doubles with each attempt
   /// until retries take no more than 10% of the link.
   Duration backoff(std::uint64_t attempts, std::uint64_t bytes) const;
-  /// Whether the retry with this number, counted from 1, repeats a payload that is not essential to it. A payload above
+  /// True if the retry with this number, counted from 1, repeats a payload that is not essential to it. A payload above
   /// one packet goes only with the 1st, 2nd, 4th and so on.
   bool repeats(std::uint64_t attempt, std::uint64_t bytes) const {
     return fits_packet(bytes) || std::has_single_bit(attempt);
   }
   /// True if repeating this many bytes costs no additional packet.
   bool fits_packet(std::uint64_t bytes) const { return !paced_ || bytes <= kPacketBytes; }
-  /// Whether this replica passes on a request that all replicas may have. True for all if their copies take at most 10%
-  /// of the period; otherwise for a random share of them, at least two on average. Even fewer do if the
-  /// copies of many clients' retries would take more than 10% of the leader's processor.
+  /// True if this replica passes on a request that all replicas may have. All do if their copies take at most 10% of
+  /// the period; otherwise a random share of them does, at least two on average. Even fewer do if the copies of many
+  /// clients' retries would take more than 10% of the leader's processor.
   bool relays(const View& view, std::uint64_t request_bytes) const;
   /// Requests that the offered load keeps outstanding at once.
   std::uint64_t sessions() const { return sessions_; }
@@ -171,7 +173,7 @@ class RelayBudget {
 /// partition and deliver them all at once. Only the first of them is answered.
 class RecentAnswers {
  public:
-  /// `position` is how far the peer says that it has come.
+  /// Records an answer. `position` is the progress that the peer has reported.
   void note(const View& view, AgentId peer, std::uint64_t position, std::uint64_t bytes,
             const RetransmitPacing& pacing);
   /// True if the peer was given an answer for this position that left less than half a period ago.

@@ -1,4 +1,4 @@
-// What PBFT, HotStuff and Tendermint share when they have a disk. All three follow the same rules:
+// The helpers that PBFT, HotStuff and Tendermint share when they have a disk. All three follow the same rules:
 //
 //   - A signed statement leaves only when a record that prevents a conflicting one is durable.
 //   - A replica counts its own vote only when that vote is durable. So every certificate, and every decision, rests
@@ -45,9 +45,11 @@ void replay_without_output(const View& view, Outbox& out, const Replay& replay) 
   View diskless = view;
   diskless.disk = nullptr;
   Outbox effects;
+
   out.spend(view.crypto.take_spent());
   replay(diskless, effects);
   view.crypto.take_spent();
+
   for (const Effect& effect : effects.effects())
     if (const auto* emit = std::get_if<Emit>(&effect))
       dispatch<Voted, Decided, Executed, Checkpointed, StageConfigured, ChangeDecided>(

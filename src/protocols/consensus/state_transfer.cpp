@@ -42,10 +42,12 @@ StateTransfer::StateTransfer(const Settings& settings, const RetransmitPacing& p
       pacing_(pacing),
       fetch_timeout_(pacing.period()) {
   if (settings.state.bytes == 0) return;
+
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const std::uint64_t fitting = bytes_within(peers.bandwidth, pacing.period() / kChunksPerPeriod);
   chunk_bytes_ = std::min(settings.state.bytes, std::max(fitting, kStateChunkBytesMin));
   fetch_timeout_ += repeated(peers.message({.bytes = chunk_bytes_}), 2);
+
   // The receiver needs time to fetch the decisions, and the longer the transfer, the more there are.
   retention_ = repeated(fetch_timeout_, 10 + settings.state.bytes / chunk_bytes_ / kChunksPerPeriod);
 }
@@ -57,12 +59,14 @@ void StateTransfer::executed(std::uint64_t height, std::uint64_t view_number, co
   open_interval_.bytes += service.executed_bytes() - std::exchange(counted_bytes_, service.executed_bytes());
   const bool periodic = height % std::max(settings_.history / 2, 1U) == 0;
   if (!periodic && pacing_.transmission(open_interval_.bytes) < kReplayPerSnapshot) return;
+
   keep(share(StateSnapshot{.height = height,
                            .view = view_number,
                            .decision = decision,
                            .state = share(service.state()),
                            .changes = changes.empty() ? std::nullopt : std::optional(changes)}));
   if (periodic) stored_ = snapshots_.back();
+
   intervals_bytes_ += open_interval_.bytes;
   intervals_.push_back(std::exchange(open_interval_, {.after = height}));
   // Decisions that are no longer kept cannot be replayed at all.
@@ -110,6 +114,7 @@ void StateTransfer::on_query(AgentId from, const StateQuery& query, Outbox& out)
   StateOffer offer;
   for (const StateSnapshotPtr& snapshot : snapshots_)
     if (snapshot->height > query.above) offer.snapshots.push_back(snapshot->name());
+
   if (offer.snapshots.empty()) return;
   offered_[from] = snapshots_;
   out.send(from, share(std::move(offer)));
@@ -119,11 +124,13 @@ void StateTransfer::on_fetch(const View& view, AgentId from, std::uint64_t heigh
   const auto offered = offered_.find(from);
   if (offered == offered_.end() || offset > settings_.state.bytes) return;
   if (pacing_.congested_to(view, from) || answers_.covers(view, from, offset)) return;
+
   for (const StateSnapshotPtr& snapshot : offered->second) {
     if (snapshot->height != height) continue;
     const std::uint64_t left = settings_.state.bytes - offset;
     const auto bytes = static_cast<std::uint32_t>(std::min(left, chunk_bytes_));
     if (has_chunks()) retained_until_[height] = view.now + retention_;
+
     if (bytes < left) {
       out.send(from, share(StateChunk{.height = height, .offset = offset, .content = {bytes}}));
       return answers_.note(view, from, offset, bytes, pacing_);
@@ -133,7 +140,7 @@ void StateTransfer::on_fetch(const View& view, AgentId from, std::uint64_t heigh
   }
 }
 
-// The side of the replica that lacks it.
+// The side of the replica that lacks the state.
 
 StateSnapshotPtr StateTransfer::hear(const View& view, const Message& message, std::uint64_t height, Outbox& out) {
   StateSnapshotPtr verified;
@@ -172,6 +179,7 @@ void StateTransfer::on_offer(const View& view, AgentId from, const StateOffer& o
                              Outbox& out) {
   if (!search_ || offer.snapshots.size() > kSnapshotsKept) return;
   if (!search_->answered.add(view.peers.rank(from), view.peers.count)) return;
+
   std::optional<SnapshotName> best;
   for (const SnapshotName& name : std::set<SnapshotName>(offer.snapshots.begin(), offer.snapshots.end())) {
     search_->offers[name].push_back(from);
@@ -179,6 +187,7 @@ void StateTransfer::on_offer(const View& view, AgentId from, const StateOffer& o
     if (wanted_ && name.height != *wanted_) continue;
     if (name.height > height && includes_honest(search_->offered_by[name])) best = name;
   }
+
   if (!best || search_->chosen) return;
   search_->chosen = best;
   search_->next_source = search_->offers[*best].front() == busy_;
@@ -190,11 +199,13 @@ bool StateTransfer::includes_honest(const WeightedVotes& peers) const {
   return peers.weight() >= stake_.witness(settings_.f);
 }
 
-/// False if no snapshot is chosen, or if all peers that have offered it have been asked without progress.
+/// Asks the next source. Returns false if no snapshot is chosen, or if all peers that have offered it have been asked
+/// without progress.
 bool StateTransfer::fetch_next(Outbox& out) {
   if (!search_ || !search_->chosen) return false;
   const std::vector<AgentId>& peers = search_->offers[*search_->chosen];
   if (search_->fetches == peers.size()) return false;
+
   search_->fetches++;
   search_->source = peers[search_->next_source++ % peers.size()];
   search_->retries = 0;
@@ -217,6 +228,7 @@ void StateTransfer::on_chunk(AgentId from, const StateChunk& chunk, std::uint64_
   if (chunk.height != search_->chosen->height || chunk.offset != search_->received) return;
   // A Byzantine peer must not prolong the transfer with short or additional chunks.
   if (chunk.content.bytes != chunk_bytes_ || chunk.offset + chunk_bytes_ >= settings_.state.bytes) return;
+
   search_->received += chunk_bytes_;
   search_->fetches = 1;
   search_->retries = kChunkRetries + static_cast<std::uint32_t>(std::bit_width(search_->received / chunk_bytes_)) - 1;
@@ -233,6 +245,7 @@ StateSnapshotPtr StateTransfer::on_content(AgentId from, const StateSnapshotPtr&
     fetch_next(out);
     return nullptr;
   }
+
   search_.reset();
   out.cancel_timer(settings_.timer);
   if (!wanted_) restore(snapshot, out);
@@ -246,6 +259,7 @@ void StateTransfer::on_timer(const View& view, std::uint64_t height, Outbox& out
     search_->retries--;
     return fetch(out);
   }
+
   if (wanted && fetch_next(out)) return;
   if (search_->height == height && search_->queries < kStateQueriesMax)
     return query(view, height, search_->queries + 1, out);

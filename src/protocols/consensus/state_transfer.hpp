@@ -159,37 +159,37 @@ class StateTransfer {
   };
   StateTransfer(const Settings& settings, const RetransmitPacing& pacing, const Deployment& deployment);
 
-  /// To be called after each height has been executed. `changes` is as in StateSnapshot.
+  /// Call it after each height has been executed. `changes` is as in StateSnapshot.
   void executed(std::uint64_t height, std::uint64_t view_number, const Digest& decision, const Service& service,
                 const std::vector<std::uint64_t>& changes = {});
   /// The number of decisions up to `height` that the protocol must keep: `history`, or more during a transfer.
   std::uint64_t decisions_to_keep(Time now, std::uint64_t height);
   /// Tells a peer that the decisions that it asked for have been discarded.
   void refer(AgentId peer, Outbox& out) const;
-  /// The same for a peer that has executed `height`, but only if a snapshot would be faster than the decisions.
+  /// Refers a peer that has executed `height` to a snapshot, if that would be faster than the decisions.
   void refer_if_faster(AgentId peer, std::uint64_t height, Outbox& out) const;
   /// Handles a peer's message of state transfer and ignores others. `height` is the last one that this replica has
   /// executed. Returns a verified snapshot above it, which the caller must install, or nullptr.
   StateSnapshotPtr hear(const View& view, const Message& message, std::uint64_t height, Outbox& out);
   void on_timer(const View& view, std::uint64_t height, Outbox& out);
-  /// The timer is gone.
+  /// Ends the transfer, because a restart has lost its timer.
   void restart() { search_.reset(); }
   /// True from the choice of a snapshot until its transfer ends or is given up.
   bool receiving() const { return search_ && search_->chosen; }
 
-  // For a protocol that takes and proves its own checkpoints.
+  // The following functions serve a protocol that takes and proves its own checkpoints.
 
   /// True if the state is too large for one message.
   bool has_chunks() const { return chunk_bytes_ < settings_.state.bytes; }
   /// Offers this snapshot to peers from now on.
   void keep(StateSnapshotPtr snapshot);
   /// Looks for the snapshot at `wanted`, and prefers other sources to `busy`. hear() returns it without keeping it.
-  /// False if an earlier transfer goes on instead.
+  /// Returns false if an earlier transfer continues instead.
   bool seek(const View& view, std::uint64_t height, std::uint64_t wanted, AgentId busy, Outbox& out);
 
   /// The height of the latest snapshot for the disk; 0 if there is none.
   std::uint64_t snapshot_height() const { return stored_ ? stored_->height : 0; }
-  /// That snapshot as a StateContent for the disk. A replica's own snapshots are incremental, so only a
+  /// Returns the latest snapshot as a StateContent for the disk. A replica's own snapshots are incremental, so only a
   /// `transferred` one has the bytes of `state`. Requires a snapshot.
   RecordPtr stored_snapshot(bool transferred) const;
   /// Keeps a snapshot that was transferred or read from disk. The caller must install it.
@@ -244,7 +244,7 @@ class StateTransfer {
   Duration fetch_timeout_;
   /// How long the decisions after a snapshot are kept once a chunk of it has been sent.
   Duration retention_{};
-  /// Until when the decisions after a snapshot are kept, by the height of that snapshot.
+  /// The time until which the decisions after a snapshot are kept, by the height of that snapshot.
   std::map<std::uint64_t, Time> retained_until_;
   /// The latest snapshots, the lowest first.
   std::vector<StateSnapshotPtr> snapshots_;

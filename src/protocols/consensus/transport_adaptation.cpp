@@ -44,6 +44,7 @@ TransportAdaptation::TransportAdaptation(std::optional<ByteCount> batch_bytes, s
 
 void TransportAdaptation::record(const View& view, const Input& input, RetransmitPacing& pacing, Outbox& out) {
   if (!out.empty()) follow_transport(view, pacing, out);
+
   const auto* message = std::get_if<Message>(&input);
   if (!message || view.peers.contains(message->from) || !pacing.paced()) return;
   if (const auto* request = message->body->as<ClientRequest>()) on_request(view, message->from, request->number, out);
@@ -53,6 +54,7 @@ void TransportAdaptation::record(const View& view, const Input& input, Retransmi
 void TransportAdaptation::follow_transport(const View& view, RetransmitPacing& pacing, Outbox& out) {
   const TransportReading reading{reduced_link_rate(view), view.connections ? view.connections->excess_loss() : 0};
   if (reading.is_healthy() && !sizer_.follows_transport()) return;
+
   if (sizer_.observe(reading, std::ranges::any_of(out.effects(), reports_timeout)) &&
       sizer_.usual_bytes() != ByteBudget::kUnlimited)
     out.emit(BatchLimitChanged{.bytes = sizer_.bytes(), .usual_bytes = sizer_.usual_bytes(), .applied = adapts_});
@@ -62,11 +64,13 @@ void TransportAdaptation::follow_transport(const View& view, RetransmitPacing& p
 void TransportAdaptation::on_request(const View& view, AgentId client, std::uint64_t number, Outbox& out) {
   const Bandwidth rate = reduced_link_rate(view);
   if (rate.bits_per_second == 0 && hints_.is_idle()) return;
+
   const Group& clients = view.roster.group_of(client);
   // Any other protocol would receive a kind of message that it does not know.
   if (clients.protocol != ProtocolCatalog::built_in_name(kConsensusClientName)) return;
   const std::optional<AgentRange> block = hints_.on_request(view.now, clients.agents, client, number, rate);
   if (!block) return;
+
   std::vector<AgentId> receivers;
   for (const AgentId each : *block) receivers.push_back(each);
   out.multicast(std::move(receivers), share(CongestionHint{.bits_per_second = rate.bits_per_second}));

@@ -106,6 +106,7 @@ std::optional<ClientOptions> client_options_of(const NetworkEstimate& estimate, 
   const Value* options = estimate.options(group.name, ProtocolCatalog::built_in_name(kConsensusClientName));
   if (!options) return std::nullopt;
   if (!options->find(kProposalsOption)) return resolved_options<ClientOptions>(*options);
+
   Value others = Value::map();
   for (const Value::Entry& entry : options->entries)
     if (entry.key != kProposalsOption) others.entries.push_back(entry);
@@ -121,6 +122,7 @@ bool is_client_of(const NetworkEstimate& estimate, const Group& group, const Gro
 void check_client_options(const ClientOptions& options, const Deployment& deployment, const Value& written,
                           Diagnostics& diagnostics) {
   check_proposal_options(options, deployment, written, diagnostics);
+
   const Group* group = deployment.roster.find(options.replicas);
   const Value* key = written.find("replicas");
   if (!group) {

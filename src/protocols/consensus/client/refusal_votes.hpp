@@ -25,6 +25,7 @@ class RefusalVotes {
     Refused& request = place->second;
     const bool is_first = is_new || request.number != attempt.number;
     if (is_first) request = {.number = attempt.number};
+
     if (witnesses_.add(request.votes, replica, Digest::of(reason)) == ReplyQuorum::Tally::accepted)
       return Tally::accepted;
     return is_first ? Tally::first : Tally::pending;

@@ -54,11 +54,13 @@ std::vector<std::uint32_t> ReplicaChoice::several(std::uint64_t count) {
 void ReplicaChoice::avoid(std::uint32_t rank, Time now) {
   constexpr std::uint64_t kFirstWaitInRetries = 8;
   if (avoided_[rank] || avoided_.size() == 1) return;
+
   if (avoided_count_ + 1 == avoided_.size()) {  // the fault is probably not with single replicas
     avoided_.assign(avoided_.size(), false);
     avoided_count_ = 0;
     timeouts_.clear();
   }
+
   avoided_[rank] = true;
   avoided_count_++;
   Timeouts& timeouts = timeouts_[rank];

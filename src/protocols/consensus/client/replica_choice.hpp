@@ -25,7 +25,7 @@ class ReplicaChoice {
   std::uint32_t next();
   /// Like next(), but passes over replicas that have more requests than another. `open` counts them by rank.
   std::uint32_t least_loaded(const std::vector<std::uint32_t>& open);
-  /// True if the last choice was among several replicas, and still stands.
+  /// True if the last choice was among several replicas, and is still valid.
   bool takes_turns() const { return nearest_.size() > 1; }
   /// The ranks of the `count` nearest replicas that are not avoided, or of all of them, in ascending order.
   std::vector<std::uint32_t> several(std::uint64_t count);

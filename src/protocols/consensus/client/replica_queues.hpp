@@ -1,5 +1,5 @@
-// What a client knows of its requests at replicas that all propose. Each has its own queue, so the requests in a short
-// one overtake those in a long one, which shows no loss.
+// A client's knowledge of its requests at replicas that all propose. Each replica has its own queue, so the requests in
+// a short one overtake those in a long one, which shows no loss.
 #pragma once
 
 #include <algorithm>

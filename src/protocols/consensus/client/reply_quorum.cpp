@@ -26,9 +26,12 @@ ReplyQuorum::ReplyQuorum(const Stake& stake, std::shared_ptr<const MemberPlan> p
 ReplyQuorum::Tally ReplyQuorum::add(ReplyVotes& votes, std::uint32_t replica, const Digest& result) const {
   CONCLAVE_ASSERT(replica < stake_.members());
   if (!votes.replied.add(replica, stake_)) return Tally::pending;
+
   WeightedVotes& equal = votes.by_result[result];
   equal.add(replica, stake_);
   if (suffice(equal)) return Tally::accepted;
+
+  // The replies are split if the largest equal set cannot suffice even with all replicas that have not replied.
   std::uint64_t agreed = 0;
   for (const auto& [each, voters] : votes.by_result) agreed = std::max(agreed, voters.weight());
   return plan_ || agreed + stake_.total() - votes.replied.weight() >= witnesses_ ? Tally::pending : Tally::split;

@@ -14,7 +14,7 @@ struct RequestAttempt {
   std::uint64_t number = 0;
   std::uint64_t bytes = 0;
   Time issued_at{};
-  /// When the latest copy was sent.
+  /// The time at which the latest copy was sent.
   Time sent_at{};
   std::uint64_t retries = 0;
   /// The view whose leader has received the first copy.
@@ -28,7 +28,7 @@ struct RequestAttempt {
   }
 };
 
-/// What the routing knows about the latest copy of a request.
+/// The routing's knowledge about the latest copy of a request.
 struct CopyPosition {
   /// Only a replica that no longer leads has received the request.
   bool at_former_leader = false;

@@ -43,6 +43,7 @@ RetryDecision RetryPolicy::on_timeout(Time now, const RequestAttempt& attempt, C
   if (settings_.paced && !extends(open))
     storm_.on_overdue(now, now - attempt.issued_at, std::max<std::uint64_t>(settings_.sessions, open),
                       completed_at_.has_value());
+
   if (const std::optional<Time> until = queued_until(now, attempt, position, open))
     return {Action::wait, attempt.session, *until};
 
@@ -68,6 +69,7 @@ std::optional<Time> RetryPolicy::queued_until(Time now, const RequestAttempt& at
   const Duration age = now - attempt.sent_at;
   const Duration patience = std::max(
       {extends(open) ? backoff_.patience() : Duration::zero(), storm_.patience(age), hinted_patience(age, open)});
+
   if (may_be_queued && patience > std::max(settings_.retry, age)) return attempt.sent_at + patience;
   if (extends(open) && !is_stalled(now) && (may_be_queued || position.in_moving_queue))
     return *completed_at_ + settings_.retry;
@@ -97,9 +99,11 @@ Duration RetryPolicy::on_resent(const RequestAttempt& attempt, Duration link_tim
   CONCLAVE_ASSERT(attempt.retries > 0);
   const bool is_probe = probe_ == attempt.session;
   const Duration for_replicas = is_probe ? backoff_.after_probe() : backoff_.after_retry(attempt.retries, open);
+
   // Only the probe can find a new leader, and no other session retries beside it.
   if (is_probe && settings_.ask == Asked::leader)
     return std::max(for_replicas, backoff_.on_link(attempt.retries - 1, link_time));
+
   // Large requests back off even on a fast link, because a reliable layer below keeps every retry during a long fault
   // and sends it afterwards. During a stall, the requests of an open loop pile up, so their retries back off faster.
   const std::uint64_t periods =
@@ -119,12 +123,14 @@ std::vector<std::uint32_t> RetryPolicy::on_result(Time now, const RequestAttempt
       storm_.on_retried(now, attempt.session, {attempt.number, attempt.issued_at, attempt.sent_at, replied}, open,
                         round_bytes(attempt, 1, open) / reply_bytes);
   }
+
   if (is_stalled(now)) resumed_at_ = now;
   update_first_tries(now, attempt, open);
   backoff_.on_result(now - attempt.issued_at);
   completed_at_ = now;
   latest_completed_issue_ = std::max(latest_completed_issue_, attempt.issued_at);
   untested_before_ = attempt.retries > 0 ? attempt.sent_at : Time{};
+
   std::vector<std::uint32_t> woken(suspended_.begin(), suspended_.end());
   probe_.reset();
   suspended_.clear();
@@ -169,6 +175,7 @@ void RetryPolicy::update_first_tries(Time now, const RequestAttempt& completed, 
   while (!first_tries_.empty() &&
          now - first_tries_.front().completed_at > repeated(settings_.retry, kRetriesRemembered))
     first_tries_.pop_front();
+
   if (completed.retries > 0 || chooses_replicas() || !has_backlog(open)) return;
   while (!first_tries_.empty() && first_tries_.back().sent_at >= completed.sent_at) first_tries_.pop_back();
   first_tries_.push_back({completed.sent_at, now});

@@ -42,7 +42,7 @@ struct RetrySettings {
   bool only_leader_replies = false;
   Duration leader_timeout{};
 
-  // These describe all clients of the replicas together, as in ClientLoad.
+  // The following members describe all clients of the replicas together, as in ClientLoad.
   std::uint64_t clients = 1;
   std::uint64_t sessions = 1;
   bool open_loop = false;
@@ -130,13 +130,13 @@ class RetryPolicy {
   Duration permanent_copy_;
   RetryBackoff backoff_;
   RetryStormGuard storm_;
-  /// When the last result came.
+  /// The time of the last result.
   std::optional<Time> completed_at_;
-  /// When a result last ended a stall.
+  /// The time at which a result last ended a stall.
   Time resumed_at_{};
-  /// When the youngest of the completed requests was issued.
+  /// The time at which the youngest of the completed requests was issued.
   Time latest_completed_issue_{};
-  /// When the retry that brought the last result was sent, if no request has been issued since.
+  /// The sending time of the retry that brought the last result, if no request has been issued since.
   Time untested_before_{};
   /// The session that retries during a stall.
   std::optional<std::uint32_t> probe_;

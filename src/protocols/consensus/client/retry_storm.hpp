@@ -34,7 +34,7 @@ class RetryStormGuard {
   struct Retried {
     std::uint64_t number = 0;
     Time issued_at{};
-    /// When the last copy was sent.
+    /// The time at which the last copy was sent.
     Time sent_at{};
     /// The ranks of the replicas that have answered it.
     VoteSet replied;
@@ -69,6 +69,7 @@ class RetryStormGuard {
     if (found == last_retried_.end() || found->second.request.number != number) return;
     LastRetried& last = found->second;
     if (last.request.replied.add(replica, replicas_)) return;
+
     last.retry_delay = now - last.request.sent_at;
     // A Byzantine replica chooses this delay, so the latency of a result limits the patience.
     if (last.retry_delay > retry_ && last.is_exceeded_by(last.retry_delay))
@@ -80,6 +81,7 @@ class RetryStormGuard {
     last_retried_.erase(session);
     if (streak_ && (streak_->results /= 2) == 0) streak_.reset();
     if (patience_ == Duration::zero()) return;
+
     // The latencies of one round can differ widely. So the patience falls only after a whole wait without a slow
     // result, or after a result that has met no queue.
     const Duration wanted = repeated(latency, 2);
@@ -94,11 +96,13 @@ class RetryStormGuard {
     CONCLAVE_ASSERT(request.issued_at <= request.sent_at && request.sent_at <= now);
     const Duration latency = now - request.issued_at;
     const Duration round_cost = extend_streak(now, request.issued_at, sessions, replies_per_round);
+
     LastRetried& last = last_retried_.try_emplace(session, LastRetried{.shortest_latency = latency}).first->second;
     const bool has_grown = last.retry_delay > std::max(retry_, patience_) && last.is_exceeded_by(latency);
     const Duration ceiling = std::max(repeated(round_cost, kRoundCostsPerWait),
                                       has_grown ? repeated(last.retry_delay, kDelaysPerWait) : Duration::zero());
     raise_patience(now, std::min(repeated(latency, 2), ceiling));
+
     last = {.request = std::move(request), .shortest_latency = std::min(last.shortest_latency, latency)};
   }
 
@@ -146,6 +150,7 @@ class RetryStormGuard {
       streak_ = Streak{.began_at = now, .last_result_at = now};
       return Duration::zero();
     }
+
     streak_->results++;
     streak_->shortest_gap = std::min(streak_->shortest_gap, now - std::exchange(streak_->last_result_at, now));
     const bool lasts = issued_at >= streak_->began_at && std::min(streak_->results, sessions) >= kStreakLeast;
@@ -167,7 +172,7 @@ class RetryStormGuard {
   Duration longest_failover_;
   Duration limited_copy_;
   std::uint32_t replicas_;
-  /// It is zero, or else above `retry_`.
+  /// The wait before a retry during a storm. It is zero, or else above `retry_`.
   Duration patience_{};
   Time confirmed_at_{};
   std::optional<Streak> streak_;

@@ -18,6 +18,7 @@ Recipients RequestRouting::first_copy(RequestAttempt& attempt, Time plan_time, b
   attempt.view = view_;
   if (choice_) return choose_replica(attempt, plan_time);
   if (rules_.ask == Asked::all) return Recipients::range(rules_.replicas);
+
   auto leader = static_cast<std::uint32_t>((rules_.first_leader + view_) % rules_.replicas.count);
   if (rules_.plan && is_stalled) {
     const PlanStage stage = rules_.plan->due_at(plan_time);
@@ -49,6 +50,7 @@ std::optional<Recipients> RequestRouting::retry(RequestAttempt& attempt, Time pl
   const std::uint64_t count = fan_out(attempt);
   if (count == rules_.replicas.count) return std::nullopt;
   if (count == 1) return choose_replica(attempt, plan_time);
+
   std::vector<AgentId> receivers;
   for (const std::uint32_t replica : choice_->several(count)) receivers.push_back(rules_.replicas[replica]);
   return Recipients::list(std::move(receivers));

@@ -20,7 +20,7 @@ class RequestRouting {
     AgentRange replicas;
     Asked ask = Asked::leader;
     std::uint32_t first_leader = 0;
-    /// It is null unless the members change.
+    /// The plan of members, or null if the members are fixed.
     std::shared_ptr<const MemberPlan> plan{};
   };
 
@@ -33,9 +33,10 @@ class RequestRouting {
   Recipients first_copy(RequestAttempt& attempt, Time plan_time, bool is_stalled);
   /// The latest copy has timed out. The client avoids its replica for a while if it `suspects` that one.
   void leave_replica(RequestAttempt& attempt, Time now, bool suspects);
-  /// The most replicas that the next retry goes to. A client that chooses its replicas sends to 1, 4, 16 and so on.
+  /// The maximum number of replicas that the next retry goes to. A client that chooses its replicas sends to 1, 4, 16
+  /// and so on.
   std::uint64_t fan_out(const RequestAttempt& attempt) const;
-  /// The receivers of that retry, or nothing if it goes to all. Requires leave_replica().
+  /// The receivers of the next retry, or nothing if it goes to all. Requires leave_replica().
   std::optional<Recipients> retry(RequestAttempt& attempt, Time plan_time);
 
   /// The replica with this rank has sent any reply.

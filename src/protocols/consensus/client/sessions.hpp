@@ -1,4 +1,4 @@
-// The requests of one client: those that are open, each in a session of its own, and those that wait for a session.
+// The requests of one client: the open ones, each in a session of its own, and the ones that wait for a session.
 #pragma once
 
 #include <cstdint>
@@ -43,6 +43,7 @@ class ClientSessions {
       idle_.push_back(used());
       sessions_.emplace_back();
     }
+
     const std::uint32_t rank = idle_.back();
     CONCLAVE_ASSERT(!sessions_[rank]);
     sessions_[rank] = OpenRequest{.wanted = waiting_.front(), .attempt = {.session = rank}};
@@ -79,7 +80,8 @@ class ClientSessions {
   /// The workload's answers have been lost with the host.
   void on_restart() { asked_for_ = 0; }
 
-  /// Null if the session is idle or has never been used. The pointer is valid until open_next() or close().
+  /// Returns the session's request, or null if it is idle or has never been used. The pointer is valid until
+  /// open_next() or close().
   OpenRequest* find(std::uint32_t rank) { return rank < used() && sessions_[rank] ? &*sessions_[rank] : nullptr; }
   /// Requires an open session.
   OpenRequest& at(std::uint32_t rank) {

@@ -20,10 +20,11 @@ namespace conclave {
 
 namespace {
 
-/// Nothing unless the client chooses one replica for each request.
+/// Returns nothing unless the client chooses one replica for each request.
 std::optional<ReplicaChoice> choice_of_replicas(Asked ask, Duration retry, const Deployment& deployment,
                                                 AgentRange replicas) {
   if (ask != Asked::nearest && ask != Asked::spread) return std::nullopt;
+
   std::vector<Duration> distances(replicas.count);
   const NetworkEstimate& direct = direct_estimate(deployment.estimate);
   for (std::uint32_t rank = 0; ask == Asked::nearest && rank < replicas.count; rank++)
@@ -31,7 +32,7 @@ std::optional<ReplicaChoice> choice_of_replicas(Asked ask, Duration retry, const
   return ReplicaChoice(std::move(distances), deployment.group.agents.rank(deployment.self), retry);
 }
 
-/// How a client sends its reads; nothing if it sends them as writes.
+/// Returns the way in which a client sends its reads, or nothing if it sends them as writes.
 std::optional<ClientReads> reads_with(std::optional<ClientReads> given, const NetworkEstimate& estimate,
                                       const Group& replicas) {
   if (given) return given;
@@ -63,10 +64,12 @@ Duration request_latency(const Deployment& deployment, const Group& replicas, st
   const MessageEstimate request{.bytes = load.request_bytes, .signatures = 1};
   const MessageEstimate mean{.bytes = load.mean_request_bytes, .signatures = 1};
   const ReplicaTraits& traits = replica_traits(replicas);
+
   const std::uint64_t sessions = std::max<std::uint64_t>(load.closed_sessions, 1);
   const std::uint64_t copies = sessions * (traits.every_replica_proposes ? 1 : replicas.agents.count);
   const Duration proposals = std::max(peers.broadcast(mean, copies), peers.broadcast(request)) + load.burst;
   if (only_leader_replies(replicas)) return 2 * back.message(request) + proposals + peers.fan_in({.bytes = kVoteBytes});
+
   const std::uint64_t replies = std::min<std::uint64_t>(outstanding, sessions) * replicas.agents.count;
   const Duration voting = repeated(
       traits.votes == VotePattern::through_leader ? peers.fan_in(vote) + peers.broadcast(vote) : peers.all_to_all(vote),
@@ -155,10 +158,12 @@ void allow_for_limited_links(ClientOptions& options, const Deployment& deploymen
   const RetrySettings retries = retry_settings(options, deployment, replicas);
   const Duration cost = retries.limited_poll_cost();
   if (cost == Duration::zero()) return;
+
   const Duration backlog = longest_limited_backlog(deployment, replicas);
   const Duration queued = std::min(retry_for_backlog(backlog, retries.round_cost()), ClientOptions().retry);
   const Duration usual = options.retry;
   derivation.at_least("retry", options.retry, std::max(repeated(cost, RetrySettings::kLatenciesPerRetry), queued));
+
   if (options.retry == usual) return;
   derivation.note("retry_raised_by_fault", "retry",
                   fmt::format("is {} instead of {}, so that retries do not congest links that are limited "
@@ -167,7 +172,7 @@ void allow_for_limited_links(ClientOptions& options, const Deployment& deploymen
                   {{"value_ns", options.retry}, {"usual_ns", usual}});
 }
 
-/// Options of other groups that weaken this client's results or delay its requests.
+/// Warns about options of other groups that weaken this client's results or delay its requests.
 void warn_about_peers(const ClientOptions& options, const Deployment& deployment, Derivation& derivation) {
   const Group& replicas = *deployment.roster.find(options.replicas);
   const NetworkEstimate& estimate = deployment.estimate;
@@ -175,6 +180,7 @@ void warn_about_peers(const ClientOptions& options, const Deployment& deployment
       configured_option<std::string>(estimate, replicas, "proposals") == "digests")
     derivation.warn("ask", fmt::format("is `{}`, but `proposals: digests` needs `all`: replicas must fetch every block",
                                        ParamType<Asked>::write(*options.ask).text));
+
   if (options.quorum_replies ||
       reads_by_quorum(options.read_only, reads_with(options.reads, estimate, replicas), replicas))
     return;
@@ -211,12 +217,15 @@ ClientParts resolve_client(const ClientOptions& options, const Deployment& deplo
       .quorum_reads = reads_by_quorum(options.read_only, reads, replicas),
       .reports_queue = is_embedded && !options.closed_loop.value_or(false),
       .unpaced = !is_embedded && is_unpaced(offer_schedule(deployment.estimate, deployment.self))};
+
   const ReplyQuorum::Rules quorum{.f = options.f.value_or(most_liars(replicas)),
                                   .needs_quorum = options.quorum_replies || settings.quorum_reads,
                                   .trusts_replicas = tolerates_only_crashes(replicas)};
+
   const bool is_unbounded = !options.outstanding && is_open_loop(deployment, replicas);
   RetrySettings retries = retry_settings(options, deployment, replicas);
   if (is_unbounded && retries.paced) retries.usual_open = default_sessions(deployment, replicas);
+
   return {.settings = settings,
           .sessions = ClientSessions(is_unbounded ? kSessionsMax : options.outstanding.value_or(1)),
           .quorum = ReplyQuorum(Stake(replicas), replicas.plan, quorum),
@@ -233,10 +242,12 @@ void derive_client_options(ClientOptions& options, const Deployment& deployment,
   const Group& replicas = *deployment.roster.find(options.replicas);
   if (!options.outstanding && !is_open_loop(deployment, replicas)) options.outstanding = 1;
   const std::uint32_t open = options.outstanding ? *options.outstanding : default_sessions(deployment, replicas);
+
   const Duration latency = request_latency(deployment, replicas, open) + disk_latency(deployment, replicas) +
                            commit_pause(deployment.estimate, replicas);
   const ClientLoad load = client_load(deployment, replicas);
   const Duration loaded = std::max(latency, load.latency_under_open_loops);
+
   if (options.follow_failover == true && !derivation.given("retry")) {
     const Duration wanted =
         retry_for_failover(options.ask.value_or(usually_asked(replicas)), deployment.estimate, replicas);
@@ -246,8 +257,10 @@ void derive_client_options(ClientOptions& options, const Deployment& deployment,
     derivation.at_least("retry", options.retry, retry_among_many(load, deployment, replicas));
   }
   derivation.at_least("retry", options.retry, retransmission_period(loaded));
+
   if (!options.extend_retry) options.extend_retry = load.open_loop && !derivation.given("retry");
   allow_for_limited_links(options, deployment, derivation);
+
   if (const Duration every = deployment.estimate.of(deployment.group.agents).every;
       options.closed_loop == true && derivation.given("outstanding") && repeated(every, open) > 2 * latency)
     derivation.note("closed_loop", fmt::format("does not measure the peak throughput, because the workload offers "

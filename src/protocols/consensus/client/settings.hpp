@@ -42,7 +42,7 @@ struct ClientParts {
   RetrySettings retries;
   RetransmitPacing pacing;
   std::optional<ProposalList> proposals;
-  /// It is null unless the client accepts refusals.
+  /// The votes on refusals, or null unless the client accepts refusals.
   std::unique_ptr<RefusalVotes> refusals;
 };
 

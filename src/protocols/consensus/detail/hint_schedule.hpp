@@ -29,7 +29,7 @@ class HintSchedule {
   bool is_congested_ = false;
   /// The latest request of each session that has arrived over the reduced link, until the replica is congested.
   std::map<ClientSession, std::uint64_t> latest_numbers_;
-  /// When each block with a hint has last had one, by its first client.
+  /// The time of each block's last hint, by the block's first client.
   std::map<AgentId, Time> hinted_at_;
   /// The earliest time for the next hint, so that hints take at most a tenth of the link.
   Time next_hint_at_{};

@@ -28,7 +28,7 @@ struct HotStuffTestimony : RecordOf<HotStuffTestimony> {
   static constexpr std::string_view kName = "hotstuff_testimony";
   RecordPtr vote;
   std::shared_ptr<const HotStuffHeader> block;
-  std::shared_ptr<const HotStuffHeader> parent;  ///< missing for the genesis block
+  std::shared_ptr<const HotStuffHeader> parent;  ///< null for the genesis block
   static void fields(auto& self, auto& field) {
     field("vote", self.vote);
     field("block", self.block);
@@ -78,6 +78,7 @@ class HotStuffInvestigation final : public Investigation {
   void settle(std::uint64_t slot, const Digest& digest) override {
     const auto header = headers_.find({slot, digest});
     if (header == headers_.end()) return;
+
     settled_ = header->second->view;
     votes_.erase(votes_.begin(), votes_.lower_bound({settled_, kFirst}));
     certified_.erase(certified_.begin(), certified_.lower_bound(settled_));
@@ -86,11 +87,12 @@ class HotStuffInvestigation final : public Investigation {
 
   std::vector<Accused> accusations() override {
     std::map<AgentId, Accused> accused = caught_;
-    std::map<AgentId, HotStuffTestimonyPtr> locking;  // by voter: its vote with the highest lock so far
+    std::map<AgentId, HotStuffTestimonyPtr> locking;  // each voter's vote with the highest lock so far
     for (const auto& [place, vote] : votes_) {
       const AgentId voter = place.second;
       const HotStuffTestimonyPtr testimony = testimony_of(vote);
       if (!testimony) continue;
+
       HotStuffTestimonyPtr& binding = locking[voter];
       if (binding && testimony->denies(*binding))
         accused.try_emplace(
@@ -107,7 +109,8 @@ class HotStuffInvestigation final : public Investigation {
     RecordPtr evidence;  ///< the vote itself, or a certificate that holds it
   };
 
-  /// `statement` is a vote, or a certificate. False if it does not hold this replica's vote.
+  /// Records a replica's vote from `statement`, which is a vote or a certificate. Returns false if it does not hold
+  /// that vote.
   template <class Statement>
   bool note(AgentId voter, const Statement& statement, const RecordPtr& evidence) {
     if (statement.view < settled_ || !replicas().contains(voter) || !court().binds(statement, voter)) return false;
@@ -148,8 +151,8 @@ class HotStuffInvestigation final : public Investigation {
   }
 
   std::uint64_t settled_ = 0;                                ///< the view of the last block that all have decided
-  std::map<std::pair<std::uint64_t, AgentId>, Vote> votes_;  ///< by view and voter: the first one
-  std::map<std::uint64_t, std::set<BlockName>> certified_;   ///< by view: the blocks whose certificates were read
+  std::map<std::pair<std::uint64_t, AgentId>, Vote> votes_;  ///< the first vote, by view and voter
+  std::map<std::uint64_t, std::set<BlockName>> certified_;   ///< the blocks whose certificates were read, by view
   std::map<BlockName, std::shared_ptr<const HotStuffHeader>> headers_;
   std::map<AgentId, Accused> caught_;  ///< the replicas that voted twice in one view
 };

@@ -71,7 +71,8 @@ void HotStuff::derive(Options& options, const Deployment& deployment, Derivation
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
   if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
-  const std::uint32_t voters = deployment.group.stake ? n : n - options.f.value_or(most_faulty(n));  // at most
+
+  const std::uint32_t voters = deployment.group.stake ? n : n - options.f.value_or(most_faulty(n));  // an upper bound
   const std::uint64_t signatures = options.certificates == ProofForm::list ? voters : 1;
   const std::uint64_t certificate_bytes = 150 + n / 8 + signatures * sizeof(Signature);
   const auto proposal = [&](MessageEstimate block, const PathEstimate& path) {
@@ -80,14 +81,16 @@ void HotStuff::derive(Options& options, const Deployment& deployment, Derivation
     block.signatures += 2 * signatures;
     return load.proposing(path, block);
   };
-  const Duration syncs = repeated(peers.senders.sync, 2);  // of the first proposal, and of the votes
+  const Duration syncs = repeated(peers.senders.sync, 2);  // one for the first proposal, and one for the votes
   const Duration voting = peers.fan_in({.bytes = 120, .signatures = 1}) + syncs;
+
   // Under an open loop only the first view of a reign begins in slow start, so the others determine the batches.
   PathEstimate warm = peers;
   if (load.open_loop && options.reign > 1) warm.initial_window = 0;
   const auto first_view = [&](MessageEstimate batch) { return proposal(batch, peers) + voting; };
   ViewBatches batches(load, options.batch, options.batch_bytes,
                       [&](MessageEstimate batch) { return proposal(batch, warm) + voting; });
+
   // A view starts when the request arrives, or while the timeouts of the view before are still being processed.
   const Duration timeouts = without_latency(peers).all_to_all({.bytes = 2 * certificate_bytes, .signatures = 2});
   const Duration start = std::max(load.request_broadcast + load.burst, timeouts);
@@ -103,6 +106,7 @@ void HotStuff::derive(Options& options, const Deployment& deployment, Derivation
                       "in less time a leader cannot send its proposal and collect the votes");
   derive_resend(options.resend, options.timeout, first_view(batches.usual()), load, peers);
   note_capped_timeout(options.backoff, options.timeout_max, derivation);
+
   const Duration timeout = std::min(options.timeout, options.timeout_max);
   const Duration view_max =
       derivation.given("timeout") || derivation.given("timeout_max") ? longest_view(timeout, start) : timeout;

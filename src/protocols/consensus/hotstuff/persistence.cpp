@@ -33,8 +33,8 @@ namespace conclave {
 /// The variables of algorithm 4, and the certificate that started the current view.
 struct HotStuffStoredState : RecordOf<HotStuffStoredState> {
   static constexpr std::string_view kName = "hotstuff_stored_state";
-  std::shared_ptr<const HotStuffVote> vote;  ///< the latest, or null
-  std::uint64_t may_have_proposed = 0;       ///< up to this view
+  std::shared_ptr<const HotStuffVote> vote;  ///< the latest vote, or null
+  std::uint64_t may_have_proposed = 0;       ///< the last view in which the replica may have proposed
   BlockName locked;
   std::uint64_t locked_view = 0;
   BlockName committed;
@@ -80,6 +80,7 @@ void HotStuff::store_vote(const View& view, Outbox& out) {
   // Views that commit nothing would otherwise let the log grow without limit.
   constexpr std::size_t kRecordsPerBlock = 4;
   const std::size_t blocks = tree_.root().height - transfer_.snapshot_height() + tree_.size() + kStrayBlocksMax;
+
   const HotStuffVote& vote = *own_votes_.latest();
   if (leader(view, vote.view + 1) == view.self && !service_.batch(1, under_way(vote.block)).empty())
     reserved_ = std::max(reserved_, vote.view + 1);
@@ -115,14 +116,18 @@ void HotStuff::recover(const View& view, Outbox& out) {
     }
   });
   untold_ = 0;
+
   const std::vector<HotStuffBlockPtr> uncommitted = tree_.uncommitted();
   out.emit(LogRecovered{.sequence = uncommitted.empty() ? tree_.root().height : uncommitted.back()->height});
   Disk(view, out).barrier();
+
   // Only these blocks are known to be valid: a quorum, or this replica, has voted for them.
   for (const BlockName& tip : {high_->block, own_votes_.latest() ? own_votes_.latest()->block : BlockName{}})
     for (const HotStuffBlockPtr& block : tree_.path(tip))
       for (const ClientRequestPtr& request : block->batch->requests) service_.keep(request);
   update(view, *high_, view.peers[(view.peers.rank(view.self) + 1) % n_], out);
+
+  // The latest vote, and a proposal of this view, may not have left before the crash.
   if (!own_votes_.latest()) return;
   const HotStuffVote& vote = *own_votes_.latest();
   empty_view_ = vote.view + 1;
@@ -154,6 +159,7 @@ void HotStuff::restore_state(const View& view, const HotStuffStoredState& state,
   proposed_ = reserved_ = state.may_have_proposed;
   lock_.raise(state.locked, state.locked_view);
   if (state.committed.height > tree_.root().height) commit(view, state.committed, 0, out);
+
   if (state.high->view > high_->view) high_ = state.high;
   pacemaker_.enter(high_->view + 1, nullptr);
   if (state.after) pacemaker_.enter(pacemaker_.after_timeout(state.after->view), state.after);

@@ -31,6 +31,7 @@ bool HotStuff::has_proposal(std::uint64_t number) const {
 
 void HotStuff::resend(const View& view, Outbox& out) {
   if (timeout_said_) return;  // the view timer repeats the NEW-VIEW message instead
+
   const std::uint64_t number = pacemaker_.view();
   const bool voted = own_votes_.latest_is_in(number);
   const std::uint64_t wanted = voted ? number + 1 : number;
@@ -41,6 +42,7 @@ void HotStuff::resend(const View& view, Outbox& out) {
     if (voted) out.send(proposer, own_votes_.latest());
     out.send(proposer, share(HotStuffStatus{.view = wanted, .after = voted ? nullptr : pacemaker_.after()}));
   }
+
   // The interval grows with the timeout, which limits a view to 8 attempts.
   pacing_.set_timer({kResendTimer}, std::max({resend_ / 2, pacemaker_.patience() / 8, Duration(1)}), out);
 }
@@ -51,6 +53,7 @@ void HotStuff::on_status(const View& view, AgentId from, const HotStuffStatus& s
   if (pacing_.paced() && view.now < sent_proposal_.in_flight_until) return;
   if (pacing_.queued(view, from, sent_proposal_.sent_at)) return;
   if (recent_answers_.withholds(view, from, proposed_, pacing_)) return;
+
   out.send(from, sent_proposal_.message);
   recent_answers_.note(view, from, proposed_, sent_proposal_.bytes, pacing_);
 }

@@ -32,6 +32,7 @@ bool MysticetiBlock::well_formed(const Stake& stake) const {
     if (round == 0 || round > kMysticetiRoundMax || !std::ranges::is_sorted(parents, {}, round_and_author))
       return false;
     if (std::ranges::any_of(requests, [](const ClientRequestPtr& request) { return !request; })) return false;
+
     WeightedVotes previous;
     for (const MysticetiRef& parent : parents) {
       if (parent.round == 0 || parent.round >= round || parent.author >= stake.members()) return false;
@@ -61,7 +62,7 @@ std::uint64_t MysticetiBlock::bytes() const {
   return total;
 }
 
-/// A malformed block, or one with a request that its client has not signed.
+/// True for a malformed block, or one with a request that its client has not signed.
 bool MysticetiBlock::forbidden(AgentId signer, Court& court) const {
   const Group& group = court.roster().group_of(signer);
   if (author != group.agents.rank(signer) || !well_formed(Stake(group))) return true;

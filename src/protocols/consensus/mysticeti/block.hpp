@@ -61,17 +61,17 @@ struct MysticetiBlock : RecordOf<MysticetiBlock> {
   }
 
   MysticetiRef ref() const;
-  /// True if its parents are in order, are of earlier rounds and include a quorum of the previous round, and if no
-  /// request is null. `stake` must be that of the signer's group. The functions below require it.
+  /// True if the parents are in order, are of earlier rounds and include a quorum of the previous round, and if no
+  /// request is null. `stake` must be that of the signer's group. The functions below require a well-formed block.
   bool well_formed(const Stake& stake) const;
-  /// Its parents of one round.
+  /// Returns the block's parents of one round.
   std::span<const MysticetiRef> parents_in(std::uint64_t of_round) const;
-  /// Its parents of one round and author.
+  /// Returns the block's parents of one round and author.
   std::span<const MysticetiRef> parents_by(std::uint64_t of_round, std::uint32_t of_author) const;
-  /// Its approximate size on the wire.
+  /// The block's approximate size on the wire.
   std::uint64_t bytes() const;
 
-  /// Whether this agent may have signed one of its requests: a client, or its author, but no other validator.
+  /// True if this agent may have signed one of the block's requests: a client, or its author, but no other validator.
   bool may_carry(AgentId client, AgentRange validators) const {
     return !validators.contains(client) || validators.rank(client) == author;
   }

@@ -12,7 +12,7 @@ namespace conclave {
 
 namespace {
 
-/// It limits an answer where the bandwidth does not.
+/// This number limits an answer where the bandwidth does not.
 constexpr std::size_t kBlocksPerAnswerMax = 4096;
 /// A whole answer takes about a round. At 75% load, a quarter of that is spare.
 constexpr std::uint64_t kBackloggedAnswerDivisor = 4;
@@ -30,7 +30,7 @@ bool add_newer_blocks(const MysticetiDag& dag, const MysticetiFetch& fetch,
   return true;
 }
 
-/// Equal for a fetch and its repetitions.
+/// Returns a hash that is equal for a fetch and its repetitions.
 std::uint64_t subject_of(MysticetiFetch fetch) {
   fetch.asked_ns = 0;
   return hash64(fetch.encode().bytes, 0);
@@ -43,6 +43,7 @@ MysticetiBlockServer::Remainder MysticetiBlockServer::answer(const View& view, c
                                                              bool backlogged, Outbox& out) {
   const std::uint64_t request = subject_of(fetch);
   if (answers_.withholds(view, peer, request, pacing_)) return {};
+
   std::vector<const MysticetiDag::Vertex*> found;
   const bool ranges = fetch.above.size() == view.peers.count && fetch.below.size() == view.peers.count;
   bool kept = !ranges || add_newer_blocks(dag, fetch, found);
@@ -50,9 +51,11 @@ MysticetiBlockServer::Remainder MysticetiBlockServer::answer(const View& view, c
     kept = kept && ref.round > dag.discarded();
     if (const auto* vertex = ref.author < view.peers.count ? dag.find(ref) : nullptr) found.push_back(vertex);
   }
+
   // In the order of acceptance, every block can be accepted after those before it, wherever the answer is cut off.
   std::ranges::sort(found, {}, &MysticetiDag::Vertex::arrival);
   found.erase(std::unique(found.begin(), found.end()), found.end());
+
   MysticetiBlocks answer;
   answer.asked_ns = fetch.asked_ns;
   std::vector<MysticetiHeader> headers;
@@ -65,6 +68,7 @@ MysticetiBlockServer::Remainder MysticetiBlockServer::answer(const View& view, c
       remainder.discarded = true;
       continue;
     }
+
     const std::uint64_t bytes = whole ? block.bytes() : MysticetiHeader::bytes_of(block);
     answer.more = answer.more || answer.blocks.size() + headers.size() == kBlocksPerAnswerMax || !budget.take(bytes);
     if (answer.more) {
@@ -73,11 +77,14 @@ MysticetiBlockServer::Remainder MysticetiBlockServer::answer(const View& view, c
       whole ? answer.blocks.push_back(vertex->block) : headers.push_back(MysticetiHeader::of(block));
     }
   }
+
+  // The peer will ask for the rest of the gap, so these rounds must not be discarded meanwhile.
   if (ranges && kept && answer.more) {
     const Duration turn = repeated(pacing_.period(), kReplayPeriodsPerPeer * view.peers.count);
     const auto* oldest = std::ranges::min(found, {}, [](const auto* vertex) { return vertex->block->round; });
     replays_[peer] = {std::min(fetch.reached, oldest->block->round - 1), view.now + turn};
   }
+
   RecordPtr message = share(std::move(answer));
   if (!headers.empty()) message = share(MysticetiHeaders{.headers = std::move(headers), .body = message});
   out.send(peer, message);
@@ -92,6 +99,7 @@ void MysticetiBlockServer::repeat(const View& view, AgentId peer, const Mysticet
   const Duration crossing = round_trip_ + repeated(pacing_.transmission(block->bytes()), view.peers.count - 1);
   if (pacing_.paced() && view.now >= sent_at && view.now - sent_at < crossing) return;
   if (pacing_.queued(view, peer, sent_at) || repetitions_.withholds(view, peer, block->round, pacing_)) return;
+
   out.send(peer, block);
   repetitions_.note(view, peer, block->round, block->bytes(), pacing_);
 }

@@ -1,4 +1,4 @@
-// How a validator of Mysticeti answers peers that lack blocks, within the limits of consensus/pacing.hpp.
+// Answers the peers of a Mysticeti validator that lack blocks, within the limits of consensus/pacing.hpp.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@ class MysticetiBlockServer {
   MysticetiBlockServer(const RetransmitPacing& pacing, Duration round_trip)
       : pacing_(pacing), round_trip_(round_trip) {}
 
-  /// What a peer still lacks after an answer.
+  /// The blocks that a peer still lacks after an answer.
   struct Remainder {
     /// True if the peer needs blocks or operations that this validator does not keep.
     bool discarded = false;
@@ -30,7 +30,8 @@ class MysticetiBlockServer {
   /// Sends the validator's own latest block again, unless the first copy can still be under way.
   void repeat(const View& view, AgentId peer, const MysticetiBlockPtr& block, Time sent_at, Outbox& out);
 
-  /// The last round up to `wanted` that no replaying peer needs. Those more than `lag_max` before it are given up.
+  /// The last round up to `wanted` that no replaying peer needs. Peers more than `lag_max` rounds before `wanted` are
+  /// given up.
   std::uint64_t discardable(Time now, std::uint64_t wanted, std::uint64_t lag_max);
 
  private:

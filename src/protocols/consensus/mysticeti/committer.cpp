@@ -19,7 +19,7 @@ void MysticetiCommitter::Tally::add(std::size_t position, std::uint32_t author, 
   authors.add(author, stake);
 }
 
-// What a block says.
+// Votes and certificates in a block.
 
 /// The paper searches the history depth first. From the next round, that search can only end at a parent.
 std::span<const MysticetiRef> MysticetiCommitter::votes_of(const MysticetiBlock& block, std::uint64_t slot) const {
@@ -31,6 +31,7 @@ bool MysticetiCommitter::certifies(const MysticetiDag& dag, const MysticetiBlock
                                    const Candidate& candidate) const {
   const Stake& stake = schedule_.stake();
   if (candidate.votes.authors.weight() < stake.quorum()) return false;
+
   const std::span<const MysticetiDag::Vertex> voting_round = dag.round(block.round - 1);
   std::uint64_t weight = 0;
   std::uint32_t last_voter = stake.members();  // the blocks of one author are adjacent
@@ -62,6 +63,7 @@ std::uint64_t MysticetiCommitter::most_votes(std::uint64_t slot) const {
 void MysticetiCommitter::count(const MysticetiDag& dag, const MysticetiBlock& block) {
   const std::size_t position = dag.position(dag.round(block.round), block.ref());
   CONCLAVE_ASSERT(position < dag.round(block.round).size());
+
   bool decided = false;
   for (std::uint64_t back = 1; back < kWaveLength && back + dag.collected() < block.round; back++) {
     const std::uint64_t round = block.round - back;
@@ -70,6 +72,8 @@ void MysticetiCommitter::count(const MysticetiDag& dag, const MysticetiBlock& bl
       decided = decide_directly(slot) || decided;
     }
   }
+
+  // An anchor is a later slot, so the indirect rule goes from the latest slot backwards.
   if (!decided) return;
   for (auto slot = slots_.rbegin(); slot != slots_.rend() && slot->first >= next_slot_; ++slot)
     if (!slot->second.decision) decide_indirectly(dag, slot->first, slot->second);
@@ -108,7 +112,7 @@ bool MysticetiCommitter::decide_directly(std::uint64_t number) {
   return slot.decision.has_value();
 }
 
-/// nullptr unless the anchor is committed.
+/// Returns the block of the slot's anchor, or nullptr unless the anchor is committed.
 const MysticetiRef* MysticetiCommitter::anchor_of(std::uint64_t number) const {
   for (std::uint64_t later = schedule_.first_slot(schedule_.round_of(number) + kWaveLength);; later++) {
     const auto slot = slots_.find(later);
@@ -121,6 +125,7 @@ void MysticetiCommitter::decide_indirectly(const MysticetiDag& dag, std::uint64_
   const MysticetiRef* anchor = anchor_of(number);
   if (!anchor) return;
   CONCLAVE_ASSERT(!slot.decision && dag.find(*anchor));
+
   slot.decision = {number, std::nullopt, false};
   const std::uint64_t certifying_round = schedule_.round_of(number) + kWaveLength - 1;
   for (const std::size_t position : dag.ancestors_in(certifying_round, *dag.find(*anchor)->block))

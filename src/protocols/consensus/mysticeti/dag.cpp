@@ -93,6 +93,7 @@ std::vector<MysticetiRef> MysticetiDag::take_parents(std::uint64_t number, std::
     for (const Vertex& vertex : round(earlier))
       if (vertex.block && vertex.first_child_round >= number)
         parents.push_back({earlier, vertex.block->author, vertex.digest});
+
   covered_ = number - 1;
   std::ranges::stable_sort(parents, {}, [](const MysticetiRef& ref) { return std::tuple(ref.round, ref.author); });
   return parents;
@@ -104,6 +105,7 @@ std::vector<MysticetiBlockPtr> MysticetiDag::uncollected_blocks() const {
     for (const Vertex& vertex : round(number))
       if (vertex.block) vertices.push_back(&vertex);
   std::ranges::sort(vertices, {}, &Vertex::arrival);
+
   std::vector<MysticetiBlockPtr> blocks;
   blocks.reserve(vertices.size());
   for (const Vertex* vertex : vertices) blocks.push_back(vertex->block);
@@ -113,9 +115,11 @@ std::vector<MysticetiBlockPtr> MysticetiDag::uncollected_blocks() const {
 void MysticetiDag::add(const MysticetiBlockPtr& block) {
   const std::uint64_t number = block->round;
   CONCLAVE_ASSERT(number > collected_ && block->author < stake_.members());
+
   each_parent(*block, [number](const MysticetiRef&, Vertex& parent) {
     parent.first_child_round = std::min(parent.first_child_round, number);
   });
+
   while (highest() < number) rounds_.push_back({std::vector<Vertex>(stake_.members()), {}});
   Round& own = rounds_[number - discarded_ - 1];
   const bool first = own.authors.add(block->author, stake_);
@@ -124,6 +128,7 @@ void MysticetiDag::add(const MysticetiBlockPtr& block) {
   vertex.digest = block->ref().digest;
   vertex.block = block;
   vertex.arrival = ++arrivals_;
+
   covered_ = std::min(covered_, number - 1);
   latest_[block->author] = std::max(latest_[block->author], number);
   unordered_with_requests_ += !block->requests.empty();
@@ -156,6 +161,7 @@ std::vector<MysticetiBlockPtr> MysticetiDag::collect(std::uint64_t through) {
       if (vertex.block && !vertex.ordered && !vertex.block->requests.empty()) unordered.push_back(vertex.block);
   CONCLAVE_ASSERT(unordered_with_requests_ >= unordered.size());
   unordered_with_requests_ -= unordered.size();
+
   collected_ = std::max(collected_, through);
   if (collected_ > highest()) discard(collected_);
   return unordered;

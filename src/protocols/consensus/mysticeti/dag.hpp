@@ -25,7 +25,7 @@ class MysticetiDag {
     /// The position of the block in the order of acceptance, from 1.
     std::uint64_t arrival = 0;
     std::uint64_t first_child_round = std::numeric_limits<std::uint64_t>::max();
-    /// All its requests are executed after this slot. The maximum while that is unknown.
+    /// The slot after which all requests of the block are executed, or the maximum while that is unknown.
     std::uint64_t executed_in = std::numeric_limits<std::uint64_t>::max();
     bool ordered = false;
   };
@@ -49,7 +49,7 @@ class MysticetiDag {
   std::span<const Vertex> round(std::uint64_t number) const;
   /// The blocks of one round and author.
   std::vector<MysticetiBlockPtr> versions(std::uint64_t number, std::uint32_t author) const;
-  /// nullptr if it is not stored. Requires an author of the group.
+  /// Returns the block's vertex, or nullptr if it is not stored. Requires an author of the group.
   const Vertex* find(const MysticetiRef& ref) const;
   /// The position of a block in its round(), which never changes. Requires that it is stored.
   std::size_t position(std::span<const Vertex> vertices, const MysticetiRef& ref) const {
@@ -83,7 +83,7 @@ class MysticetiDag {
     std::vector<Vertex> vertices;
     WeightedVotes authors;
   };
-  /// The size of `vertices` if the block is not among them.
+  /// Returns the block's position, or the size of `vertices` if it is not among them.
   std::size_t search(std::span<const Vertex> vertices, const MysticetiRef& ref) const;
   Vertex& stored(const MysticetiRef& ref) {
     std::vector<Vertex>& vertices = rounds_[ref.round - discarded_ - 1].vertices;

@@ -63,12 +63,14 @@ void MysticetiFetcher::offer(const MysticetiDag& dag, const MysticetiBlockPtr& b
   received_[block->author] = std::max(received_[block->author], block->round);
   const std::size_t missing = dag.first_missing(*block);
   if (missing == block->parents.size()) return ready_.push_back(block);
+
   const MysticetiRef ref = block->ref();
   if (suspended_of_[block->author] >= suspended_max_ && !awaits(ref)) evict_oldest(block->author);
   if (!suspended_.emplace(ref, Suspended{block, missing, source}).second) return;
   suspended_of_[block->author]++;
   children_.emplace(block->parents[missing], ref);
   retries_for_suspended_ = kIdleRetriesMax;
+
   if (fetched) return make_due(ref);
   if (fetch_timer_set_) return young_.push_back(ref);
   delayed_.push_back(ref);
@@ -91,6 +93,7 @@ MysticetiBlockPtr MysticetiFetcher::take_ready(const MysticetiDag& dag) {
     const MysticetiRef parent = taken_->ref();
     while (const auto child = children_.extract(parent)) wait_or_release(dag, suspended_.find(child.mapped()));
   }
+
   taken_ = nullptr;
   while (!taken_ && !ready_.empty()) {
     if (ready_.back()->round > dag.collected()) taken_ = std::move(ready_.back());
@@ -107,6 +110,7 @@ void MysticetiFetcher::wait_or_release(const MysticetiDag& dag, SuspendedBlocks:
     children_.emplace(child.block->parents[child.missing], entry->first);
     return;
   }
+
   suspended_of_[entry->first.author]--;
   ready_.push_back(std::move(child.block));
   suspended_.erase(entry);
@@ -132,7 +136,7 @@ void MysticetiFetcher::collect(const MysticetiDag& dag) {
   for (auto* stage : {&due_, &served_}) stage->erase(stage->begin(), stage->lower_bound(first_kept));
 }
 
-// What is expected without a further query.
+// Blocks that are expected without a further query.
 
 bool MysticetiFetcher::Query::answered_by(std::uint32_t source, const MysticetiBlocks& answer) const {
   return source == peer && answer.asked_ns == fetch_stamp(sent_at);
@@ -205,6 +209,7 @@ void MysticetiFetcher::on_answer(const View& view, const MysticetiDag& dag, std:
     patience_ = std::clamp(std::max(repeated(took, 2), patience_ - patience_ / 4), pacing_.period(),
                            repeated(pacing_.period(), kQueryPeriodsMax));
   }
+
   if (gaps_query_ && gaps_query_->answered_by(source, answer)) gaps_query_.reset();
   if (!answer.more && snapshot_source_ == source) snapshot_source_.reset();
   if (answer.more && useful) {
@@ -220,16 +225,18 @@ void MysticetiFetcher::on_snapshot(const View& view, const MysticetiDag& dag, st
   fetch_newer(view, dag, source, out);
 }
 
-/// For each author, the first gap between the blocks that the validator has or expects.
+/// Adds, for each author, the first gap between the blocks that the validator has or expects.
 void MysticetiFetcher::add_ranges(const View& view, const MysticetiDag& dag, MysticetiFetch& fetch) const {
   for (std::uint32_t author = 0; author < n_; author++) {
     fetch.above.push_back(std::max(dag.latest(author), dag.collected()));
     fetch.below.push_back(streaming(view, author) ? streams_[author].round + 1 : 0);
   }
+
   const auto exclude = [&](const MysticetiRef& ref) {
     if (!fetch.spans(ref.round, ref.author)) return;
     (ref.round == fetch.above[ref.author] + 1 ? fetch.above : fetch.below)[ref.author] = ref.round;
   };
+
   for (const auto& [ref, child] : suspended_)
     if (!doubtful(child)) exclude(ref);
   for (const auto& [ref, query] : requested_)
@@ -254,6 +261,7 @@ void MysticetiFetcher::fetch_newer(const View& view, const MysticetiDag& dag, st
   if (paused_ || view.peers[source] == view.self) return;
   MysticetiFetch fetch{.reached = dag.highest()};
   add_ranges(view, dag, fetch);
+
   // Awaited parents are named too. They can lie in later gaps, or be further versions of an equivocator's blocks. A
   // name also tells the peer if the validator needs a block that has been discarded.
   for (const auto& [parent, child] : children_) {
@@ -264,6 +272,7 @@ void MysticetiFetcher::fetch_newer(const View& view, const MysticetiDag& dag, st
     if (doubtful(waiting) && waiting.source != source && (attempts_ == 0 || !has_trusted_descendant(child))) continue;
     if (!under_way(view, parent) && !requested(view, parent)) fetch.blocks.push_back(parent);
   }
+
   send(view, dag, source, std::move(fetch), out);
   gaps_query_ = new_query(view, source);
   newly_due_.reset();
@@ -271,11 +280,13 @@ void MysticetiFetcher::fetch_newer(const View& view, const MysticetiDag& dag, st
 
 void MysticetiFetcher::fetch_due(const View& view, const MysticetiDag& dag, Outbox& out) {
   if (paused_ || (gaps_query_ && gaps_query_->open(view.now))) return;
+
   const std::uint64_t near = dag.highest() + kRoundsFetchedByParents;
   const auto ahead = newly_due_ && newly_due_->round > near ? suspended_.find(*newly_due_) : suspended_.end();
   // Only a retry replaces an overdue query. Otherwise a peer that never answers could attract one after the other.
   if (ahead != suspended_.end() && !gaps_query_) fetch_newer(view, dag, ahead->second.source, out);
   if (gaps_query_ && gaps_query_->open(view.now)) return;
+
   newly_due_.reset();
   std::map<std::uint32_t, MysticetiFetch> fetches;
   for (; !due_.empty() && due_.begin()->round <= near; due_.erase(due_.begin())) {
@@ -285,6 +296,7 @@ void MysticetiFetcher::fetch_due(const View& view, const MysticetiDag& dag, Outb
     if (view.peers[child->second.source] != view.self)
       request_parents(view, dag, child->second, fetches[child->second.source]);
   }
+
   for (auto& [source, fetch] : fetches)
     if (!fetch.blocks.empty()) send(view, dag, source, std::move(fetch), out);
 }
@@ -299,6 +311,7 @@ void MysticetiFetcher::request_parents(const View& view, const MysticetiDag& dag
     // An author that has been asked for its own block may be withholding it, so a query to it holds no other back.
     if (requested(view, parent) && (requested_.at(parent).peer != parent.author || child.source == parent.author))
       continue;
+
     requested_.insert_or_assign(parent, new_query(view, child.source));
     fetch.blocks.push_back(parent);
   }
@@ -313,19 +326,23 @@ void MysticetiFetcher::on_stalled_peer() {
 void MysticetiFetcher::on_retry_timer(const View& view, const MysticetiDag& dag, std::uint64_t made, Outbox& out) {
   retry_timer_set_ = false;
   if (paused_) return;
+
   attempts_++;
   const bool left_to_tcp = pacing_.paced() && view.has_connections() && attempts_ <= kRetriesLeftToTcp &&
                            retries_after_restart_ == 0 && !gaps_query_;
   retries_for_suspended_ -= retries_for_suspended_ > 0;
   retries_after_restart_ -= retries_after_restart_ > 0;
+
   for (std::uint32_t peer = 0; peer < n_; peer++)
     if (view.peers[peer] != view.self && !pacing_.congested_to(view, view.peers[peer]))
       out.send(view.peers[peer], share(MysticetiStatus{.made = made, .received = received_[peer]}));
+
   std::erase_if(requested_, [&](const auto& entry) { return !pacing_.paced() || !entry.second.open(view.now); });
   due_.merge(served_);
   served_.clear();
   if (left_to_tcp) return fetch_due(view, dag, out);
   if (pacing_.paced() && gaps_query_ && gaps_query_->open(view.now)) return;
+
   // The sender of a block has its history, unless it is faulty. So it is asked alternately with the other peers.
   const std::uint32_t self = view.peers.rank(view.self);
   const std::uint32_t sender = suspended_.empty() ? self : suspended_.begin()->second.source;
@@ -345,6 +362,7 @@ void MysticetiFetcher::keep_retrying(bool busy, Outbox& out) {
   const bool wanted =
       n_ > 1 && (busy || retries_after_restart_ > 0 || (retries_for_suspended_ > 0 && !suspended_.empty()));
   const bool again = std::exchange(progressed_, false);
+
   if (wanted && (again || !retry_timer_set_)) {
     const std::uint64_t periods = pacing_.paced() ? std::clamp<std::uint64_t>(attempts_ / 2, 1, kRetryPeriodsMax) : 1;
     const Duration backoff = pacing_.backoff(attempts_, kMysticetiBlockOverheadBytes * n_);

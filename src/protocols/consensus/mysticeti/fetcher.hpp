@@ -1,4 +1,4 @@
-// How a validator of Mysticeti gets the blocks that it lacks. A block with a missing parent is suspended.
+// Fetches the blocks that a validator of Mysticeti lacks. A block with a missing parent is suspended.
 //
 //   after `fetch_delay`      its sender is asked for the missing parents; if the block is several rounds ahead, for
 //                            the gaps between the accepted and the suspended blocks
@@ -24,7 +24,7 @@ namespace conclave {
 
 class MysticetiFetcher {
  public:
-  /// The validator passes their expiry to on_fetch_timer() and on_retry_timer().
+  /// The validator passes the expiry of these timers to on_fetch_timer() and on_retry_timer().
   struct Timers {
     TimerKey fetch;
     TimerKey retry;
@@ -39,7 +39,7 @@ class MysticetiFetcher {
   /// True if a suspended block is known to need this one.
   bool awaits(const MysticetiRef& ref) const { return requested_.contains(ref) || children_.contains(ref); }
 
-  /// To be called for each block that comes from its author, outside an answer.
+  /// Call it for each block that comes from its author, outside an answer.
   void on_direct_block(const View& view, const MysticetiBlock& block);
   /// Takes a valid block above the collected rounds that is not in the DAG. `source` is the rank of its sender.
   void offer(const MysticetiDag& dag, const MysticetiBlockPtr& block, std::uint32_t source, bool fetched, Outbox& out);
@@ -47,10 +47,10 @@ class MysticetiFetcher {
   bool offer_again(const MysticetiRef& ref, std::uint32_t source, bool fetched);
   /// A block that the DAG can accept, or nullptr. The caller must add it before the next call.
   MysticetiBlockPtr take_ready(const MysticetiDag& dag);
-  /// To be called when the DAG has collected rounds.
+  /// Call it when the DAG has collected rounds.
   void collect(const MysticetiDag& dag);
 
-  /// To be called after the blocks of an answer. It is `useful` if the DAG has grown.
+  /// Call it after the blocks of an answer. The answer is `useful` if the DAG has grown.
   void on_answer(const View& view, const MysticetiDag& dag, std::uint32_t source, const MysticetiBlocks& answer,
                  bool useful, Outbox& out);
   /// Asks the peer that has sent a snapshot for the later blocks, which the others may have discarded.
@@ -62,16 +62,16 @@ class MysticetiFetcher {
   /// The author has signed two blocks of one round. Its blocks may name parents that do not exist, so those that only
   /// it has sent no longer decide what is fetched from other peers.
   void on_equivocation(std::uint32_t author) { equivocators_.insert(author); }
-  /// A peer cannot go on, perhaps for lack of this validator's next block.
+  /// A peer has stalled, perhaps for lack of this validator's next block.
   void on_stalled_peer();
   void on_fetch_timer(const View& view, const MysticetiDag& dag, Outbox& out);
   /// `made` is the round of the validator's latest block.
   void on_retry_timer(const View& view, const MysticetiDag& dag, std::uint64_t made, Outbox& out);
   /// Starts the retry period again.
   void on_progress();
-  /// Runs the retry timer while the validator is `busy` or may lack blocks. To be called at the end of each step.
+  /// Runs the retry timer while the validator is `busy` or may lack blocks. Call it at the end of each step.
   void keep_retrying(bool busy, Outbox& out);
-  /// The timers are gone, and the others may have gone on.
+  /// A restart has lost the timers, and the other validators may have advanced meanwhile.
   void restart();
 
  private:
@@ -85,7 +85,7 @@ class MysticetiFetcher {
     std::uint32_t peer;
     Time sent_at;
     Time overdue_at;
-    /// A clock can be set back.
+    /// A query from the future is not open, because a clock can be set back.
     bool open(Time now) const { return now >= sent_at && now < overdue_at; }
     bool answered_by(std::uint32_t source, const MysticetiBlocks& answer) const;
   };
@@ -123,7 +123,7 @@ class MysticetiFetcher {
   Timers timers_;
   Duration fetch_delay_;
   std::uint32_t n_;
-  /// The most suspended blocks of one author. Only awaited blocks can exceed it.
+  /// The maximum number of suspended blocks of one author. Only awaited blocks can exceed it.
   std::uint64_t suspended_max_;
   PeerRotation rotation_;
 

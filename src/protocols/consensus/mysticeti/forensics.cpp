@@ -1,4 +1,4 @@
-// What the transcripts of honest validators prove when Mysticeti has decided a slot in two ways.
+// Finds the culprits in the transcripts of honest validators after Mysticeti has decided a slot in two ways.
 //
 // The two decisions rest on two quorums of one round that contradict each other: of votes, or of certificates and of an
 // anchor's parents. Each validator in both has signed two blocks for that round.

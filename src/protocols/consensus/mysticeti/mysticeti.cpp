@@ -90,6 +90,7 @@ void Mysticeti::step(const View& view, const Input& input, Outbox& out) {
       [&](const Request& request) { on_transaction(view, request, out); },
       [&](const TimerFired& timer) { on_timer(view, static_cast<Timer>(timer.key.name), out); },
       [&](const WorkFinished& sync) { on_synced(view, sync, out); }, [&](const Restarted&) { on_restart(view, out); });
+
   while (try_new_block(view, out)) continue;
   fetcher_.set_paused(transfer_.receiving());
   fetcher_.keep_retrying(busy(), out);
@@ -103,6 +104,7 @@ void Mysticeti::hear(const View& view, const Message& message, Outbox& out) {
     admit_request(view, message.from, request, own_round_, context_, service_, accusations_, out);
     return;
   }
+
   const AgentId from = message.from;
   if (!validators_.contains(from)) return;
   const bool handled = dispatch<MysticetiBlock, MysticetiBlocks, MysticetiHeaders, MysticetiFetch, MysticetiHeaderFetch,
@@ -124,6 +126,7 @@ void Mysticeti::hear(const View& view, const Message& message, Outbox& out) {
                          },
                          [&](const MysticetiStatus& status) { on_status(view, from, status, out); },
                      });
+
   if (handled) return;
   if (const StateSnapshotPtr snapshot = transfer_.hear(view, message, height(), out)) {
     fetcher_.set_paused(false);
@@ -160,6 +163,7 @@ void Mysticeti::on_restart(const View& view, Outbox& out) {
 void Mysticeti::on_status(const View& view, AgentId from, const MysticetiStatus& status, Outbox& out) {
   if (status.received < own_round_ && !unsynced_) server_.repeat(view, from, own_, own_sent_at_, out);
   if (status.made > own_round_) fetcher_.on_stalled_peer();
+
   const std::uint64_t received = fetcher_.received(validators_.rank(from));
   if (!status.reply && status.made > std::max(received, dag_.collected()))
     out.send(from, share(MysticetiStatus{.made = own_round_, .received = received, .reply = true}));
@@ -193,9 +197,11 @@ void Mysticeti::on_block(const View& view, const MysticetiBlockPtr& block, Agent
   const AgentId author = validators_[block->author];
   if (!fetched && from == author) fetcher_.on_direct_block(view, *block);
   if (block->round <= dag_.collected()) return;
+
   const MysticetiRef ref = block->ref();
   if (dag_.find(ref) || fetcher_.offer_again(ref, validators_.rank(from), fetched)) return;
   if (!accusations_.verify(view, from, block, author, out) || !valid(view, block, out)) return;
+
   std::vector<MysticetiBlockPtr> versions = dag_.versions(block->round, block->author);
   fetcher_.add_versions(block->round, block->author, versions);
   if (!versions.empty() && author != view.self) {
@@ -203,19 +209,22 @@ void Mysticeti::on_block(const View& view, const MysticetiBlockPtr& block, Agent
     fetcher_.on_equivocation(block->author);
     if (versions.size() == 1) out.emit(DagEquivocationSeen{.round = block->round, .author = author});
   }
+
   if (versions.size() < kUnsolicitedVersionsMax || fetcher_.awaits(ref)) admit(view, block, from, fetched, out);
 }
 
-/// Requires the author's signature. All honest validators judge alike.
+/// Checks a block whose author's signature has been verified. All honest validators come to the same result.
 bool Mysticeti::valid(const View& view, const MysticetiBlockPtr& block, Outbox& out) {
   const AgentId author = validators_[block->author];
   const auto reject = [&](bool provable) {
     accusations_.accuse(author, Offence::invalid_proposal, block->round, block->slot, {block}, provable, out);
     return false;
   };
+
   if (!block->well_formed(schedule_.stake())) return reject(true);
   if (block->slot != schedule_.slot_led_by(block->author, block->round) || block->requests.size() > options_.batch)
     return reject(false);
+
   for (const ClientRequestPtr& request : block->requests) {
     if (!block->may_carry(request->client, validators_)) return reject(true);
     if (request->client == author) continue;  // a bundle, which the block's signature covers
@@ -253,10 +262,13 @@ void Mysticeti::accept(const View& view, const MysticetiBlockPtr& block) {
   dag_.add(block);
   if (block->header_only) dag_.mark_executed(block->ref(), height());
   committer_.count(dag_, *block);
-  if (block->author == self_ && block->round > own_round_ && !unsynced_) {  // made before it lost its state
+
+  // it made the block before it lost its state
+  if (block->author == self_ && block->round > own_round_ && !unsynced_) {
     own_ = block;
     own_round_ = block->round;
   }
+
   // A request in an old block is proposed again at once, because that block may never be ordered.
   if (block->round + 1 < own_round_) return;
   for (const ClientRequestPtr& request : block->requests)
@@ -276,6 +288,7 @@ void Mysticeti::output(const View& view, const MysticetiCommitter::Decision& dec
                        .digest = digest,
                        .group_first = validators_.first,
                        .voters = decision.certifiers.words()});
+
   out.emit(Decided{.view = round, .sequence = slot, .digest = digest});
   const auto blocks = decision.leader ? linearize(dag_, *decision.leader) : std::vector<MysticetiBlockPtr>();
   out.emit(DagLeaderDecided{.round = round,
@@ -284,6 +297,7 @@ void Mysticeti::output(const View& view, const MysticetiCommitter::Decision& dec
                             .committed = decision.leader.has_value(),
                             .direct = decision.direct,
                             .blocks = blocks.size()});
+
   Outbox replies;
   for (const MysticetiBlockPtr& block : blocks) {
     if (block->author == self_) lagging_ = false;
@@ -293,6 +307,7 @@ void Mysticeti::output(const View& view, const MysticetiCommitter::Decision& dec
   }
   put_unheld(view, replies, out);
   transactions_.complete(service_, out);
+
   transfer_.executed(slot, round, digest, service_);
   collect_garbage(view);
   if (view.disk && transfer_.snapshot_height() == slot) compact_log(view, false, out);
@@ -307,8 +322,10 @@ void Mysticeti::collect_garbage(const View& view) {
     if (block->author == self_) lagging_ = true;
     for (const ClientRequestPtr& request : block->requests) in_blocks_.erase({request->client, request->number});
   }
+
   committer_.collect(dag_.collected());
   fetcher_.collect(dag_);
+
   const std::uint64_t outdated =
       horizon(height() - std::min(height(), transfer_.decisions_to_keep(view.now, height())));
   dag_.discard(server_.discardable(view.now, outdated, options_.replay_lag_max()));
@@ -321,6 +338,7 @@ void Mysticeti::install(const View& view, const StateSnapshot& snapshot, Outbox&
   transactions_.complete(service_, out);
   committer_.skip_past(snapshot.height);
   fetcher_.on_installed(snapshot.height, schedule_.round_of(snapshot.height));
+
   collect_garbage(view);
   dag_.discard(dag_.collected());
   if (view.disk) compact_log(view, true, out);

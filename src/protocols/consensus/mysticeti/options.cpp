@@ -20,7 +20,7 @@ namespace conclave {
 
 namespace {
 
-/// It bounds the memory if a quorum shares a host.
+/// This limit bounds the memory if a quorum shares a host.
 constexpr std::uint32_t kDerivedGcDepthMax = 10'000;
 
 /// The shortest latency within which some validator hears from a quorum, and from at least one other validator.
@@ -34,6 +34,7 @@ Duration closest_quorum(const Deployment& deployment) {
       if (other != rank)
         others.emplace_back(deployment.estimate.latency(validators[other], validators[rank]), stake.weight(other));
     std::ranges::sort(others);
+
     std::uint64_t heard = stake.weight(rank);
     for (const auto& [latency, weight] : others)
       if (heard += weight; heard >= stake.quorum()) closest = std::min(closest, latency);
@@ -48,6 +49,7 @@ void derive_gc_depth(MysticetiOptions& options, const Deployment& deployment, Du
   if (!derivation.given("gc_depth"))
     options.gc_depth =
         static_cast<std::uint32_t>(std::clamp<std::uint64_t>(2 * rounds, options.gc_depth, kDerivedGcDepthMax));
+
   if (rounds <= options.gc_depth) return;
   derivation.note("shallow_garbage_collection", "gc_depth",
                   fmt::format("is {}, but a quorum can be {} rounds ahead of the slowest validator, whose blocks are "
@@ -105,6 +107,7 @@ void Mysticeti::check(const Options& options, const Deployment& deployment, cons
                       Diagnostics& diagnostics) {
   check_first_leader(options.first_leader, deployment, written, diagnostics);
   options.context.check(deployment, diagnostics);
+
   const std::uint32_t n = deployment.group.agents.count;
   if (options.leaders_per_round.value_or(0) <= n) return;
   const Value* key = written.find("leaders_per_round");
@@ -118,6 +121,7 @@ void Mysticeti::derive(Options& options, const Deployment& deployment, Derivatio
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
   if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
+
   const MessageEstimate empty{.bytes = kMysticetiBlockOverheadBytes + kMysticetiRefBytes * peers.senders.count,
                               .signatures = 1};
   const double validators = peers.senders.count;
@@ -125,10 +129,12 @@ void Mysticeti::derive(Options& options, const Deployment& deployment, Derivatio
     note_protocol_growth(derivation, "each round", peers.senders.count, bytes,
                          "Each block refers to the blocks of all validators: use fewer validators, or a protocol with "
                          "one proposer, such as `hotstuff`");
+
   // A block holds the arrivals of the previous round, so rounds grow until they carry the load.
   const Duration empty_round = peers.senders.sync + peers.all_to_all(empty);
   const std::int64_t percent = std::lround(100 * load.utilisation);
   const Duration growth = repeated(empty_round, static_cast<std::uint64_t>(percent)) / (100 - percent);
+
   // All validators send a transaction at once, and in the worst case one of them has all the requests of clients.
   const Duration exchange =
       without_latency(peers).all_to_all({.bytes = empty.bytes + peers.senders.payload_bytes, .signatures = 1});
@@ -138,12 +144,14 @@ void Mysticeti::derive(Options& options, const Deployment& deployment, Derivatio
   // A leader can enter a round one round after the others, and may have to fetch a parent first.
   derivation.at_least("timeout", options.timeout, repeated(round, 2) + peers.round_trip() + options.round_delay);
   derivation.at_least("resend", options.resend, repeated(round, 2) + options.round_delay);
+
   const Duration one_request = without_latency(peers).broadcast({.bytes = load.request_bytes, .signatures = 1});
-  // Beyond half of the capacity, the time that a lost block stops the group is dearer than a copy fetched in vain.
+  // Beyond half of the capacity, the time that a lost block stops the group costs more than a needless copy.
   const bool busy = load.utilisation > 0.5;
   const Duration overtaking =
       busy ? without_latency(peers).all_to_all(empty) + std::max(exchange, one_request) / 4 : exchange + one_request;
   derivation.at_least("fetch_delay", options.fetch_delay, overtaking + peers.worst / 4);
+
   // Everybody waits for a leader's large block and then has a large one too, so blocks are no larger than a load needs.
   const auto sending = [](const Options& timers) { return std::min(timers.timeout / 4, timers.resend / 2); };
   derive_limited_batch_bytes(options.batch_bytes, peers,
@@ -152,6 +160,7 @@ void Mysticeti::derive(Options& options, const Deployment& deployment, Derivatio
   note_capped_batch("batch", options.batch, options.batch_bytes, load, derivation);
   if (busy && options.batch_bytes && !derivation.given("batch_bytes"))  // only whole requests fill a block
     options.batch_bytes->bytes += load.arrival_bytes - 1 - (options.batch_bytes->bytes - 1) % load.arrival_bytes;
+
   derive_gc_depth(options, deployment, peers.round_trip() + exchange + one_request, derivation);
 }
 

@@ -20,9 +20,9 @@ namespace {
 
 struct MysticetiStoredBlocks : RecordOf<MysticetiStoredBlocks> {
   static constexpr std::string_view kName = "mysticeti_stored_blocks";
-  std::vector<MysticetiBlockPtr> accepted;  ///< in the order of acceptance
+  std::vector<MysticetiBlockPtr> accepted;  ///< the blocks in the order of acceptance
   MysticetiBlockPtr own;                    ///< the validator's latest block, if it has made one
-  std::vector<MysticetiBundle> bundles;     ///< of its own transactions
+  std::vector<MysticetiBundle> bundles;     ///< the bundles of the validator's own transactions
   static void fields(auto& self, auto& field) {
     field("accepted", self.accepted);
     field("own", self.own);
@@ -63,6 +63,7 @@ void Mysticeti::compact_log(const View& view, bool transferred, Outbox& out) {
   if (!transferred && dag_.collected() < compacted_round_ + options_.gc_depth) return;
   compacted_round_ = dag_.collected();
   unstored_.clear();
+
   MysticetiStoredBlocks stored{
       .accepted = dag_.uncollected_blocks(), .own = own_, .bundles = transactions_.open_bundles()};
   std::vector<RecordPtr> records{transfer_.stored_snapshot(transferred)};
@@ -110,6 +111,7 @@ void Mysticeti::recover(const View& view, Outbox& out) {
       }
     }
   });
+
   if (last_own && last_own->round >= own_round_) {
     own_ = last_own;
     own_round_ = last_own->round;

@@ -28,8 +28,10 @@ const MysticetiBundle* MysticetiTransactions::bundle(const View& view, ByteBudge
     return !idle(session) && !in_blocks.contains({view.self, session.bundle.request->number});
   };
   if (waiting_.empty() || std::ranges::any_of(sessions_, in_no_block)) return nullptr;
+
   const auto rank = static_cast<std::uint32_t>(std::ranges::find_if(sessions_, idle) - sessions_.begin());
   if (rank == kSessionsMax) return nullptr;
+
   MysticetiBundle fresh;
   std::uint32_t bytes = 0;
   for (; !waiting_.empty(); waiting_.pop_front()) {
@@ -38,6 +40,7 @@ const MysticetiBundle* MysticetiTransactions::bundle(const View& view, ByteBudge
     bytes += next.bytes;
     fresh.transactions.push_back(next.number);
   }
+
   // The workload's numbers also grow across a restart.
   const std::uint64_t number = ClientSession{view.self, rank}.number(fresh.transactions.back());
   fresh.request = view.crypto.sign(ClientRequest{.client = view.self, .number = number, .operation = {bytes}});

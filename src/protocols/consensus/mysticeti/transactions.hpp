@@ -1,8 +1,8 @@
 // The transactions of a validator's own `workload`, which reach it without a client or a network.
 //
-// Those that wait when it makes a block become one bundle: a request that the validator signs as its own client, and
-// that has the bytes of them all. Every validator executes a bundle as one request. A transaction is a unit of work
-// from its offer until its own validator has executed its bundle.
+// The transactions that wait when it makes a block become one bundle: a request that the validator signs as its own
+// client, and that has the bytes of them all. Every validator executes a bundle as one request. A transaction is a unit
+// of work from its offer until its own validator has executed its bundle.
 #pragma once
 
 #include <cstdint>
@@ -40,7 +40,8 @@ class MysticetiTransactions {
   void complete(const Service& service, Outbox& out);
 
   std::vector<MysticetiBundle> open_bundles() const;
-  /// Continues with a bundle from the disk. False if the service has executed it, or a later one of its session.
+  /// Continues with a bundle from the disk. Returns false if the service has executed it, or a later one of its
+  /// session.
   bool reopen(const MysticetiBundle& bundle, Service& service);
 
  private:

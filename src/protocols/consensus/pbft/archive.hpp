@@ -24,9 +24,11 @@ class PbftArchive {
     std::uint64_t floor = stable->sequence;
     for (const auto& [peer, reader] : readers_) floor = std::min(floor, reader.executed);
     floor = std::max(floor, stable->sequence - std::min(stable->sequence, kSlotsMax));
+
     batches_.erase(batches_.begin(), batches_.upper_bound(floor));
     for (auto entry = slots.upper_bound(floor); entry != slots.end() && entry->first <= stable->sequence; ++entry)
       if (const BatchPtr batch = entry->second.decided_batch()) batches_[entry->first] = batch;
+
     proofs_[stable->sequence] = stable;
     if (const auto later = proofs_.upper_bound(floor); later != proofs_.begin())
       proofs_.erase(proofs_.begin(), std::prev(later));

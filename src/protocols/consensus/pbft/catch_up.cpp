@@ -75,6 +75,7 @@ void Pbft::on_batches(const View& view, AgentId from, const PbftBatches& answer,
   const std::uint64_t before = log_.executed();
   for (const auto& content : answer.contents)
     if (content) on_content(view, *content, out);
+
   if (!catch_up_.awaits_batches_from(from)) return;
   if (log_.executed() == before) return retry_catch_up(view, false, out);
   catch_up_.note_batches(answer.contents.size(), checkpoints_.window());
@@ -104,6 +105,7 @@ void Pbft::on_batch_fetch(const View& view, AgentId from, const PbftBatchFetch& 
   if (fetch.missing.empty() || fetch.missing.size() > checkpoints_.window()) return;
   const std::uint64_t executed = fetch.missing.front().sequence - 1;
   reserve_slots(view, from, executed);
+
   PbftBatches answer;
   if (!batch_answers_.withholds(view, from, executed, pacing_)) {
     ByteBudget budget(pacing_.answer_bytes());

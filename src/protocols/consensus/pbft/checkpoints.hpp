@@ -30,7 +30,7 @@ class PbftCheckpoints {
   bool has_state(std::uint64_t sequence) const { return states_.contains(sequence); }
   void keep_state(std::uint64_t sequence, ServiceStatePtr state) { states_[sequence] = std::move(state); }
 
-  /// By sequence number, above the low watermark.
+  /// The votes for checkpoints above the low watermark, by sequence number.
   const Votes& votes() const { return votes_; }
   Ballots<PbftCheckpoint>& votes_for(std::uint64_t sequence) { return votes_[sequence]; }
 

@@ -28,6 +28,7 @@ void Pbft::keep_batch_of_left_view(const View& view, AgentId from, const PbftPre
   const std::uint64_t sequence = message.proposal->sequence;
   const bool follows = !view_.active() && log_.executed() > executed_at_view_change_ + kSlotsAgainMax;
   if (!follows || from != group_.primary(message.proposal->view)) return;
+
   PbftSlot* slot = slot_at(sequence);
   if (!slot || !slot->batches.empty()) return;
   slot->keep(message.batch);
@@ -53,6 +54,7 @@ void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& dec
   if (decisions.first > checkpoints_.high()) return;
   if (decisions.first + decisions.digests.size() <= log_.executed() + 1) return;
   if (!accusations_.verify(view, from, share(PbftDecisions(decisions)), from, out)) return;
+
   const std::uint64_t last_active_view = new_view_.full ? new_view_.full->view : 0;
   std::uint64_t first_without_batch = 0, learned = 0;
   for (std::size_t i = 0; i < decisions.digests.size(); i++) {
@@ -61,6 +63,7 @@ void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& dec
     PbftSlot* slot = slot_at(sequence);
     if (!slot || slot->decided) continue;
     if (slot->attestations.add(view.peers.rank(from), n_, digest) < honest_witness(f_)) continue;
+
     slot->decided = digest;
     learned++;
     proposer_.skip_to(sequence);
@@ -69,9 +72,11 @@ void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& dec
     Disk disk(view, out);
     disk.write(decided);
     disk.barrier();  // no certificate on its disk shows that it may have answered for this slot
+
     if (digest == null_batch()->digest()) slot->keep(null_batch());
     if (first_without_batch == 0 && !slot->find_batch(digest)) first_without_batch = sequence;
   }
+
   execute_in_order(view, out);
   if (learned == 0 || catch_up_.awaits_batches()) return;
   if (catch_up_.running() || view_.active()) return continue_catch_up(view, out);
