@@ -106,7 +106,11 @@ void RetransmitPacing::limit_rate(Bandwidth rate) {
 }
 
 void RetransmitPacing::set_timer(TimerKey key, Duration after, Outbox& out) const {
-  paced_ ? out.set_timer_after_send(key, after) : out.set_timer(key, after);
+  if (paced_) {
+    out.set_timer_after_send(key, after);
+  } else {
+    out.set_timer(key, after);
+  }
 }
 
 Duration RetransmitPacing::transmission(std::uint64_t bytes) const {

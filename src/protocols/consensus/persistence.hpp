@@ -26,14 +26,22 @@ inline bool restarts_from_disk(const View& view) {
 /// Emits the event of a statement together with the statement itself, when the writes before it are durable.
 template <class Kind>
 void emit_when_durable(const View& view, Kind event, Outbox& out) {
-  view.disk ? Disk(view, out).emit_held(share(std::move(event))) : out.emit(std::move(event));
+  if (view.disk) {
+    Disk(view, out).emit_held(share(std::move(event)));
+  } else {
+    out.emit(std::move(event));
+  }
 }
 
 /// Appends effects to `out`. Their messages do not wait for a barrier.
 inline void put_unheld(const View& view, const Outbox& effects, Outbox& out) {
   for (const Effect& effect : effects.effects()) {
     const auto* send = view.disk ? std::get_if<Send>(&effect) : nullptr;
-    send ? Disk(view, out).send_unheld(send->to, send->body) : out.put(effect);
+    if (send) {
+      Disk(view, out).send_unheld(send->to, send->body);
+    } else {
+      out.put(effect);
+    }
   }
 }
 

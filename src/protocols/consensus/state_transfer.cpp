@@ -145,19 +145,17 @@ void StateTransfer::on_fetch(const View& view, AgentId from, std::uint64_t heigh
 StateSnapshotPtr StateTransfer::hear(const View& view, const Message& message, std::uint64_t height, Outbox& out) {
   StateSnapshotPtr verified;
   const AgentId from = message.from;
-  dispatch<HistoryDiscarded, StateQuery, StateOffer, StateFetch, StateChunkFetch, StateChunk, StateContent>(
+  dispatch_to(
       *message.body,
-      Overload{
-          [&](const HistoryDiscarded& discarded) {
-            if (!search_ && discarded.height > height) query(view, height, 1, out);
-          },
-          [&](const StateQuery& asked) { on_query(from, asked, out); },
-          [&](const StateOffer& offer) { on_offer(view, from, offer, height, out); },
-          [&](const StateFetch& asked) { on_fetch(view, from, asked.height, 0, out); },
-          [&](const StateChunkFetch& asked) { on_fetch(view, from, asked.height, asked.offset, out); },
-          [&](const StateChunk& chunk) { on_chunk(from, chunk, height, out); },
-          [&](const StateContent& content) { verified = on_content(from, content.snapshot, height, out); },
-      });
+      [&](const HistoryDiscarded& discarded) {
+        if (!search_ && discarded.height > height) query(view, height, 1, out);
+      },
+      [&](const StateQuery& asked) { on_query(from, asked, out); },
+      [&](const StateOffer& offer) { on_offer(view, from, offer, height, out); },
+      [&](const StateFetch& asked) { on_fetch(view, from, asked.height, 0, out); },
+      [&](const StateChunkFetch& asked) { on_fetch(view, from, asked.height, asked.offset, out); },
+      [&](const StateChunk& chunk) { on_chunk(from, chunk, height, out); },
+      [&](const StateContent& content) { verified = on_content(from, content.snapshot, height, out); });
   return verified;
 }
 

@@ -59,19 +59,17 @@ class HotStuffInvestigation final : public Investigation {
   using Investigation::Investigation;
 
   void read(const RecordPtr& message) override {
-    dispatch<HotStuffVote, HotStuffProposal, HotStuffShortProposal, HotStuffNewView, HotStuffBlocks>(
-        *message, Overload{
-                      [&](const HotStuffVote& vote) { note(vote.signature.signer, vote, message); },
-                      [&](const HotStuffProposal& proposal) { read_block(proposal.block); },
-                      [&](const HotStuffShortProposal& proposal) {
-                        read_certificate(proposal.justify);
-                        if (proposal.justify) note_header(proposal.header());
-                      },
-                      [&](const HotStuffNewView& news) { read_certificate(news.high); },
-                      [&](const HotStuffBlocks& answer) {
-                        for (const HotStuffBlockPtr& block : answer.blocks) read_block(block);
-                      },
-                  });
+    dispatch_to(
+        *message, [&](const HotStuffVote& vote) { note(vote.signature.signer, vote, message); },
+        [&](const HotStuffProposal& proposal) { read_block(proposal.block); },
+        [&](const HotStuffShortProposal& proposal) {
+          read_certificate(proposal.justify);
+          if (proposal.justify) note_header(proposal.header());
+        },
+        [&](const HotStuffNewView& news) { read_certificate(news.high); },
+        [&](const HotStuffBlocks& answer) {
+          for (const HotStuffBlockPtr& block : answer.blocks) read_block(block);
+        });
   }
 
   /// Discards the evidence from earlier views, because no fork can begin before this block any more.

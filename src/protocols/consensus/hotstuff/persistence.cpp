@@ -84,15 +84,25 @@ void HotStuff::store_vote(const View& view, Outbox& out) {
   const HotStuffVote& vote = *own_votes_.latest();
   if (leader(view, vote.view + 1) == view.self && !service_.batch(1, under_way(vote.block)).empty())
     reserved_ = std::max(reserved_, vote.view + 1);
+
   Disk disk(view, out);
-  disk.records() > kRecordsPerBlock* blocks ? compact_log(view, false, out) : disk.write(stored_state());
+  const std::size_t records_max = kRecordsPerBlock * blocks;
+  if (disk.records() > records_max) {
+    compact_log(view, false, out);
+  } else {
+    disk.write(stored_state());
+  }
   disk.barrier();
 }
 
 /// `root` is the height of the last committed block before this commit.
 void HotStuff::store_commit(const View& view, std::uint64_t root, Outbox& out) {
   send_answers(view, out);
-  transfer_.snapshot_height() > root ? compact_log(view, false, out) : Disk(view, out).write(stored_state());
+  if (transfer_.snapshot_height() > root) {
+    compact_log(view, false, out);
+  } else {
+    Disk(view, out).write(stored_state());
+  }
 }
 
 void HotStuff::compact_log(const View& view, bool transferred, Outbox& out) const {

@@ -73,8 +73,10 @@ MysticetiBlockServer::Remainder MysticetiBlockServer::answer(const View& view, c
     answer.more = answer.more || answer.blocks.size() + headers.size() == kBlocksPerAnswerMax || !budget.take(bytes);
     if (answer.more) {
       remainder.bytes += whole ? bytes : 0;
+    } else if (whole) {
+      answer.blocks.push_back(vertex->block);
     } else {
-      whole ? answer.blocks.push_back(vertex->block) : headers.push_back(MysticetiHeader::of(block));
+      headers.push_back(MysticetiHeader::of(block));
     }
   }
 

@@ -68,7 +68,11 @@ void MysticetiCommitter::count(const MysticetiDag& dag, const MysticetiBlock& bl
   for (std::uint64_t back = 1; back < kWaveLength && back + dag.collected() < block.round; back++) {
     const std::uint64_t round = block.round - back;
     for (std::uint64_t slot = schedule_.first_slot(round); slot <= schedule_.last_slot(round); slot++) {
-      back == 1 ? count_vote(block, position, slot) : count_certificate(dag, block, position, slot);
+      if (back == 1) {
+        count_vote(block, position, slot);
+      } else {
+        count_certificate(dag, block, position, slot);
+      }
       decided = decide_directly(slot) || decided;
     }
   }

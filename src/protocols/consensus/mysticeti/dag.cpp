@@ -80,7 +80,11 @@ std::vector<std::size_t> MysticetiDag::ancestors_in(std::uint64_t number, const 
       const std::size_t at = position(vertices, parent);
       CONCLAVE_ASSERT(at < vertices.size());
       if (!seen.emplace(parent.round, at).second) continue;
-      parent.round == number ? positions.push_back(at) : open.push_back(vertices[at].block.get());
+      if (parent.round == number) {
+        positions.push_back(at);
+      } else {
+        open.push_back(vertices[at].block.get());
+      }
     }
   }
   return positions;

@@ -234,7 +234,8 @@ void MysticetiFetcher::add_ranges(const View& view, const MysticetiDag& dag, Mys
 
   const auto exclude = [&](const MysticetiRef& ref) {
     if (!fetch.spans(ref.round, ref.author)) return;
-    (ref.round == fetch.above[ref.author] + 1 ? fetch.above : fetch.below)[ref.author] = ref.round;
+    std::vector<std::uint64_t>& bounds = ref.round == fetch.above[ref.author] + 1 ? fetch.above : fetch.below;
+    bounds[ref.author] = ref.round;
   };
 
   for (const auto& [ref, child] : suspended_)

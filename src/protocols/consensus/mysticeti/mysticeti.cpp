@@ -107,25 +107,22 @@ void Mysticeti::hear(const View& view, const Message& message, Outbox& out) {
 
   const AgentId from = message.from;
   if (!validators_.contains(from)) return;
-  const bool handled = dispatch<MysticetiBlock, MysticetiBlocks, MysticetiHeaders, MysticetiFetch, MysticetiHeaderFetch,
-                                MysticetiStatus>(
-      *message.body, Overload{
-                         [&](const MysticetiBlock&) {
-                           on_block(view, std::static_pointer_cast<const MysticetiBlock>(message.body), from, false,
-                                    out);
-                         },
-                         [&](const MysticetiBlocks& answer) { on_blocks(view, from, {}, answer, out); },
-                         [&](const MysticetiHeaders& answer) {
-                           if (const auto* rest = answer.body ? answer.body->as<MysticetiBlocks>() : nullptr)
-                             on_blocks(view, from, answer.headers, *rest, out);
-                         },
-                         [&](const MysticetiFetch& fetch) { on_fetch(view, from, fetch, 0, out); },
-                         [&](const MysticetiHeaderFetch& asked) {
-                           if (const auto* fetch = asked.body ? asked.body->as<MysticetiFetch>() : nullptr)
-                             on_fetch(view, from, *fetch, asked.executed, out);
-                         },
-                         [&](const MysticetiStatus& status) { on_status(view, from, status, out); },
-                     });
+  const bool handled = dispatch_to(
+      *message.body,
+      [&](const MysticetiBlock&) {
+        on_block(view, std::static_pointer_cast<const MysticetiBlock>(message.body), from, false, out);
+      },
+      [&](const MysticetiBlocks& answer) { on_blocks(view, from, {}, answer, out); },
+      [&](const MysticetiHeaders& answer) {
+        if (const auto* rest = answer.body ? answer.body->as<MysticetiBlocks>() : nullptr)
+          on_blocks(view, from, answer.headers, *rest, out);
+      },
+      [&](const MysticetiFetch& fetch) { on_fetch(view, from, fetch, 0, out); },
+      [&](const MysticetiHeaderFetch& asked) {
+        if (const auto* fetch = asked.body ? asked.body->as<MysticetiFetch>() : nullptr)
+          on_fetch(view, from, *fetch, asked.executed, out);
+      },
+      [&](const MysticetiStatus& status) { on_status(view, from, status, out); });
 
   if (handled) return;
   if (const StateSnapshotPtr snapshot = transfer_.hear(view, message, height(), out)) {

@@ -45,7 +45,11 @@ void Pbft::start_catch_up(const View& view, Outbox& out) {
 void Pbft::continue_catch_up(const View& view, Outbox& out) {
   catch_up_.note_progress(view.now);
   if (!lacks_next_batch() && !lags_behind(heard_.reached())) return end_catch_up(out);
-  catch_up_.running() ? fetch_next(view, out) : start_catch_up(view, out);
+  if (catch_up_.running()) {
+    fetch_next(view, out);
+  } else {
+    start_catch_up(view, out);
+  }
 }
 
 void Pbft::retry_catch_up(const View& view, bool timed_out, Outbox& out) {
