@@ -1,8 +1,8 @@
-// What the transcripts of honest replicas prove when PBFT has decided two things for a slot.
+// Finds the culprits in the transcripts of honest replicas after PBFT has decided two values for a slot.
 //
-// In one view, two quorums have voted for the slot: who is in both has signed two digests. In different views, the
-// first decision rests on a quorum of commits and the later view on a quorum of VIEW-CHANGEs: who is in both has
-// concealed what it was prepared for. Commits with MACs prove nothing to others.
+// In one view, two quorums have voted for the slot, and a replica in both has signed two digests. In different views,
+// the first decision rests on a quorum of commits and the later view on a quorum of VIEW-CHANGEs. A replica in both has
+// concealed the value that it had prepared. Commits with MACs prove nothing to others.
 
 #include "words/consensus/forensics.hpp"
 
@@ -52,6 +52,7 @@ class PbftInvestigation final : public Investigation {
   std::vector<Accused> accusations() override {
     std::map<AgentId, Accused> accused;
     statements_.accuse(accused);
+
     for (const auto& [place, change] : changes_) {
       const AgentId signer = place.first;
       for (auto committed = commits_.lower_bound({signer, change->stable_sequence() + 1});
@@ -65,7 +66,7 @@ class PbftInvestigation final : public Investigation {
   }
 
  private:
-  /// False if it is not signed by a replica.
+  /// Records a statement. Returns false if no replica has signed it.
   template <class Statement>
   bool note(AgentId signer, const Statement& statement, const RecordPtr& evidence) {
     if (!replicas().contains(signer) || !court().binds(*evidence, signer)) return false;
@@ -82,6 +83,7 @@ class PbftInvestigation final : public Investigation {
     if (changes_.contains({change->signature.signer, change->view}) ||
         !court().binds(*change, change->signature.signer))
       return;
+
     changes_.emplace(std::pair(change->signature.signer, change->view), change);
     for (const PbftPreparedPtr& prepared : change->prepared)
       for (const AgentId replica : replicas())
@@ -89,8 +91,10 @@ class PbftInvestigation final : public Investigation {
   }
 
   Statements statements_;
-  std::map<std::pair<AgentId, std::uint64_t>, std::map<std::uint64_t, RecordPtr>> commits_;  ///< by slot, then view
-  std::map<std::pair<AgentId, std::uint64_t>, PbftViewChangePtr> changes_;                   ///< by signer and view
+  /// The commits of each signer and slot, by view.
+  std::map<std::pair<AgentId, std::uint64_t>, std::map<std::uint64_t, RecordPtr>> commits_;
+  /// The view change of each signer and view.
+  std::map<std::pair<AgentId, std::uint64_t>, PbftViewChangePtr> changes_;
 };
 
 const bool declared =

@@ -66,6 +66,7 @@ void Pbft::check(const Options& options, const Deployment& deployment, const Val
   check_resilience(options.f, deployment, written, diagnostics);
   check_first_leader(options.first_leader, deployment, written, diagnostics);
   options.context.check(deployment, diagnostics);
+
   const auto where = [&](std::string_view name) {
     const Value* key = written.find(name);
     return key ? key->at : written.at;
@@ -99,11 +100,13 @@ void note_large_view_change(const Pbft::Options& options, const Deployment& depl
   const AgentRange replicas = deployment.group.agents;
   const bool is_full = options.new_view != NewViewForm::digests;
   if (!is_full && options.certificates != ProofForm::list) return;
+
   const std::uint32_t n = replicas.count, quorum = byzantine_quorum(n, options.f.value_or(most_faulty(n)));
   const auto has_fault = [&](AgentId replica) { return !deployment.roster.planned_faults(replica).empty(); };
   std::uint32_t faulty = 0;
   for (const AgentId replica : replicas) faulty += has_fault(replica);
   const bool replicas_cause_it = has_fault(replicas[options.first_leader.value_or(0)]) || n - faulty < quorum;
+
   const PbftViewChangeCost cost = view_change_with_full_log(options, deployment, quorum);
   const auto each = static_cast<double>(cost.change.bytes);
   if (const double bytes = each * n * (n + (is_full ? quorum : 0)); bytes >= kExpensiveViewChangeBytes)
@@ -121,6 +124,7 @@ bool warn_of_slow_view_change(const Pbft::Options& options, const Deployment& de
   const PbftViewChangeCost cost = view_change_with_full_log(options, deployment, quorum);
   const Duration needed = cost.new_view(peers, quorum, options.new_view == NewViewForm::digests) / 2;
   if (options.view_timeout >= needed || ordering >= needed) return false;
+
   derivation.warn("timer_too_short", "view_timeout",
                   fmt::format("is {}, but a view change with {} slots in the log needs at least {}. Set "
                               "`extend_view_timeout: true`, or shorten the messages with `certificates: combined` and "
@@ -137,6 +141,7 @@ void derive_pbft_limits(Pbft::Options& options, const Deployment& deployment, co
   const std::uint64_t signatures = options.commits == CommitProof::macs ? 0 : 1;
   const Duration voting = without_latency(peers).all_to_all({.bytes = 120, .signatures = 1}) +
                           without_latency(peers).all_to_all({.bytes = 120, .signatures = signatures});
+
   if (!derivation.given("pipeline") && voting > Duration::zero())
     options.pipeline = static_cast<std::uint32_t>(std::clamp<std::int64_t>(1 + waiting / voting, 2, options.pipeline));
   derive_request_limit("batch", options.batch, deployment, derivation, options.pipeline);
@@ -160,6 +165,7 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
   const ClientLoad load = load_for_timers(deployment, derivation);
   note_capped_option("pipeline", options.pipeline, "window", options.window, derivation);
   if (options.derive_limits == true) derive_pbft_limits(options, deployment, derivation);
+
   const Duration prepares = peers.all_to_all({.bytes = 120, .signatures = 1});
   const std::uint32_t n = deployment.group.agents.count;
   const Duration commits = options.commits == CommitProof::macs
@@ -178,13 +184,16 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
   if (options.derive_limits == true)
     derivation.at_least("view_timeout", options.view_timeout,
                         retransmission_period(longest_processor_backlog(deployment, deployment.group)));
+
   if (!options.extend_view_timeout) options.extend_view_timeout = !derivation.given("view_timeout");
   note_large_view_change(options, deployment, derivation);
+
   const Duration least = load.burst + slot_with(load.batch(options.batch, options.batch_bytes));
   const Duration ordering = with_derived_batch(options.batch_delay + least, load, options.batch_bytes);
   if (*options.extend_view_timeout || !warn_of_slow_view_change(options, deployment, ordering, derivation))
     derivation.at_least("view_timeout", options.view_timeout, {}, ordering,
                         "backups would start a view change before a batch can be ordered");
+
   batches.derive_batch_bytes(options.batch_bytes, peers, std::min(options.resend / 2, options.view_timeout / 8),
                              Options().resend / 2, longest_view(options.view_timeout, options.batch_delay + load.burst),
                              derivation);

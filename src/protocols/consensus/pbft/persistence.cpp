@@ -65,6 +65,7 @@ void Pbft::compact_log(const View& view, bool transferred, Outbox& out) {
         PbftState{.stable = checkpoints_.stable(), .state = checkpoints_.stable_state(), .content = {state_bytes}}));
   if (new_view_.shortened) records.push_back(new_view_.shortened);
   if (new_view_.full) records.push_back(new_view_.full);
+
   for (const auto& [sequence, slot] : log_.slots()) {
     for (const BatchPtr& batch : slot.batches)
       records.push_back(share(PbftContent{.sequence = sequence, .batch = batch}));
@@ -74,6 +75,7 @@ void Pbft::compact_log(const View& view, bool transferred, Outbox& out) {
       records.push_back(share(Decided{.view = view_.number(), .sequence = sequence, .digest = *slot.decided}));
   }
   if (!view_.active()) records.push_back(changes_.of(view.peers.rank(view.self)));
+
   compacted_records_ = records.size();
   Disk disk(view, out);
   disk.compact(std::move(records));
@@ -113,8 +115,10 @@ void Pbft::recover(const View& view, Outbox& out) {
     for (const RecordPtr& record : view.disk->recovered()) restore(diskless, record, shortened, effects);
     execute_in_order(diskless, effects);
   });
+
   out.emit(LogRecovered{.sequence = log_.slots().empty() ? low() : log_.slots().rbegin()->first});
   Disk(view, out).barrier();
+
   proposer_.skip_to(low());
   for (auto& [sequence, slot] : log_.all()) {
     if (slot.certificate || slot.decided) reads_from_ = sequence;
@@ -122,9 +126,11 @@ void Pbft::recover(const View& view, Outbox& out) {
       for (const ClientRequestPtr& request : batch->requests) service_.keep(request);
     if (slot.proposal) vote_again(view, slot, out);
   }
+
   out.emit(ViewEntered{.view = view_.number(), .leader = view_.active() ? primary() : kNobody});
   if (new_view_.full) adopt_checkpoint(view, *new_view_.full, obligation(new_view_.full->view_changes), out);
   count_view_changes(view, out);
+
   restart_query_.on_restart();
   tell_status(view, out);
 }
@@ -179,7 +185,8 @@ void Pbft::restore_accepted(const PbftProposalPtr& proposal, const BatchPtr& bat
   proposer_.skip_to(proposal->sequence);
 }
 
-/// Signs its votes of this view again. It sends those that may be the missing ones; a STATUS brings the others.
+/// Signs the replica's votes of this view again, and sends them if the slot is not executed yet. A peer that lacks the
+/// others gets them in answer to its STATUS.
 void Pbft::vote_again(const View& view, PbftSlot& slot, Outbox& out) {
   const PbftProposal& proposal = *slot.proposal;
   const bool open = proposal.sequence > log_.executed();
@@ -188,6 +195,7 @@ void Pbft::vote_again(const View& view, PbftSlot& slot, Outbox& out) {
         view, Voted{.phase = phase, .view = view_.number(), .sequence = proposal.sequence, .digest = proposal.digest},
         out);
   };
+
   slot.prepared = slot.certificate && slot.certificate->proposal->view == view_.number();
   voted("prepare");
   if (!leads(view)) {
@@ -200,6 +208,7 @@ void Pbft::vote_again(const View& view, PbftSlot& slot, Outbox& out) {
     if (!slot.prepared) out.broadcast(view.peers, share(PbftPrePrepare{.proposal = slot.proposal, .batch = batch}));
     unsynced_.add(view, slot.proposal, out);
   }
+
   if (!slot.prepared) return;
   voted("commit");
   PbftCommit statement{.view = view_.number(), .sequence = proposal.sequence, .digest = proposal.digest};

@@ -42,6 +42,8 @@ PbftViewChangePtr* Pbft::Assembly::place_of(const PbftViewChange& change) {
 void Pbft::on_short_new_view(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
   const auto news = std::static_pointer_cast<const PbftShortNewView>(body);
   if (!short_new_views_) return;
+
+  // A second NEW-VIEW for a known view matters only as evidence of equivocation.
   const AgentId leader = group_.primary(news->view);
   const auto assembled = assemblies_.find(news->view);
   if (!view_.is_ahead(news->view) || assembled != assemblies_.end()) {
@@ -51,6 +53,7 @@ void Pbft::on_short_new_view(const View& view, AgentId from, const RecordPtr& bo
       accuse_of_two(leader, first, news, out);
     return;
   }
+
   if (!view.crypto.verify(*news, leader))
     return accuse_sender(Offence::invalid_signature, from, {"", news->view, 0, {}}, body, out);
   if (!well_formed(*news, group_))
@@ -65,6 +68,7 @@ void Pbft::on_short_new_view(const View& view, AgentId from, const RecordPtr& bo
     assembly.found.push_back(named ? known : nullptr);
     assembly.missing += !named;
   }
+
   if (assembly.missing == 0) return finish_assembly(view, news->view, out);
   // Missing view changes may just be slower than the primary's message.
   if (assemblies_.size() == 1) out.set_timer({kPbftAssemblyTimer}, resend_timer_.period() / 8);
@@ -84,9 +88,11 @@ void Pbft::finish_assembly(const View& view, std::uint64_t number, Outbox& out) 
   if (!view_.is_ahead(number)) return;
   const PbftNewViewPtr news = share(
       PbftNewView{.view = number, .view_changes = std::move(assembly.found), .proposals = assembly.news->proposals});
+
   if (!proposes_as_obliged(*news, group_, view.crypto))
     return accuse(Offence::invalid_certificate, group_.primary(number), assembly.news->pledge(), {assembly.news}, false,
                   out);
+
   leave_view(view);
   if (view.disk) store_new_view(view, news, assembly.news, out);
   enter_view(view, news, assembly.news, out);
@@ -96,6 +102,7 @@ void Pbft::finish_assembly(const View& view, std::uint64_t number, Outbox& out) 
 void Pbft::fetch_view_changes(const View& view, Outbox& out) {
   std::erase_if(assemblies_,
                 [&](const auto& each) { return !view_.is_ahead(each.first) || each.second.fetches == kFetchesMax; });
+
   std::size_t most_missing = 0;
   for (auto& [number, assembly] : assemblies_) {
     PbftViewChangeFetch fetch;
@@ -106,6 +113,7 @@ void Pbft::fetch_view_changes(const View& view, Outbox& out) {
     out.send(ask_primary ? group_.primary(number) : peer, share(std::move(fetch)));
     most_missing = std::max(most_missing, assembly.missing);
   }
+
   if (assemblies_.empty()) return;
   const MessageEstimate each = PbftViewChangeCost::of(changes_.first_for(assemblies_.begin()->first, 1)).change;
   const Duration answer = path_.round_trip({}, {.bytes = most_missing * each.bytes});
@@ -113,10 +121,11 @@ void Pbft::fetch_view_changes(const View& view, Outbox& out) {
 }
 
 void Pbft::on_view_change_fetch(const View& view, AgentId from, const PbftViewChangeFetch& fetch, Outbox& out) const {
-  if (fetch.names.empty()) {  // provoked by its own notices, which are paced
+  if (fetch.names.empty()) {  // the answer to one of this replica's notices, which are paced
     if (!view_.active()) out.send(from, changes_.of(view.peers.rank(view.self)));
     return;
   }
+
   if (pacing_.congested_to(view, from) || fetch.names.size() > n_) return;
   const auto signer_of = [](const PbftViewChangePtr& change) { return change->signature.signer; };
   PbftViewChanges answer;

@@ -26,7 +26,7 @@ enum PbftTimer : std::uint32_t {
   kPbftRestartTimer
 };
 
-/// Runs while the oldest waiting request does, or while a quorum waits for a NEW-VIEW.
+/// This timer runs while a request waits for its execution, or while a quorum waits for a NEW-VIEW.
 ///
 /// A primary with a backlog executes other requests first, because they have reached it earlier. A session has one
 /// request at a time, so a primary that serves a session twice before the awaited request is not working in order.
@@ -80,7 +80,8 @@ class PbftViewTimer {
       if (!overtaking_.sessions.insert(request->session()).second) overtaking_.unfair = true;
     }
   }
-  /// At an expiry. If the primary is still working off a backlog, sets the timer again and returns true.
+  /// Call it when the timer expires. If the primary is still working off a backlog, it sets the timer again and returns
+  /// true.
   bool postpone(Time now, Outbox& out) const {
     if (!awaited_ || !overtaking_.last || overtaking_.unfair || now - *overtaking_.last >= patience() / 2) return false;
     out.set_timer({kPbftViewTimer}, *overtaking_.last + patience() - now);
@@ -103,7 +104,7 @@ class PbftViewTimer {
   };
 
   Duration patience() const { return grown_timeout(timeout_, backoff_, std::min(given_up_, kDoublingsMax)); }
-  /// Twice the transfer in the first view change, and `backoff_` times as much in each further one.
+  /// Returns twice the transfer in the first view change, and `backoff_` times as much in each further one.
   Duration extended(Duration transfer) const {
     if (!extends_) return Duration::zero();
     return grown_timeout(backed_off(transfer, 1), backoff_, std::clamp(given_up_, 1u, kDoublingsMax) - 1);
@@ -135,7 +136,7 @@ class PbftViewTimer {
   bool extends_;
 };
 
-/// Runs while a replica has anything left to do, and backs off while it makes no progress.
+/// This timer runs while a replica has anything left to do, and backs off while it makes no progress.
 class PbftResendTimer {
  public:
   /// A view and the last executed slot.
@@ -145,7 +146,7 @@ class PbftResendTimer {
 
   Duration period() const { return period_; }
   bool running() const { return running_; }
-  /// Resends in a row without progress.
+  /// The number of resends in a row without progress.
   std::uint64_t attempt() const { return attempt_; }
   bool moved_to(Position position) const { return position != position_; }
   /// The time since which the position has been the same.
@@ -159,7 +160,7 @@ class PbftResendTimer {
     follows_timeout_ = false;
     pacing.set_timer({kPbftResendTimer}, backed_off(period_, backs_off ? attempt_ : 0, kDoublingsMax), out);
   }
-  /// Sets the timer during a view timeout that has grown. The period doubles so often, up to a fixed share of
+  /// Sets the timer during a view timeout that has grown. The period doubles `doublings` times, up to a fixed share of
   /// `timeout`.
   void set_within(Duration timeout, std::uint64_t doublings, const RetransmitPacing& pacing, Outbox& out) {
     const Duration wait = std::min(backed_off(period_, doublings), std::max(timeout / kPeriodsPerTimeout, period_));

@@ -6,7 +6,7 @@ namespace conclave {
 
 namespace {
 
-/// A signed proposal, prepare or commit.
+/// The size of a signed proposal, prepare or commit.
 constexpr std::uint64_t kStatementBytes = 120;
 
 }  // namespace

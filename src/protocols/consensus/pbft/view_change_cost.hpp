@@ -1,4 +1,4 @@
-// How long the parts of a view change take on the fault-free network, given the size of a VIEW-CHANGE.
+// Estimates how long the parts of a view change take on the fault-free network, given the size of a VIEW-CHANGE.
 #pragma once
 
 #include <cstdint>
@@ -15,11 +15,11 @@ struct PbftViewChangeCost {
   /// The number of slots for which that VIEW-CHANGE holds a certificate.
   std::uint64_t slots = 0;
 
-  /// Requires a valid view change.
+  /// The cost of this view change, which must be valid.
   static PbftViewChangeCost of(const PbftViewChange& change);
   /// The cost of the largest of these valid view changes.
   static PbftViewChangeCost of(const std::vector<PbftViewChangePtr>& changes);
-  /// The cost of one with this many certificates of this many signatures each.
+  /// The cost of a view change with `slots` certificates of this many signatures each.
   static PbftViewChangeCost predicted(std::uint64_t slots, std::uint64_t signatures, std::uint32_t replicas);
 
   /// Every replica sends its VIEW-CHANGE to all and verifies those of the others.

@@ -18,7 +18,7 @@ class PbftViewChangeTable {
     static const PbftViewChangePtr none;
     return latest_.empty() ? none : latest_[rank];
   }
-  /// Replaces it.
+  /// Replaces the latest view change of this replica.
   void put(std::uint32_t rank, const PbftViewChangePtr& change) {
     latest_.resize(replicas_);
     PbftViewChangePtr& latest = latest_[rank];

@@ -1,4 +1,5 @@
-// What a replica keeps around the entry into a view: the messages that came too early, and the NEW-VIEW itself.
+// The state that a replica keeps around the entry into a view: the messages that came too early, and the NEW-VIEW
+// itself.
 #pragma once
 
 #include <algorithm>
@@ -32,13 +33,14 @@ class PbftHeldMessages {
     CONCLAVE_ASSERT(message.from >= first_sender_);
     const std::size_t rank = index(message.from) - index(first_sender_);
     if (rank >= counts_.size()) counts_.resize(rank + 1);
+
     std::uint32_t& count = counts_[rank];
     if (count >= per_sender_) return false;
     count++;
     messages_.push_back(std::move(message));
     return true;
   }
-  /// In the order of arrival.
+  /// Removes all messages, and returns them in the order of arrival.
   std::vector<Held> take_all() {
     counts_ = std::vector<std::uint32_t>();  // frees the memory
     return std::exchange(messages_, {});
@@ -61,7 +63,7 @@ struct PbftViewStart {
   /// The short form of the NEW-VIEW, or null if it came in full.
   PbftShortNewViewPtr shortened;
 
-  /// The form in which it is sent, and its size. Both require `full`.
+  /// The NEW-VIEW in the form in which it is sent, and its size. Both require `full`.
   RecordPtr message() const { return shortened ? RecordPtr(shortened) : full; }
   std::uint64_t bytes() const { return shortened ? shortened->bytes() : full->bytes(); }
 };

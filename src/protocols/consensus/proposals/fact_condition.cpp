@@ -30,8 +30,10 @@ FactCondition::FactCondition(const Value::Entry& entry, Diagnostics& diagnostics
   else if (entry.value.items.empty())
     diagnostics.error(entry.value.at, fmt::format("the list allows no value of `{}`", fact_), kFactConditionForms);
   for (const Value& item : entry.value.items) add(item, diagnostics);
+
   for (const Alternative& each : alternatives_) text_ += (text_.empty() ? "" : ", ") + each.text;
   if (alternatives_.size() > 1) text_.insert(0, "one of ");
+
   if (allows_every_number())
     diagnostics.error(entry.value.at, "the list allows every number, because one of its conditions suffices",
                       "write two bounds as a range, such as `1..5`");
@@ -55,17 +57,20 @@ std::optional<FactCondition::Range> FactCondition::exact(std::string_view writte
 void FactCondition::add(const Value& value, Diagnostics& diagnostics) {
   if (value.is_map()) return add_tolerant(value, diagnostics);
   if (!value.is_scalar()) return diagnostics.error(value.at, "found " + value.describe(), kFactConditionForms);
+
   std::string compact = value.text;
   std::erase(compact, ' ');
   const ProposalFact plain = proposal_fact({}, value.text, value.quoted);
   std::optional<Range> range = read_number_range<Range>(compact, exact);
   if (!plain.number && exact(compact)) range.reset();  // A quoted number is a text.
+
   const std::size_t dots = compact.find("..");
   const bool compares = compact.find_first_of("<>=!") == 0 || (dots != compact.npos && exact(compact.substr(0, dots)));
   if (range ? range->low > range->high : compares)
     diagnostics.error(value.at,
                       fmt::format("`{}` is {}", value.text, range ? "an empty range" : "no number, bound or range"),
                       kFactConditionForms);
+
   alternatives_.push_back({plain.text, range, compact.find('%') != compact.npos});
 }
 
@@ -78,6 +83,7 @@ void FactCondition::add_tolerant(const Value& value, Diagnostics& diagnostics) {
   TolerantFact terms;
   table.read(value, &terms, diagnostics);
   if (diagnostics.count() != errors) return;
+
   const std::optional<Range> middle = exact(terms.value);
   if (!middle) return diagnostics.error(value.at, "a tolerance needs a numeric value", kFactConditionForms);
   const double width = std::abs(middle->low) * terms.tolerance.value();
@@ -141,11 +147,13 @@ std::string_view FactCondition::mismatch(const ProposalFact& fact, bool has_only
   };
   const auto is_truth_value = [](const auto& value) { return value.text == "true" || value.text == "false"; };
   if (all(is_truth_value) && !is_truth_value(fact)) return "list the values that are allowed, as in `[true, Yes]`";
+
   if (!fact.number) return {};
   if (all([&](const Alternative& each) { return each.range && !each.shares_unit(fact); }))
     return "give both a unit of the same kind";
   if (has_only_numbers && all([](const Alternative& each) { return !each.range && !exact(each.text); }))
     return kFactConditionForms;
+
   for (const Alternative& each : alternatives_) {
     const std::optional<Range> quoted = each.range || each.text == fact.text ? std::nullopt : exact(each.text);
     if (quoted && quoted->low == *fact.number)

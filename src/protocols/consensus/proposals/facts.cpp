@@ -53,9 +53,11 @@ DataContextCatalog::Chosen configure_facts(const Value& written, Diagnostics& di
   if (written.entries.empty())
     diagnostics.error(written.at, fmt::format("the context `{}` has no conditions", kFactsContextInfo.name),
                       "expected facts with their conditions, such as `{ region: [eu, us] }`");
+
   std::vector<FactCondition> conditions;
   conditions.reserve(written.entries.size());
   for (const Value::Entry& entry : written.entries) conditions.emplace_back(entry, diagnostics);
+
   DataContextCatalog::Chosen chosen;
   chosen.name = DataContextCatalog::built_in_name(kFactsContextInfo.name);
   chosen.options = written;

@@ -24,6 +24,7 @@ void check_fsync(const ConfiguredGroup& group, const Raft::Options& options, Dia
     return diagnostics.error(group.place_of("fsync"),
                              fmt::format("`fsync` has no effect, because the group `{}` has no disk", group.name),
                              "add `disk: { sync: 1ms }` to the group, or remove `fsync`");
+
   diagnostics.warn(
       "unsafe_option",
       fmt::format("`agents.{}.raft.fsync` is `{}`, which is unsafe: a power failure of one replica can lose "
@@ -38,10 +39,11 @@ void check_lease(const ConfiguredGroup& group, const Raft::Options& options, Dia
     const std::string path = fmt::format("agents.{}.raft.{}", group.name, option);
     diagnostics.warn("unsafe_option", fmt::format("`{}` {}, so reads can be stale", path, problem), {{"option", path}});
   };
+
   if (!options.sticky()) warn("sticky_leader", "is false: followers can elect another leader during a lease");
   const double drift = group.clock_drift;
   const std::string clocks = fmt::format("one clock of the group can be {:.4g}% slower than another", 100 * drift);
-  constexpr double kResolution = 1e-9;  // of a Probability
+  constexpr double kResolution = 1e-9;  // the resolution of a Probability
   if (options.lease && *options.lease > options.safe_lease(drift - kResolution)) {
     warn("lease", fmt::format("is {}, but at most {} is safe{}", text(*options.lease), text(options.safe_lease(drift)),
                               drift > 0 ? " because " + clocks : ""));
@@ -65,9 +67,11 @@ void check_raft_groups(std::span<const ConfiguredGroup> groups, Diagnostics& dia
   if (!diagnostics.empty()) return;
   for (const ConfiguredGroup& group : groups) {
     if (group.protocol != ProtocolCatalog::built_in_name("raft")) continue;
+
     Raft::Options options;
     Diagnostics already_checked;
     Raft::Options::params().read(group.options, &options, already_checked);
+
     check_fsync(group, options, diagnostics);
     check_lease(group, options, diagnostics);
     check_readers(group, options, groups, diagnostics);

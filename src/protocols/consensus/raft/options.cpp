@@ -78,6 +78,7 @@ void derive_raft_limits(Raft::Options& options, const Deployment& deployment, co
   constexpr std::uint64_t kEmptyAppendBytes = 45;
   derive_request_limit("entries_per_append", options.entries_per_append, deployment, derivation);
   derive_request_limit("entries_in_flight", options.entries_in_flight, deployment, derivation);
+
   if (options.appends_in_flight) return;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const Duration each = std::max(
@@ -85,6 +86,7 @@ void derive_raft_limits(Raft::Options& options, const Deployment& deployment, co
   const Duration round_trip = repeated(peers.typical + peers.hold, 2) + peers.receivers.sync;
   const std::uint32_t followers = std::max(peers.senders.count, 2U) - 1;
   const auto affordable = static_cast<std::uint64_t>(round_trip / 4 / repeated(each, followers));
+
   // More appends are needed if the user has made them small.
   const std::uint64_t for_entries =
       derivation.given("entries_per_append") ? kAppendsMax / options.entries_per_append : 0;
@@ -92,6 +94,7 @@ void derive_raft_limits(Raft::Options& options, const Deployment& deployment, co
       options.batch_bytes ? bytes_within(peers.bandwidth, round_trip) / followers / options.batch_bytes->bytes : 0;
   const std::uint64_t for_stated_window =
       derivation.given("entries_in_flight") ? (options.entries_in_flight - 1) / options.entries_per_append + 1 : 0;
+
   const std::uint64_t appends = std::min(std::max({kAppendsMin, affordable, for_entries, for_bytes}), kAppendsMax);
   options.appends_in_flight = static_cast<std::uint32_t>(std::max(appends, for_stated_window));
 }
@@ -173,6 +176,7 @@ void Raft::check(const Options& options, const Deployment& deployment, const Val
     const Value* key = written.find(name);
     return key ? key->at : written.at;
   };
+
   if (options.f && *options.f > most_crashed(n)) {
     diagnostics.error(where("f"), fmt::format("{} replicas cannot tolerate f = {} crashed ones", n, *options.f),
                       fmt::format("n >= 2f + 1: use count {} or more, or f {} or less",
@@ -185,7 +189,9 @@ void Raft::check(const Options& options, const Deployment& deployment, const Val
                     "tolerate {}",
                     deployment.group.name, deployment.group.protocol, n, most_crashed(n)),
         {{"option", fmt::format("agents.{}.{}.f", deployment.group.name, deployment.group.protocol)}});
+
   check_first_leader(options.first_leader, deployment, written, diagnostics);
+
   if (is_given(written, "heartbeat") && is_given(written, "election_timeout") &&
       options.heartbeat >= options.election_timeout)
     diagnostics.error(where("heartbeat"), "followers would miss the leader between two heartbeats",
@@ -193,6 +199,7 @@ void Raft::check(const Options& options, const Deployment& deployment, const Val
   if (options.tick && is_given(written, "election_timeout") && options.election_timeout <= 2 * *options.tick)
     diagnostics.error(where("tick"), "followers would miss the leader between two ticks",
                       "expected less than half of election_timeout; etcd uses a tenth");
+
   if (options.lease && options.reads != RaftReads::lease)
     diagnostics.error(where("lease"), "`lease` has no effect without leases", "set `reads: lease`, or remove `lease`");
   else if (options.lease && !is_given(written, "election_timeout"))
@@ -228,15 +235,18 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   const Duration append = local.broadcast(load.batch(options.entries_per_append, options.batch_bytes)) + load.burst +
                           (options.leader_sync == RaftLeaderSync::before_send ? sync : Duration::zero());
   const bool slow_heartbeat = !derivation.given("heartbeat") || options.heartbeat >= options.election_timeout;
+
   const Duration idle =
       std::max({repeated(election, 2), slow_heartbeat ? repeated(options.heartbeat, 3) : Duration::zero(),
                 repeated(tick, 9)}) +
       tick;
   const Duration sending = std::max(idle, options.heartbeat + repeated(append, 3) + tick);
+
   // No backoff corrects this timer, and under TCP heartbeats wait for lost entries, which can be lost twice.
   // They also wait while a layer stalls, and behind an append in slow start.
   const Duration repairs = std::max(load.open_loop ? repeated(peers.repair(), 3) : Duration::zero(), peers.stall);
   const Duration warm = std::max(sending, options.heartbeat + append + repairs + overload_wait(options, deployment));
+
   const Duration cold =
       append_in_slow_start(peers, load.in_slow_start().batch(options.entries_per_append, options.batch_bytes));
   const bool is_for_slow_start =
@@ -257,12 +267,15 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
                       repeated(peers.broadcast(kControl) + sync, rivals) / 2,
                       repeated(typical_request, rivals > 0 ? std::max(rivals, 4U) : 0) / 2,
                       "with less, many replicas become candidates at once and split the vote");
+
   const Duration first = std::max({plain_timeout, rounded_up(idle), options.election_spread});
   if ((load.open_loop || is_for_slow_start) && !options.first_election_timeout && first < options.election_timeout)
     options.first_election_timeout = first;
+
   // A split vote costs a whole timeout, so a timeout that is raised keeps Raft's range of [T, 2T].
   if (options.election_timeout > plain_timeout || options.tick)
     derivation.at_least("election_spread", options.election_spread, options.election_timeout);
+
   const Duration timeout = derivation.given("election_timeout") || wanted == sending
                                ? options.election_timeout
                                : std::max(plain_timeout, rounded_up(sending));

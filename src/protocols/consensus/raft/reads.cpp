@@ -24,10 +24,12 @@ void Raft::on_read(const View& view, const ClientQueryPtr& query, Outbox& out) {
     if (relays(view, query->operation.bytes + kRequestOverheadBytes)) out.send(term_.leader(), query);
     return;
   }
+
   // A retry adds nothing: a check that began after the first copy arrived also began after the client issued the read.
   if (reads_.is_open(*query)) return;
   if (term_.leads() && !view.crypto.verify(*query, query->client)) return;
   if (term_.leads() && lease_holds(view) && knows_commit_index()) return serve(view, *query, "lease", out);
+
   if (!term_.leads()) return reads_.keep(query);
   reads_.enqueue(query);
   if (reads_.wants_check()) check_leadership(view, out);
@@ -37,7 +39,7 @@ bool Raft::lease_holds(const View& view) const {
   return options_.reads == RaftReads::lease && reads_.lease_holds(view.now);
 }
 
-/// Until then the commit index can be behind that of an earlier leader.
+/// True once an entry of this term is committed. Until then the commit index can be behind that of an earlier leader.
 bool Raft::knows_commit_index() const {
   return log_.term_at(commit_) == term_.number();
 }

@@ -20,7 +20,7 @@
 
 namespace conclave {
 
-/// For elections, commits, reads, leases and CheckQuorum.
+/// The quorum rule for elections, commits, reads, leases and CheckQuorum.
 bool Raft::is_quorum(const VoteSet& voters) const {
   return plan_ ? plan_->is_quorum(voters.words(), configured_.stage) : voters.count() >= majority_;
 }
@@ -53,6 +53,7 @@ PlanStage Raft::needed_stage() const {
 /// Sends to the members of the stages from `first` to `last`.
 void Raft::send_to_members(const View& view, PlanStage first, PlanStage last, RecordPtr message, Outbox& out) const {
   if (!plan_) return out.broadcast(view.peers, std::move(message));
+
   std::vector<AgentId> members;
   for (const AgentId id : view.peers) {
     PlanStage stage = first;
@@ -75,7 +76,7 @@ bool Raft::may_campaign(const View& view) const {
   return !plan_ || plan_->is_member(view.peers.rank(view.self), needed_stage());
 }
 
-/// True if the candidate has missed its removal. It is told so, and its term is ignored.
+/// Returns true if the candidate has missed its removal. The replica then tells it so, and ignores its term.
 bool Raft::reject_removed(const View& view, AgentId candidate, const RaftRequestVote& question, Outbox& out) const {
   if (!plan_) return false;
   const PlanStage committed = stage_at(commit_).stage;
@@ -109,7 +110,7 @@ void Raft::await_change(const View& view, Outbox& out) const {
   if (wait < timing_.after(view, options_.heartbeat)) out.set_timer(kChangeDue, wait);
 }
 
-/// Runs after each input.
+/// Takes the leader's next steps in the plan of members. Call it after each input.
 void Raft::advance_plan(const View& view, Outbox& out) {
   while (term_.leads() && configured_.index <= commit_ && knows_commit_index()) {
     const PlanStage stage = configured_.stage;
@@ -134,6 +135,7 @@ bool Raft::is_newcomer(std::uint32_t rank) const {
 void Raft::begin_change(const View& view, Outbox& out) {
   served_stage_ = configured_.stage + 1;
   round_ = {view.now, log_.last_index()};
+
   for (std::uint32_t rank = 0; rank < n_; rank++) {
     if (!is_newcomer(rank)) continue;
     RaftFollower& follower = followers_[rank];

@@ -24,6 +24,7 @@ constexpr std::uint64_t kEntriesRetainedMax = 100'000;
 
 void Raft::compact(const View& view) {
   if (executed_ - log_.base() <= options_.history) return;
+
   std::uint64_t until = std::min(executed_ - options_.history, log_.last_index());
   const std::uint64_t least = until - std::min(until, kEntriesRetainedMax);
   std::erase_if(transfers_, [&](const auto& entry) {
@@ -31,6 +32,7 @@ void Raft::compact(const View& view) {
     const bool caught_up = !entry.second.state && follower.match >= until;
     return caught_up || view.now - follower.heard > 10 * options_.election_timeout;
   });
+
   for (const auto& [rank, transfer] : transfers_)
     until = std::min(until, std::max({transfer.index, followers_[rank].match, least}));
   log_.compact(until);
@@ -45,11 +47,13 @@ ServiceStatePtr Raft::service_state() const {
 
 // The leader.
 
-/// A refusal of what the follower has acknowledged may just be late. It is not if no success follows for a timeout.
+/// Detects a follower that has lost its log. A refusal of an acknowledged entry may just be late, so it counts only if
+/// no success has followed for a timeout.
 void Raft::notice_lost_log(const View& view, std::uint32_t rank, const RaftAppendEntriesReply& reply) {
   RaftFollower& follower = followers_[rank];
   if (reply.conflict_index == 0 || reply.previous_index > follower.match) return;
   if (view.now - follower.succeeded < options_.election_timeout) return;
+
   follower.match = 0;
   follower.probe_from(reply.previous_index + 1);
   for (auto& [index, holders] : holders_) {
@@ -66,6 +70,7 @@ bool Raft::needs_snapshot(const RaftFollower& follower, const RaftAppendEntriesR
   if (reply.conflict_index == 0 || reply.previous_index <= follower.match) return false;
   const std::uint64_t shared = reply.conflict_term ? log_.last_of_term(reply.conflict_term, reply.previous_index) : 0;
   if (shared == 0 && reply.conflict_index <= log_.base()) return true;
+
   const std::uint64_t held = std::max({shared ? shared : reply.conflict_index - 1, follower.match, log_.base()});
   // After a majority has lost its disks, a leader may have overwritten entries that this replica has executed.
   const std::uint64_t through = std::min(executed_, log_.last_index());
@@ -78,6 +83,7 @@ void Raft::send_snapshot(const View& view, AgentId to, Outbox& out) {
   if (view.now < transfer.repeat_at) return;
   if (!transfer.state || transfer.index < log_.base())
     transfer = {.index = executed_, .term = log_.term_at(executed_), .state = service_state()};
+
   RaftFollower& follower = followers_[view.peers.rank(to)];
   follower.probe_from(transfer.index + 1);
   follower.answered = false;
@@ -89,6 +95,7 @@ void Raft::send_chunk(const View& view, AgentId to, Transfer& transfer, Outbox& 
   const std::uint64_t left = options_.state.bytes - transfer.acknowledged;
   const std::uint64_t most = options_.batch_bytes ? std::min(options_.batch_bytes->bytes, left) * (n_ - 1) : left;
   const std::uint64_t bytes = std::min(left, std::max(most, kChunkBytesMin));
+
   out.send(to, share(RaftInstallSnapshot{.term = term_.number(),
                                          .last_index = transfer.index,
                                          .last_term = transfer.term,
@@ -102,10 +109,12 @@ void Raft::send_chunk(const View& view, AgentId to, Transfer& transfer, Outbox& 
 void Raft::on_snapshot_reply(const View& view, AgentId from, const RaftInstallSnapshotReply& reply, Outbox& out) {
   if (reply.term > term_.number()) return follow(view, reply.term, out);
   if (!term_.leads() || reply.term < term_.number()) return;
+
   const auto known = transfers_.find(view.peers.rank(from));
   // A follower with a disk can still be writing the snapshot of an earlier leader.
   if (known != transfers_.end() || view.disk) followers_[view.peers.rank(from)].heard = view.now;
   if (known == transfers_.end()) return;
+
   Transfer& transfer = known->second;
   if (!transfer.state || reply.last_index != transfer.index || reply.received >= options_.state.bytes) return;
   // Only a follower that has restarted goes back, to the beginning. Other replies that do not advance are duplicates.
@@ -119,6 +128,7 @@ void Raft::on_snapshot_reply(const View& view, AgentId from, const RaftInstallSn
 void Raft::on_snapshot(const View& view, AgentId from, const RaftInstallSnapshot& snapshot, Outbox& out) {
   if (snapshot.term < term_.number()) return out.send(from, share(RaftInstallSnapshotReply{.term = term_.number()}));
   hear_leader(view, from, snapshot.term, out);
+
   const std::uint64_t index = snapshot.last_index;
   if (index > commit_ && !log_.holds(index, snapshot.last_term)) {
     if (incoming_index_ != index) incoming_bytes_ = 0;
@@ -133,6 +143,7 @@ void Raft::on_snapshot(const View& view, AgentId from, const RaftInstallSnapshot
     store_snapshot(view, options_.state, out);
     await_snapshot_sync(view, out);
   }
+
   commit_ = std::max(commit_, index);
   execute_committed(view, out);
   make_durable(view, out);
@@ -147,6 +158,7 @@ void Raft::install(std::uint64_t index, std::uint64_t term, const ServiceState& 
   configure(out);
   executed_ = index;
   state_ = state.history;
+
   answered_.clear();
   for (const ServiceState::Client& last : state.clients)
     answered_[ClientSession::of(last.client, last.executed)] = {last.executed, last.result, last.subject};

@@ -33,6 +33,7 @@ void Raft::store_entry(const View& view, std::uint64_t index, Outbox& out) const
 /// `application_state` is the part of the state that the disk does not have yet.
 void Raft::store_snapshot(const View& view, ByteCount application_state, Outbox& out) const {
   if (!view.disk) return;
+
   std::vector<RecordPtr> records{
       share(RaftStoredSnapshot{.last_index = executed_,
                                .last_term = log_.term_at(executed_),
@@ -95,6 +96,7 @@ void Raft::on_periodic_sync(const View& view, Outbox& out) const {
 void Raft::recover(const View& view, Outbox& out) {
   const Disk disk(view, out);
   if (disk.restarts() == 0) return;
+
   for (const RecordPtr& record : disk.recovered()) {
     if (const auto* stored = record->as<RaftStoredEntry>()) {
       log_.truncate(stored->index);
@@ -107,6 +109,7 @@ void Raft::recover(const View& view, Outbox& out) {
       await_snapshot_sync(view, out);
     }
   }
+
   configure(out);
   out.emit(LogRecovered{.sequence = log_.last_index()});
   // After a process kill the last records can be in the page cache only, and a vote among them was never announced.

@@ -26,7 +26,8 @@ class RaftTiming {
   Duration after(const View& view, Duration timeout) const {
     return tick_ ? last_tick(view.now) + ticks(timeout) * *tick_ - view.now : timeout;
   }
-  /// The same with a random addition of up to `spread`, or of fewer ticks than `spread` has.
+  /// The time until a timeout with a random addition expires. The addition is up to `spread`, or has fewer ticks than
+  /// `spread`.
   Duration after(const View& view, Duration timeout, Duration spread) const {
     if (!tick_) return timeout + Duration(sample(view, spread.count() + 1));
     return after(view, timeout) + sample(view, std::max<std::int64_t>(ticks(spread), 1)) * *tick_;
@@ -42,7 +43,7 @@ class RaftTiming {
   static std::int64_t sample(const View& view, std::int64_t bound) {
     return static_cast<std::int64_t>(view.random.below(static_cast<std::uint64_t>(bound)));
   }
-  /// Rounds up.
+  /// The number of ticks in a duration, rounded up.
   std::int64_t ticks(Duration duration) const { return (duration + *tick_ - Duration(1)) / *tick_; }
   Time last_tick(Time at) const { return at - (at - origin_) % *tick_; }
 

@@ -12,7 +12,7 @@ namespace conclave {
 
 namespace {
 
-/// Votes for earlier proposals take single steps.
+/// The number of recent proposals whose votes are batched. Votes for earlier ones take single steps.
 constexpr std::size_t kBatchedProposals = 4;
 
 }  // namespace
@@ -45,6 +45,7 @@ void Simplex::enter_in_book(std::uint32_t rank, const RecordPtr& record) const {
 
 std::uint32_t Simplex::tally_of(const Message& message) const {
   if (!replicas_.contains(message.from)) return 0;
+
   const std::uint32_t rank = replicas_.rank(message.from);
   const Record& body = *message.body;
   for (const Tallies& tallies : batched_) {
@@ -90,6 +91,7 @@ bool Simplex::absorb_vote(const SimplexBlockName& block, const BookOf<SimplexVot
   SimplexRound& round = rounds_[block.view];
   SimplexVoting<Phase>& voting = SimplexRound::voting<Phase>(round);
   if (voting.certificate) return true;
+
   const std::uint32_t rank = replicas_.rank(from);
   if (voting.weight() + stake_.weight(rank) >= quorum_ || voting.has_voted(rank) || round.nullify.has_voted(rank))
     return false;

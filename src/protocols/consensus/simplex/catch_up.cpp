@@ -16,7 +16,8 @@ constexpr std::size_t kBlocksPerFetch = 64;
 
 }  // namespace
 
-/// Votes can overtake a large block, but by less than a quarter of `timeout`. So it waits that long first.
+/// Starts or stops the search for a missing block. Votes can overtake a large block, but by less than a quarter of
+/// `timeout`, so the replica first waits that long.
 void Simplex::keep_fetching(const View& view, bool at_once, Outbox& out) {
   const bool wanted = chain_.missing() && replicas_.count > 1;
   if (wanted == block_fetch_.running()) return;
@@ -24,6 +25,7 @@ void Simplex::keep_fetching(const View& view, bool at_once, Outbox& out) {
     block_fetch_.stop();
     return out.cancel_timer({kFetchTimer});
   }
+
   block_fetch_.start();
   at_once ? on_fetch_timer(view, out) : out.set_timer({kFetchTimer}, options_.timeout / 4);
 }
@@ -60,6 +62,7 @@ void Simplex::on_fetch(const View& view, AgentId from, const SimplexFetch& fetch
 void Simplex::on_blocks(const View& view, AgentId from, const SimplexBlocks& answer, Outbox& out) {
   std::optional<SimplexBlockName> next = chain_.missing();
   if (!next || answer.blocks.size() > kBlocksPerFetch) return;
+
   bool helped = false;
   for (const SimplexBlockPtr& block : answer.blocks) {
     if (!block || !block->well_formed() || block->name() != *next) continue;
@@ -69,6 +72,7 @@ void Simplex::on_blocks(const View& view, AgentId from, const SimplexBlocks& ans
     }
     next = block->parent();
   }
+
   if (helped) {
     block_fetch_.forget_refusals();
     execute(view, out);

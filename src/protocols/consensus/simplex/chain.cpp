@@ -38,10 +38,12 @@ std::vector<SimplexBlockPtr> SimplexChain::advance(const SimplexBlockName& final
     path_.push_back(found->second);
     next = found->second->parent();
   }
+
   std::vector<SimplexBlockPtr> blocks = std::exchange(path_, {});
   if (next != root_ || blocks.empty()) return {};  // another branch is finalized only beyond the fault bound
   std::ranges::reverse(blocks);
   CONCLAVE_ASSERT(blocks.front()->parent() == root_ && blocks.back()->height == root_.height + blocks.size());
+
   history_.insert(history_.end(), blocks.begin(), blocks.end());
   move_root(blocks.back()->name());
   return blocks;

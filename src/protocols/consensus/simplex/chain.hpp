@@ -23,12 +23,12 @@ class SimplexChain {
   const std::map<SimplexBlockName, SimplexBlockPtr>& open() const { return open_; }
   /// An open or executed block, or nullptr.
   SimplexBlockPtr find(const SimplexBlockName& name) const;
-  /// True if it has an open block of this view.
+  /// True if the chain has an open block of this view.
   bool has_view(std::uint64_t view) const {
     const auto found = open_.lower_bound({.view = view});
     return found != open_.end() && found->first.view == view;
   }
-  /// False if the block is known, or not of a later view than the root. Requires that it is well formed.
+  /// Adds a well-formed block. Returns false if it is known, or not of a later view than the root.
   bool add(const SimplexBlockPtr& block);
   /// The requests in the open blocks that lead to `tip`, as far as they are known.
   std::set<RequestName> under_way(const SimplexBlockName& tip) const;

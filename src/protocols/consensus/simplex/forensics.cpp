@@ -1,4 +1,4 @@
-// What proves a replica of Simplex guilty.
+// The evidence that proves a replica of Simplex guilty.
 //
 // Suppose that b is finalized in view v, and so is a block that conflicts with b, in v or later. The branch of that
 // block either has another notarized block in v, or skips v with a nullification. So two quorums contradict each other
@@ -18,7 +18,7 @@
 
 namespace conclave {
 
-/// A malformed block, or one with a request that its client has not signed.
+/// True for a malformed block, or one with a request that its client has not signed.
 bool SimplexBlock::forbidden(AgentId signer, Court& court) const {
   if (!well_formed()) return true;
   const AgentRange group = court.roster().group_of(signer).agents;
@@ -37,6 +37,7 @@ class SimplexInvestigation final : public Investigation {
     dispatch<SimplexNotarize, SimplexFinalize, SimplexNullify>(
         *message, [&](const auto& vote) { note(vote.signature.signer, vote.pledge(), message); });
     read_certificates({message});
+
     dispatch<SimplexProposal, SimplexStatus, SimplexCertificates, SimplexBlocks>(
         *message, Overload{
                       [&](const SimplexProposal& proposal) {
@@ -96,7 +97,7 @@ class SimplexInvestigation final : public Investigation {
 
   Statements statements_;
   std::map<std::pair<SimplexBlockName, SimplexPhase>, VoteSet> noted_;  ///< the voters of certificates
-  std::map<std::pair<std::uint64_t, Digest>, std::uint64_t> views_;     ///< of blocks, by height and digest
+  std::map<std::pair<std::uint64_t, Digest>, std::uint64_t> views_;     ///< the views of blocks, by height and digest
 };
 
 const bool simplex_laws = Law::add<SimplexBlock>() && Law::add<SimplexNotarize>() && Law::add<SimplexFinalize>() &&

@@ -36,7 +36,7 @@ struct SimplexBlockName {
   }
 };
 
-/// Signed by the leader of its view.
+/// A block, which the leader of its view signs.
 struct SimplexBlock : RecordOf<SimplexBlock> {
   static constexpr std::string_view kName = "simplex_block";
   std::uint64_t view = 0;
@@ -69,7 +69,7 @@ struct SimplexBlock : RecordOf<SimplexBlock> {
               return Digest::of(header.bytes);
             })};
   }
-  /// One event for all replicas.
+  /// The event of the block's decision, which all replicas share.
   RecordPtr decided() const {
     return decided_memo.get(
         [this]() -> RecordPtr { return share(Decided{.view = view, .sequence = height, .digest = name().digest}); });
@@ -123,7 +123,7 @@ struct SimplexVote : RecordOf<SimplexVote<Phase>> {
   }
 
  private:
-  /// Never zero, and different for different heights.
+  /// The digest of the vote's content. It is never zero, and differs between heights.
   Digest content() const {
     return Digest::of(std::to_string(block.height) + std::string(block.digest.bytes.begin(), block.digest.bytes.end()));
   }
@@ -148,7 +148,7 @@ struct SimplexCertificate : RecordOf<SimplexCertificate<Phase>> {
     }
     field("proof", self.proof);
   }
-  /// It carries votes, so the faults that select them select it too.
+  /// A certificate carries votes, so the faults that select them select it too.
   Meaning meaning() const { return statement().meaning(); }
   SimplexVote<Phase> statement() const { return {.block = block}; }
   Pledge pledge() const { return statement().pledge(); }
@@ -202,7 +202,7 @@ struct SimplexProposal : RecordOf<SimplexProposal> {
 };
 using SimplexProposalPtr = std::shared_ptr<const SimplexProposal>;
 
-/// The sender makes no progress, and asks for what it lacks.
+/// The sender makes no progress, and asks for the messages that it lacks.
 struct SimplexStatus : RecordOf<SimplexStatus> {
   static constexpr std::string_view kName = "simplex_status";
   std::uint64_t view = 0;

@@ -77,6 +77,7 @@ void Simplex::derive(Options& options, const Deployment& deployment, Derivation&
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
   if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
+
   const MessageEstimate certificate = certificate_estimate(options, Stake(deployment.group));
   const MessageEstimate vote{.bytes = kVoteBytes, .signatures = 1};
   // A view shares links and processors with the finalize votes and both certificates of the view before it.
@@ -88,6 +89,7 @@ void Simplex::derive(Options& options, const Deployment& deployment, Derivation&
     return overlap + load.proposing(peers, block) + peers.all_to_all(vote) + repeated(peers.senders.sync, 2);
   };
   ViewBatches batches(load, options.batch, options.batch_bytes, view);
+
   // The leader can be the last to receive the request, or the certificate that begins the view.
   const Duration start = std::max(load.request_broadcast + load.burst, peers.message(certificate));
   batches.allow_for_slow_start(options.timeout, start);
@@ -99,6 +101,7 @@ void Simplex::derive(Options& options, const Deployment& deployment, Derivation&
   derivation.at_least("timeout_max", options.timeout_max, {}, needed, kReason);
   derive_resend(options.resend, options.timeout, batches.usual_view(), load, peers);
   note_capped_timeout(options.backoff, options.timeout_max, derivation);
+
   const Duration timeout = std::min(options.timeout, options.timeout_max);
   const Duration view_max =
       derivation.given("timeout") || derivation.given("timeout_max") ? longest_view(timeout, start) : timeout;

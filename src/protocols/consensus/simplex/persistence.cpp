@@ -29,12 +29,14 @@ void Simplex::compact_log(const View& view, bool transferred, Outbox& out) const
     if (block->height > transfer_.snapshot_height()) records.push_back(block);
   for (const auto& [name, block] : chain_.open())
     if (name.view <= finalized_.view) records.push_back(block);
+
   records.push_back(finalization_);
   for (const auto& [number, round] : rounds_) {
     if (round.proposal && chain_.find(round.proposal->block->name())) records.push_back(round.proposal);
     records.insert(records.end(), {round.notarize.own, round.finalize.own, round.nullify.own,
                                    round.notarize.certificate, round.nullify.certificate});
   }
+
   std::erase(records, nullptr);
   Disk(view, out).compact(std::move(records));
 }
@@ -47,10 +49,12 @@ void Simplex::recover(const View& view, Outbox& out) {
       answers_.clear();
     }
   });
+
   std::uint64_t highest = chain_.root().height;
   for (const auto& [name, block] : chain_.open()) highest = std::max(highest, name.height);
   out.emit(LogRecovered{.sequence = highest});
   Disk(view, out).barrier();
+
   // The power can fail between the record of a notarization and that of the finalize vote.
   const auto previous = rounds_.find(view_ - 1);
   if (previous != rounds_.end() && previous->second.notarize.certificate) finalize(view, previous->second, out);
@@ -72,6 +76,7 @@ void Simplex::restore(const View& view, const RecordPtr& record, Outbox& out) {
       SimplexRound::voting<Phase>(rounds_[certificate.block.view]).certificate = shared_as(record, certificate);
     }
   };
+
   dispatch<SimplexNotarize, SimplexFinalize, SimplexNullify>(*record, restore_vote);
   dispatch<SimplexNotarization, SimplexFinalization, SimplexNullification>(*record, restore_certificate);
   dispatch<SimplexProposal, SimplexBlock, StateContent>(

@@ -107,7 +107,7 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
     const auto found = rounds_.find(number);
     return found == rounds_.end() ? nullptr : &found->second;
   }
-  /// True if votes and certificates of this phase and view can tell it nothing new.
+  /// True if votes and certificates of this phase and view can tell the replica nothing new.
   template <SimplexPhase Phase>
   bool is_settled(std::uint64_t number) const {
     const SimplexRound* round = round_of(number);
@@ -165,7 +165,7 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   SimplexBlockName finalized_;
   /// The highest finalization that this replica holds. After a snapshot it can be older than `finalized_`.
   SimplexCertificatePtr<SimplexPhase::finalize> finalization_;
-  /// What this replica has heard and said in each view after that of `finalized_`.
+  /// The messages that this replica has received and sent in each view after that of `finalized_`.
   std::map<std::uint64_t, SimplexRound> rounds_;
   SimplexChain chain_;
   Service service_;
@@ -194,7 +194,7 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   /// A status that arrives before this time may have been sent before this replica's proposal arrived.
   Time proposal_in_flight_until_{};
   Time proposed_at_{};
-  /// When this replica last sent or repeated its votes.
+  /// The time at which this replica last sent or repeated its votes.
   Time stated_at_{};
   RecentAnswers recent_answers_;
   RequestRelay relay_;

@@ -14,7 +14,7 @@ namespace conclave {
 
 namespace {
 
-/// Besides the leader. Each attempt asks other ones.
+/// The number of peers that get a status besides the leader. Each attempt asks other ones.
 constexpr std::uint32_t kStatusPeers = 3;
 
 }  // namespace
@@ -29,6 +29,7 @@ void Simplex::resend(const View& view, Outbox& out) {
     ask_peers(view, std::move(sent), true, out);
     stated_at_ = view.now;
   }
+
   // A view that is not nullified within a few attempts lacks a quorum, and that can last.
   constexpr std::uint64_t kQuickAttempts = 8;
   const std::uint64_t bytes = votes.size() * kVoteBytes * replicas_.count +
@@ -38,7 +39,7 @@ void Simplex::resend(const View& view, Outbox& out) {
   pacing_.set_timer({kResendTimer}, std::max({usual, limit, Duration(1)}), out);
 }
 
-/// Its votes in the current view, and its finalize vote for the latest notarized block.
+/// Returns the replica's votes in the current view, and its finalize vote for the latest notarized block.
 std::vector<RecordPtr> Simplex::open_votes() const {
   std::vector<RecordPtr> votes;
   const SimplexRound* parent = round_of(parent_to_extend().block.view);
@@ -90,6 +91,7 @@ void Simplex::on_status(const View& view, AgentId from, const SimplexStatus& sta
   hear_certificates(view, from, status.certificates, out);
   if (status.request && !service_.executed(*status.request)) on_request(view, from, status.request, out);
   if (pacing_.congested_to(view, from)) return;
+
   SimplexCertificates answer{.view = view_, .certificates = latest_certificates(status.finalized_view, status.view)};
   ByteBudget budget(pacing_.answer_bytes() / 2);
   const std::uint64_t bytes = 2 * certificate_estimate(options_, stake_).bytes;
@@ -101,6 +103,7 @@ void Simplex::on_status(const View& view, AgentId from, const SimplexStatus& sta
     if (round.nullify.certificate) answer.certificates.push_back(round.nullify.certificate);
   }
   if (!answer.certificates.empty()) out.send(from, share(std::move(answer)));
+
   if (status.view < view_ || (status.view == view_ && !status.has_proposal)) resend_proposal(view, from, out);
 }
 
@@ -109,15 +112,18 @@ void Simplex::resend_proposal(const View& view, AgentId to, Outbox& out) {
   if (leader(view_) != view.self || !round || !round->proposal) return;
   if ((pacing_.paced() && view.now < proposal_in_flight_until_) || pacing_.queued(view, to, proposed_at_)) return;
   if (recent_answers_.withholds(view, to, view_, pacing_)) return;
+
   out.send(to, round->proposal);
   recent_answers_.note(view, to, view_, round->proposal->block->batch->bytes(), pacing_);
 }
 
-/// After a restart its timers are gone, its last statements may not have left, and the group may have moved on.
+/// Resumes after a restart: the timers are gone, the last statements may not have left, and the group may have
+/// advanced.
 void Simplex::rejoin(const View& view, Outbox& out) {
   timed_view_ = asked_for_view_ = parent_awaited_in_ = 0;
   block_fetch_.stop();
   transfer_.restart();
+
   const SimplexRound* round = round_of(view_);
   if (leader(view_) == view.self && round && round->proposal) statements_.push_back(round->proposal);
   for (RecordPtr& vote : open_votes()) statements_.push_back(std::move(vote));

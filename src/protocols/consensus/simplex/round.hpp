@@ -1,4 +1,4 @@
-// What a replica of Simplex has heard and said in one view.
+// The messages that a replica of Simplex has received and sent in one view.
 #pragma once
 
 #include <algorithm>
@@ -25,14 +25,14 @@ class SimplexVoting {
   SimplexVotePtr<Phase> own;
   SimplexCertificatePtr<Phase> certificate;
 
-  /// Of all votes, whatever their block.
+  /// The weight of all votes, whatever their block.
   std::uint64_t weight() const { return voters_.weight(); }
   bool has_voted(std::uint32_t rank) const { return voters_.contains(rank); }
   bool has_voted_for(std::uint32_t rank, const SimplexBlockName& block) const {
     const Candidate* candidate = find(block);
     return candidate && candidate->voters.contains(rank);
   }
-  /// Null if that replica has not voted.
+  /// Returns the vote of this replica, or null if it has not voted.
   RecordPtr vote_of(std::uint32_t rank, AgentRange group) const {
     if (!has_voted(rank)) return nullptr;
     for (const Candidate& candidate : candidates_)
@@ -65,7 +65,7 @@ class SimplexVoting {
 struct SimplexRound {
   /// The leader's first proposal.
   SimplexProposalPtr proposal;
-  /// Why the proposal gets no vote. It is empty if nothing is known against the proposal.
+  /// The reason why the proposal gets no vote. It is empty if nothing is known against the proposal.
   std::string fault;
   /// True if the replica has reported `fault`.
   bool refused = false;

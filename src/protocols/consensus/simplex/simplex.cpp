@@ -32,7 +32,7 @@
 //   block_fetch.hpp      when the next peer is asked for a missing block
 //   persistence.cpp      the disk
 //   batching.cpp         vote batching
-//   forensics.cpp        what proves a replica guilty
+//   forensics.cpp        the evidence that proves a replica guilty
 
 #include <algorithm>
 #include <utility>
@@ -80,13 +80,16 @@ void Simplex::step(const View& view, const Input& input, Outbox& out) {
       [&](const WorkFinished& sync) {
         if (const RecordPtr vote = unsynced_.take(sync)) hear_vote(view, view.self, vote, out);
       });
+
   do {
     propose(view, out);
     notarize(view, out);
     skip_absent_leader(view, out);
   } while (send_statements(view, out));
+
   put_unheld(view, answers_, out);  // after the next view's messages, which are more urgent
   answers_.clear();
+
   keep_fetching(view, false, out);
   keep_time(out);
   adaptation_.record(view, input, pacing_, out);
@@ -98,6 +101,7 @@ void Simplex::hear(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   if (const auto* request = body->as<ClientRequest>())
     return on_request(view, message.from, shared_as(body, *request), out);
+
   if (!replicas_.contains(from)) return;
   absent_.on_message(from);
   if (hear_vote(view, from, body, out) || hear_certificate(view, from, body, out)) return;
@@ -112,6 +116,7 @@ void Simplex::hear(const View& view, const Message& message, Outbox& out) {
                  [&](const SimplexFetch& fetch) { on_fetch(view, from, fetch, out); },
                  [&](const SimplexBlocks& answer) { on_blocks(view, from, answer, out); },
              });
+
   if (handled) return;
   relay_.hear(view, message, service_, pacing_, out);
   if (const auto snapshot = transfer_.hear(view, message, chain_.root().height, out)) install(view, *snapshot, out);
@@ -133,6 +138,7 @@ void Simplex::enter(std::uint64_t number, Outbox& out) {
 void Simplex::keep_time(Outbox& out) {
   const std::uint64_t wanted = service_.waiting() ? view_ : 0;
   if (std::exchange(timed_view_, wanted) == wanted) return;
+
   resends_ = 0;
   if (wanted == 0) {
     out.cancel_timer({kResendTimer});
@@ -208,9 +214,11 @@ void Simplex::propose(const View& view, Outbox& out) {
   if (leader(view_) != view.self || !service_.waiting() || rounds_[view_].proposal) return;
   const Parent parent = parent_to_extend();
   if (parent.missing_view != 0) return ask_for_certificates(view, parent.missing_view, out);
+
   Batch batch{.requests = service_.batch(options_.batch, chain_.under_way(parent.block), adaptation_.batch_budget())};
   if (batch.requests.empty() && !needs_empty_block(parent.block)) return;
   if (waits_for_parent(parent.block, batch, out)) return;
+
   SimplexProposal made{.block = view.crypto.sign(SimplexBlock{.view = view_,
                                                               .parent_view = parent.block.view,
                                                               .height = parent.block.height + 1,
@@ -218,6 +226,7 @@ void Simplex::propose(const View& view, Outbox& out) {
                                                               .batch = share(std::move(batch))})};
   if (parent.certificate) made.certificates.push_back(parent.certificate);
   if (parent.block.view + 1 < view_) made.certificates.emplace_back(rounds_[view_ - 1].nullify.certificate);
+
   const SimplexProposalPtr proposal = share(std::move(made));
   open_books(*proposal);
   keep_proposal(view, proposal, out);
@@ -229,29 +238,33 @@ void Simplex::propose(const View& view, Outbox& out) {
 void Simplex::on_proposal(const View& view, AgentId from, const SimplexProposalPtr& proposal, Outbox& out) {
   const SimplexBlockPtr& block = proposal->block;
   if (!block || block->view <= chain_.root().view || !accusations_.verify(view, from, block, from, out)) return;
+
   const auto accuse = [&](Offence offence, std::vector<RecordPtr> evidence, bool transferable) {
     accusations_.accuse(from, offence, block->view, block->height, std::move(evidence), transferable, out);
   };
   if (from != leader(block->view)) return accuse(Offence::bad_view, {block}, false);
   if (!block->well_formed()) return accuse(Offence::invalid_proposal, {block}, true);
+
   hear_certificates(view, from, proposal->certificates, out);
   if (block->view > view_ + kViewsAheadMax) return;
   if (block->view <= finalized_.view) {  // the finalization has overtaken it
     if (!chain_.has_view(block->view) && chain_.add(block)) Disk(view, out).write(block);
     return execute(view, out);
   }
+
   SimplexRound& round = rounds_[block->view];
   if (round.proposal) {
     if (round.proposal->block->name() == block->name()) return;
     return accuse(Offence::equivocation, {round.proposal->block, block}, true);
   }
+
   note_late_message(round);
   round.proposal = proposal;
   round.fault = fault_of(view, block, out);
   if (round.fault.empty()) keep_proposal(view, proposal, out);
 }
 
-/// Why the block is invalid; empty if it is valid. All honest replicas judge alike.
+/// Returns the reason why the block is invalid, or an empty text. All honest replicas come to the same result.
 std::string Simplex::fault_of(const View& view, const SimplexBlockPtr& block, Outbox& out) {
   const BatchLimit limit{options_.batch, "more requests than a block may hold"};
   const BatchFault fault = find_batch_fault(view, *block->batch, context_, service_, limit);
@@ -276,7 +289,7 @@ bool Simplex::conflicts(const SimplexBlockName& parent) const {
   return round && round->notarize.certificate && round->notarize.certificate->block != parent;
 }
 
-/// The highest view whose certificate it needs before it may vote for the block; 0 if there is none.
+/// The highest view whose certificate the replica needs before it may vote for the block; 0 if there is none.
 std::uint64_t Simplex::missing_view(const SimplexBlock& block) const {
   for (std::uint64_t number = block.view - 1; number > block.parent_view; number--)
     if (!may_skip(number)) return number;
@@ -288,6 +301,7 @@ void Simplex::notarize(const View& view, Outbox& out) {
   if (current == rounds_.end()) return;
   SimplexRound& round = current->second;
   if (!round.proposal || round.notarize.own || round.refused) return;
+
   const SimplexBlock& block = *round.proposal->block;
   const SimplexBlockName name = block.name();
   if (round.fault.empty() && conflicts(block.parent())) round.fault = "its parent conflicts with a certificate";
@@ -300,6 +314,7 @@ void Simplex::notarize(const View& view, Outbox& out) {
                              .reason = round.fault});
     return nullify(view, out);
   }
+
   if (const std::uint64_t missing = missing_view(block)) return ask_for_certificates(view, missing, out);
   if (block.parent_view + 1 < view_)
     out.emit(ViewsSkipped{.view = view_, .parent_view = block.parent_view, .digest = name.digest});
@@ -328,11 +343,12 @@ void Simplex::cast(const View& view, SimplexVoting<Phase>& voting, const Simplex
   statements_.push_back(voting.own);
 }
 
-/// The statements of a step share one sync. False if there were none.
+/// Sends the statements of a step, which share one sync. Returns false if there were none.
 bool Simplex::send_statements(const View& view, Outbox& out) {
   if (statements_.empty()) return false;
   Disk(view, out).barrier();
   stated_at_ = view.now;
+
   for (const RecordPtr& statement : std::exchange(statements_, {})) {
     if (const auto* proposal = statement->as<SimplexProposal>()) {
       const SimplexBlock& block = *proposal->block;
@@ -344,6 +360,7 @@ bool Simplex::send_statements(const View& view, Outbox& out) {
       out.broadcast(replicas_, statement);
       continue;
     }
+
     dispatch<SimplexNotarize, SimplexFinalize, SimplexNullify>(
         *statement, [&](const auto& vote) { emit_when_durable(view, vote.event(), out); });
     out.broadcast(replicas_, statement);
@@ -352,7 +369,7 @@ bool Simplex::send_statements(const View& view, Outbox& out) {
   return true;
 }
 
-/// False if the record is no vote.
+/// Handles a vote. Returns false if the record is no vote.
 bool Simplex::hear_vote(const View& view, AgentId from, const RecordPtr& record, Outbox& out) {
   return dispatch<SimplexNotarize, SimplexFinalize, SimplexNullify>(
       *record, [&](const auto& vote) { on_vote(view, from, shared_as(record, vote), out); });
@@ -362,14 +379,17 @@ template <SimplexPhase Phase>
 void Simplex::on_vote(const View& view, AgentId from, const SimplexVotePtr<Phase>& vote, Outbox& out) {
   const SimplexBlockName& block = vote->block;
   if (block.view > view_ + kViewsAheadMax || is_settled<Phase>(block.view)) return;
+
   SimplexRound& round = rounds_[block.view];
   SimplexVoting<Phase>& voting = SimplexRound::voting<Phase>(round);
   const std::uint32_t rank = replicas_.rank(from);
   if (voting.has_voted_for(rank, block) || (from != view.self && !accusations_.verify(view, from, vote, from, out)))
     return;
+
   if (const RecordPtr first = round.contradicted<Phase>(rank, replicas_))
     accusations_.accuse(from, Offence::equivocation, block.view, block.height, {first, vote}, true, out);
   if (voting.has_voted(rank)) return;
+
   const auto& candidate = voting.add(rank, vote, stake_);
   if (candidate.voters.weight() < quorum_) return;
   QuorumProof proof = view.crypto.prove(replicas_, candidate.votes, options_.certificates);
@@ -378,7 +398,7 @@ void Simplex::on_vote(const View& view, AgentId from, const SimplexVotePtr<Phase
 
 // Certificates.
 
-/// False if the record is no certificate.
+/// Handles a certificate. Returns false if the record is no certificate.
 bool Simplex::hear_certificate(const View& view, AgentId from, const RecordPtr& record, Outbox& out) {
   return dispatch<SimplexNotarization, SimplexFinalization, SimplexNullification>(
       *record, [&]<SimplexPhase Phase>(const SimplexCertificate<Phase>& certificate) {
@@ -402,6 +422,7 @@ void Simplex::on_certificate(const View& view, const SimplexCertificatePtr<Phase
   out.emit(certificate->event(replicas_));
   Disk(view, out).write(certificate);
   if (Phase == SimplexPhase::finalize || number >= view_) out.broadcast(replicas_, certificate);
+
   enter(number + 1, out);
   SimplexRound& round = rounds_[number];
   SimplexRound::voting<Phase>(round).certificate = certificate;
@@ -424,7 +445,7 @@ void Simplex::close_views(const SimplexBlockName& finalized) {
   rounds_.erase(rounds_.begin(), rounds_.upper_bound(finalized.view));
 }
 
-/// Executes the finalized blocks, as far as it has them.
+/// Executes the finalized blocks, as far as the replica has them.
 void Simplex::execute(const View& view, Outbox& out) {
   const std::uint64_t snapshot = transfer_.snapshot_height();
   for (auto blocks = chain_.advance(finalized_); !blocks.empty(); blocks = chain_.advance(finalized_)) {
@@ -435,6 +456,7 @@ void Simplex::execute(const View& view, Outbox& out) {
       transfer_.executed(block->height, block->view, digest, service_);
     }
   }
+
   if (view.disk && transfer_.snapshot_height() > snapshot) compact_log(view, false, out);
   chain_.keep_history(transfer_.decisions_to_keep(view.now, chain_.root().height));
 }

@@ -1,7 +1,7 @@
-// What the transcripts of honest replicas prove when Tendermint has decided two values for a height.
+// Finds the culprits in the transcripts of honest replicas after Tendermint has decided two values for a height.
 //
-// If both were decided in one round, who is in both quorums has precommitted both. If not, it has forgotten its lock
-// between the rounds, and that is no proof: a polka that nobody has shown may have released it. Such amnesia is
+// If both were decided in one round, a replica in both quorums has precommitted both. Otherwise it has forgotten its
+// lock between the rounds, which is no proof: a polka that nobody has shown may have released it. Such amnesia is only
 // counted.
 
 #include "words/consensus/forensics.hpp"
@@ -55,12 +55,14 @@ class TendermintInvestigation final : public Investigation {
   std::string unproven(std::uint64_t height) const override {
     const auto cast = precommits_.find(height);
     if (cast == precommits_.end()) return {};
+
     std::size_t forgetful = 0;
     for (const auto& [replica, by_round] : cast->second) {
       const Digest& first = by_round.begin()->second;
       forgetful +=
           std::any_of(by_round.begin(), by_round.end(), [&](const auto& each) { return each.second != first; });
     }
+
     if (forgetful == 0) return {};
     return fmt::format(
         "{} replicas precommitted one value and in a later round another: amnesia, or a polka has released "
@@ -74,13 +76,14 @@ class TendermintInvestigation final : public Investigation {
     if (!replicas().contains(signer) || !court().binds(*evidence, signer)) return;
     const Pledge pledge = statement.pledge();
     if (pledge.sequence <= statements_.forgotten()) return;
+
     statements_.note(signer, pledge, evidence);
     if (pledge.domain == name(TendermintPhase::precommit) && pledge.content != Digest{})
       precommits_[pledge.sequence][signer].try_emplace(pledge.view, pledge.content);
   }
 
   Statements statements_;
-  /// By height, replica and round: what each has precommitted first.
+  /// The first value that each replica has precommitted, by height, replica and round.
   std::map<std::uint64_t, std::map<AgentId, std::map<std::uint64_t, Digest>>> precommits_;
 };
 

@@ -23,12 +23,12 @@ namespace conclave {
 /// Guarantees that a replica without progress asks at most once per period, and at most kRepeatsMost times.
 class PbftRestartQuery {
  public:
-  /// How far a replica has come.
+  /// The progress of a replica.
   struct Position {
     std::uint64_t view = 0;
     std::uint64_t executed = 0;
   };
-  /// What the replica must do after a step.
+  /// The action that the replica must take after a step.
   enum class Action : std::uint8_t { none, set_timer, cancel_timer, ask_and_set_timer };
 
   struct Limits {
@@ -84,10 +84,12 @@ class PbftRestartQuery {
   Action after_step(Time now, Position position, std::uint64_t heard, bool idle) {
     CONCLAVE_ASSERT(open());
     Query& query = *query_;
+
     const bool was_silent = query.idle_since && now - *query.idle_since >= period_;
     query.idle_since = idle ? std::optional(query.idle_since.value_or(now)) : std::nullopt;
     query.heard = std::max(query.heard, heard);
     if (position.executed > query.asked.executed && position.executed >= query.heard) query.repeats = 0;
+
     const bool lost = idle && answers_may_be_lost(query, position);
     // After a silence, or beyond the reach of the answers, its progress comes from new slots.
     const bool out_of_reach = idle && !lost && position.executed > query.reach_from() + slots_per_answer_;
@@ -95,6 +97,7 @@ class PbftRestartQuery {
       query_.reset();
       return Action::none;
     }
+
     const bool cut_off = idle && may_be_cut_off(query, position);
     const bool timer_ran = std::exchange(query.timer_runs, cut_off || lost);
     if (cut_off && query.group_is_idle) return Action::ask_and_set_timer;

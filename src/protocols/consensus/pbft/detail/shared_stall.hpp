@@ -1,6 +1,6 @@
-// Tells a view that a faulty primary stalls from one that loses messages. Every stalled replica sends a STATUS in each
-// period. If those of nearly a quorum keep arriving, the links work, and frequent attempts cannot help. Otherwise each
-// attempt may bring a missing vote, and a longer view must allow more of them.
+// Distinguishes a view that a faulty primary stalls from one that loses messages. Every stalled replica sends a STATUS
+// in each period. If those of nearly a quorum keep arriving, the links work, and frequent attempts cannot help.
+// Otherwise each attempt may bring a missing vote, and a longer view must allow more of them.
 #pragma once
 
 #include <algorithm>
@@ -25,6 +25,7 @@ class PbftSharedStall {
     arrivals_ += heard_.count();
     heard_ = {};
     if (++periods_ < std::clamp(kSamplesWanted / expected_, kPeriodsLeast, kPeriodsMost)) return;
+
     if (10 * arrivals_ >= std::uint64_t{9} * expected_ * periods_) futile_attempts_ = 1;
     arrivals_ = periods_ = 0;
   }
@@ -38,7 +39,7 @@ class PbftSharedStall {
   static constexpr std::uint32_t kSamplesWanted = 200, kPeriodsLeast = 4, kPeriodsMost = 12;
 
   std::uint32_t replicas_;
-  /// The other replicas of a quorum.
+  /// The number of other replicas in a quorum.
   std::uint32_t expected_;
   VoteSet heard_;
   std::uint32_t periods_ = 0;

@@ -92,8 +92,8 @@ class PbftLog {
     truncated_ = sequence;
   }
 
-  /// These two take records from the disk. They assert nothing, because Byzantine twins share a disk and mix their
-  /// records.
+  /// The next two functions take records from the disk. They assert nothing, because Byzantine twins share a disk and
+  /// mix their records.
   void restore_executed(std::uint64_t sequence) { executed_ = sequence; }
   PbftSlot& restore_accepted(const PbftProposalPtr& proposal, const BatchPtr& batch) {
     PbftSlot& slot = find_or_add(proposal->sequence);

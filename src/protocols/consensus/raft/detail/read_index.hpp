@@ -87,8 +87,10 @@ class RaftReadIndex {
   template <class IsQuorum>
   void acknowledge(std::uint32_t rank, std::uint64_t number, const IsQuorum& is_quorum) {
     CONCLAVE_ASSERT(number <= latest_check());
+
     // If the replica is counted for a check already, it is counted for all earlier ones.
     while (number > confirmed_ && checks_[number - confirmed_ - 1].acknowledged.add(rank, replicas_)) number--;
+
     for (; !checks_.empty() && is_quorum(checks_.front().acknowledged); confirmed_++) {
       lease_until_ = checks_.front().sent + lease_;
       checks_.pop_front();
