@@ -21,26 +21,23 @@ class PbftInvestigation final : public Investigation {
   using Investigation::Investigation;
 
   void read(const RecordPtr& message) override {
-    dispatch<PbftPrepare, PbftCommit, PbftPrePrepare, PbftViewChange, PbftNewView, PbftShortNewView, PbftViewChanges>(
-        *message,
-        Overload{
-            [&](const PbftPrepare& prepare) { note(prepare.signature.signer, prepare, message); },
-            [&](const PbftCommit& commit) {
-              if (commit.sequence > statements_.forgotten() && note(commit.signature.signer, commit, message))
-                commits_[{commit.signature.signer, commit.sequence}].try_emplace(commit.view, message);
-            },
-            [&](const PbftPrePrepare& sent) { read_proposal(sent.proposal); },
-            [&](const PbftViewChange&) { read_change(std::static_pointer_cast<const PbftViewChange>(message)); },
-            [&](const PbftNewView& news) {
-              for (const PbftProposalPtr& proposal : news.proposals) read_proposal(proposal);
-              for (const PbftViewChangePtr& change : news.view_changes) read_change(change);
-            },
-            [&](const PbftShortNewView& news) {
-              for (const PbftProposalPtr& proposal : news.proposals) read_proposal(proposal);
-            },
-            [&](const PbftViewChanges& answer) {
-              for (const PbftViewChangePtr& change : answer.view_changes) read_change(change);
-            },
+    dispatch_to(
+        *message, [&](const PbftPrepare& prepare) { note(prepare.signature.signer, prepare, message); },
+        [&](const PbftCommit& commit) {
+          if (commit.sequence > statements_.forgotten() && note(commit.signature.signer, commit, message))
+            commits_[{commit.signature.signer, commit.sequence}].try_emplace(commit.view, message);
+        },
+        [&](const PbftPrePrepare& sent) { read_proposal(sent.proposal); },
+        [&](const PbftViewChange&) { read_change(std::static_pointer_cast<const PbftViewChange>(message)); },
+        [&](const PbftNewView& news) {
+          for (const PbftProposalPtr& proposal : news.proposals) read_proposal(proposal);
+          for (const PbftViewChangePtr& change : news.view_changes) read_change(change);
+        },
+        [&](const PbftShortNewView& news) {
+          for (const PbftProposalPtr& proposal : news.proposals) read_proposal(proposal);
+        },
+        [&](const PbftViewChanges& answer) {
+          for (const PbftViewChangePtr& change : answer.view_changes) read_change(change);
         });
   }
 

@@ -137,40 +137,36 @@ void Pbft::recover(const View& view, Outbox& out) {
 
 /// `shortened` is the short form of the NEW-VIEW that follows, if it has one.
 void Pbft::restore(const View& view, const RecordPtr& record, PbftShortNewViewPtr& shortened, Outbox& out) {
-  dispatch<PbftPrePrepare, PbftPrepared, Decided, PbftContent, PbftState, PbftViewChange, PbftShortNewView,
-           PbftNewView>(
-      *record,
-      Overload{
-          [&](const PbftPrePrepare& accepted) { restore_accepted(accepted.proposal, accepted.batch); },
-          [&](const PbftPrepared& prepared) {
-            log_.find_or_add(prepared.proposal->sequence).certificate =
-                std::static_pointer_cast<const PbftPrepared>(record);
-          },
-          [&](const Decided& decided) {
-            PbftSlot& slot = log_.find_or_add(decided.sequence);
-            slot.decided = decided.digest;
-            if (decided.digest == null_batch()->digest()) slot.keep(null_batch());
-            out.put(Emit{record});
-          },
-          [&](const PbftContent& content) { log_.find_or_add(content.sequence).keep(content.batch); },
-          [&](const PbftState& stored) {
-            service_.restore(*stored.state);
-            log_.restore_executed(stored.stable->sequence);
-            keep_state(stored.state);
-            stabilise(view, stored.stable, false, out);
-          },
-          [&](const PbftViewChange& change) {
-            restore_view(change.view, false);
-            changes_.put(view.peers.rank(view.self), std::static_pointer_cast<const PbftViewChange>(record));
-          },
-          [&](const PbftShortNewView&) { shortened = std::static_pointer_cast<const PbftShortNewView>(record); },
-          [&](const PbftNewView& news) {
-            restore_view(news.view, true);
-            new_view_ = {std::static_pointer_cast<const PbftNewView>(record), std::exchange(shortened, nullptr)};
-            proposer_.enter_view(obligation(news.view_changes).first() - 1 + news.proposals.size());
-            for (const PbftProposalPtr& proposal : news.proposals)
-              if (slot_at(proposal->sequence)) restore_accepted(proposal, nullptr);
-          },
+  dispatch_to(
+      *record, [&](const PbftPrePrepare& accepted) { restore_accepted(accepted.proposal, accepted.batch); },
+      [&](const PbftPrepared& prepared) {
+        log_.find_or_add(prepared.proposal->sequence).certificate =
+            std::static_pointer_cast<const PbftPrepared>(record);
+      },
+      [&](const Decided& decided) {
+        PbftSlot& slot = log_.find_or_add(decided.sequence);
+        slot.decided = decided.digest;
+        if (decided.digest == null_batch()->digest()) slot.keep(null_batch());
+        out.put(Emit{record});
+      },
+      [&](const PbftContent& content) { log_.find_or_add(content.sequence).keep(content.batch); },
+      [&](const PbftState& stored) {
+        service_.restore(*stored.state);
+        log_.restore_executed(stored.stable->sequence);
+        keep_state(stored.state);
+        stabilise(view, stored.stable, false, out);
+      },
+      [&](const PbftViewChange& change) {
+        restore_view(change.view, false);
+        changes_.put(view.peers.rank(view.self), std::static_pointer_cast<const PbftViewChange>(record));
+      },
+      [&](const PbftShortNewView&) { shortened = std::static_pointer_cast<const PbftShortNewView>(record); },
+      [&](const PbftNewView& news) {
+        restore_view(news.view, true);
+        new_view_ = {std::static_pointer_cast<const PbftNewView>(record), std::exchange(shortened, nullptr)};
+        proposer_.enter_view(obligation(news.view_changes).first() - 1 + news.proposals.size());
+        for (const PbftProposalPtr& proposal : news.proposals)
+          if (slot_at(proposal->sequence)) restore_accepted(proposal, nullptr);
       });
 }
 

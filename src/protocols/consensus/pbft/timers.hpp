@@ -50,7 +50,11 @@ class PbftViewTimer {
   void await_request(Time now, std::optional<std::uint64_t> arrival, Outbox& out) {
     awaited_ = arrival;
     overtaking_ = {};
-    arrival ? set(now, out) : out.cancel_timer({kPbftViewTimer});
+    if (arrival) {
+      set(now, out);
+    } else {
+      out.cancel_timer({kPbftViewTimer});
+    }
   }
   /// The rest of the view change is estimated to take `transfer`.
   void await_new_view(Time now, Duration transfer, Outbox& out) {

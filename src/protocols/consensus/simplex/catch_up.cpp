@@ -27,7 +27,11 @@ void Simplex::keep_fetching(const View& view, bool at_once, Outbox& out) {
   }
 
   block_fetch_.start();
-  at_once ? on_fetch_timer(view, out) : out.set_timer({kFetchTimer}, options_.timeout / 4);
+  if (at_once) {
+    on_fetch_timer(view, out);
+  } else {
+    out.set_timer({kFetchTimer}, options_.timeout / 4);
+  }
 }
 
 void Simplex::on_fetch_timer(const View& view, Outbox& out) {

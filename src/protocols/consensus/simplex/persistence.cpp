@@ -79,18 +79,16 @@ void Simplex::restore(const View& view, const RecordPtr& record, Outbox& out) {
 
   dispatch<SimplexNotarize, SimplexFinalize, SimplexNullify>(*record, restore_vote);
   dispatch<SimplexNotarization, SimplexFinalization, SimplexNullification>(*record, restore_certificate);
-  dispatch<SimplexProposal, SimplexBlock, StateContent>(
-      *record, Overload{
-                   [&](const SimplexProposal& proposal) { keep_proposal(view, shared_as(record, proposal), out); },
-                   [&](const SimplexBlock& block) {
-                     chain_.add(shared_as(record, block));
-                     execute(view, out);
-                   },
-                   [&](const StateContent& stored) {
-                     transfer_.restore(stored.snapshot, out);
-                     install(view, *stored.snapshot, out);
-                   },
-               });
+  dispatch_to(
+      *record, [&](const SimplexProposal& proposal) { keep_proposal(view, shared_as(record, proposal), out); },
+      [&](const SimplexBlock& block) {
+        chain_.add(shared_as(record, block));
+        execute(view, out);
+      },
+      [&](const StateContent& stored) {
+        transfer_.restore(stored.snapshot, out);
+        install(view, *stored.snapshot, out);
+      });
 }
 
 }  // namespace conclave

@@ -105,17 +105,16 @@ void Simplex::hear(const View& view, const Message& message, Outbox& out) {
   if (!replicas_.contains(from)) return;
   absent_.on_message(from);
   if (hear_vote(view, from, body, out) || hear_certificate(view, from, body, out)) return;
-  const bool handled = dispatch<SimplexProposal, SimplexStatus, SimplexCertificates, SimplexFetch, SimplexBlocks>(
-      *body, Overload{
-                 [&](const SimplexProposal& proposal) { on_proposal(view, from, shared_as(body, proposal), out); },
-                 [&](const SimplexStatus& status) { on_status(view, from, status, out); },
-                 [&](const SimplexCertificates& answer) {
-                   hear_certificates(view, from, answer.certificates, out);
-                   keep_fetching(view, true, out);
-                 },
-                 [&](const SimplexFetch& fetch) { on_fetch(view, from, fetch, out); },
-                 [&](const SimplexBlocks& answer) { on_blocks(view, from, answer, out); },
-             });
+
+  const bool handled = dispatch_to(
+      *body, [&](const SimplexProposal& proposal) { on_proposal(view, from, shared_as(body, proposal), out); },
+      [&](const SimplexStatus& status) { on_status(view, from, status, out); },
+      [&](const SimplexCertificates& answer) {
+        hear_certificates(view, from, answer.certificates, out);
+        keep_fetching(view, true, out);
+      },
+      [&](const SimplexFetch& fetch) { on_fetch(view, from, fetch, out); },
+      [&](const SimplexBlocks& answer) { on_blocks(view, from, answer, out); });
 
   if (handled) return;
   relay_.hear(view, message, service_, pacing_, out);
@@ -364,7 +363,11 @@ bool Simplex::send_statements(const View& view, Outbox& out) {
     dispatch<SimplexNotarize, SimplexFinalize, SimplexNullify>(
         *statement, [&](const auto& vote) { emit_when_durable(view, vote.event(), out); });
     out.broadcast(replicas_, statement);
-    view.disk ? unsynced_.add(view, statement, out) : void(hear_vote(view, view.self, statement, out));
+    if (view.disk) {
+      unsynced_.add(view, statement, out);
+    } else {
+      hear_vote(view, view.self, statement, out);
+    }
   }
   return true;
 }

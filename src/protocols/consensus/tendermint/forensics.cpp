@@ -23,22 +23,20 @@ class TendermintInvestigation final : public Investigation {
   using Investigation::Investigation;
 
   void read(const RecordPtr& message) override {
-    dispatch<TendermintVote, TendermintProposal, TendermintGossip, TendermintDecisions>(
-        *message, Overload{
-                      [&](const TendermintVote& vote) { note(vote.signature.signer, vote, message); },
-                      [&](const TendermintProposal& proposal) { note(proposal.signature.signer, proposal, message); },
-                      [&](const TendermintGossip& gossip) {
-                        for (const TendermintProposalPtr& proposal : gossip.proposals)
-                          if (proposal) note(proposal->signature.signer, *proposal, proposal);
-                        for (const TendermintVotePtr& vote : gossip.votes)
-                          if (vote) note(vote->signature.signer, *vote, vote);
-                      },
-                      [&](const TendermintDecisions& answer) {
-                        for (const TendermintDecisionPtr& decision : answer.decisions)
-                          for (const AgentId replica : replicas())
-                            if (decision) note(replica, *decision, decision);
-                      },
-                  });
+    dispatch_to(
+        *message, [&](const TendermintVote& vote) { note(vote.signature.signer, vote, message); },
+        [&](const TendermintProposal& proposal) { note(proposal.signature.signer, proposal, message); },
+        [&](const TendermintGossip& gossip) {
+          for (const TendermintProposalPtr& proposal : gossip.proposals)
+            if (proposal) note(proposal->signature.signer, *proposal, proposal);
+          for (const TendermintVotePtr& vote : gossip.votes)
+            if (vote) note(vote->signature.signer, *vote, vote);
+        },
+        [&](const TendermintDecisions& answer) {
+          for (const TendermintDecisionPtr& decision : answer.decisions)
+            for (const AgentId replica : replicas())
+              if (decision) note(replica, *decision, decision);
+        });
   }
 
   void settle(std::uint64_t height, const Digest&) override {

@@ -21,7 +21,11 @@ class PbftSharedStall {
   }
   /// Ends the period of one attempt without progress.
   void on_attempt() {
-    if (futile_attempts_ > 0) return void(futile_attempts_++);
+    if (futile_attempts_ > 0) {
+      futile_attempts_++;
+      return;
+    }
+
     arrivals_ += heard_.count();
     heard_ = {};
     if (++periods_ < std::clamp(kSamplesWanted / expected_, kPeriodsLeast, kPeriodsMost)) return;
