@@ -64,8 +64,14 @@ void Tendermint::vote(const View& view, TendermintPhase phase, std::optional<Dig
   if (only_follows(view)) return;
   const TendermintVotePtr vote = view.crypto.sign(
       TendermintVote{.phase = phase, .height = height_, .round = round_.number(), .value = std::move(value)});
-  if (const auto* proposed = vote->value ? current().find(*vote->value) : nullptr)
+  if (!vote->value) {
+    const auto book = options_.nil_books->book_for(*vote, replicas_);
+    current().tally(phase).hold_nil_book(book);
+    vote->mark.set(book);
+  } else if (const auto* proposed = current().find(*vote->value)) {
     vote->mark.set(proposed->book(phase));
+  }
+
   if (view.disk) store_step(view, {.own_vote = vote}, out);
   emit_when_durable(view, vote->event(), out);
   out.broadcast(view.peers, vote);
@@ -152,6 +158,8 @@ bool Tendermint::wait_for_votes(Outbox& out) {
 
 /// Line 49: a quorum has precommitted a value, in whichever round.
 bool Tendermint::decide_precommitted(const View& view, Outbox& out) {
+  if (!round_changes_.take_possible_decision()) return false;
+
   for (auto& [number, round] : rounds_) {
     const TendermintTally::Ballot* ballot = round.precommits.with(quorum_);
     if (!ballot || !ballot->value) continue;
@@ -204,6 +212,7 @@ void Tendermint::start_height(const View& view, std::uint64_t height, Outbox& ou
   later_.erase(later_.begin(), later_.lower_bound(height_));
   auto next = later_.extract(height_);
   rounds_ = next ? std::move(next.mapped()) : TendermintRounds{};
+  round_changes_.on_possible_decision();
   lock_ = {};
   stored_ = {};
   furthest_.assign(n_, 0);

@@ -21,14 +21,6 @@ bool is_full(std::size_t decisions, std::uint64_t bytes, const RetransmitPacing&
   return decisions >= kDecisionsMax || bytes > pacing.answer_bytes() / kPeersAsked;
 }
 
-/// Counts rounds, proposals and votes. Within a height they are only added, so an equal count means equal contents.
-std::size_t statements_in(const TendermintRounds& rounds) {
-  std::size_t count = rounds.size();
-  for (const auto& [number, round] : rounds)
-    count += round.proposals.size() + round.prevotes.vote_count() + round.precommits.vote_count();
-  return count;
-}
-
 }  // namespace
 
 void Tendermint::keep_asking(Outbox& out) {
@@ -78,15 +70,17 @@ RecordPtr Tendermint::status() {
   if (request && (!pacing_.repeats(gossip_attempts_, request->bytes()) || is_announced(request->bytes(), pacing_)))
     request = nullptr;
   // A replica that waits for a long timeout repeats the same status many times.
-  const std::size_t heard = statements_in(rounds_);
-  if (!status_ || status_->height != height_ || status_->request != request || status_statements_ != heard)
+  if (!round_changes_.is_listed(rounds_.size()) || status_->request != request)
     status_ = share(TendermintStatus{.height = height_, .held = held_of(rounds_), .request = std::move(request)});
-  status_statements_ = heard;
+  round_changes_.on_listed(rounds_.size());
   return status_;
 }
 
 void Tendermint::on_status(const View& view, AgentId from, const TendermintStatus& status, Outbox& out) {
   if (status.request) on_request(view, from, status.request, out);
+
+  // During a long timeout all replicas come to hold the same messages, so most statuses need no comparison by round.
+  if (round_changes_.is_listed(rounds_.size()) && status.content_hash() == status_->content_hash()) return;
   answer(view, from, status.height, status.held, false, out);
 }
 

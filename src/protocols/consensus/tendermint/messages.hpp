@@ -8,7 +8,9 @@
 #include <string_view>
 #include <vector>
 
+#include "core/containers/memo.hpp"
 #include "core/digest.hpp"
+#include "core/hash.hpp"
 #include "core/optional_part.hpp"
 #include "core/quorum_proof.hpp"
 #include "core/record.hpp"
@@ -135,10 +137,15 @@ struct TendermintStatus : RecordOf<TendermintStatus> {
   std::uint64_t height = 0;
   std::vector<TendermintHeld> held;
   ClientRequestPtr request;
+  Memo<Hash128> hash_memo{};
   static void fields(auto& self, auto& field) {
     field("height", self.height);
     field("held", self.held);
     field("request", self.request);
+  }
+  /// A hash of all fields, which is computed once for all receivers.
+  Hash128 content_hash() const {
+    return hash_memo.get([this] { return hash128(encode().bytes); });
   }
 };
 

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cstdint>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,6 +14,7 @@
 #include "core/time.hpp"
 #include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/resilience.hpp"
+#include "protocols/consensus/tendermint/detail/nil_books.hpp"
 #include "words/consensus/data_context.hpp"
 
 namespace conclave {
@@ -40,6 +42,8 @@ struct TendermintOptions {
   bool skip_absent_leaders = false;
   std::optional<bool> derive_limits;
   std::optional<bool> adapt_batches{};
+  /// The table that all replicas with these options share. A scenario cannot set it.
+  std::shared_ptr<TendermintNilBooks> nil_books = std::make_shared<TendermintNilBooks>();
   /// The rank of who proposes in a round.
   std::uint32_t proposer(std::uint64_t height, std::uint64_t round, std::uint32_t n) const {
     if (!leaders.empty()) return leaders[round % leaders.size()];

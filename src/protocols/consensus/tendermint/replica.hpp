@@ -20,6 +20,7 @@
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/state_transfer.hpp"
 #include "protocols/consensus/tendermint/detail/lock.hpp"
+#include "protocols/consensus/tendermint/detail/round_changes.hpp"
 #include "protocols/consensus/tendermint/detail/round_state.hpp"
 #include "protocols/consensus/tendermint/messages.hpp"
 #include "protocols/consensus/tendermint/options.hpp"
@@ -166,6 +167,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   std::map<std::uint64_t, TendermintRounds> later_;  ///< and of some beyond
   std::vector<std::uint32_t> furthest_;              ///< by rank: the furthest round of this height heard of it
   std::uint32_t furthest_of_all_ = 0;
+  TendermintRoundChanges round_changes_;
   std::uint32_t too_late_ = 0;       ///< what the last decision's precommits are counted under
   std::uint32_t late_prevotes_ = 0;  ///< the tally of its prevotes
   Service service_;
@@ -176,7 +178,6 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   std::uint64_t next_asked_ = 0;
   std::uint64_t gossip_attempts_ = 0;               ///< times that it has asked at this height
   std::shared_ptr<const TendermintStatus> status_;  ///< the latest one
-  std::size_t status_statements_ = 0;               ///< that it lists
   Time asked_at_{};
   Time stated_at_{};  ///< when it last sent a proposal or a vote of its own
   RecentAnswers answers_;

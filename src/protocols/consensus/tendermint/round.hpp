@@ -45,12 +45,20 @@ class TendermintTally {
   Ballot* ballot_of(const VoteBook<TendermintVote>& book) {
     return book_.get() == &book ? find(book.digest()) : nullptr;
   }
-  /// The same as add() for a vote that the book has. Requires the ballot_of() that book.
+  /// Returns the ballot for nil if its book has this number (core/absorber.hpp), and otherwise nullptr.
+  Ballot* nil_ballot(std::uint32_t tally) {
+    return nil_book_ && nil_book_->tally() == tally ? find(std::nullopt) : nullptr;
+  }
+  /// Keeps the book of the replica's own vote for nil alive until that vote is added.
+  void hold_nil_book(const std::shared_ptr<VoteBook<TendermintVote>>& book) {
+    if (!nil_book_) nil_book_ = book;
+  }
+  /// The same as add() for a vote that a book has. Requires the ballot_of() that book, or the nil_ballot().
   void count(Ballot& ballot, std::uint32_t rank, std::uint32_t n, std::uint64_t weight) {
     if (voters_.add(rank, n)) weight_ += weight;
     if (!ballot.voters.add(rank, n)) return;
     ballot.weight += weight;
-    votes_.push_back(rank);
+    votes_.push_back(ballot.value ? rank : kNil + rank);
   }
   /// The same if unanimous().
   void count(std::uint32_t rank, std::uint32_t n, std::uint64_t weight = 1) {
@@ -114,15 +122,22 @@ class TendermintTally {
 
  private:
   static constexpr std::uint32_t kApart = std::uint32_t{1} << 31;
+  static constexpr std::uint32_t kNil = std::uint32_t{1} << 30;
 
   const TendermintVotePtr& at(std::uint32_t place) const {
-    return place & kApart ? apart_[place - kApart] : book_->at(place);
+    if (place & kApart) return apart_[place - kApart];
+    return place & kNil ? nil_book_->at(place - kNil) : book_->at(place);
   }
   void keep(std::uint32_t rank, const TendermintVotePtr& vote) {
-    if (!book_) book_ = vote->mark.book();
-    const bool in_book = book_ && vote->value == book_->digest() && book_->keep(rank, *vote, [&vote] { return vote; });
-    if (!in_book) apart_.push_back(vote);
-    votes_.push_back(in_book ? rank : kApart + static_cast<std::uint32_t>(apart_.size() - 1));
+    std::shared_ptr<VoteBook<TendermintVote>>& book = vote->value ? book_ : nil_book_;
+    if (!book) book = vote->mark.book();
+
+    if (book && vote->value.value_or(Digest{}) == book->digest() && book->keep(rank, *vote, [&vote] { return vote; })) {
+      votes_.push_back(vote->value ? rank : kNil + rank);
+    } else {
+      votes_.push_back(kApart + static_cast<std::uint32_t>(apart_.size()));
+      apart_.push_back(vote);
+    }
   }
   Ballot* find(const std::optional<Digest>& value) {
     for (Ballot& known : ballots_)
@@ -133,8 +148,10 @@ class TendermintTally {
   VoteSet voters_;
   std::uint64_t weight_ = 0;
   std::vector<Ballot> ballots_;
-  std::vector<std::uint32_t> votes_;  ///< as they have come: ranks of those in the book, and places in apart_
-  std::shared_ptr<VoteBook<TendermintVote>> book_;  ///< of the first vote that had one
+  /// The votes in the order of arrival: a rank in `book_`, kNil plus a rank in `nil_book_`, or kApart plus an index.
+  std::vector<std::uint32_t> votes_;
+  std::shared_ptr<VoteBook<TendermintVote>> book_;  ///< the book of the first vote for a value that had one
+  std::shared_ptr<VoteBook<TendermintVote>> nil_book_;
   std::vector<TendermintVotePtr> apart_;
 };
 

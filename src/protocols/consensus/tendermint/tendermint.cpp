@@ -40,6 +40,7 @@
 //   evidence.cpp     what proves that somebody lies
 //   detail/round_state.hpp  the round and the step, which allow one vote in each phase
 //   detail/lock.hpp  the locked and the valid value, and the prevotes that the lock allows
+//   detail/nil_books.hpp, detail/round_changes.hpp  keep failed rounds cheap, and change no result
 
 #include <algorithm>
 #include <array>
@@ -190,6 +191,7 @@ void Tendermint::on_proposal(const View& view, AgentId from, const TendermintPro
   if (fault.empty())
     for (const ClientRequestPtr& request : proposal->value->batch->requests) service_.keep(request);
   round->proposals.push_back({digest, std::move(fault), proposal});
+  round_changes_.on_possible_decision();
 }
 
 /// Why the value is not the paper's valid(v); empty if it is. All honest replicas judge alike.
@@ -213,6 +215,13 @@ void Tendermint::on_vote(const View& view, AgentId from, const TendermintVotePtr
   if (!view.peers.contains(signer) || !accusations_.verify(view, from, vote, signer, out)) return;
   TendermintRound* round = place(view, vote->height, vote->round, signer);
   if (!round) return;
+
+  if (vote->phase == TendermintPhase::precommit && vote->value) {
+    round_changes_.on_possible_decision();
+  } else {
+    round_changes_.on_vote();
+  }
+
   TendermintTally& tally = round->tally(vote->phase);
   const bool again = tally.contains(view.peers.rank(signer));
   tally.add(view.peers.rank(signer), n_, vote, stake_at(vote->height).weight(view.peers.rank(signer)));
@@ -246,6 +255,7 @@ std::size_t Tendermint::absorb(std::span<const Ballot> run) {
     if (round_.number() > 0) furthest_[rank] = std::max(furthest_[rank], round_.number());
     count.round->hear(rank, n_, weight);
     count.votes->count(*count.ballot, rank, n_, weight);
+    round_changes_.on_vote();
   }
   if (options_.skip_absent_leaders)
     for (const Ballot& ballot : run.first(taken)) absent_.on_message(ballot.from);
@@ -254,12 +264,15 @@ std::size_t Tendermint::absorb(std::span<const Ballot> run) {
 
 Tendermint::Count Tendermint::count_of(std::uint32_t tally) {
   const auto found = rounds_.find(round_.number());
-  if (found == rounds_.end() || found->second.proposals.size() != 1) return {tally};
+  if (found == rounds_.end()) return {tally};
   TendermintRound& round = found->second;
   for (const TendermintPhase phase : {TendermintPhase::prevote, TendermintPhase::precommit}) {
+    TendermintTally& votes = round.tally(phase);
+    if (TendermintTally::Ballot* nil = votes.nil_ballot(tally)) return {tally, &votes, &round, nil};
+
+    if (round.proposals.size() != 1) continue;
     const auto& book = round.proposals.front().book(phase);
-    if (book && book->tally() == tally)
-      return {tally, &round.tally(phase), &round, round.tally(phase).ballot_of(*book)};
+    if (book && book->tally() == tally) return {tally, &votes, &round, votes.ballot_of(*book)};
   }
   return {tally};
 }
