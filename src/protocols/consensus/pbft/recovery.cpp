@@ -103,13 +103,19 @@ void Pbft::ask_again(const View& view, Outbox& out) {
   out.multicast(std::move(sources), current_status());
 }
 
-/// The primary, and the replicas whose turn it is to pass on a NEW-VIEW in answer to this attempt.
+/// Returns the primary and the replicas whose turn it is to pass on a NEW-VIEW in answer to this attempt, in ascending
+/// order. It inverts turn_of(), and requires paced retransmissions and more than kHelpersMax witnesses.
 std::vector<AgentId> Pbft::new_view_sources(const View& view) const {
-  std::vector<AgentId> sources;
-  for (const AgentId peer : view.peers) {
-    const Turn turn = turn_of(peer, view.self, resend_timer_.attempt());
-    if (peer != view.self && (peer == primary() || turn.small || turn.large)) sources.push_back(peer);
-  }
+  const std::uint64_t attempt = resend_timer_.attempt();
+  const auto helper_at = [&](std::uint64_t position) {
+    return view.peers[(view.peers.rank(view.self) + 1 + rotation_.at(position)) % n_];
+  };
+  std::vector<AgentId> sources{primary(), helper_at(attempt)};
+  for (std::uint64_t i = 0; i < kHelpersMax; i++) sources.push_back(helper_at(attempt * kHelpersMax + i));
+
+  std::erase(sources, view.self);
+  std::ranges::sort(sources);
+  sources.erase(std::unique(sources.begin(), sources.end()), sources.end());
   return sources;
 }
 
