@@ -19,6 +19,10 @@ def consensus(protocol, replicas, faults=(), **options):
         {"group": "client", "stack": ["consensus_client"], "workload": {"rate": "20/s", "duration": "10s"}}]}
 
 
+def silent(ranks):
+    return [{"behaviour": "silent", "agents": f"replica[{ranks}]"}]
+
+
 def robots(agents, **group):
     return {"edition": 4, "agents": [{"group": "robot", "count": agents, "stack": ["cbba"], "cbba": {"tasks": 100}, **group}]}
 
@@ -30,6 +34,8 @@ class Growth(CliTest):
     def test_validate_names_the_remedy_which_ends_the_note(self):
         for large, remedy, remedied in (
                 (consensus("pbft", 120, CRASH), "new_view: digests", consensus("pbft", 1000, CRASH, **SHORT)),
+                (consensus("tendermint", 1000, silent("0..99")), "99 successive rounds",
+                 consensus("tendermint", 1000, silent("900..999"))),
                 (consensus("mysticeti", 400), "fewer validators", consensus("mysticeti", 100)),
                 (robots(1000), "`overlay`", robots(1000, overlay={"random_regular": {"degree": 8}}))):
             with self.subTest(remedy):

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/estimates/protocol_growth.hpp"
 #include "protocols/consensus/capped_timeout.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
@@ -88,10 +89,35 @@ void fit_timeout_max_to_phases(TendermintOptions& options, Derivation& derivatio
   fit(options.timeout_precommit, "it would shorten `timeout_precommit`");
 }
 
+/// Notes the votes of the rounds that fail at the first height because their proposers have faults. At most f rounds
+/// count, since a fault that more replicas share need not stop a proposer.
+void note_many_failed_rounds(const TendermintOptions& options, const Deployment& deployment, Derivation& derivation) {
+  constexpr double kExpensiveHeightBytes = 1e10, kVoteBytes = 120;
+  const Group& group = deployment.group;
+  const std::uint32_t n = group.agents.count;
+  const double round_bytes = 2 * kVoteBytes * n * n;
+  if (n == 0 || round_bytes * most_faulty(n) < kExpensiveHeightBytes) return;
+
+  const Stake stake = group.plan ? group.plan->stake(0) : Stake(group);
+  const auto has_faulty_proposer = [&](std::uint32_t round) {
+    const std::uint32_t rank = options.proposer(1, round, stake);
+    return rank < n && !deployment.roster.planned_faults(group.agents[rank]).empty();
+  };
+  std::uint32_t rounds = 0;
+  while (rounds < most_faulty(n) && has_faulty_proposer(rounds)) rounds++;
+
+  if (round_bytes * rounds >= kExpensiveHeightBytes)
+    note_protocol_growth(derivation, fmt::format("{} successive rounds with faulty proposers", rounds), n,
+                         round_bytes * rounds,
+                         "All replicas vote in each failed round: use fewer replicas, or give the faults to replicas "
+                         "that do not propose one after another");
+}
+
 }  // namespace
 
 void Tendermint::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   if (!options.adapt_batches && !derivation.given("batch_bytes")) options.adapt_batches = true;
+  note_many_failed_rounds(options, deployment, derivation);
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
   if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
