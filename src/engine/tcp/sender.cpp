@@ -182,7 +182,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   if (fate.losses.mask != 0) socket.lost_to = fate.lost_to, arm(from, to, socket);
   if (fate.losses.mask != 0 && fate.losses.reason == DropReason::loss &&
       !simulation_.link_faults.is_usual_loss(fate.lost_to))
-    network_.endpoint(from.id).excess_loss.on_lost(std::uint64_t{burst.segments} - burst.arrived);
+    network_.endpoint(from.id).excess_loss.on_lost(now_, std::uint64_t{burst.segments} - burst.arrived);
   socket.clear_at = burst.tail + simulation_.destinations[index(to)].down.of(burst.first_segment_bytes());
   const bool delayed = fate.delay > Duration::zero() || socket.held_until > burst.head;
   if (delayed && simulation_.link_faults.any() && socket.clear_at > burst.head + path.round_trip())

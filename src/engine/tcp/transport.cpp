@@ -149,7 +149,7 @@ std::uint64_t TcpTransport::unacknowledged_bytes(AgentId peer) const {
 }
 
 double TcpTransport::excess_loss() const {
-  return network_.endpoint(viewer_).excess_loss.share();
+  return network_.endpoint(viewer_).excess_loss.share(now_);
 }
 
 Duration TcpTransport::window_wait(AgentId peer) const {

@@ -49,12 +49,33 @@ TEST_CASE("a sender counts the losses that TCP has repaired, and forgets them") 
   RecentSegmentLoss loss;
   loss.on_written(30);
   loss.on_repaired(5);
-  loss.on_lost(2);
-  CHECK(loss.share() == 0);
+  loss.on_lost(Time(1s), 2);
+  CHECK(loss.share(Time(1s)) == 0);
   loss.on_repaired(5);
-  CHECK(loss.share() == 1.0 / 16);
+  CHECK(loss.share(Time(1s)) == 1.0 / 16);
   for (int write = 0; write < 5; write++) loss.on_written(1000);
-  CHECK(loss.share() == 0);
+  CHECK(loss.share(Time(1s)) == 0);
+}
+
+TEST_CASE("a sender forgets its losses after a pause as long as their period, from 10 s to 2 min") {
+  RecentSegmentLoss loss;
+  const auto lose_until = [&](Duration first, Duration last) {
+    for (Duration now = first; now <= last; now += 5s) loss.on_lost(Time(now), 1);
+    loss.on_repaired(1);
+  };
+  const auto ends_at = [&](Duration end) { return loss.share(Time(end - 1ns)) > 0 && loss.share(Time(end)) == 0; };
+  loss.on_written(9);
+  lose_until(0s, 0s);
+  CHECK(ends_at(10s));
+  lose_until(100s, 130s);
+  CHECK(ends_at(160s));
+  lose_until(200s, 800s);
+  CHECK(ends_at(920s));
+
+  // Neither the repaired nor the unrepaired losses of an earlier period count again.
+  loss.on_lost(Time(1000s), 1);
+  loss.on_repaired(50);
+  CHECK(loss.share(Time(1000s)) == 1.0 / 10);
 }
 
 TEST_CASE("a replica sends hints from the first retry over a reduced link, and withdraws them once") {
