@@ -45,6 +45,24 @@ class Batches(ConsensusTest):
         self.assertTrue(2e9 < note["from_ns"] < 10e9 <= note["until_ns"] < 11e9, note)
         self.assertGreater(rate(result, 12, 16), 0.9 * rate(result, 0, 2))
 
+    def test_an_idle_replica_forgets_a_loss(self) -> None:
+        loss = {"link": "loss", "probability": "5%", "from": "10s", "until": "20s"}
+        content = scenario("hotstuff", loss, clients=4, latency="30ms", rate="4/s", payload="10kB", duration="20s")
+        late = {"rate": "40/s", "start": "600s", "duration": "20s", "payload": "10kB"}
+        content["agents"].append({"group": "late", "count": 4, "stack": ["consensus_client"], "workload": late})
+        self.assertEqual([], notes(self.simulate(content | TCP | {"seed": 2}), "batches_reduced"))
+
+    def test_batches_stay_small_only_while_a_loss_lasts(self) -> None:
+        def note_with(**end: str) -> Document:
+            loss = {"link": "loss", "probability": "5%", "from": "10s", **end}
+            content = scenario("hotstuff", loss, clients=4, latency="30ms", rate="40/s", arrivals="poisson", payload="10kB",
+                               duration="50s")
+            note, = notes(self.simulate(content | TCP | {"stop_at": "50s", "promised_checks": False}), "batches_reduced")
+            return note
+
+        self.assertLess(note_with(until="20s").get("until_ns", 50e9), 32e9)
+        self.assertNotIn("until_ns", note_with())
+
     def test_the_recorded_scenario_and_the_other_executor_reproduce_the_run(self) -> None:
         loss = {"link": "loss", "probability": "3%", "from": "2s"}
         for content in scenario("hotstuff", NARROW, duration="8s"), scenario("tendermint", loss, duration="8s") | TCP:
@@ -80,6 +98,18 @@ class Clients(ConsensusTest):
                     result = self.simulate(content | {"seed": seed})
                     self.assertIn("congestion_hint", result["sent"])
                     self.assertGreater(rate(result, 2, 30), 22)
+
+    def test_a_client_returns_to_the_nearest_follower_after_a_partition(self) -> None:
+        def late_latency(*faults: Document) -> float:
+            content = scenario("raft", *faults, options={"first_leader": 0, "pre_vote": True}, rate="10/s", payload="100B")
+            content["platform"] = {"regions": {"names": ["a", "b", "c"], "hosts": 2, "round_trips": [
+                ["1ms", "40ms", "60ms"], ["40ms", "1ms", "30ms"], ["60ms", "30ms", "1ms"]]}}
+            content["agents"][0] |= {"count": 3, "hosts": ["a-0", "b-0", "c-0"]}
+            content["agents"][1] |= {"hosts": ["b-1"], "consensus_client": {"ask": "nearest"}}
+            return self.simulate(content)["over_time"]["requests"]["steps"][28]["latency_ns"]["mean"]
+
+        cut = {"link": "partition", "agents": "replica[1]", "from": "2s", "until": "4s"}
+        self.assertAlmostEqual(late_latency(), late_latency(cut), delta=1e6)
 
 
 class Explanations(ConsensusTest):

@@ -246,3 +246,20 @@ TEST_CASE("a client that chooses its replicas retries to 1, 4 and all, and avoid
     attempt.note_retry({});
   }
 }
+
+TEST_CASE("a leader's reply ends the avoidance of a follower only if followers send no replies") {
+  for (const bool only_leader_replies : {false, true}) {
+    RequestRouting routing(
+        {.replicas = {agent(0), 3}, .ask = Asked::nearest, .only_leader_replies = only_leader_replies},
+        ReplicaChoice({1ms, 2ms, 3ms}, 0, 1s));
+    const auto chosen_after_reply = [&](Duration now) {
+      routing.on_reply(2, Time(now));
+      RequestAttempt attempt;
+      return index(routing.first_copy(attempt, {}, false).only());
+    };
+    RequestAttempt overdue{.chosen = 0};
+    routing.leave_replica(overdue, {}, true);
+    CHECK(chosen_after_reply(7s) == 1);
+    CHECK(chosen_after_reply(8s) == (only_leader_replies ? 0 : 1));
+  }
+}

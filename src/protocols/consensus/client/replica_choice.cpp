@@ -73,4 +73,9 @@ void ReplicaChoice::heard(std::uint32_t rank, Time now) {
   nearest_.clear();
 }
 
+void ReplicaChoice::heard_from_all(Time now) {
+  if (avoided_count_ == 0) return;
+  for (const auto& [rank, timeouts] : timeouts_) heard(rank, now);
+}
+
 }  // namespace conclave

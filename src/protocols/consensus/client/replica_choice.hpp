@@ -2,7 +2,8 @@
 //
 // The client takes turns among the nearest replicas that it does not avoid. It avoids a replica that has let a request
 // time out. That replica is used again once it has replied to any request and a waiting time has passed. The time
-// doubles with each timeout, so a replica that replies but censors requests costs less and less.
+// doubles with each timeout, so a replica that replies but censors requests costs less and less. If only a leader
+// replies, its reply counts for its followers, which would otherwise be avoided for the rest of the run.
 #pragma once
 
 #include <cstdint>
@@ -33,6 +34,8 @@ class ReplicaChoice {
   void avoid(std::uint32_t rank, Time now);
   /// The replica has sent a reply.
   void heard(std::uint32_t rank, Time now);
+  /// A leader has sent a reply that stands for all replicas.
+  void heard_from_all(Time now);
 
  private:
   struct Timeouts {

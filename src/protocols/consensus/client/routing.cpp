@@ -55,7 +55,13 @@ std::optional<Recipients> RequestRouting::retry(RequestAttempt& attempt, Time pl
 }
 
 void RequestRouting::on_reply(std::uint32_t replica, Time now) {
-  if (choice_) choice_->heard(replica, now);
+  if (!choice_) return;
+
+  if (rules_.only_leader_replies) {
+    choice_->heard_from_all(now);
+  } else {
+    choice_->heard(replica, now);
+  }
 }
 
 void RequestRouting::on_result(const RequestAttempt& attempt, std::uint64_t view, Time now) {

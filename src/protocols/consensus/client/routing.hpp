@@ -22,6 +22,7 @@ class RequestRouting {
     std::uint32_t first_leader = 0;
     /// It is null unless the members change.
     std::shared_ptr<const MemberPlan> plan{};
+    bool only_leader_replies = false;
   };
 
   /// Requires a `choice` exactly if `ask` is `nearest` or `spread`. Only such a client can have `queues`.

@@ -144,7 +144,8 @@ RequestRouting routing_to(const Group& replicas, const RetrySettings& retries, c
   std::optional<ReplicaQueues> queues;
   if (choice && retries.probes() && replica_traits(replicas).every_replica_proposes)
     queues.emplace(replicas.agents.count, retries.retry);
-  return RequestRouting({replicas.agents, retries.ask, first_leader_rank(deployment.estimate, replicas), replicas.plan},
+  return RequestRouting({replicas.agents, retries.ask, first_leader_rank(deployment.estimate, replicas), replicas.plan,
+                         retries.only_leader_replies},
                         std::move(choice), std::move(queues));
 }
 
