@@ -22,6 +22,7 @@ class RequestRouting {
     std::uint32_t first_leader = 0;
     /// The plan of members, or null if the members are fixed.
     std::shared_ptr<const MemberPlan> plan{};
+    bool only_leader_replies = false;
   };
 
   /// Requires a `choice` exactly if `ask` is `nearest` or `spread`. Only such a client can have `queues`.
