@@ -19,29 +19,34 @@ BurstQueue& TcpTransport::queue_of(const Agent& agent, bool outwards) {
 void TcpTransport::enter_uplink(Agent& from, Burst&& burst, bool local) {
   const Time now = burst.head;
   if (local) return depart(from, std::move(burst), now);
+
   BurstQueue& queue = queue_of(from, true);
   queue.busy_until(from.uplink_free);
   if (simulation_.scenario.network.queue == QueueDiscipline::fair) {  // the send buffer includes the bursts that wait
     const Time begins = std::max(now, from.sent_until());
     from.held_until = std::min(begins + serialisation(simulation_, from, burst.bytes, begins), kFarFuture);
   }
+
   if (const auto grant = queue.admit(burst)) cross(from, *grant, std::move(burst));
   ask_for_turn(from, true);
 }
 
 void TcpTransport::enter_downlink(Agent& to, Burst&& burst) {
-  __builtin_prefetch(burst.messages.data());  // they have left the cache, and are delivered next
+  __builtin_prefetch(burst.messages.data());  // the messages have left the cache, and are delivered next
   if (burst.connection == Burst::kDatagram) {
     burst.receiver_outages = to.outage;
     if (!to.running) burst.lost = DropReason::host_off;
   }
+
   const auto& emptied = network_.endpoint(burst.from).emptied;
   if (const auto crash = emptied.lower_bound(burst.number); crash != emptied.end() && burst.left > crash->second)
     burst.lost = DropReason::host_off;
+
   if (burst.lost || !to.running || is_local(to, burst.from)) {
     const Reception reception{burst.head};
     return receive(to, std::move(burst), reception);
   }
+
   BurstQueue& queue = queue_of(to, false);
   queue.busy_until(to.downlink.free_at());
   if (const auto grant = queue.admit(burst)) cross(to, *grant, std::move(burst));
@@ -59,7 +64,7 @@ void TcpTransport::on_turn(Agent& agent, bool outwards) {
   ask_for_turn(agent, outwards);
 }
 
-/// In either direction.
+/// Sends a burst over an agent's link, in either direction.
 void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& burst) {
   const bool outwards = !burst.departed;
   const RouteTable& routes = simulation_.routes;
@@ -70,6 +75,7 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
   const Duration first = rate.crossing(burst.first_segment_bytes(), grant.start);
   BurstQueue& queue = queue_of(agent, outwards);
   queue.occupy(grant, burst, takes);
+
   const Time reached = burst.head;
   const Duration waited = grant.start - reached;
   if (routes.has_access_link(agent.host)) {
@@ -77,19 +83,23 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
   } else {  // the host's real link is among the core links, and stores and forwards the segments there
     burst.cross(grant.start, takes - first, {});
   }
+
   if (simulation_.traffic && (outwards || !routes.on_demand())) {
     LinkTraffic& traffic = (outwards ? simulation_.traffic->up : simulation_.traffic->down)[agent.host];
     traffic.add(grant.start, grant.start + takes, burst.bytes, now_);
   }
+
   if (outwards) {
     agent.sending.busy += takes;
     agent.uplink_free = queue.free_at();
     return depart(agent, std::move(burst), grant.start);
   }
+
   agent.copies_accepted += burst.messages.size();
   agent.receiving.busy += takes;
   agent.receiving.waited += waited * std::ssize(burst.messages);
   agent.downlink.occupy(grant.start, takes, now_ - presence_max(simulation_, agent));
+
   // The sender of a thin burst can compute this time, so it need not send the burst through its connection.
   const bool at_once = burst.thin && simulation_.scenario.network.queue == QueueDiscipline::fifo;
   const Reception reception{at_once ? reached : burst.head, waited, burst.tail == grant.start + takes};
@@ -109,6 +119,7 @@ void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
     const auto waited = std::chrono::round<std::chrono::microseconds>(burst.queued).count();
     counters().core_wait_us += static_cast<std::uint64_t>(waited) * burst.messages.size();
   }
+
   const bool is_acknowledged = stream && burst.connection != Burst::kBypassing;
   if (!burst.messages.empty()) {
     QueueEntry entry = tcp_entry(TcpEvent::delivery, burst.tail, to.id, index(burst.from), burst.number);
@@ -119,9 +130,11 @@ void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
     delivery.messages.swap(burst.messages);
     driver_.post(entry, std::move(delivery));
   }
+
   if (!is_acknowledged) return;
   burst.head = reception.acknowledged;
   burst.queued += reception.waited;
+
   const Duration back = simulation_.routes.latency(to.host, simulation_.destinations[index(burst.from)].host);
   Fate fate = judge_acknowledgement(simulation_, burst, back);
   if (simulation_.changing_links.any() && !is_local(to, burst.from)) {
@@ -130,6 +143,7 @@ void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
     fate.delay += simulation_.changing_links.way(ends, burst.head).longer;
   }
   burst.lost = fate.lost;
+
   const QueueEntry acknowledgement =
       tcp_entry(TcpEvent::acknowledgement, burst.head + back + fate.delay, burst.from, index(to.id), burst.number);
   driver_.post(acknowledgement, std::move(burst));
@@ -138,9 +152,11 @@ void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
 void TcpTransport::on_delivery(Agent& to, const Burst& burst) {
   std::optional<DropReason> lost = burst.lost;
   if (!lost && (!to.running || to.outage != burst.receiver_outages)) lost = DropReason::host_off;
-  const TcpMessage* reported = nullptr;  // its report covers the earlier messages
+
+  const TcpMessage* reported = nullptr;  // the last awaited message, whose report covers the earlier ones
   for (const TcpMessage& message : burst.messages)
     if (message.awaited && !lost) reported = &message;
+
   for (const TcpMessage& message : burst.messages) {
     const bool stale = !lost && burst.connection != Burst::kDatagram && was_for_earlier_process(to, message);
     if (&message == reported && !stale) {

@@ -49,7 +49,7 @@ enum class TcpEvent : std::uint8_t {
   delivery,
   acknowledgement,
   reset,
-  // These have no burst.
+  // The following events have no burst.
   timer,
   read,
   uplink_turn,
@@ -94,7 +94,7 @@ struct Burst {
   Time head{};       ///< when the burst's first segment reaches the next link
   Time tail{};       ///< when the burst's last segment reaches the next link
   Duration ahead{};  ///< the latency from the next link to the receiver's link
-  /// The time that it has queued at the links after the sender's.
+  /// The time for which the burst has queued at the links after the sender's.
   Duration queued{};
   const CoreHop* hop = nullptr;  ///< the next core link
   std::uint32_t hops_left = 0;
@@ -108,7 +108,7 @@ struct Burst {
   bool retransmission = false;
   bool advances = false;  ///< the burst extends the bytes that the receiver has in order
   bool departed = false;  ///< the burst has passed the sender's link
-  /// Why its messages are dropped, or why its acknowledgement does not reach the sender.
+  /// The reason why the burst's messages are dropped, or why its acknowledgement does not reach the sender.
   std::optional<DropReason> lost{};
   std::vector<TcpMessage> messages{};  ///< the messages that this burst completes at the receiver
 
@@ -123,7 +123,7 @@ struct Burst {
     head = std::min(head + by, kFarFuture);
     tail = std::min(tail + by, kFarFuture);
   }
-  /// Moves it to the next link of its route, and returns the event of its arrival there.
+  /// Moves the burst to the next link of its route, and returns the event of its arrival there.
   QueueEntry advance() {
     const Duration by = hops_left > 0 ? hop->after : ahead;
     delay(by);

@@ -1,7 +1,8 @@
 // The queue of one direction of a link. It never overflows.
 //
-// First in, first out, it needs no storage: a burst's start is known when it arrives. A fair queue serves connections
-// in turn, one burst each, and lets the single segments of sparse connections overtake, as Linux's fq_codel does.
+// A first-in, first-out queue needs no storage: a burst's start is known when it arrives. A fair queue serves
+// connections in turn, one burst each, and lets the single segments of sparse connections overtake, as Linux's fq_codel
+// does.
 #pragma once
 
 #include <algorithm>
@@ -28,17 +29,18 @@ class BurstQueue {
   explicit BurstQueue(QueueDiscipline discipline)
       : fair_(discipline == QueueDiscipline::fair ? std::make_unique<Fair>() : nullptr) {}
 
-  /// When all that has begun is through.
+  /// The time at which all granted bursts have passed the link.
   Time free_at() const { return free_; }
   /// Other traffic uses the link until then.
   void busy_until(Time time) { free_ = std::max(free_, time); }
 
-  /// For a burst that arrives at its `head`. Returns nothing if the burst must wait: then it is moved into the queue.
+  /// Admits a burst that arrives at its `head`. Returns nothing if the burst must wait: then it is moved into the
+  /// queue.
   std::optional<Grant> admit(Burst& burst);
   void occupy(const Grant& grant, const Burst& burst, Duration takes);
 
-  /// When the next turn is due, if bursts wait and no event has been scheduled for it. The caller schedules one.
-  /// Otherwise kNever.
+  /// Returns the time of the next turn, if bursts wait and no event has been scheduled for it. The caller must then
+  /// schedule one. Otherwise it returns kNever.
   Time claim_turn(Time now) {
     if (!fair_ || fair_->turns.empty() || fair_->turn_at != kNever) return kNever;
     return fair_->turn_at = std::max(now, free_);

@@ -11,7 +11,8 @@ constexpr double kCubicC = 0.4;
 constexpr double kCubicBeta = 0.7;
 constexpr double kRenoFriendlyAlpha = 3 * (1 - kCubicBeta) / (1 + kCubicBeta);
 
-/// By Newton's method, because std::cbrt differs between C libraries. Requires 0 <= value < 64^3.
+/// Computes the cube root by Newton's method, because std::cbrt differs between C libraries. Requires 0 <= value <
+/// 64^3.
 double cube_root(double value) {
   if (value <= 0) return 0;
   double root = 64;
@@ -43,8 +44,10 @@ void CongestionWindow::avoid_congestion(Time now, double acknowledged, Duration 
     to_plateau_ = cube_root((plateau_ - window_) / kCubicC);
     reno_window_ = window_;
   }
+
   const double share = acknowledged / window_;
   reno_window_ += kRenoFriendlyAlpha * share;
+
   const double past = seconds(now + round_trip - epoch_) - to_plateau_;
   const double target = std::max(plateau_ + kCubicC * past * past * past, reno_window_);
   window_ += std::clamp((target - window_) * std::min(1.0, share), 0.0, acknowledged / 2);

@@ -21,13 +21,13 @@ class CongestionWindow {
   void grow(Time now, std::uint32_t acknowledged, Duration round_trip);
   /// HyStart: ends slow start if the first burst of a round has waited for so long on a path with this round trip.
   void note_queueing(Duration delay, Duration round_trip);
-  /// After a loss.
+  /// Shrinks the window after a loss.
   void reduce();
-  /// After a retransmission timeout.
+  /// Shrinks the window to one segment after a retransmission timeout.
   void collapse() { window_ = 1; }
   /// Halves the window for each timeout of idleness, down to the initial window.
   void restart(std::int64_t timeouts);
-  /// Cubic's clock stands still while nothing is sent.
+  /// Stops Cubic's clock for a time in which nothing was sent.
   void pause(Time now, Duration idle);
 
  private:

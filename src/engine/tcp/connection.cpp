@@ -44,6 +44,7 @@ Duration TcpConnection::stalled(Time now) const {
 
 Duration TcpConnection::window_wait(Time now) const {
   if (unsent_bytes() == 0) return {};
+
   const std::uint64_t segments = segments_for(unsent_bytes()), window = window_.segments();
   const std::uint64_t windows = (segments - 1) / window + 1;
   // In slow start, k round trips carry 2^(k+1) - 2 windows.
@@ -51,9 +52,11 @@ Duration TcpConnection::window_wait(Time now) const {
   const std::uint64_t largest = std::min(usable_send_buffer(options_), options_.receive_buffer.bytes);
   Duration rounds =
       repeated(smoothed_, std::max(window_.in_slow_start() ? doublings : windows, unsent_bytes() / largest));
+
   // Behind a busy receiver, the next message will wait about as long as the oldest has.
   if (held_since_ != kNever && buffers_.reader_lags() && !messages_.empty())
     rounds = std::max(rounds, now - messages_.front().id.departed);
+
   if (repair_ && repair_->backoff > 0 && deadline() != kNever) return std::max(deadline(), now) - now + rounds;
   constexpr Duration kShortest = std::chrono::microseconds(10);
   return std::max({rounds - std::clamp(now - last_sent_, Duration::zero(), smoothed_), smoothed_ / 4, kShortest});
@@ -62,15 +65,17 @@ Duration TcpConnection::window_wait(Time now) const {
 void TcpConnection::write(Time now, TcpMessage message, std::uint64_t bytes) {
   CONCLAVE_ASSERT(bytes > 0);
   if (idle()) resume(now);
+
   message.awaited = message.awaited || !sends_thin(0, bytes);
   message.end = written_ += bytes;
   message.stalled_before = stalled(now);
   message.held_before = held(now);
+
   if (message.awaited) buffers_.await(message.id.number, written_);
   messages_.push(std::move(message));
 }
 
-/// Nothing is in flight, and there are new bytes to send.
+/// Resumes an idle connection: nothing is in flight, and there are new bytes to send.
 void TcpConnection::resume(Time now) {
   window_.pause(now, now - last_sent_);
   progress_ = now;
@@ -104,6 +109,7 @@ bool TcpConnection::fill(Time now, Burst& burst) {
   const std::uint32_t free = window_.segments() - std::min(window_.segments(), in_flight_);
   const std::uint64_t room = std::min(burst_limit(), std::max(free, forced ? 1U : 0U)) * kSegmentBytes;
   if (room == 0) return false;
+
   burst.retransmission = repair_ && (forced || !repair_->resend.empty());
   if (burst.retransmission) {
     // A probe for lost acknowledgements has no bytes to repeat.
@@ -113,9 +119,11 @@ bool TcpConnection::fill(Time now, Burst& burst) {
   } else if (!take_new_bytes(now, room, burst)) {
     return false;
   }
+
   burst.segments = static_cast<std::uint16_t>(segments_for(burst.range.size()));
   burst.bytes = with_segment_headers(burst.range.size());
   burst.sent = burst.head = burst.tail = last_sent_ = now;
+
   if (in_flight_ == 0) armed_ = now;
   in_flight_ += burst.segments;
   last_burst_ = burst.number;
@@ -130,10 +138,12 @@ bool TcpConnection::take_new_bytes(Time now, std::uint64_t room, Burst& burst) {
     held_since_ = std::min(held_since_, now);
     return false;
   }
+
   held_ = held(now);
   held_since_ = kNever;
   burst.range = {sent_, std::min({written_, buffers_.limit(), sent_ + room})};
   sent_ = burst.range.end;
+
   burst.thin = only_thin_in_flight() && sent_ == written_ && is_thin(options_, in_flight_, burst.range.size());
   if (!burst.thin) thick_end_ = sent_;
   return true;
@@ -152,12 +162,13 @@ std::uint64_t TcpConnection::in_order() const {
   return repair_ && !repair_->missing.empty() ? repair_->missing.front().first : left_;
 }
 
-/// Counts why the message has waited until its last byte could go. Behind a timeout it waits for the repair, whatever
-/// the windows were.
+/// Counts the reasons for which the message has waited until its last byte could be sent. Behind a timeout it waits for
+/// the repair, whatever the windows were.
 void TcpConnection::release(TcpMessage& message, Time now, TcpMetrics& metrics) const {
   const Duration waited = now - message.id.departed;
   const Duration for_timeouts = std::clamp(stalled(now) - message.stalled_before, Duration::zero(), waited);
   const Duration for_buffers = std::clamp(held(now) - message.held_before, Duration::zero(), waited - for_timeouts);
+
   message.released = now - for_timeouts;
   metrics.buffer_wait_us += whole_microseconds(for_buffers);
   metrics.window_wait_us += whole_microseconds(waited - for_timeouts - for_buffers);
@@ -172,11 +183,13 @@ void TcpConnection::depart(Burst& burst, const SegmentLosses& losses, TcpMetrics
     for (std::size_t i = first_ending_after(burst.range.first); i < messages_.size() && messages_[i].end <= left_; i++)
       release(messages_[i], burst.sent, metrics);
   }
+
   burst.arrived = burst.segments;
   burst.last_arrived = static_cast<std::uint16_t>(burst.segments - 1);
   if (losses.mask != 0) note_holes(burst, losses);
   metrics.segments += burst.segments;
   metrics.lost_segments += static_cast<std::uint64_t>(burst.segments - burst.arrived);
+
   const std::uint64_t complete = in_order();
   burst.advances = complete > before || burst.range.size() == 0;
   while (!messages_.empty() && messages_.front().end <= complete) {
@@ -193,6 +206,7 @@ void TcpConnection::note_holes(Burst& burst, const SegmentLosses& losses) {
       burst.last_arrived = static_cast<std::uint16_t>(i);
       continue;
     }
+
     const std::uint64_t first = burst.range.first + i * kSegmentBytes;
     const StreamRange range{first, std::min(burst.range.end, first + kSegmentBytes)};
     if (i == 0 || !losses.has(i - 1)) state.holes.push_back({burst.number, i, 0, range, losses.left});
@@ -203,7 +217,7 @@ void TcpConnection::note_holes(Burst& burst, const SegmentLosses& losses) {
   }
 }
 
-/// Each segment of the burst would have been one sample.
+/// Updates the estimate of the round trip. Each segment of the burst would have been one sample.
 void TcpConnection::measure(Duration round_trip, std::uint32_t samples) {
   for (std::uint32_t i = 0; i < samples; i++) {
     variation_ += (std::chrono::abs(round_trip - smoothed_) - variation_) / 4;
@@ -217,15 +231,18 @@ void TcpConnection::acknowledge(Time now, const Burst& burst) {
     repair_->reason = *burst.lost;
     return;
   }
+
   acknowledged_ = std::max(acknowledged_, std::min(burst.range.end, sent_));
   if (!burst.thin) measure(now - burst.sent, burst.arrived);
   const std::uint32_t acknowledged = burst.arrived + (repair_ ? std::exchange(repair_->unheard, 0) : 0);
   in_flight_ -= acknowledged;
   if (burst.advances) progress_ = now;
+
   if (options_.hystart && !burst.thin && burst.range.end > round_end_) {
     round_end_ = sent_;
     window_.note_queueing(burst.queued, least_round_trip_);
   }
+
   if (repair_) {
     acknowledge_with_losses(now, burst, acknowledged);
     if (in_flight_ == 0 && repair_->resend.empty()) acknowledged_ = sent_;  // it stands for lost acknowledgements too
@@ -233,6 +250,7 @@ void TcpConnection::acknowledge(Time now, const Burst& burst) {
     if (!burst.thin || !only_thin_in_flight()) window_.grow(now, acknowledged, least_round_trip_);
     armed_ = now;
   }
+
   const std::uint64_t consumed = buffers_.consumed();
   buffers_.acknowledge(std::min(acknowledged_, in_order()));
   tune_receiver(now, consumed);
@@ -260,6 +278,7 @@ void TcpConnection::acknowledge_with_losses(Time now, const Burst& burst, std::u
     passed = true;
     hole.passed_by += same ? burst.last_arrived + 1U - hole.position - hole.segments : burst.arrived;
   }
+
   if (!state.recovering) window_.grow(now, acknowledged, least_round_trip_);
   if (passed) {
     retransmit_passed(now, state.recovering || state.backoff > 0 ? 1 : kDuplicateThreshold);
@@ -267,6 +286,8 @@ void TcpConnection::acknowledge_with_losses(Time now, const Burst& burst, std::u
     if (unsure) state.reordering_ends = std::min(state.reordering_ends, now + least_round_trip_ / 4);
     return;
   }
+
+  // No hole precedes this burst, so the connection has made progress.
   armed_ = now;
   state.stalled = stalled(now);
   state.backoff = 0;
@@ -274,17 +295,19 @@ void TcpConnection::acknowledge_with_losses(Time now, const Burst& burst, std::u
   if (burst.number > state.recover && state.resend.empty()) state.recovering = false;
 }
 
-/// Fast retransmit of the holes that at least so many segments have passed.
+/// Starts a fast retransmit of the holes that at least `passed_by` segments have passed.
 void TcpConnection::retransmit_passed(Time now, std::uint32_t passed_by) {
   Repair& state = *repair_;
   std::size_t count = 0;
   while (count < state.holes.size() && state.holes[count].passed_by >= passed_by) count++;
   if (count == 0) return;
+
   const bool new_episode = !state.recovering && state.holes[count - 1].burst > state.recover;
   if (new_episode) {
     reduce();
     state.recovering = state.forced = true;
   }
+
   give_up(count);
   armed_ = now;
 }
@@ -307,9 +330,11 @@ void TcpConnection::reduce() {
 
 Time TcpConnection::deadline() const {
   if (!repair_ || (repair_->holes.empty() && repair_->unheard == 0)) return kNever;
+
   const Time since = repair_->holes.empty() ? armed_ : std::max(armed_, repair_->holes.front().left);
   const Duration backed_off = repeated(timeout(), std::uint64_t{1} << std::min(repair_->backoff, 62U));
   Time due = since + std::min(backed_off, std::max(options_.max_rto, timeout()));
+
   if (may_probe()) {
     // The receiver may delay the acknowledgement of a single segment.
     const Duration wait = 2 * smoothed_ + (in_flight_ == 1 ? kRetransmissionMarginMin : kProbeMargin);
@@ -321,22 +346,27 @@ Time TcpConnection::deadline() const {
 bool TcpConnection::expire(Time now, TcpMetrics& metrics) {
   Repair& state = *repair_;
   if (now >= progress_ + options_.user_timeout) return false;
+
   if (now >= state.reordering_ends) {
     state.reordering_ends = kNever;
     retransmit_passed(now, 1);
     return true;
   }
+
   armed_ = now;
   state.forced = true;
   if (may_probe()) {
     probe();
     return true;
   }
+
+  // The retransmission timeout has expired.
   metrics.timeouts++;
   if (state.backoff++ == 0) {
     state.stall_began = now;
     reduce();
   }
+
   window_.collapse();
   state.recovering = false;
   state.recover = last_burst_;
@@ -350,11 +380,13 @@ void TcpConnection::probe() {
   Repair& state = *repair_;
   state.probed = true;
   if (state.holes.empty()) return;
+
   Hole& last = state.holes.back();
   if (state.holes.size() == 1 && last.segments == 1) reduce();  // the probe repairs the only loss
   const StreamRange segment{last.range.first + --last.segments * kSegmentBytes, last.range.end};
   last.range.end = segment.first;
   if (last.segments == 0) state.holes.pop_back();
+
   in_flight_--;
   state.resend.add(segment);
 }

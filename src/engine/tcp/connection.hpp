@@ -90,7 +90,7 @@ class TcpConnection {
   /// The receiver has read the awaited message of this number.
   void note_read(Time now, std::uint64_t number);
 
-  /// When expire() is to be called; kNever if nothing is lost.
+  /// The time at which expire() must be called; kNever if nothing is lost.
   Time deadline() const;
   /// Handles the expiry of deadline(). Returns false if the connection breaks.
   bool expire(Time now, TcpMetrics& metrics);

@@ -14,6 +14,7 @@ TcpCoreLinks::TcpCoreLinks(Simulation& simulation) : simulation_(simulation), lo
     lead_ = std::min(lead_, routes.access[each.host].up_latency);
     down[each.zone] = std::min(down[each.zone], each.down_latency);
   }
+
   for (std::uint32_t pair = 0; pair < routes.trunks_between.size(); pair++) {
     const std::uint32_t from = pair / routes.zones, to = pair % routes.zones;
     const Duration core = routes.between_zones(from, to).latency;
@@ -42,6 +43,7 @@ std::span<const CoreHop> TcpCoreLinks::hops(std::uint32_t from_zone, std::uint32
     if (between_.empty()) return {};
     return between_[std::size_t{from_zone} * routes.zones + to_zone];
   }
+
   const auto [known, fresh] = found_.try_emplace(RouteTable::pair(from_zone, to_zone));
   if (fresh) known->second = read_hops(from_zone, to_zone);
   return known->second;
@@ -60,6 +62,7 @@ void TcpCoreLinks::handle(const QueueEntry& entry, Burst&& burst, TcpScheduler& 
     const double bits_per_second = simulation_.routes.trunks[links_.size()].bytes_per_second * 8;
     links_.push_back({BurstQueue(simulation_.scenario.network.queue), SerialisationRate(bits_per_second)});
   }
+
   BurstQueue& queue = links_[trunk].queue;
   if (const auto grant = turn ? queue.take_turn(entry.time, burst) : queue.admit(burst))
     carry(trunk, entry.time, *grant, std::move(burst), scheduler);
@@ -78,10 +81,12 @@ void TcpCoreLinks::carry(std::uint32_t trunk, Time now, const BurstQueue::Grant&
   queue.occupy(grant, burst, takes);
   loads_.add({trunk, burst.bytes, begins, begins + takes});
   if (simulation_.traffic) simulation_.traffic->over(trunk).add(begins, begins + takes, burst.bytes, now);
+
   burst.queued += grant.start - burst.head;
   burst.cross(grant.start, takes, rate.crossing(burst.first_segment_bytes(), begins));
   burst.hop++;
   burst.hops_left--;
+
   const QueueEntry next = burst.advance();
   if (burst.connection == Burst::kBypassing && burst.hops_left == 0) simulation_.tcp->note_crossed(burst, scheduler);
   scheduler.post(next, std::move(burst));

@@ -22,13 +22,14 @@ class TcpCoreLinks {
 
   /// The shared links between two zones. The span stays valid. Thread-safe unless routes are looked up on demand.
   std::span<const CoreHop> hops(std::uint32_t from_zone, std::uint32_t to_zone);
-  /// From a sender's link to the first queue, on the clock of the queues. A core with a negative latency shortens it.
+  /// The latency from a sender's link to the first queue, on the clock of the queues. A core with a negative latency
+  /// shortens it.
   Duration until_first_hop(std::uint32_t from_host, std::uint32_t to_host) const;
   /// The least time from an event of a queue to an event that it causes at an agent.
   Duration lookahead() const { return lookahead_; }
   const TrunkLoads& loads() const { return loads_; }
 
-  /// An event at kNobody.
+  /// Handles an event of a core link, whose agent is kNobody.
   void handle(const QueueEntry& entry, Burst&& burst, TcpScheduler& scheduler);
 
  private:

@@ -42,6 +42,7 @@ Duration mean_wait_of_copies(Duration wait, Duration turn, std::int64_t copies) 
 bool TcpTransport::may_go_directly(const Outgoing& message) {
   if (!network_.allows_direct(message.from.id)) return false;
   if (message.datagram) return !simulation_.link_faults.any();
+
   TcpEndpoint& endpoint = network_.endpoint(message.from.id);
   endpoint.direct.forget_acknowledged(now_);
   endpoint.crossing.forget_acknowledged(now_);
@@ -98,17 +99,19 @@ bool TcpTransport::take_numbers(const Outgoing& message, const DirectCopy& copy,
   const Time acknowledged = head + copy.round_trip;
   const bool socket_stays = left + simulation_.destinations[index(copy.to)].down.of(first) > acknowledged;
   if (socket_stays || acknowledged - now_ >= simulation_.scenario.network.user_timeout) return false;
+
   const std::uint64_t number = bursts + (copy.socket || copy.follows_direct ? 1 : 2);
   const LinkFaults& faults = simulation_.link_faults;
   if (faults.acts_between(copy.leaves, acknowledged) &&
       !is_spared(faults, {*departure.body, departure.id.envelope(copy.to, copy.leaves, left), number,
                           static_cast<std::uint32_t>(segments_for(message.payload)), head + copy.latency}))
     return false;
+
   bursts = number;
   return true;
 }
 
-/// The same for all copies of a broadcast, or for none.
+/// Does what take_numbers() does for all copies of a broadcast, or for none.
 bool TcpTransport::take_numbers_of_range(const Outgoing& message) {
   const Agent& from = message.from;
   const RouteTable& routes = simulation_.routes;
@@ -116,6 +119,7 @@ bool TcpTransport::take_numbers_of_range(const Outgoing& message) {
   const Duration turn = routes.access[from.host].up.of(message.departure.bytes);
   Time leaves = std::max(message.departure.id.departed, from.uplink_free);
   std::uint64_t bursts = endpoint.bursts;
+
   for (const AgentId to : message.departure.to.as_range()) {
     if (to == from.id) continue;
     const std::uint32_t there = simulation_.destinations[index(to)].host;
@@ -125,6 +129,7 @@ bool TcpTransport::take_numbers_of_range(const Outgoing& message) {
     if (!take_numbers(message, {to, socket, follows, leaves, latency, round_trip}, bursts)) return false;
     leaves += turn;
   }
+
   endpoint.bursts = bursts;
   return true;
 }
@@ -134,16 +139,19 @@ bool TcpTransport::bypass_range(const Outgoing& message) {
   const Agent& from = message.from;
   const AgentRange range = message.departure.to.as_range();
   TcpEndpoint& endpoint = network_.endpoint(from.id);
+
   std::uint64_t segments = 0;  // an upper bound on the direct segments in flight to any one receiver
   endpoint.direct.each([&](const DirectSends::Copies& copies) {
     if (copies.acknowledged > now_ && copies.last >= range.first && copies.first <= range[range.count - 1])
       segments += segments_for(copies.payload);
   });
+
   bool allowed = may_bypass(message, nullptr, segments);
   endpoint.sockets.each([&](AgentId peer, const TcpSocket& socket) {
     allowed = allowed && (!range.contains(peer) || may_bypass(message, &socket, segments));
   });
   if (!allowed || (simulation_.link_faults.any() && !take_numbers_of_range(message))) return false;
+
   endpoint.sockets.each([&](AgentId peer, TcpSocket& socket) {
     if (range.contains(peer))
       socket.connection.bypass(message.departure.id.departed, direct_flight(from, peer, &socket).segments);
@@ -159,11 +167,13 @@ bool TcpTransport::broadcast_directly(const Outgoing& message) {
   const Access& own = simulation_.routes.access[from.host];
   const std::optional<Duration> offset = first_segment_offset(own.up, own.down, departure.bytes);
   if (!offset || (!message.datagram && !bypass_range(message))) return false;
+
   const Time begins = std::max(departure.id.departed, from.uplink_free);
   const Duration turn = own.up.of(departure.bytes), waited = from.sending.waited;
   driver_.launch(from, {departure.id, departure.bytes, departure.to, departure.body, *offset});
   from.sending.waited = waited + mean_wait_of_copies(begins - departure.id.departed, turn, message.copies);
   if (message.datagram) return true;
+
   counters().segments += message.copies * segments_for(message.payload);
   const AgentId first = range[range.first == from.id ? 1 : 0];
   const Time head = begins + *offset + slower(own.up, own.down).of(departure.bytes);
@@ -183,9 +193,11 @@ bool TcpTransport::send_directly(const Outgoing& message, AgentId to, const TcpP
   if (path.local || !path.hops.empty() || path.pace != SerialisationRate::instant()) return false;
   if (!network_.allows_direct(to) || !routes.has_access_link(from.host) || !routes.has_access_link(there.host))
     return false;
+
   const SerialisationRate up = routes.access[from.host].up;
   const std::optional<Duration> offset = first_segment_offset(up, there.down, departure.bytes);
   if (!offset || (!message.datagram && !bypass_one(message, to, path, follows))) return false;
+
   const Duration waited = from.sending.waited;
   driver_.launch(from, {departure.id, departure.bytes, Recipients::one(to), departure.body, *offset});
   from.sending.waited = waited + (from.sending.waited - waited) / message.copies;
@@ -200,18 +212,22 @@ bool TcpTransport::bypass_one(const Outgoing& message, AgentId to, const TcpPath
   TcpSocket* socket = endpoint.sockets.find(to);
   const std::uint64_t segments = direct_flight(from, to, path.round_trip(), socket).segments;
   if (endpoint.direct.full() || !may_bypass(message, socket, segments)) return false;
+
   const Time leaves = std::max(departure.id.departed, from.uplink_free);
   const bool has_rules = simulation_.link_faults.any();
   const DirectCopy copy{to, socket, segments > 0, leaves, path.latency, path.round_trip()};
   if (has_rules && !take_numbers(message, copy, endpoint.bursts)) return false;
+
   if (socket) socket->connection.bypass(departure.id.departed, segments);
   counters().segments += segments_for(message.payload);
   const SerialisationRate up = simulation_.routes.access[from.host].up;
   const Time head = leaves + up.of(std::min(departure.bytes, with_segment_headers(kSegmentBytes)));
-  if (has_rules && message.copies > 1) {  // the copies that rules select would divide it into many entries
+
+  if (has_rules && message.copies > 1) {  // the copies that rules select would divide the message into many entries
     endpoint.direct.list(departure, message.payload, to, head + path.round_trip());
     return true;
   }
+
   if (!follows)
     endpoint.direct.add({departure.to, to, to, departure.id.number, message.payload, head, up.of(departure.bytes), {}});
   DirectSends::Copies& copies = endpoint.direct.latest();
@@ -226,6 +242,7 @@ bool TcpTransport::cross_directly(const Outgoing& message, AgentId to, const Tcp
   if (path.hops.empty() || path.pace != SerialisationRate::instant() || message.datagram || message.copies == 1)
     return false;
   if (simulation_.link_faults.any() || !network_.allows_direct(to)) return false;
+
   const Departure& departure = message.departure;
   const Time sent = departure.id.departed;
   Agent& from = message.from;
@@ -233,9 +250,11 @@ bool TcpTransport::cross_directly(const Outgoing& message, AgentId to, const Tcp
   TcpSocket* socket = endpoint.sockets.find(to);
   const std::uint64_t segments = direct_flight(from, to, path.round_trip(), socket).segments;
   if (endpoint.crossing.full() || sending_time(from) != sent || !may_bypass(message, socket, segments)) return false;
+
   if (socket) socket->connection.bypass(sent, segments);
   counters().segments += segments_for(message.payload);
   endpoint.crossing.list(departure, message.payload, to, kNever);
+
   Burst burst{.from = from.id, .to = to, .number = ++endpoint.bursts, .connection = Burst::kBypassing};
   burst.range.first = departure.id.number;
   burst.bytes = with_segment_headers(message.payload);

@@ -37,7 +37,8 @@ class DirectSends {
     Time head;              ///< when the first segment of the first copy has left
     Duration turn;          ///< the time between two copies
     Time acknowledged;      ///< no copy is in flight from this time on, unless some are `unknown`
-    /// When each copy is acknowledged; kNever while that is unknown, and the start of the run if it is not in this log.
+    /// The time of each copy's acknowledgement: kNever while it is unknown, and the start of the run for a copy that is
+    /// not in this log.
     std::vector<Time> listed{};
     std::uint32_t unknown = 0;
 
@@ -52,12 +53,13 @@ class DirectSends {
   /// The latest entry. Requires one.
   Copies& latest() { return log_.back(); }
 
-  /// Adds a listed copy. Requires that those of one message come in the order of their receivers.
+  /// Adds a listed copy. Requires that the copies of one message come in the order of their receivers.
   void list(const Departure& message, std::uint64_t payload, AgentId to, Time acknowledged) {
     if (log_.empty() || latest().number != message.id.number) {
       add({message.to, to, to, message.id.number, payload, {}, {}, {}});
       latest().listed.reserve(message.to.count(message.id.from));
     }
+
     Copies& copies = latest();
     copies.last = to;
     copies.listed.resize(position_of(copies, message.id.from, to));
@@ -72,6 +74,7 @@ class DirectSends {
     std::size_t end = log_.size();
     while (end > 0 && log_[end - 1].number != number) end--;
     CONCLAVE_ASSERT(end > 0);
+
     Copies& copies = log_[end - 1];
     copies.listed[position_of(copies, sender, to)] = acknowledged;
     copies.unknown--;
@@ -96,12 +99,14 @@ class DirectSends {
   }
 
  private:
-  /// Nothing if the peer gets no copy. Requires that it is between `first` and `last`.
+  /// Returns the number of copies that leave before the peer's, or nothing if the peer gets no copy. Requires a peer
+  /// between `first` and `last`.
   [[gnu::always_inline]] static std::optional<std::int64_t> copies_ahead(const Copies& copies, AgentId sender,
                                                                          AgentId peer) {
     const bool passes_sender = copies.first < sender && sender < peer;
     const auto& list = copies.to.as_list();
     if (!list) return std::int64_t{index(peer)} - index(copies.first) - (passes_sender ? 1 : 0);
+
     const auto found = std::ranges::lower_bound(*list, peer);
     if (*found != peer) return std::nullopt;
     const bool skipped = passes_sender && std::ranges::binary_search(*list, sender);

@@ -31,7 +31,7 @@ class PeerTable {
   /// The peer with the lowest id. Requires one.
   AgentId first() const { return peers_.front(); }
 
-  /// Null if the peer has no item.
+  /// Returns the peer's item, or null if it has none.
   Item* find(AgentId peer) const {
     const std::ptrdiff_t at = position(peer);
     return at < std::ssize(peers_) && peers_[at] == peer ? items_[at].get() : nullptr;

@@ -29,6 +29,7 @@ Fate judge_segment(const Simulation& simulation, const TcpConnection& connection
   const LinkFaults::Packet packet{packet_key(burst.from, burst.number, position), burst.retransmission};
   if (burst.range.size() == 0)
     return faults.judge(nullptr, {burst.from, burst.to, 0, burst.sent, leaves, left}, packet);
+
   const std::uint64_t first = burst.range.first + position * kSegmentBytes;
   Fate worst;
   connection.each_message_in({first, std::min(first + kSegmentBytes, burst.range.end)}, [&](const TcpMessage& message) {
@@ -51,6 +52,7 @@ BurstFate judge_burst(const Simulation& simulation, const TcpConnection& connect
     return fate;
   }
   if (!simulation.link_faults.any()) return fate;
+
   const Duration each = (burst.tail - start) / burst.segments;
   for (std::uint32_t i = 0; i < burst.segments; i++) {
     const Fate own = judge_segment(simulation, connection, burst, i, start + each * i, start + each * (i + 1));
@@ -69,6 +71,7 @@ Fate judge_acknowledgement(const Simulation& simulation, const Burst& burst, Dur
   Fate fate{.lost = lost_to_outage(simulation, burst.to, burst.from, passage)};
   if (fate.lost == DropReason::host_off) return {};  // the sender is to learn of the reset
   if (fate.lost || !simulation.link_faults.any()) return fate;
+
   for (std::uint32_t i = 0; i < burst.arrived; i++) {
     fate = simulation.link_faults.judge(nullptr, {burst.to, burst.from, 0, burst.head},
                                         {packet_key(burst.from, burst.number, kFirstAcknowledgement + i), false});

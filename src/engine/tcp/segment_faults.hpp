@@ -1,4 +1,4 @@
-// What link rules and outages of links do to segments and acknowledgements.
+// Applies link rules and outages of links to segments and acknowledgements.
 #pragma once
 
 #include "engine/simulation.hpp"
@@ -12,10 +12,11 @@ struct BurstFate {
   FaultSources delayed_by{}, lost_to{};
 };
 
-/// For a burst that leaves its sender from `start` until its `tail`, and then needs `latency`.
+/// Judges a burst that leaves its sender from `start` until its `tail`, and then needs `latency`.
 BurstFate judge_burst(const Simulation& simulation, const TcpConnection& connection, const Burst& burst, Time start,
                       Duration latency);
-/// Lost only if the acknowledgements of all its segments are. They leave at the burst's `head`.
+/// Judges a burst's acknowledgement, which is lost only if those of all its segments are. They leave at the burst's
+/// `head`.
 Fate judge_acknowledgement(const Simulation& simulation, const Burst& burst, Duration latency);
 /// A datagram is judged as a whole, like a message without a transport.
 Fate judge_datagram(const Simulation& simulation, const Burst& burst, Time start, Duration latency);
@@ -28,7 +29,7 @@ struct PlannedBurst {
   std::uint32_t segments;
   Time reaches;  ///< when the burst reaches the receiver, which then acknowledges it
 };
-/// True if no link rule would select one of its segments or its acknowledgement.
+/// True if no link rule would select one of the burst's segments or its acknowledgement.
 bool is_spared(const LinkFaults& faults, const PlannedBurst& burst);
 
 }  // namespace conclave

@@ -35,6 +35,7 @@ void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath&
   const Time now = message.departure.id.departed;
   TcpMessage copy{.id = message.departure.id, .body = message.departure.body, .copies = message.copies};
   if (to == from.id) return deliver_later(from, to, {std::move(copy)}, std::nullopt);
+
   if (message.datagram) {
     Burst burst{.from = from.id, .to = to, .number = ++network_.endpoint(from.id).bursts};
     burst.bytes = message.departure.bytes;
@@ -44,6 +45,7 @@ void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath&
     burst.messages.push_back(std::move(copy));
     return enter_uplink(from, std::move(burst), path.local);
   }
+
   TcpSocket* socket = open(from, to, path, now);
   if (!socket) return deliver_later(from, to, {std::move(copy)}, DropReason::host_off);
   adopt_direct(from, to, path, *socket, copy.id.number);
@@ -57,8 +59,10 @@ void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath&
 TcpSocket* TcpTransport::open(Agent& from, AgentId to, const TcpPath& path, Time now) {
   TcpEndpoint& endpoint = network_.endpoint(from.id);
   if (TcpSocket* known = find_live(from, to, now)) return known;
+
   const auto [outages, goes_down] = next_outage(simulation_, to, now + path.latency);
   if (goes_down <= now + path.latency) return nullptr;
+
   // Under link rules, a direct message in flight has taken the socket's number already (see take_numbers).
   if (!simulation_.link_faults.any() || direct_flight(from, to, path.round_trip(), nullptr).segments == 0)
     endpoint.bursts++;
@@ -79,6 +83,7 @@ void TcpTransport::close(Agent& from, AgentId to, DropReason reason, std::uint64
   PeerTable<TcpSocket>& sockets = network_.endpoint(from.id).sockets;
   TcpConnection& connection = sockets.find(to)->connection;
   if (!connection.idle()) counter++;
+
   std::vector<TcpMessage> lost = connection.abandon();
   if (traces_delays(simulation_))
     for (const TcpMessage& message : lost)
@@ -96,6 +101,7 @@ void TcpTransport::deliver_later(Agent& from, AgentId to, std::vector<TcpMessage
   burst.receiver_outages = from.outage;  // it is read only if the sender is the receiver
   burst.lost = lost;
   burst.messages = std::move(messages);
+
   const Time at = sending_time(from) + network_.path(from, to).latency;
   const QueueEntry delivery = tcp_entry(TcpEvent::delivery, at, to, index(from.id), burst.number);
   driver_.post(delivery, std::move(burst));
@@ -117,6 +123,7 @@ void TcpTransport::pump(Agent& from, AgentId to, TcpSocket& socket, bool local) 
 void TcpTransport::arm(const Agent& from, AgentId to, TcpSocket& socket) {
   const Time deadline = socket.connection.deadline();
   if (deadline == kNever) return;
+
   const QueueEntry timer =
       tcp_entry(TcpEvent::timer, std::max(now_, std::min(deadline, socket.reset_at)), from.id, index(to));
   if (socket.timer_queued <= timer.time) return;  // that event will arm it again
@@ -127,6 +134,7 @@ void TcpTransport::arm(const Agent& from, AgentId to, TcpSocket& socket) {
 void TcpTransport::on_acknowledgement(Agent& from, const Burst& burst) {
   TcpSocket* found = find_live(from, burst.to, now_);
   if (!found || found->id != burst.connection) return;
+
   if (burst.retransmission && !burst.lost) network_.endpoint(from.id).excess_loss.on_repaired(burst.arrived);
   found->connection.acknowledge(now_, burst);
   continue_or_forget(from, burst.to, *found);
@@ -149,6 +157,7 @@ void TcpTransport::on_timer(Agent& from, AgentId to) {
   if (!found || found->timer_queued != now_) return;
   TcpSocket& socket = *found;
   socket.timer_queued = kNever;
+
   if (socket.connection.deadline() <= now_ && !socket.connection.expire(now_, counters())) {
     network_.endpoint(from.id).has_stragglers = true;
     return close(from, to, socket.connection.last_loss(), counters().broken);
@@ -168,12 +177,14 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   const TcpPath path = network_.path(from, to);
   burst.departed = true;
   burst.left = burst.tail;
+
   if (burst.connection == Burst::kDatagram) return depart_datagram(from, std::move(burst), start, path);
   if (burst.connection == Burst::kBypassing) {
     note_wait(from, burst.messages.front(), start - burst.sent);
     Time never_held{};
     return set_out(from, std::move(burst), path, {}, never_held);
   }
+
   TcpSocket* found = network_.endpoint(from.id).sockets.find(to);
   if (!found || found->id != burst.connection) return;  // closed while the burst waited
   TcpSocket& socket = *found;
@@ -183,10 +194,12 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   if (fate.losses.mask != 0 && fate.losses.reason == DropReason::loss &&
       !simulation_.link_faults.is_usual_loss(fate.lost_to))
     network_.endpoint(from.id).excess_loss.on_lost(now_, std::uint64_t{burst.segments} - burst.arrived);
+
   socket.clear_at = burst.tail + simulation_.destinations[index(to)].down.of(burst.first_segment_bytes());
   const bool delayed = fate.delay > Duration::zero() || socket.held_until > burst.head;
   if (delayed && simulation_.link_faults.any() && socket.clear_at > burst.head + path.round_trip())
-    network_.endpoint(from.id).has_stragglers = true;  // it still arrives when it is acknowledged
+    network_.endpoint(from.id).has_stragglers = true;  // the burst is still arriving when it is acknowledged
+
   for (const TcpMessage& message : burst.messages) {
     note_wait(from, message, start - burst.sent);
     const Duration held_back = fate.delay + (burst.sent - message.released);
@@ -202,15 +215,18 @@ void TcpTransport::depart_datagram(Agent& from, Burst&& burst, Time start, const
   note_wait(from, burst.messages.front(), start - burst.sent);
   metrics_.messages_duplicated += fate.copies;
   burst.lost = fate.lost;
+
   for (std::uint32_t copy = 0; copy <= fate.copies; copy++) {
     Burst each = burst;
     each.messages.front().id.copy = copy;
     if (copy > 0) each.number = ++network_.endpoint(from.id).bursts;
+
     const Duration delay = fate.delay + fate.gap * copy;
     if (delay > Duration::zero()) network_.endpoint(from.id).has_stragglers = true;
     if ((delay > Duration::zero() || !fate.sources.empty()) && traces_delays(simulation_))
       network_.note_fate(each.messages.front().id, each.to,
                          {.delay = fate.lost ? Duration() : delay, .lost = fate.lost, .sources = fate.sources});
+
     Time unordered{};
     set_out(from, std::move(each), path, delay, unordered);
   }
@@ -232,11 +248,13 @@ void TcpTransport::set_out(const Agent& from, Burst&& burst, const TcpPath& path
       applied = slower(applied, simulation_.changing_links.rate_of(routes.trunks[hop.trunk]).at(burst.head).rate);
     if (slower(applied, way.rate) != applied) pace = way.rate;
   }
+
   burst.delay(delay);
   const Time start = std::max(burst.head, held_until);
   const Duration takes = pace.of(burst.bytes);
   burst.cross(start, takes, pace.of(burst.first_segment_bytes()));
   held_until = std::min(start + takes, kFarFuture);
+
   burst.ahead = path.latency;
   if (!path.hops.empty() && !burst.lost) {
     const Duration to_core = network_.core().until_first_hop(from.host, simulation_.destinations[index(burst.to)].host);
@@ -245,6 +263,7 @@ void TcpTransport::set_out(const Agent& from, Burst&& burst, const TcpPath& path
     burst.hop = path.hops.data();
     burst.hops_left = static_cast<std::uint32_t>(path.hops.size());
   }
+
   const QueueEntry next = burst.advance();
   driver_.post(next, std::move(burst));
 }

@@ -16,12 +16,14 @@ void SocketBuffers::tune(Time now, std::uint64_t read_bytes, Duration round_trip
   // Two round trips of data, and room for a sender in slow start to double its rate twice meanwhile.
   constexpr std::uint64_t kRoundsOfRoom = 6;
   if (read_bytes == 0) return;
+
   if (now >= round_ends_) {
-    // One report can cover what a slow reader took in many round trips.
+    // One report can cover the bytes that a slow reader has read in many round trips.
     read_bytes /= static_cast<std::uint64_t>(1 + (now - round_ends_) / std::max(round_trip, Duration(1)));
     round_ends_ = now + round_trip;
     read_in_round_ = 0;
   }
+
   read_in_round_ += read_bytes;
   window_ = std::clamp(kRoundsOfRoom * read_in_round_, window_, window_max_);
 }

@@ -5,7 +5,7 @@
 //                 │                 ├── send buffer ──────►
 //                 ├───────── receiver's window ──────►
 //
-// The receiver reads a message when its agent takes it up, and reports that for the messages that the sender awaits.
+// The receiver reads a message when its agent processes it, and reports that for the messages that the sender awaits.
 // It assembles the oldest of them in memory of its own, so a message can be larger than the window.
 #pragma once
 
@@ -37,9 +37,9 @@ class SocketBuffers {
         window_(initial_receive_window(options)),
         window_max_(options.receive_buffer.bytes) {}
 
-  /// The stream may be sent up to here.
+  /// The offset up to which the stream may be sent.
   std::uint64_t limit() const { return std::min(acknowledged_ + send_, consumed() + window_); }
-  /// The receiver has read the stream up to here.
+  /// The offset up to which the receiver has read the stream.
   std::uint64_t consumed() const { return std::min(acknowledged_, unread_end_); }
   bool awaits_reader() const { return unread_end_ != kAllRead; }
   /// True if the receiver has more than a message that it is not known to have read.
@@ -47,7 +47,7 @@ class SocketBuffers {
 
   /// The receiver will report when it reads the sender's message of this number, which ends at `end`.
   void await(std::uint64_t number, std::uint64_t end);
-  /// The receiver has the stream up to here.
+  /// The receiver has the stream up to this offset.
   void acknowledge(std::uint64_t in_order) { acknowledged_ = std::max(acknowledged_, in_order); }
   /// The receiver has read this message and all earlier ones.
   void read(std::uint64_t number);

@@ -9,11 +9,13 @@ namespace conclave {
 void StreamRanges::add(StreamRange range) {
   if (range.size() == 0) return;
   bytes_ += range.size();
+
   auto next = ends_.lower_bound(range.first);
   if (next != ends_.end() && next->first == range.end) {
     range.end = next->second;
     next = ends_.erase(next);
   }
+
   if (next != ends_.begin() && std::prev(next)->second == range.first) {
     std::prev(next)->second = range.end;
   } else {
@@ -26,6 +28,7 @@ void StreamRanges::remove(StreamRange range) {
   const auto next = ends_.upper_bound(range.first);
   CONCLAVE_ASSERT(next != ends_.begin() && std::prev(next)->second >= range.end);
   const auto holder = std::prev(next);
+
   bytes_ -= range.size();
   if (holder->second > range.end) ends_.emplace_hint(next, range.end, holder->second);
   holder->second = range.first;

@@ -46,7 +46,7 @@ struct TcpSocket {
   FaultSources lost_to{};      ///< the faults that caused the latest loss of a segment
 };
 
-/// What a receiver keeps of a peer whose bursts have reached it.
+/// The state that a receiver keeps for a peer whose bursts have reached it.
 struct TcpSender {
   AgentId id;
   bool connected = false;  ///< the peer is connected to the receiver's present process

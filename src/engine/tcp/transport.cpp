@@ -36,12 +36,14 @@ void TcpTransport::send(Time now, Agent& from, const Departure& departure, std::
                          .copies = departure.to.count(from.id),
                          .datagram = travels_as_datagram(*departure.body),
                          .sampled = is_sampled(simulation_.scenario.network, departure.id, payload)};
+
   TcpEndpoint& endpoint = network_.endpoint(from.id);
   endpoint.written_at = std::max(endpoint.written_at, departure.id.departed);
   if (!message.datagram) counters().messages += message.copies;
   if (!message.datagram) endpoint.excess_loss.on_written(message.copies * segments_for(message.payload));
   // Rules that count messages must meet them in the order of sending.
   if (simulation_.link_faults.any()) simulation_.link_faults.count(*departure.body, departure.id.envelope(from.id));
+
   const bool direct = may_go_directly(message);
   if (direct && broadcast_directly(message)) return;
   bool went_directly = false;
@@ -115,11 +117,13 @@ Duration TcpTransport::send_backlog(const Agent& agent) const {
 void TcpTransport::observe(Time now, Agent& agent, const Record& emitted) {
   const auto* fault = emitted.as<FaultInjected>();
   if (!fault || !is_process_restart(effect_of(fault->what))) return;
+
   now_ = now;
   TcpEndpoint& endpoint = network_.endpoint(agent.id);
   endpoint.restarted = now;
   endpoint.written_at = std::max(endpoint.written_at, now);
   close_all(agent);
+
   for (TcpSender& peer : endpoint.senders) {
     if (!std::exchange(peer.connected, false)) continue;
     const AgentId sender = peer.id;

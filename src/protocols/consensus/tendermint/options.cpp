@@ -121,11 +121,13 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
   if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
+
   const auto proposal = [&](MessageEstimate batch) { return peers.senders.sync + load.proposing(peers, batch); };
   const Duration votes = peers.senders.sync + peers.all_to_all({.bytes = 120, .signatures = 1});
   const Duration rest_of_height = repeated(votes, 2) + options.timeout_commit;
   ViewBatches batches(load, options.batch, options.batch_bytes,
                       [&](MessageEstimate batch) { return proposal(batch) + rest_of_height; });
+
   // A replica's timers start with the request, which the proposer may be the last to receive.
   const Duration start = load.request_broadcast + load.burst;
   batches.allow_for_slow_start(options.timeout, start, rest_of_height);
@@ -139,6 +141,7 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
   derive_timeout_max(options.timeout_max, options.timeout, derivation);
   derivation.at_least("timeout_max", options.timeout_max, options.timeout + options.timeout_step);
   fit_timeout_max_to_phases(options, derivation);
+
   // A short first timeout only costs rounds, as long as it grows far enough.
   Duration& first = options.timeout_propose ? *options.timeout_propose : options.timeout;
   const std::string_view first_name = options.timeout_propose ? "timeout_propose" : "timeout";
@@ -150,12 +153,14 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
   derivation.at_least(capped ? "timeout_max" : first_name, capped ? options.timeout_max : first, {},
                       with_derived_batch(least + skew, load, options.batch_bytes),
                       "a proposal takes that long to reach the replicas");
+
   derivation.at_least("gossip", options.gossip,
                       retransmission_period(start + proposal(batches.usual()) + repeated(votes, 2)));
   note_capped_timeout(options.backoff, options.timeout_max, derivation);
   constexpr int kLikelyRounds = 10;  // a height rarely has more, so a limit that is reached later needs no note
   if (repeated(options.timeout_step, kLikelyRounds) > options.timeout_max - first)
     note_capped_growth("timeout_step", options.timeout_max, derivation);
+
   const Duration timeout = std::min(first, options.timeout_max);
   const Duration view_max =
       derivation.given(first_name) || derivation.given("timeout_max") ? longest_view(timeout, start) : timeout;

@@ -63,7 +63,7 @@ void Tendermint::store_decision(const View& view, const Digest& digest, Outbox& 
 // Recovery.
 
 void Tendermint::recover(const View& view, Outbox& out) {
-  std::vector<const TendermintStoredStep*> steps;  // of the last height
+  std::vector<const TendermintStoredStep*> steps;  // the steps of the last height
   replay_without_output(view, out, [&](const View& diskless, Outbox& effects) {
     for (const RecordPtr& record : view.disk->recovered()) {
       if (const auto* step = record->as<TendermintStoredStep>()) {
@@ -73,12 +73,16 @@ void Tendermint::recover(const View& view, Outbox& out) {
       }
     }
   });
+
   pausing_ = false;  // the replay has set no timer
   TendermintStoredStep already_stored;
   collect_unstored(already_stored);
   restore_valid_value();
+
   out.emit(LogRecovered{.sequence = stored_.proposals.empty() ? height_ - 1 : height_});
   Disk(view, out).barrier();
+
+  // The statements of the current round may not have left before the crash.
   for (const TendermintStoredStep* step : steps) {
     if (step->own_proposal && step->own_proposal->round == round_.number() && round_.step() != Step::precommit)
       out.broadcast(view.peers, step->own_proposal);
@@ -95,6 +99,7 @@ bool Tendermint::restore_step(const View& view, const TendermintStoredStep& step
   if ((own ? own->height : step.own_proposal->height) != height_) return false;
   own ? round_.restore_vote(own->round, own->phase) : round_.restore_proposal(step.own_proposal->round);
   if (round_.step() == Step::precommit && own->value) lock_.lock(*own->value, round_.number());
+
   for (const TendermintVotePtr& vote : step.votes) on_vote(view, view.self, vote, out);
   for (const TendermintProposalPtr& proposal : step.proposals) on_proposal(view, view.self, proposal, out);
   on_proposal(view, view.self, step.own_proposal, out);
@@ -110,6 +115,7 @@ bool Tendermint::restore_height(const View& view, const RecordPtr& record, Outbo
     start_height(view, stored->snapshot->height + 1, out);
     return true;
   }
+
   TendermintDecisionPtr decision;
   if (const auto* stored = record->as<TendermintStoredDecision>()) {
     const TendermintRound::Proposed* proposed = rounds_[stored->round].find(stored->value);
@@ -121,6 +127,7 @@ bool Tendermint::restore_height(const View& view, const RecordPtr& record, Outbo
   } else {
     return false;
   }
+
   TendermintPast past{
       .round = decision->round, .value = decision->value, .voters = {}, .precommits = nullptr, .decision = decision};
   if (decision->value->height == height_) {
@@ -131,7 +138,7 @@ bool Tendermint::restore_height(const View& view, const RecordPtr& record, Outbo
   return false;
 }
 
-/// The value of the latest polka, as line 36 would have set it.
+/// Restores the value of the latest polka, as line 36 would have set it.
 void Tendermint::restore_valid_value() {
   for (const auto& [number, round] : rounds_) {
     if (number > round_.number() || (number == round_.number() && round_.step() == Step::propose)) return;

@@ -49,7 +49,8 @@ void Tendermint::restore_changes(const StateSnapshot& snapshot) {
   for (std::size_t i = validators_->changes().size(); i < count; i++) add_change((*snapshot.changes)[i]);
 }
 
-/// Messages of the heights that it affects were judged by the old validators. Gossip fetches them again.
+/// Records a change decided at this height. The old validators have judged the kept messages of the heights that it
+/// affects, so these are dropped, and gossip fetches them again.
 void Tendermint::add_change(std::uint64_t height) {
   validators_->add_change(height);
   later_.erase(later_.lower_bound(height + TendermintValidators::kDelay), later_.end());
@@ -59,6 +60,7 @@ void Tendermint::add_change(std::uint64_t height) {
 void Tendermint::apply_validators(Outbox& out) {
   validators_->advance_to(height_);
   if (stage_ == validators_->stage(height_)) return;
+
   stage_ = validators_->stage(height_);
   stake_ = validators_->stake(height_);
   quorum_ = stake_.quorum();

@@ -18,6 +18,7 @@ PlanStage TendermintValidators::stage(std::uint64_t height) const {
 
 std::uint32_t TendermintValidators::proposer(std::uint64_t height, std::uint32_t round) const {
   if (height == current_.height && round == 0) return current_.proposer;
+
   Turn turn = current_;
   advance(turn, height);
   turn.scale_and_centre(stake(height));
@@ -36,7 +37,7 @@ void TendermintValidators::advance(Turn& turn, std::uint64_t height) const {
 
 /// A newcomer starts at the back, so that leaving and joining again gains no turn.
 void TendermintValidators::Turn::change_members(const Stake& before, const Stake& after) {
-  Priority total = after.total();  // including those that leave
+  Priority total = after.total();  // the total includes the members that leave
   for (std::uint32_t rank = 0; rank < after.members(); rank++)
     if (after.weight(rank) == 0) total += before.weight(rank);
   for (std::uint32_t rank = 0; rank < after.members(); rank++)
@@ -50,6 +51,7 @@ void TendermintValidators::Turn::scale_and_centre(const Stake& stake) {
     for (std::uint32_t rank = 0; rank < stake.members(); rank++)
       if (stake.weight(rank) > 0) visit(priorities[rank]);
   };
+
   Priority lowest = priorities[stake.owner_of(0)], highest = lowest, members = 0, sum = 0;
   each_member([&](Priority priority) {
     lowest = std::min(lowest, priority);
@@ -58,6 +60,7 @@ void TendermintValidators::Turn::scale_and_centre(const Stake& stake) {
   });
   if (const Priority limit = 2 * Priority{stake.total()}; highest - lowest > limit)
     each_member([&](Priority& priority) { priority /= (highest - lowest + limit - 1) / limit; });
+
   each_member([&](Priority priority) { sum += priority; });
   const Priority mean = sum / members - (sum % members < 0 ? 1 : 0);  // rounded down
   each_member([&](Priority& priority) { priority -= mean; });

@@ -26,7 +26,8 @@ class TendermintValidators {
   PlanStage decided_stage() const { return static_cast<PlanStage>(2 * changes_.size()); }
   PlanStage stage(std::uint64_t height) const;
   const Stake& stake(std::uint64_t height) const { return plan_->stake(stage(height)); }
-  /// A rank. Requires the current height or a later one. Takes O(n) for each height and round ahead.
+  /// Returns the proposer's rank. Requires the current height or a later one. Takes O(n) for each height and round
+  /// ahead.
   std::uint32_t proposer(std::uint64_t height, std::uint32_t round) const;
 
   /// The next change of the plan was decided at this height, which is the current one or later.

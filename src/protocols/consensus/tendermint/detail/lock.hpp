@@ -1,5 +1,5 @@
-// What a Tendermint replica carries from one round of a height into the next: the paper's lockedValue, lockedRound,
-// validValue and validRound. The lock keeps the protocol safe, and the valid value keeps it live.
+// The state that a Tendermint replica carries from one round of a height into the next: the paper's lockedValue,
+// lockedRound, validValue and validRound. The lock keeps the protocol safe, and the valid value keeps it live.
 #pragma once
 
 #include <cstdint>
