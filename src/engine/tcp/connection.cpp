@@ -153,7 +153,11 @@ std::size_t TcpConnection::first_ending_after(std::uint64_t byte) const {
   std::size_t low = 0;
   for (std::size_t high = messages_.size(); low < high;) {
     const std::size_t middle = (low + high) / 2;
-    messages_[middle].end <= byte ? low = middle + 1 : high = middle;
+    if (messages_[middle].end <= byte) {
+      low = middle + 1;
+    } else {
+      high = middle;
+    }
   }
   return low;
 }

@@ -190,7 +190,11 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   TcpSocket& socket = *found;
   const BurstFate fate = judge_burst(simulation_, socket.connection, burst, start, path.latency);
   socket.connection.depart(burst, fate.losses, counters());
-  if (fate.losses.mask != 0) socket.lost_to = fate.lost_to, arm(from, to, socket);
+
+  if (fate.losses.mask != 0) {
+    socket.lost_to = fate.lost_to;
+    arm(from, to, socket);
+  }
   if (fate.losses.mask != 0 && fate.losses.reason == DropReason::loss &&
       !simulation_.link_faults.is_usual_loss(fate.lost_to))
     network_.endpoint(from.id).excess_loss.on_lost(now_, std::uint64_t{burst.segments} - burst.arrived);

@@ -97,7 +97,12 @@ void Tendermint::recover(const View& view, Outbox& out) {
 bool Tendermint::restore_step(const View& view, const TendermintStoredStep& step, Outbox& out) {
   const TendermintVotePtr& own = step.own_vote;
   if ((own ? own->height : step.own_proposal->height) != height_) return false;
-  own ? round_.restore_vote(own->round, own->phase) : round_.restore_proposal(step.own_proposal->round);
+
+  if (own) {
+    round_.restore_vote(own->round, own->phase);
+  } else {
+    round_.restore_proposal(step.own_proposal->round);
+  }
   if (round_.step() == Step::precommit && own->value) lock_.lock(*own->value, round_.number());
 
   for (const TendermintVotePtr& vote : step.votes) on_vote(view, view.self, vote, out);
