@@ -24,11 +24,12 @@ std::vector<AgentId> agents_without_direct_path(const Simulation& simulation) {
   return agents;
 }
 
-/// As TcpPath::pace. `slowest` is the rate of the slowest link between the two zones.
+/// Returns the value of TcpPath::pace. `slowest` is the rate of the slowest link between the two zones.
 SerialisationRate pace_of(const RouteTable& routes, std::uint32_t from_host, std::span<const CoreHop> hops,
                           SerialisationRate slowest) {
   SerialisationRate queued = routes.has_access_link(from_host) ? routes.access[from_host].up : SerialisationRate();
   if (slower(queued, slowest) == queued) return SerialisationRate::instant();
+
   for (const CoreHop& hop : hops)
     queued = slower(queued, SerialisationRate(routes.trunks[hop.trunk].bytes_per_second * 8));
   return slower(queued, slowest) == queued ? SerialisationRate::instant() : slowest;
@@ -45,6 +46,7 @@ TcpNetwork::TcpNetwork(Simulation& simulation)
       tenants_(simulation.routes.access.size()) {
   const RouteTable& routes = simulation.routes;
   endpoints_.reserve(simulation.destinations.size());
+
   Duration up{}, down{}, between{};
   for (const Destination& each : simulation.destinations) {
     endpoints_.emplace_back(simulation.scenario.network.queue);
@@ -54,6 +56,7 @@ TcpNetwork::TcpNetwork(Simulation& simulation)
     up = std::max(up, routes.access[each.host].up_latency);
     down = std::max(down, each.down_latency);
   }
+
   for (const RouteTable::Core& each : routes.core) between = std::max(between, each.latency);
   longest_round_trip_ = 2 * (up + between + down);
 }
@@ -69,6 +72,7 @@ TcpPath TcpNetwork::path(const Agent& from, AgentId to) {
   const RouteTable& routes = simulation_.routes;
   const Destination& there = simulation_.destinations[index(to)];
   if (there.host == from.host) return {.latency = routes.loopback, .back = routes.loopback, .local = true};
+
   const std::uint32_t zone = routes.zone[from.host];
   if (routes.on_demand()) {
     if (!routes.looked_up.contains(RouteTable::pair(zone, there.zone)))
@@ -76,6 +80,7 @@ TcpPath TcpNetwork::path(const Agent& from, AgentId to) {
     if (!routes.looked_up.contains(RouteTable::pair(there.zone, zone)))
       simulation_.look_up_route(there.host, from.host);
   }
+
   const std::span<const CoreHop> hops = core_.hops(zone, there.zone);
   return {routes.latency(from.host, there.host), routes.latency(there.host, from.host), hops,
           pace_of(routes, from.host, hops, routes.between_zones(zone, there.zone).rate)};
