@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "core/dispatch_to.hpp"
 #include "core/estimate.hpp"
 #include "core/member_plan.hpp"
 #include "protocols/consensus/client_load.hpp"

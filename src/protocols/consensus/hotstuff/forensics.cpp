@@ -18,6 +18,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/dispatch_to.hpp"
 #include "protocols/consensus/hotstuff/messages.hpp"
 
 namespace conclave {

@@ -38,6 +38,7 @@
 #include <utility>
 
 #include "core/catalog.hpp"
+#include "core/dispatch_to.hpp"
 #include "core/promises.hpp"
 #include "core/reporting.hpp"
 #include "protocols/consensus/admission.hpp"

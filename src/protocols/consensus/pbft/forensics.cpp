@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/dispatch_to.hpp"
 #include "protocols/consensus/pbft/certificates.hpp"
 
 namespace conclave {

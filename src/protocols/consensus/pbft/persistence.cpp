@@ -20,6 +20,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/dispatch_to.hpp"
 #include "protocols/consensus/pbft/replica.hpp"
 #include "words/consensus/recovery.hpp"
 

@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "core/assert.hpp"
+#include "core/dispatch_to.hpp"
 #include "protocols/consensus/simplex/replica.hpp"
 #include "words/consensus/recovery.hpp"
 

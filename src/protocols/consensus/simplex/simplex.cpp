@@ -37,6 +37,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/dispatch_to.hpp"
 #include "protocols/consensus/admission.hpp"
 #include "protocols/consensus/simplex/replica.hpp"
 

@@ -13,6 +13,7 @@
 #include <memory>
 #include <vector>
 
+#include "core/dispatch_to.hpp"
 #include "protocols/consensus/tendermint/messages.hpp"
 
 namespace conclave {
