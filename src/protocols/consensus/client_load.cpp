@@ -288,7 +288,8 @@ void add_open_loops(ClientLoad& load, std::vector<Clients> all, const Deployment
   load.latency_under_open_loops = loaded_latency(deployment, replicas, idle, std::lround(load.utilisation * 100));
 }
 
-/// A full batch occupies the leader for this long, as far as that leaves it 80% to 92% of the time of a view.
+/// A full batch occupies the leader for this long, as far as that leaves it 80% to 92% of the time of a view. A batch
+/// of k empty views carries k / (k + 1) of the leader's link, and one that fits into 1 s would not carry 90% on a WAN.
 constexpr Duration kFullBatchTime = std::chrono::milliseconds(1400);
 constexpr std::uint64_t kEmptyViewsPerBatchMin = 4, kEmptyViewsPerBatchMax = 12;
 /// A backlog drains if a batch can hold the arrivals of this many usual views.

@@ -1,4 +1,21 @@
 // The load that a group of replicas expects from its clients. Default timers and batch sizes are derived from it.
+//
+// Timers follow the most requests that the workload offers in any period, and not the number of sessions. Otherwise a
+// limit of 1,000 sessions would lengthen every timeout, even if a client used only one. The longest queue follows as in
+// network calculus: if 1 s can bring 1.3 s of work, and no period has a larger excess, a request waits for at most 0.3
+// s. Timers allow for a bounded number of open requests, because no timeout suits an overload. A client still sends the
+// requests beyond that number at once. If they waited in the client, a run under a lasting fault would measure the
+// client.
+//
+// A leader's timeout covers one fault-free view with the largest batch, and never a backlog. A timer that covered every
+// open request would grow much faster than the load, and would decide the cost of each fault. A timeout that followed
+// measured view times would differ between replicas, and a Byzantine leader could raise it. One that always covered the
+// full batch would double the cost of a crash in light runs, which never propose such a batch. The price is that the
+// timeout rises with the load, from 1 s to about 2 s.
+//
+// The timeouts of PBFT, Mysticeti and Raft allow for the queue on a loaded link. With half of that allowance, 2% loss
+// deposes healthy PBFT primaries. Closed loops keep batches of a quarter of the timeout, because a long closed loop
+// adapts to any batch size.
 #pragma once
 
 #include <cstdint>

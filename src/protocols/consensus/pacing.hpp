@@ -7,6 +7,9 @@
 //   - Small messages are repeated freely. Large ones come from few senders and back off.
 //
 // Every limit is a share of the protocol's own retry period. `retransmit: eager` switches all of them off.
+//
+// Repeating messages only on an empty queue would be simpler. But the queue of a busy replica is never empty, so a peer
+// that has missed a message would wait forever.
 #pragma once
 
 #include <algorithm>

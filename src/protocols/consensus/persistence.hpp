@@ -4,6 +4,9 @@
 //   - A replica counts its own vote only when that vote is durable. So every certificate, and every decision, rests
 //     on durable votes alone, and replies to clients need no further sync.
 //   - Decisions are written without a sync. One that is lost is reached again from the votes.
+//
+// After a restart, a HotStuff, Tendermint or Simplex replica has only the decisions since its latest snapshot for its
+// peers.
 #pragma once
 
 #include <cstdint>

@@ -13,8 +13,10 @@
 // are always available. Snapshots cause no messages until a replica needs one. A peer that sends chunks keeps
 // the decisions after that snapshot beyond `history`, because a long transfer would otherwise be outdated at its end.
 //
-// Large decisions cause further snapshots. A replica that lacks far more bytes than the state has is referred to one.
-// It still gets the decisions that it has asked for, so it does not depend on that snapshot.
+// Large decisions cause further snapshots, because new decisions could arrive as fast as a replica fetches the old
+// ones. All replicas count the same bytes, so these snapshots agree too. A replica that lacks far more bytes than the
+// state has is referred to one. It still gets the decisions that it has asked for, so it does not depend on that
+// snapshot.
 //
 // Safety: one of f + 1 replicas is honest, and the digest covers the whole snapshot.
 // If members change, the replicas that offer it must have more than a third of some planned configuration.

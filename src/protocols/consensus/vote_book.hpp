@@ -5,6 +5,10 @@
 // *book* of the proposal, in which a vote is written down by the first replica that receives it. Each replica still
 // knows only what it has heard: it remembers in bits of its own whose votes it has received, and asks the book for no
 // others. A vote that the book does not have, for whatever reason, the replica keeps apart.
+//
+// With 10,000 replicas, separate tables would take 3.2 GB of pointers and two atomic updates of a reference count for
+// each message, although there are only 20,000 votes. The price of sharing is that each entry is written with acquire
+// and release ordering.
 #pragma once
 
 #include <atomic>

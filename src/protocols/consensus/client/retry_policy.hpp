@@ -10,6 +10,11 @@
 //   7. Resend as the probe. The suspended sessions take turns, because replicas may refuse one request.
 //
 // A client probes if it is an open loop under load or with a backlog, whose retries would multiply during a stall.
+//
+// A timeout cannot tell a queued request from a lost one, because no timer covers a backlog. Nor is an idle link a sign
+// of loss, because TCP may still be delivering the message. So a request counts as queued until a later one completes
+// before it. These longer waits are the option `extend_retry`, which is off if the user sets `retry`. It has to be an
+// option, because a run's recorded scenario sets all timers and must still reproduce the run.
 #pragma once
 
 #include <cstdint>

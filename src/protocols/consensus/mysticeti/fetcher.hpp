@@ -7,6 +7,9 @@
 //
 // No block is asked for twice at once. A query stays open until it is answered or overdue, and an open query for gaps
 // holds all others back. Under TCP, a block is not fetched while its author's connection is working towards it.
+//
+// Only an equivocator is asked for the parents of the blocks that it has sent, unless a stalled validator needs them
+// for another block.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,8 @@
 // The total order of Mysticeti's blocks: each committed leader orders its history, as far as no earlier one has.
+//
+// A leader orders blocks back to its horizon, which lies `gc_depth` rounds before its own round. So a validator that
+// starts from a snapshot can compute the horizon without any history. The horizon could instead follow the last
+// committed leader, or snapshots could list the ordered blocks, but either would need a snapshot format of its own.
 #pragma once
 
 #include <algorithm>

@@ -3,6 +3,9 @@
 //   - a reason: a request that is not executed, or another validator's block of that round, so an idle group is silent;
 //   - a quorum of blocks of the previous round;
 //   - the blocks of that round's leaders, and the votes for the leaders of the round before, or else a timeout.
+//
+// The authors' validators make blocks forever, but a simulation should end when its work is done. The price is that an
+// idle group needs one more message delay for its first request.
 
 #include <algorithm>
 #include <string>

@@ -3,6 +3,11 @@
 // The transactions that wait when it makes a block become one bundle: a request that the validator signs as its own
 // client, and that has the bytes of them all. Every validator executes a bundle as one request. A transaction is a unit
 // of work from its offer until its own validator has executed its bundle.
+//
+// The authors load 100 validators with 100,000 transactions per second. An event and a reply for each transaction and
+// validator would be ten million of each per simulated second. One memoised execution for all validators would be cheap
+// too, but would hide a validator that computes another order. The price of bundles is that a validator's own
+// transactions take no time for signatures.
 #pragma once
 
 #include <cstdint>

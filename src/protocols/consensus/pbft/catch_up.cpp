@@ -9,6 +9,9 @@
 //
 // The primary is asked last, because its link carries the load. Meanwhile the replica votes on the new slots in its
 // window, and its peers keep the slots that it needs (archive.hpp). For older ones it gets the state (checkpoints.cpp).
+//
+// PBFT shares StateTransfer with the other protocols for a large state. It replays decisions with its own messages,
+// because it has no chain of certified blocks, and commits with MACs prove nothing to a third replica.
 
 #include <utility>
 

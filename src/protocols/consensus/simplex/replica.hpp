@@ -165,7 +165,8 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   SimplexBlockName finalized_;
   /// The highest finalization that this replica holds. After a snapshot it can be older than `finalized_`.
   SimplexCertificatePtr<SimplexPhase::finalize> finalization_;
-  /// The messages that this replica has received and sent in each view after that of `finalized_`.
+  /// The messages that this replica has received and sent in each view after that of `finalized_`. All of
+  /// these views are kept, because any of their nullifications can be needed.
   std::map<std::uint64_t, SimplexRound> rounds_;
   SimplexChain chain_;
   Service service_;
