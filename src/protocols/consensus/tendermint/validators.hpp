@@ -2,6 +2,9 @@
 // that decided the changes, as in CometBFT: a change decided at height H applies from H + 2, and proposer priorities
 // carry over. core/groups/proposer_priorities.hpp has the simpler order for fixed members, which all replicas can
 // share.
+//
+// The priorities are scaled and centred after a change, before each height and before round 1. A later round advances a
+// copy of them. A snapshot holds the heights of the changes, from which the priorities follow.
 #pragma once
 
 #include <cstdint>
