@@ -28,7 +28,7 @@ struct Clients {
   const OfferedLoad* offered;  ///< null if the estimate does not know the workload
   MessageEstimate mean;        ///< a request of the mean size
   Duration cost;               ///< a mean request's time on the leader's link, processor or disk
-  Duration arrival_cost;       ///< that time without sending the request on
+  Duration arrival_cost;       ///< the `cost` without sending the request on
   Duration idle_latency;       ///< the time from a request to its result, if it meets no queue
   std::optional<std::uint32_t> outstanding;
   bool open_loop;

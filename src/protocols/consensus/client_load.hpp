@@ -2,9 +2,9 @@
 //
 // Timers follow the most requests that the workload offers in any period, and not the number of sessions. Otherwise a
 // limit of 1,000 sessions would lengthen every timeout, even if a client used only one. The longest queue follows as in
-// network calculus: if 1 s can bring 1.3 s of work, and no period has a larger excess, a request waits for at most 0.3
-// s. Timers allow for a bounded number of open requests, because no timeout suits an overload. A client still sends the
-// requests beyond that number at once. If they waited in the client, a run under a lasting fault would measure the
+// network calculus: if 1 s can bring 1.3 s of work, and no period has a larger excess, a request waits for at most
+// 0.3 s. Timers allow for a bounded number of open requests, because no timeout suits an overload. A client still sends
+// the requests beyond that number at once. If they waited in the client, a run under a lasting fault would measure the
 // client.
 //
 // A leader's timeout covers one fault-free view with the largest batch, and never a backlog. A timer that covered every

@@ -5,8 +5,10 @@ replace([[Disk disk(view, out);
   disk.barrier();]]
         [[Disk disk(view, out);
   disk.write(stored_state());]])
-replace([[: disk.write(stored_state());
+replace([[disk.write(stored_state());
+  }
   disk.barrier();]]
-        [[: disk.write(stored_state());]])
+        [[disk.write(stored_state());
+  }]])
 set(scenario tests/mutants/consensus/hotstuff_stalled_disks.yaml)
 set(checker durability)

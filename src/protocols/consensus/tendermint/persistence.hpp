@@ -43,7 +43,7 @@ struct TendermintStoredDecision : RecordOf<TendermintStoredDecision> {
   }
 };
 
-/// Which messages of the current height have been written.
+/// The messages of the current height that have been written.
 struct TendermintStoredMessages {
   /// The number of written votes, by round and phase. Votes are written in the order of their arrival.
   std::map<std::uint32_t, std::array<std::size_t, 2>> votes;
