@@ -1,9 +1,12 @@
-// What PBFT, HotStuff and Tendermint share when they have a disk. All three follow the same rules:
+// The helpers that PBFT, HotStuff and Tendermint share when they have a disk. All three follow the same rules:
 //
 //   - A signed statement leaves only when a record that prevents a conflicting one is durable.
 //   - A replica counts its own vote only when that vote is durable. So every certificate, and every decision, rests
 //     on durable votes alone, and replies to clients need no further sync.
 //   - Decisions are written without a sync. One that is lost is reached again from the votes.
+//
+// After a restart, a HotStuff, Tendermint or Simplex replica has only the decisions since its latest snapshot for its
+// peers.
 #pragma once
 
 #include <cstdint>
@@ -26,14 +29,22 @@ inline bool restarts_from_disk(const View& view) {
 /// Emits the event of a statement together with the statement itself, when the writes before it are durable.
 template <class Kind>
 void emit_when_durable(const View& view, Kind event, Outbox& out) {
-  view.disk ? Disk(view, out).emit_held(share(std::move(event))) : out.emit(std::move(event));
+  if (view.disk) {
+    Disk(view, out).emit_held(share(std::move(event)));
+  } else {
+    out.emit(std::move(event));
+  }
 }
 
 /// Appends effects to `out`. Their messages do not wait for a barrier.
 inline void put_unheld(const View& view, const Outbox& effects, Outbox& out) {
   for (const Effect& effect : effects.effects()) {
     const auto* send = view.disk ? std::get_if<Send>(&effect) : nullptr;
-    send ? Disk(view, out).send_unheld(send->to, send->body) : out.put(effect);
+    if (send) {
+      Disk(view, out).send_unheld(send->to, send->body);
+    } else {
+      out.put(effect);
+    }
   }
 }
 
@@ -45,9 +56,11 @@ void replay_without_output(const View& view, Outbox& out, const Replay& replay) 
   View diskless = view;
   diskless.disk = nullptr;
   Outbox effects;
+
   out.spend(view.crypto.take_spent());
   replay(diskless, effects);
   view.crypto.take_spent();
+
   for (const Effect& effect : effects.effects())
     if (const auto* emit = std::get_if<Emit>(&effect))
       dispatch<Voted, Decided, Executed, Checkpointed, StageConfigured, ChangeDecided>(

@@ -10,6 +10,11 @@
 //   7. Resend as the probe. The suspended sessions take turns, because replicas may refuse one request.
 //
 // A client probes if it is an open loop under load or with a backlog, whose retries would multiply during a stall.
+//
+// A timeout cannot tell a queued request from a lost one, because no timer covers a backlog. Nor is an idle link a sign
+// of loss, because TCP may still be delivering the message. So a request counts as queued until a later one completes
+// before it. These longer waits are the option `extend_retry`, which is off if the user sets `retry`. It has to be an
+// option, because a run's recorded scenario sets all timers and must still reproduce the run.
 #pragma once
 
 #include <cstdint>
@@ -42,7 +47,7 @@ struct RetrySettings {
   bool only_leader_replies = false;
   Duration leader_timeout{};
 
-  // These describe all clients of the replicas together, as in ClientLoad.
+  // The following members describe all clients of the replicas together, as in ClientLoad.
   std::uint64_t clients = 1;
   std::uint64_t sessions = 1;
   bool open_loop = false;
@@ -130,13 +135,13 @@ class RetryPolicy {
   Duration permanent_copy_;
   RetryBackoff backoff_;
   RetryStormGuard storm_;
-  /// When the last result came.
+  /// The time of the last result.
   std::optional<Time> completed_at_;
-  /// When a result last ended a stall.
+  /// The time at which a result last ended a stall.
   Time resumed_at_{};
-  /// When the youngest of the completed requests was issued.
+  /// The time at which the youngest of the completed requests was issued.
   Time latest_completed_issue_{};
-  /// When the retry that brought the last result was sent, if no request has been issued since.
+  /// The sending time of the retry that brought the last result, if no request has been issued since.
   Time untested_before_{};
   /// The session that retries during a stall.
   std::optional<std::uint32_t> probe_;

@@ -1,8 +1,13 @@
 // The transactions of a validator's own `workload`, which reach it without a client or a network.
 //
-// Those that wait when it makes a block become one bundle: a request that the validator signs as its own client, and
-// that has the bytes of them all. Every validator executes a bundle as one request. A transaction is a unit of work
-// from its offer until its own validator has executed its bundle.
+// The transactions that wait when it makes a block become one bundle: a request that the validator signs as its own
+// client, and that has the bytes of them all. Every validator executes a bundle as one request. A transaction is a unit
+// of work from its offer until its own validator has executed its bundle.
+//
+// The authors load 100 validators with 100,000 transactions per second. An event and a reply for each transaction and
+// validator would be ten million of each per simulated second. One memoised execution for all validators would be cheap
+// too, but would hide a validator that computes another order. The price of bundles is that a validator's own
+// transactions take no time for signatures.
 #pragma once
 
 #include <cstdint>
@@ -40,7 +45,8 @@ class MysticetiTransactions {
   void complete(const Service& service, Outbox& out);
 
   std::vector<MysticetiBundle> open_bundles() const;
-  /// Continues with a bundle from the disk. False if the service has executed it, or a later one of its session.
+  /// Continues with a bundle from the disk. Returns false if the service has executed it, or a later one of its
+  /// session.
   bool reopen(const MysticetiBundle& bundle, Service& service);
 
  private:

@@ -9,6 +9,9 @@
 //
 // The primary is asked last, because its link carries the load. Meanwhile the replica votes on the new slots in its
 // window, and its peers keep the slots that it needs (archive.hpp). For older ones it gets the state (checkpoints.cpp).
+//
+// PBFT shares StateTransfer with the other protocols for a large state. It replays decisions with its own messages,
+// because it has no chain of certified blocks, and commits with MACs prove nothing to a third replica.
 
 #include <utility>
 
@@ -45,7 +48,11 @@ void Pbft::start_catch_up(const View& view, Outbox& out) {
 void Pbft::continue_catch_up(const View& view, Outbox& out) {
   catch_up_.note_progress(view.now);
   if (!lacks_next_batch() && !lags_behind(heard_.reached())) return end_catch_up(out);
-  catch_up_.running() ? fetch_next(view, out) : start_catch_up(view, out);
+  if (catch_up_.running()) {
+    fetch_next(view, out);
+  } else {
+    start_catch_up(view, out);
+  }
 }
 
 void Pbft::retry_catch_up(const View& view, bool timed_out, Outbox& out) {
@@ -75,6 +82,7 @@ void Pbft::on_batches(const View& view, AgentId from, const PbftBatches& answer,
   const std::uint64_t before = log_.executed();
   for (const auto& content : answer.contents)
     if (content) on_content(view, *content, out);
+
   if (!catch_up_.awaits_batches_from(from)) return;
   if (log_.executed() == before) return retry_catch_up(view, false, out);
   catch_up_.note_batches(answer.contents.size(), checkpoints_.window());
@@ -104,6 +112,7 @@ void Pbft::on_batch_fetch(const View& view, AgentId from, const PbftBatchFetch& 
   if (fetch.missing.empty() || fetch.missing.size() > checkpoints_.window()) return;
   const std::uint64_t executed = fetch.missing.front().sequence - 1;
   reserve_slots(view, from, executed);
+
   PbftBatches answer;
   if (!batch_answers_.withholds(view, from, executed, pacing_)) {
     ByteBudget budget(pacing_.answer_bytes());

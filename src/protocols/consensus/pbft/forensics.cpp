@@ -1,8 +1,8 @@
-// What the transcripts of honest replicas prove when PBFT has decided two things for a slot.
+// Finds the culprits in the transcripts of honest replicas after PBFT has decided two values for a slot.
 //
-// In one view, two quorums have voted for the slot: who is in both has signed two digests. In different views, the
-// first decision rests on a quorum of commits and the later view on a quorum of VIEW-CHANGEs: who is in both has
-// concealed what it was prepared for. Commits with MACs prove nothing to others.
+// In one view, two quorums have voted for the slot, and a replica in both has signed two digests. In different views,
+// the first decision rests on a quorum of commits and the later view on a quorum of VIEW-CHANGEs. A replica in both has
+// concealed the value that it had prepared. Commits with MACs prove nothing to others.
 
 #include "words/consensus/forensics.hpp"
 
@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/dispatch_to.hpp"
 #include "protocols/consensus/pbft/certificates.hpp"
 
 namespace conclave {
@@ -21,26 +22,23 @@ class PbftInvestigation final : public Investigation {
   using Investigation::Investigation;
 
   void read(const RecordPtr& message) override {
-    dispatch<PbftPrepare, PbftCommit, PbftPrePrepare, PbftViewChange, PbftNewView, PbftShortNewView, PbftViewChanges>(
-        *message,
-        Overload{
-            [&](const PbftPrepare& prepare) { note(prepare.signature.signer, prepare, message); },
-            [&](const PbftCommit& commit) {
-              if (commit.sequence > statements_.forgotten() && note(commit.signature.signer, commit, message))
-                commits_[{commit.signature.signer, commit.sequence}].try_emplace(commit.view, message);
-            },
-            [&](const PbftPrePrepare& sent) { read_proposal(sent.proposal); },
-            [&](const PbftViewChange&) { read_change(std::static_pointer_cast<const PbftViewChange>(message)); },
-            [&](const PbftNewView& news) {
-              for (const PbftProposalPtr& proposal : news.proposals) read_proposal(proposal);
-              for (const PbftViewChangePtr& change : news.view_changes) read_change(change);
-            },
-            [&](const PbftShortNewView& news) {
-              for (const PbftProposalPtr& proposal : news.proposals) read_proposal(proposal);
-            },
-            [&](const PbftViewChanges& answer) {
-              for (const PbftViewChangePtr& change : answer.view_changes) read_change(change);
-            },
+    dispatch_to(
+        *message, [&](const PbftPrepare& prepare) { note(prepare.signature.signer, prepare, message); },
+        [&](const PbftCommit& commit) {
+          if (commit.sequence > statements_.forgotten() && note(commit.signature.signer, commit, message))
+            commits_[{commit.signature.signer, commit.sequence}].try_emplace(commit.view, message);
+        },
+        [&](const PbftPrePrepare& sent) { read_proposal(sent.proposal); },
+        [&](const PbftViewChange&) { read_change(std::static_pointer_cast<const PbftViewChange>(message)); },
+        [&](const PbftNewView& news) {
+          for (const PbftProposalPtr& proposal : news.proposals) read_proposal(proposal);
+          for (const PbftViewChangePtr& change : news.view_changes) read_change(change);
+        },
+        [&](const PbftShortNewView& news) {
+          for (const PbftProposalPtr& proposal : news.proposals) read_proposal(proposal);
+        },
+        [&](const PbftViewChanges& answer) {
+          for (const PbftViewChangePtr& change : answer.view_changes) read_change(change);
         });
   }
 
@@ -52,6 +50,7 @@ class PbftInvestigation final : public Investigation {
   std::vector<Accused> accusations() override {
     std::map<AgentId, Accused> accused;
     statements_.accuse(accused);
+
     for (const auto& [place, change] : changes_) {
       const AgentId signer = place.first;
       for (auto committed = commits_.lower_bound({signer, change->stable_sequence() + 1});
@@ -65,7 +64,7 @@ class PbftInvestigation final : public Investigation {
   }
 
  private:
-  /// False if it is not signed by a replica.
+  /// Records a statement. Returns false if no replica has signed it.
   template <class Statement>
   bool note(AgentId signer, const Statement& statement, const RecordPtr& evidence) {
     if (!replicas().contains(signer) || !court().binds(*evidence, signer)) return false;
@@ -82,6 +81,7 @@ class PbftInvestigation final : public Investigation {
     if (changes_.contains({change->signature.signer, change->view}) ||
         !court().binds(*change, change->signature.signer))
       return;
+
     changes_.emplace(std::pair(change->signature.signer, change->view), change);
     for (const PbftPreparedPtr& prepared : change->prepared)
       for (const AgentId replica : replicas())
@@ -89,8 +89,10 @@ class PbftInvestigation final : public Investigation {
   }
 
   Statements statements_;
-  std::map<std::pair<AgentId, std::uint64_t>, std::map<std::uint64_t, RecordPtr>> commits_;  ///< by slot, then view
-  std::map<std::pair<AgentId, std::uint64_t>, PbftViewChangePtr> changes_;                   ///< by signer and view
+  /// The commits of each signer and slot, by view.
+  std::map<std::pair<AgentId, std::uint64_t>, std::map<std::uint64_t, RecordPtr>> commits_;
+  /// The view change of each signer and view.
+  std::map<std::pair<AgentId, std::uint64_t>, PbftViewChangePtr> changes_;
 };
 
 const bool declared =

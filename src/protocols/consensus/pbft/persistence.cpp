@@ -20,6 +20,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/dispatch_to.hpp"
 #include "protocols/consensus/pbft/replica.hpp"
 #include "words/consensus/recovery.hpp"
 
@@ -65,6 +66,7 @@ void Pbft::compact_log(const View& view, bool transferred, Outbox& out) {
         PbftState{.stable = checkpoints_.stable(), .state = checkpoints_.stable_state(), .content = {state_bytes}}));
   if (new_view_.shortened) records.push_back(new_view_.shortened);
   if (new_view_.full) records.push_back(new_view_.full);
+
   for (const auto& [sequence, slot] : log_.slots()) {
     for (const BatchPtr& batch : slot.batches)
       records.push_back(share(PbftContent{.sequence = sequence, .batch = batch}));
@@ -74,6 +76,7 @@ void Pbft::compact_log(const View& view, bool transferred, Outbox& out) {
       records.push_back(share(Decided{.view = view_.number(), .sequence = sequence, .digest = *slot.decided}));
   }
   if (!view_.active()) records.push_back(changes_.of(view.peers.rank(view.self)));
+
   compacted_records_ = records.size();
   Disk disk(view, out);
   disk.compact(std::move(records));
@@ -113,8 +116,10 @@ void Pbft::recover(const View& view, Outbox& out) {
     for (const RecordPtr& record : view.disk->recovered()) restore(diskless, record, shortened, effects);
     execute_in_order(diskless, effects);
   });
+
   out.emit(LogRecovered{.sequence = log_.slots().empty() ? low() : log_.slots().rbegin()->first});
   Disk(view, out).barrier();
+
   proposer_.skip_to(low());
   for (auto& [sequence, slot] : log_.all()) {
     if (slot.certificate || slot.decided) reads_from_ = sequence;
@@ -122,49 +127,47 @@ void Pbft::recover(const View& view, Outbox& out) {
       for (const ClientRequestPtr& request : batch->requests) service_.keep(request);
     if (slot.proposal) vote_again(view, slot, out);
   }
+
   out.emit(ViewEntered{.view = view_.number(), .leader = view_.active() ? primary() : kNobody});
   if (new_view_.full) adopt_checkpoint(view, *new_view_.full, obligation(new_view_.full->view_changes), out);
   count_view_changes(view, out);
+
   restart_query_.on_restart();
   tell_status(view, out);
 }
 
 /// `shortened` is the short form of the NEW-VIEW that follows, if it has one.
 void Pbft::restore(const View& view, const RecordPtr& record, PbftShortNewViewPtr& shortened, Outbox& out) {
-  dispatch<PbftPrePrepare, PbftPrepared, Decided, PbftContent, PbftState, PbftViewChange, PbftShortNewView,
-           PbftNewView>(
-      *record,
-      Overload{
-          [&](const PbftPrePrepare& accepted) { restore_accepted(accepted.proposal, accepted.batch); },
-          [&](const PbftPrepared& prepared) {
-            log_.find_or_add(prepared.proposal->sequence).certificate =
-                std::static_pointer_cast<const PbftPrepared>(record);
-          },
-          [&](const Decided& decided) {
-            PbftSlot& slot = log_.find_or_add(decided.sequence);
-            slot.decided = decided.digest;
-            if (decided.digest == null_batch()->digest()) slot.keep(null_batch());
-            out.put(Emit{record});
-          },
-          [&](const PbftContent& content) { log_.find_or_add(content.sequence).keep(content.batch); },
-          [&](const PbftState& stored) {
-            service_.restore(*stored.state);
-            log_.restore_executed(stored.stable->sequence);
-            keep_state(stored.state);
-            stabilise(view, stored.stable, false, out);
-          },
-          [&](const PbftViewChange& change) {
-            restore_view(change.view, false);
-            changes_.put(view.peers.rank(view.self), std::static_pointer_cast<const PbftViewChange>(record));
-          },
-          [&](const PbftShortNewView&) { shortened = std::static_pointer_cast<const PbftShortNewView>(record); },
-          [&](const PbftNewView& news) {
-            restore_view(news.view, true);
-            new_view_ = {std::static_pointer_cast<const PbftNewView>(record), std::exchange(shortened, nullptr)};
-            proposer_.enter_view(obligation(news.view_changes).first() - 1 + news.proposals.size());
-            for (const PbftProposalPtr& proposal : news.proposals)
-              if (slot_at(proposal->sequence)) restore_accepted(proposal, nullptr);
-          },
+  dispatch_to(
+      *record, [&](const PbftPrePrepare& accepted) { restore_accepted(accepted.proposal, accepted.batch); },
+      [&](const PbftPrepared& prepared) {
+        log_.find_or_add(prepared.proposal->sequence).certificate =
+            std::static_pointer_cast<const PbftPrepared>(record);
+      },
+      [&](const Decided& decided) {
+        PbftSlot& slot = log_.find_or_add(decided.sequence);
+        slot.decided = decided.digest;
+        if (decided.digest == null_batch()->digest()) slot.keep(null_batch());
+        out.put(Emit{record});
+      },
+      [&](const PbftContent& content) { log_.find_or_add(content.sequence).keep(content.batch); },
+      [&](const PbftState& stored) {
+        service_.restore(*stored.state);
+        log_.restore_executed(stored.stable->sequence);
+        keep_state(stored.state);
+        stabilise(view, stored.stable, false, out);
+      },
+      [&](const PbftViewChange& change) {
+        restore_view(change.view, false);
+        changes_.put(view.peers.rank(view.self), std::static_pointer_cast<const PbftViewChange>(record));
+      },
+      [&](const PbftShortNewView&) { shortened = std::static_pointer_cast<const PbftShortNewView>(record); },
+      [&](const PbftNewView& news) {
+        restore_view(news.view, true);
+        new_view_ = {std::static_pointer_cast<const PbftNewView>(record), std::exchange(shortened, nullptr)};
+        proposer_.enter_view(obligation(news.view_changes).first() - 1 + news.proposals.size());
+        for (const PbftProposalPtr& proposal : news.proposals)
+          if (slot_at(proposal->sequence)) restore_accepted(proposal, nullptr);
       });
 }
 
@@ -179,7 +182,8 @@ void Pbft::restore_accepted(const PbftProposalPtr& proposal, const BatchPtr& bat
   proposer_.skip_to(proposal->sequence);
 }
 
-/// Signs its votes of this view again. It sends those that may be the missing ones; a STATUS brings the others.
+/// Signs the replica's votes of this view again, and sends them if the slot is not executed yet. A peer that lacks the
+/// others gets them in answer to its STATUS.
 void Pbft::vote_again(const View& view, PbftSlot& slot, Outbox& out) {
   const PbftProposal& proposal = *slot.proposal;
   const bool open = proposal.sequence > log_.executed();
@@ -188,6 +192,7 @@ void Pbft::vote_again(const View& view, PbftSlot& slot, Outbox& out) {
         view, Voted{.phase = phase, .view = view_.number(), .sequence = proposal.sequence, .digest = proposal.digest},
         out);
   };
+
   slot.prepared = slot.certificate && slot.certificate->proposal->view == view_.number();
   voted("prepare");
   if (!leads(view)) {
@@ -200,6 +205,7 @@ void Pbft::vote_again(const View& view, PbftSlot& slot, Outbox& out) {
     if (!slot.prepared) out.broadcast(view.peers, share(PbftPrePrepare{.proposal = slot.proposal, .batch = batch}));
     unsynced_.add(view, slot.proposal, out);
   }
+
   if (!slot.prepared) return;
   voted("commit");
   PbftCommit statement{.view = view_.number(), .sequence = proposal.sequence, .digest = proposal.digest};

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/estimates/protocol_growth.hpp"
 #include "protocols/consensus/capped_timeout.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
@@ -88,18 +89,45 @@ void fit_timeout_max_to_phases(TendermintOptions& options, Derivation& derivatio
   fit(options.timeout_precommit, "it would shorten `timeout_precommit`");
 }
 
+/// Notes the votes of the rounds that fail at the first height because their proposers have faults. At most f rounds
+/// count, since a fault that more replicas share need not stop a proposer.
+void note_many_failed_rounds(const TendermintOptions& options, const Deployment& deployment, Derivation& derivation) {
+  constexpr double kExpensiveHeightBytes = 1e10, kVoteBytes = 120;
+  const Group& group = deployment.group;
+  const std::uint32_t n = group.agents.count;
+  const double round_bytes = 2 * kVoteBytes * n * n;
+  if (n == 0 || round_bytes * most_faulty(n) < kExpensiveHeightBytes) return;
+
+  const Stake stake = group.plan ? group.plan->stake(0) : Stake(group);
+  const auto has_faulty_proposer = [&](std::uint32_t round) {
+    const std::uint32_t rank = options.proposer(1, round, stake);
+    return rank < n && !deployment.roster.planned_faults(group.agents[rank]).empty();
+  };
+  std::uint32_t rounds = 0;
+  while (rounds < most_faulty(n) && has_faulty_proposer(rounds)) rounds++;
+
+  if (round_bytes * rounds >= kExpensiveHeightBytes)
+    note_protocol_growth(derivation, fmt::format("{} successive rounds with faulty proposers", rounds), n,
+                         round_bytes * rounds,
+                         "All replicas vote in each failed round: use fewer replicas, or give the faults to replicas "
+                         "that do not propose one after another");
+}
+
 }  // namespace
 
 void Tendermint::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   if (!options.adapt_batches && !derivation.given("batch_bytes")) options.adapt_batches = true;
+  note_many_failed_rounds(options, deployment, derivation);
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
   if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
+
   const auto proposal = [&](MessageEstimate batch) { return peers.senders.sync + load.proposing(peers, batch); };
   const Duration votes = peers.senders.sync + peers.all_to_all({.bytes = 120, .signatures = 1});
   const Duration rest_of_height = repeated(votes, 2) + options.timeout_commit;
   ViewBatches batches(load, options.batch, options.batch_bytes,
                       [&](MessageEstimate batch) { return proposal(batch) + rest_of_height; });
+
   // A replica's timers start with the request, which the proposer may be the last to receive.
   const Duration start = load.request_broadcast + load.burst;
   batches.allow_for_slow_start(options.timeout, start, rest_of_height);
@@ -113,6 +141,7 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
   derive_timeout_max(options.timeout_max, options.timeout, derivation);
   derivation.at_least("timeout_max", options.timeout_max, options.timeout + options.timeout_step);
   fit_timeout_max_to_phases(options, derivation);
+
   // A short first timeout only costs rounds, as long as it grows far enough.
   Duration& first = options.timeout_propose ? *options.timeout_propose : options.timeout;
   const std::string_view first_name = options.timeout_propose ? "timeout_propose" : "timeout";
@@ -124,12 +153,14 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
   derivation.at_least(capped ? "timeout_max" : first_name, capped ? options.timeout_max : first, {},
                       with_derived_batch(least + skew, load, options.batch_bytes),
                       "a proposal takes that long to reach the replicas");
+
   derivation.at_least("gossip", options.gossip,
                       retransmission_period(start + proposal(batches.usual()) + repeated(votes, 2)));
   note_capped_timeout(options.backoff, options.timeout_max, derivation);
   constexpr int kLikelyRounds = 10;  // a height rarely has more, so a limit that is reached later needs no note
   if (repeated(options.timeout_step, kLikelyRounds) > options.timeout_max - first)
     note_capped_growth("timeout_step", options.timeout_max, derivation);
+
   const Duration timeout = std::min(first, options.timeout_max);
   const Duration view_max =
       derivation.given(first_name) || derivation.given("timeout_max") ? longest_view(timeout, start) : timeout;

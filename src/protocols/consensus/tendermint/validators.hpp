@@ -2,6 +2,9 @@
 // that decided the changes, as in CometBFT: a change decided at height H applies from H + 2, and proposer priorities
 // carry over. core/groups/proposer_priorities.hpp has the simpler order for fixed members, which all replicas can
 // share.
+//
+// The priorities are scaled and centred after a change, before each height and before round 1. A later round advances a
+// copy of them. A snapshot holds the heights of the changes, from which the priorities follow.
 #pragma once
 
 #include <cstdint>
@@ -26,7 +29,8 @@ class TendermintValidators {
   PlanStage decided_stage() const { return static_cast<PlanStage>(2 * changes_.size()); }
   PlanStage stage(std::uint64_t height) const;
   const Stake& stake(std::uint64_t height) const { return plan_->stake(stage(height)); }
-  /// A rank. Requires the current height or a later one. Takes O(n) for each height and round ahead.
+  /// Returns the proposer's rank. Requires the current height or a later one. Takes O(n) for each height and round
+  /// ahead.
   std::uint32_t proposer(std::uint64_t height, std::uint32_t round) const;
 
   /// The next change of the plan was decided at this height, which is the current one or later.
