@@ -18,9 +18,10 @@ bool Auctioneer::awaits_answers(const Session& session) const {
   return window_ && times_.thinking() == Duration() && session.rounds.round() == 1;
 }
 
-/// Follows each answer. May end the session.
+/// Is called after each answer, and may end the session.
 void Auctioneer::close_if_all_answered(const View& view, Session& session, Outbox& out) {
   if (!awaits_answers(session)) return;
+
   if (!mechanism_->in_rounds()) session.slowest_answer = view.now - session.opened;
   if (session.all_answered(bidders_)) {
     if (window_ || options_.close_early.value_or(queue_.is_short_of_time(view.now, session)))
@@ -41,11 +42,12 @@ void Auctioneer::close_answered_auctions(Time now, Outbox& out) const {
       out.set_timer({.name = kDeadline, .id = number}, Duration::zero());
 }
 
-/// The answers to the call or to an award should have arrived.
+/// Handles the timer by which the answers to the call or to an award should have arrived.
 void Auctioneer::on_overdue(const View& view, Session& session, Outbox& out) {
   // The winner still has `answer_within`, and the other offers stand without their reservations.
   if (session.settled) return end_reservations(view, session, out);
   if (!awaits_answers(session)) return;
+
   if (const Duration left = session.opened + window_->length() - view.now; left > Duration())
     return out.set_timer({.name = kOverdue, .id = session.number}, left);
   if (!mechanism_->in_rounds()) out.emit(BiddingShortened{.auction = session.number});

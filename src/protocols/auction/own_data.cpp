@@ -18,12 +18,12 @@ bool says_none(std::string_view text) {
   return text == "-" || text.empty();
 }
 
-/// Rows before the first agent's.
+/// Returns the number of rows before that of the first agent.
 std::size_t names_above(const CostTable& table) {
   return table[0].names.empty() ? 0 : 1;
 }
 
-/// A number with more decimals than a cost has, rounded to millionths. Any other text stays as it is.
+/// Rounds a number with more than six decimals to millionths. Any other text stays as it is.
 std::string rounded_cost(const std::string& text) {
   constexpr std::size_t kDecimals = 6;
   const std::size_t point = text.find('.');
@@ -34,7 +34,7 @@ std::string rounded_cost(const std::string& text) {
                                                                                    : text;
 }
 
-/// False if the text is no cost.
+/// Appends a cell to the row. Returns false if the text is neither a cost nor `-`.
 bool read_cost(const std::string& text, CostRow& row) {
   Factor cost;
   if (says_none(text)) {
@@ -72,6 +72,7 @@ std::optional<CostRow> read_table_row(const Value& value, std::string_view noun,
     row.names.push_back(cell.text);
     name = &cell;
   }
+
   if (name && !row.costs.empty()) {
     diagnostics.error(name->at, fmt::format("found {} among {}", name->describe(), key),
                       "expected a number, or `-` for what it cannot do");
@@ -83,6 +84,7 @@ std::optional<CostRow> read_table_row(const Value& value, std::string_view noun,
 void check_table_rows(const CostTable& table, std::string_view key, const Deployment& deployment, const Value& written,
                       Diagnostics& diagnostics) {
   if (table.empty()) return;
+
   const Value* list = written.is_map() ? written.find(key) : nullptr;
   const std::size_t first = names_above(table), columns = first ? table[0].names.size() : table[0].costs.size();
   for (std::size_t i = first; i < table.size(); i++) {
@@ -91,6 +93,7 @@ void check_table_rows(const CostTable& table, std::string_view key, const Deploy
     return diagnostics.error(list && i < list->items.size() ? list->items[i].at : written.at,
                              fmt::format("{} {} in a row, expected {}", costs, key, std::max<std::size_t>(1, columns)));
   }
+
   check_one_each(table.size() - first, key, deployment, written, diagnostics);
 }
 
@@ -104,6 +107,7 @@ std::optional<Coordinate> ParamType<Coordinate>::read(const Value& value, Diagno
     diagnostics.error(value.at, failed->problem, "expected " + failed->expected);
     return std::nullopt;
   }
+
   const auto amount = static_cast<Millionths>(size.millionths);
   return Coordinate{negative ? -amount : amount};
 }
@@ -132,6 +136,7 @@ Value ParamType<CostRow>::write(const CostRow& row) {
   Value names = Value::list();
   for (const std::string& name : row.names) names.items.push_back(Value::scalar(name, true));
   if (!row.names.empty()) return names;
+
   std::string costs;
   for (const std::optional<Millionths>& cost : row.costs)
     costs += (costs.empty() ? "" : " ") + (cost ? text(Factor{static_cast<std::uint64_t>(*cost)}) : std::string("-"));

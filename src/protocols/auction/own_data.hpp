@@ -1,4 +1,4 @@
-// What a scenario can say of bidders and tasks one by one, in lists or in tables, instead of having it drawn.
+// The properties of single bidders and tasks that a scenario states in lists or tables, instead of sampling them.
 #pragma once
 
 #include <cstdint>
@@ -24,16 +24,16 @@ struct ParamType<Coordinate> {
   static Value write(const Coordinate& coordinate);
 };
 
-/// Nothing if neither coordinate is given.
+/// Returns nothing if neither coordinate is given.
 std::optional<Place> place_at(const std::optional<Coordinate>& x, const std::optional<Coordinate>& y);
 
-/// A row of a table of costs: what each task costs one bidder, nothing where it cannot do it; or above these the names
-/// of the tasks.
+/// A row of a table of costs. It holds either the names of the tasks, or one bidder's cost of each task. A cost is
+/// absent if the bidder cannot do that task.
 struct CostRow {
   std::vector<std::string> names;
   std::vector<std::optional<Millionths>> costs;
 };
-/// Written as a list, or as a text with blanks between the numbers and `-` for what cannot be done.
+/// A row is written as a list, or as a text with blanks between the numbers. `-` marks a task that cannot be done.
 template <>
 struct ParamType<CostRow> {
   static std::string name() { return "costs"; }
@@ -46,16 +46,16 @@ inline constexpr std::string_view kCostsMeaning =
     "fixed costs instead of sampled ones: one row per agent and one column per task, by position or by name; `-` for "
     "a task that the agent cannot do";
 
-/// A row for each agent of the group, a column for each task, perhaps with the tasks' names above.
+/// The table has a row for each agent of the group and a column for each task. A first row may name the tasks.
 using CostTable = TableOf<CostRow>;
 
 /// Reports rows that do not fit each other or the group. `written` has the table under `costs`.
 void check_costs(const CostTable& table, const Deployment& deployment, const Value& written, Diagnostics& diagnostics);
 
-/// Reports a task with a name of its own that a table with names has no column for.
+/// Reports a named task for which a table with a header has no column.
 void check_column(const CostTable& table, const std::string& task, const Value& written, Diagnostics& diagnostics);
 
-/// The row of the agent number `rank` of its group, from 0.
+/// Returns the row of the agent with this rank in its group.
 KnownCosts costs_of(const CostTable& table, std::size_t rank);
 
 /// A row of a table of qualities, which has the form of a table of costs.
@@ -71,14 +71,14 @@ struct ParamType<QualityRow> {
 };
 using QualityTable = TableOf<QualityRow>;
 
-/// Like check_costs(). `written` has the table under `qualities`.
+/// Makes the checks of check_costs(). `written` has the table under `qualities`.
 void check_qualities(const QualityTable& table, const Deployment& deployment, const Value& written,
                      Diagnostics& diagnostics);
 
-/// The row of the agent number `rank` of its group, from 0. Nothing if the table is empty.
+/// Returns the row of the agent with this rank in its group, or nothing if the table is empty.
 std::optional<KnownQualities> qualities_of(const QualityTable& table, std::size_t rank);
 
-/// Reports a list that is there and has not one entry for each agent of the group.
+/// Reports a list that is not empty, unless it has one entry for each agent of the group.
 void check_one_each(std::size_t entries, std::string_view key, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics);
 

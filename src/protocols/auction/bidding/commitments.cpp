@@ -7,9 +7,10 @@
 namespace conclave {
 
 void Commitments::promise(std::uint64_t number, Duration work, Duration spare) {
-  // All others together, rounded down by core, take no longer than its spare.
+  // The work of all other promises, divided among the cores and rounded down, must fit into the spare time.
   const Duration others = std::min(spare, Duration::max() / (2 * std::int64_t{cores_}) - Duration(1)) * cores_;
   const Duration most = others + Duration(cores_ - 1) + work;
+
   CONCLAVE_ASSERT(!contains(number));
   if (recent_count_ == recent_.size()) indexed(recent_.front().number);
   recent_[recent_count_++] = {number, work, most};
@@ -50,6 +51,7 @@ void Commitments::end(std::uint64_t number) {
     recent_[at] = recent_[--recent_count_];
     return;
   }
+
   const auto ended = all_.find(number);
   if (ended == all_.end()) return;
   settle(ended->second);
@@ -68,6 +70,7 @@ Duration Commitments::all_work(Time now) const {
 
 bool Commitments::bears(Time now, Duration work) const {
   if (has_free_core()) return true;
+
   Duration most = most_.empty() ? Duration::max() : *most_.begin();
   for (std::uint32_t at = 0; at < recent_count_; at++) most = std::min(most, recent_[at].most);
   return all_work(now) + work <= most;

@@ -1,9 +1,10 @@
-// What a bidder has promised to work on, and whether it can promise more. It works on as many tasks at once as it has
-// cores; the others wait, in the order in which they were begun. So a task can be delayed only by what was begun before
-// it, and that may be anything that is promised by then: each promise leaves time for it, its spare, and a further one
-// is made only if all that have not begun can bear it.
+// The work that a bidder has promised, and whether it can promise more. It works on one task for each core, and the
+// others wait in the order in which they were begun. Any promised task may be begun before another one, and so delay
+// it. Each promise therefore includes spare time, and a further promise is made only if all that have not begun can
+// bear its work.
 //
-// A bidder may have thousands of promises, and is asked about each call for bids: sums are kept, not made again.
+// A bidder may have thousands of promises, and consults them for each call for bids. The sums are therefore kept up to
+// date, and never computed again.
 #pragma once
 
 #include <array>
@@ -20,20 +21,20 @@ class Commitments {
  public:
   explicit Commitments(std::uint32_t cores) : cores_(cores) {}
 
-  /// `work` is the time that it takes a core at most. Requires that nothing of this number is promised.
+  /// `work` is the longest time that the task takes on a core. Requires that no promise has this number.
   void promise(std::uint64_t number, Duration work, Duration spare);
-  /// From here on nothing can come before it.
+  /// The task has its place in the queue, so no further promise can delay it.
   void begin(std::uint64_t number) { settle(indexed(number)); }
   void run(std::uint64_t number, Time now);
   void end(std::uint64_t number);
   void clear() { *this = Commitments(cores_); }
 
   bool contains(std::uint64_t number) const { return position(number) < recent_count_ || all_.contains(number); }
-  /// How long a further task may have to wait.
+  /// Returns how long a further task may have to wait.
   Duration ahead(Time now) const { return all_work(now) / cores_; }
-  /// Whether a further task, and each that is promised, has a core to itself.
+  /// Returns true if a further task and each promised one have a core to themselves.
   bool has_free_core() const { return all_.size() + recent_count_ < cores_; }
-  /// Whether everything that has not begun can wait for so much more work.
+  /// Returns true if all promises that have not begun can wait for this further work.
   bool bears(Time now, Duration work) const;
 
  private:
@@ -50,7 +51,7 @@ class Commitments {
     Duration work{};
     Duration most{};
   };
-  /// The position in `recent_`, or `recent_count_` if the promise is not there.
+  /// Returns the position in `recent_`, or `recent_count_` if the promise is not there.
   std::uint32_t position(std::uint64_t number) const;
   /// Moves the promise to `all_` if it is recent. Requires that it exists.
   Promise& indexed(std::uint64_t number);

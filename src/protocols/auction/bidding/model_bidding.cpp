@@ -30,13 +30,16 @@ bool well_formed(const AuctionedCalls& calls) {
 
 std::optional<DoneSo> ModelBidding::ability(const AuctionTask& task) const {
   if (!task.calls || !well_formed(*task.calls)) return std::nullopt;
+
   const ModelOptions& model = *caller_.model();
   const Conversation conversation = conversation_of(*task.calls);
   for (const TokenUsage& turn : conversation.turns)
     if (model.context_window && CallUsage{turn, {conversation.plan.max_tokens}}.context() > *model.context_window)
       return std::nullopt;
+
   const Money cost = caller_.estimate(conversation).cost;
   if (task.calls->budget_picos && cost.picos > *task.calls->budget_picos) return std::nullopt;
+
   constexpr std::uint64_t kPicosPerMillionth = Money::kUnit / kOne;
   const std::uint64_t price = cost.picos / kPicosPerMillionth + (cost.picos % kPicosPerMillionth != 0);
   const auto own = model.accuracy.kinds.find(task.calls->kind);

@@ -1,5 +1,5 @@
-// The part of a bidder that has a language model: what it offers for a task with `calls`, and the conversations of its
-// contracts.
+// The part of a bidder that uses a language model. It makes the offers for tasks with `calls`, and holds the
+// conversations of their contracts.
 #pragma once
 
 #include <cstdint>
@@ -14,8 +14,8 @@ class ModelBidding {
  public:
   ModelBidding(const CallerOptions& options, const Deployment& deployment) : caller_(options, deployment) {}
 
-  /// The price of the task's tokens, rounded up to a millionth, and the model's accuracy for its kind. Empty if the
-  /// task has no calls, or exceeds its budget or the model's context window.
+  /// Returns the price of the task's tokens, rounded up to a millionth, and the model's accuracy for its kind. Returns
+  /// nothing if the task has no calls, or exceeds its budget or the model's context window.
   std::optional<DoneSo> ability(const AuctionTask& task) const;
   /// The mean time of the conversation, without refusals. Requires a task with calls.
   Duration duration(const AuctionTask& task) const;

@@ -30,7 +30,7 @@ struct OpenBid {
   std::vector<TaskOffer> offers;  ///< Once a sealed bid is sent, only their tasks, qualities and durations are valid.
   /// The bidder's cost for each of `offers`. It is filled only if bidding is in rounds.
   std::vector<Millionths> costs;
-  /// Until it has bid, for each task of the call; nothing if it is too busy for it.
+  /// The promised duration for each task of the call, until the bidder has bid. It is absent if the bidder is too busy.
   std::vector<std::optional<Duration>> promised;
   /// When the last price quote arrived.
   std::optional<Time> quoted_at;
@@ -45,12 +45,14 @@ class OpenBids {
     newest_name_ = {bid.auctioneer, bid.call->auction};
     newest_number_ = bid.number;
     Entry& entry = entries_.emplace_back(Entry{.number = bid.number, .name = newest_name_});
+
     if (!bid.in_rounds && bid.offers.size() == 1 && bid.call->tasks.size() == 1) {
       entry.call = std::move(bid.call);
       entry.duration = bid.offers.front().duration;
       entry.quality = bid.offers.front().quality.value_or(0);
       return;
     }
+
     const bool is_new = numbers_.emplace(entry.name, entry.number).second;
     CONCLAVE_ASSERT(is_new);
     entry.unpacked = std::make_unique<OpenBid>(std::move(bid));
@@ -59,7 +61,7 @@ class OpenBids {
   /// True for every open auction in which the bidder has signed no bid, and for some of the others.
   bool is_indexed(AgentId auctioneer, std::uint64_t auction) const { return numbers_.contains({auctioneer, auction}); }
 
-  /// Null if there is none, like the next. The pointer lasts until the entry is erased.
+  /// Both overloads return null if there is no such auction. The pointer is valid until the entry is erased.
   OpenBid* find(std::uint64_t number) {
     Entry* entry = entry_of(number);
     if (entry && !entry->unpacked) unpack(*entry);
@@ -72,12 +74,15 @@ class OpenBids {
     constexpr std::ptrdiff_t kSearchedMost = 16;
     const Name name{auctioneer, auction};
     if (name == newest_name_) return newest_number_;
+
     const auto older = entries_.rbegin() + std::min(kSearchedMost, std::ssize(entries_));
     if (const auto recent = std::ranges::find(entries_.rbegin(), older, name, &Entry::name); recent != older)
       return recent->number;
+
     for (auto entry = older; entry != entries_.rend() && entry->number > indexed_until_; ++entry)
       if (!entry->is_erased()) numbers_.emplace(entry->name, entry->number);
     if (older != entries_.rend()) indexed_until_ = std::max(indexed_until_, older->number);
+
     const auto found = numbers_.find(name);
     return found == numbers_.end() ? 0 : found->second;
   }
@@ -86,9 +91,11 @@ class OpenBids {
   void erase(std::uint64_t number) {
     Entry* entry = entry_of(number);
     if (!entry) return;
+
     numbers_.erase(entry->name);
     *entry = {.number = number, .name = entry->name};
     while (oldest_ < entries_.size() && entries_[oldest_].is_erased()) oldest_++;
+
     if (2 * ++erased_ <= entries_.size()) return;
     const std::size_t removed = std::erase_if(entries_, [](const Entry& each) { return each.is_erased(); });
     CONCLAVE_ASSERT(removed == erased_ && numbers_.size() <= entries_.size());
@@ -122,6 +129,7 @@ class OpenBids {
     bid.auctioneer = entry.name.first;
     bid.number = entry.number;
     bid.call = std::move(entry.call);
+
     TaskOffer& offer = bid.offers.emplace_back();
     offer.task = bid.call->tasks.front().number;
     offer.quality = entry.quality;

@@ -27,10 +27,14 @@ class SignedAuctions {
     auto known = std::ranges::lower_bound(known_, auctioneer, {}, &Known::auctioneer);
     if (known == known_.end() || known->auctioneer != auctioneer)
       known = known_.insert(known, {auctioneer, auction, {{auction, auction, deadline}}});
+
+    // The usual case is the auction that follows the latest one.
     if (auction > known->highest && auction - 1 == known->highest) return void(known->highest = auction);
+
     std::vector<Range>& all = known->ranges;
     all.back().last = known->highest;
     known->highest = std::max(known->highest, auction);
+
     const auto next = std::ranges::lower_bound(all, auction, {}, &Range::last);
     if (next != all.end() && next->first <= auction) return;
     if (next != all.begin() && std::prev(next)->last + 1 == auction) {
@@ -38,6 +42,7 @@ class SignedAuctions {
       return;
     }
     all.insert(next, {auction, auction, deadline});
+
     std::size_t joined = 0;
     while (all.size() - joined > kRangesMax && all[joined + 1].first_deadline <= now) joined++;
     all[joined].first = all.front().first;

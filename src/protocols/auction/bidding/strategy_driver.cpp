@@ -13,12 +13,14 @@ std::optional<Millionths> StrategyDriver::price(const std::shared_ptr<const Call
                                                 const BidRequest& request, Random& random) {
   for (; !expiry_.empty() && expiry_.front().first < request.now; expiry_.pop_front())
     pending_.erase(expiry_.front().second);
+
   const std::optional<Millionths> asked = strategy_->price(call->terms, request, random);
   if (!asked) return std::nullopt;
   const Millionths most = std::max(kMillionthsMax, request.task.reserve);
   if (*asked > most || *asked < -most)
     throw UserError(fmt::format("a bidding strategy asked for {} for task {}; expected at most {} in either direction",
                                 units(*asked), request.task.number, units(most)));
+
   if (!strategy_->learns()) return asked;
   const Key auction{request.auctioneer, request.auction};
   const auto [entry, first] = pending_.try_emplace(auction, Pending{call, published, {}});
@@ -38,6 +40,7 @@ std::optional<StrategyDriver::Pending> StrategyDriver::take(const Key& auction, 
 void StrategyDriver::on_award(AgentId self, AgentId auctioneer, const Award& award) {
   std::optional<Pending> pending = take({auctioneer, award.auction}, false);
   if (!pending) return;
+
   for (BidResult& bid : pending->bids) {
     if (bid.request.task.number == award.task) {
       bid.won = true;
@@ -56,10 +59,12 @@ void StrategyDriver::on_rejected(AgentId auctioneer, std::uint64_t auction) {
 void StrategyDriver::on_results(AgentId self, AgentId auctioneer, const AuctionResults& results) {
   std::optional<Pending> pending = take({auctioneer, results.auction}, true);
   if (!pending) return;
+
   for (BidResult& bid : pending->bids) {
     const std::uint64_t at = bid.request.task.number - pending->call->tasks.front().number;
     if (at >= results.tasks.size()) continue;
     const PublishedTask& task = results.tasks[at];
+
     bid.won = task.winner == self;
     bid.winner = task.winner;
     if (task.winner != kNobody) bid.payment = task.payment;

@@ -12,6 +12,7 @@ void BundleBuilder::build(const Limits& limits) {
     for (std::size_t task = 0; task < worth_.scores.size(); task++) {
       if (beliefs_.winners[task] == self_ || worth_.scores[task] <= 0) continue;
       if (!limits.outbid && beliefs_.winners[task] != kNobody) continue;
+
       BundleWorth::Insertion way = worth_.best_insertion(route_, task);
       way.gain = std::max<Millionths>(way.gain, 1);  // a discounted score is never 0, but may be rounded to it
       if (best && way.gain <= best_way.gain) continue;
@@ -20,6 +21,7 @@ void BundleBuilder::build(const Limits& limits) {
       best_way = way;
     }
     if (!best) return;
+
     beliefs_.bids[*best] = bid_for(best_way.gain);
     beliefs_.winners[*best] = self_;
     bundle_.push_back(*best);
@@ -27,7 +29,7 @@ void BundleBuilder::build(const Limits& limits) {
   }
 }
 
-/// On a journey at most the bid for the task before.
+/// On a journey, a bid never exceeds the previous bid of the bundle.
 Millionths BundleBuilder::bid_for(Millionths gain) const {
   return worth_.journey && !bundle_.empty() ? std::min(gain, beliefs_.bids[bundle_.back()]) : gain;
 }
@@ -35,6 +37,7 @@ Millionths BundleBuilder::bid_for(Millionths gain) const {
 void BundleBuilder::give_up_lost() {
   const auto lost = std::ranges::find_if(bundle_, [&](std::size_t task) { return beliefs_.winners[task] != self_; });
   if (lost == bundle_.end()) return;
+
   for (auto after = lost; after != bundle_.end(); ++after)
     if (beliefs_.winners[*after] == self_) beliefs_.clear(*after);
   bundle_.erase(lost, bundle_.end());
@@ -59,9 +62,11 @@ void BundleBuilder::replace(std::size_t task, Millionths score, Place place, Dur
   const std::size_t size = std::max(worth_.scores.size(), task + 1);
   worth_.scores.resize(size);
   beliefs_.bids.resize(size);
+
   beliefs_.winners.resize(size);
   worth_.scores[task] = score;
   beliefs_.clear(task);
+
   if (!worth_.journey) return;
   worth_.journey->places.resize(size);
   worth_.journey->places[task] = place;

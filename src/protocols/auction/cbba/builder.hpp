@@ -1,4 +1,5 @@
-// The bundle of one CBBA agent (phase 1 of the paper), with the beliefs that it bids against. Tasks are positions.
+// The bundle of one CBBA agent (phase 1 of the paper), and the beliefs that it bids against. A task is identified by
+// its position.
 #pragma once
 
 #include <cstddef>
@@ -24,12 +25,12 @@ class BundleBuilder {
   const BundleBeliefs& beliefs() const { return beliefs_; }
   /// Call give_up_lost() after a change.
   BundleBeliefs& beliefs() { return beliefs_; }
-  /// In the order of its bids.
+  /// Returns the tasks in the order of the agent's bids.
   const std::vector<std::size_t>& bundle() const { return bundle_; }
-  /// The same tasks in the order in which it would do them.
+  /// Returns the same tasks in the order in which the agent would do them.
   const TaskRoute& route() const { return route_; }
 
-  /// Adds the tasks that gain most first, as long as its bid is the best that it knows of.
+  /// Adds the tasks with the highest gain first, as long as the agent's bid is the best that it knows of.
   void build(const Limits& limits);
   /// Drops the first task that is lost and all after it, because their worth may have depended on it.
   void give_up_lost();

@@ -9,12 +9,14 @@ void BundleFinals::add(AgentId self, AgentId from, const std::vector<AgentId>& w
   const auto distant = [&](AgentId agent) {
     return agent != kNobody && agent != self && !std::binary_search(neighbours.begin(), neighbours.end(), agent);
   };
+
   agreed_.insert(from);
   for (std::size_t task = 0; task < holders_.size(); task++) {
     if (winners[task] == from || (distant(winners[task]) && holders_[task] == kNobody)) holders_[task] = winners[task];
     if (winners[task] != kNobody && winners[task] != self) reported_.emplace(task, winners[task]);
     if (distant(beliefs.winners[task])) beliefs.clear(task);
   }
+
   apply(beliefs);
 }
 

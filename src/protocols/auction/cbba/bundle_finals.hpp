@@ -16,8 +16,8 @@ class BundleFinals {
   bool empty() const { return agreed_.empty(); }
   bool has_agreed(AgentId neighbour) const { return agreed_.contains(neighbour); }
 
-  /// Records the final table of a neighbour. `neighbours` is ascending; they speak for themselves, so the table counts
-  /// only for its sender and for agents that are further away. Requires one winner for each task.
+  /// Records the final table of a neighbour. Other neighbours send their own tables, so this one counts only for its
+  /// sender and for agents that are further away. Requires that `neighbours` ascends, and one winner for each task.
   void add(AgentId self, AgentId from, const std::vector<AgentId>& winners, const std::vector<AgentId>& neighbours,
            BundleBeliefs& beliefs);
   /// For neighbours that stay silent, the final tables of the others count as well.

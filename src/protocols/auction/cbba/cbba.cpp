@@ -1,20 +1,20 @@
 // CBBA, the consensus-based bundle algorithm: Choi, Brunet, How, "Consensus-Based Decentralized Auctions for Robust
 // Task Allocation", IEEE Transactions on Robotics 25, 2009. Tasks are auctioned without an auctioneer.
 //
-//   round:   build the bundle     bid for the tasks that are worth most, where its bid beats the best that it knows of
-//            tell the neighbours  the table: winning bid and winner of each task, and how fresh its word of each agent
-//            take in theirs       keep, copy or forget, by a fixed table of cases (bundle_consensus.hpp); who is outbid
-//                                 for a task gives it up, and all that it took after it
+//   round:   build the bundle   bid for the most valuable tasks for which the bid beats the best known one
+//            send the table     each task's winning bid and winner, and the time of the latest news of each agent
+//            merge the tables   keep, copy or reset each entry, by fixed cases (bundle_consensus.hpp); an agent that is
+//                               outbid for a task gives it up, and all tasks that it took after it
 //
-// On a network that loses nothing, after at most N_min * D rounds (N_min tasks that can be taken, D the diameter of the
-// graph) no two have the same task, and the bundles are worth at least half of the optimum. A round is then as long as
-// a table travels: where that is longer than the time between two of them, several of these count as one.
+// Without message loss, no two agents have the same task after at most N_min * D rounds, where N_min tasks can be taken
+// and D is the diameter of the graph. The bundles are then worth at least half of the optimum. Such a round lasts as
+// long as a table travels. If tables are sent more often, several of the agent's rounds count as one.
 //
-// What a task is worth to an agent is its value less what it costs this agent. With `travel` it also hangs on the
-// others of the bundle, for the agent has to get there, and late is worth less (words/auction/bundle_worth.hpp). A task
-// is inserted where it adds most to the route. The paper's promises ask that a task never adds more to a larger bundle.
-// Where it can, on a tour, an agent bids no more than for the task before: then the agents agree all the same, but on
-// how good a plan nobody knows (Johnson, Choi, How, "Allowing Non-Submodular Score Functions in Distributed Task
+// A task's worth to an agent is its value less the agent's cost. With `travel` it also depends on the other tasks of
+// the bundle, because a task that is reached later is worth less (words/auction/bundle_worth.hpp). A task is inserted
+// where it adds most to the route. The paper's guarantees require that a task never adds more to a larger bundle. On a
+// tour it can, so an agent bids no more than for the previous task. The agents then still agree, but the worth of their
+// plan has no known bound (Johnson, Choi, How, "Allowing Non-Submodular Score Functions in Distributed Task
 // Allocation", CDC 2012).
 //
 // static.cpp agrees once on a fixed set of tasks. continuous.cpp serves a workload and reallocates tasks.

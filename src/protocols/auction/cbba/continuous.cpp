@@ -50,6 +50,7 @@ class ContinuousCbba final : public Protocol {
 
   void step(const View& view, const Input& input, Outbox& out) override {
     if (active_ && view.now - last_round_ > peers_.lease()) rejoin(view, "it was absent", out);
+
     match(
         input, [&](const Start&) { begin(view, out); },
         [&](const Request& request) {
@@ -65,6 +66,7 @@ class ContinuousCbba final : public Protocol {
           next_round_ = kNever;
           rejoin(view, "it was down", out);
         });
+
     note_ended_work(view, out);
     if (const std::uint64_t first = first_task(); first != current_task_) {
       current_task_ = first;
@@ -76,7 +78,7 @@ class ContinuousCbba final : public Protocol {
   static constexpr std::uint32_t kRound = 0;
   /// Tasks may arrive so often that the bids are never quiet. Then a winner claims after this many quiet periods.
   static constexpr std::uint64_t kQuietPeriodsMax = 4;
-  /// Boards for a suspected neighbour in each `silence`.
+  /// The number of boards that a suspected neighbour gets in each `silence`.
   static constexpr std::int64_t kProbesPerSilence = 4;
 
   struct OwnClaim {
@@ -84,17 +86,19 @@ class ContinuousCbba final : public Protocol {
     Time confirm_after;
   };
   struct RouteEnd {
-    Place place;          ///< from which the agent sets out for a further task
-    Duration way_home{};  ///< that a shuttle travels first
+    Place place;          ///< The agent sets out from here for a further task.
+    Duration way_home{};  ///< A shuttle first needs this time to return home.
   };
 
   void begin(const View& view, Outbox& out) {
     for (const auto& [task, entry] : tasks_.entries()) work_.mark(view, task, false, out);
+
     const Duration within = repeated(rules_.silence, 3) + repeated(quiet_, 4 * kQuietPeriodsMax);
     out.emit(BundleStreamBegun{.reallocates = reallocates(), .quorum = rules_.quorum, .allocates_within = within});
     out.emit(BundlesBegun{.worth = {tasks_.builder().worth().scores, std::nullopt},
                           .capacity = tasks_.source().capacity(),
                           .diameter = graph_.diameter()});
+
     begun_ = bids_changed_ = view.now;
     last_round_ = view.now - rules_.round;
     note_change(view, out);
@@ -107,11 +111,13 @@ class ContinuousCbba final : public Protocol {
   void run_round(const View& view, Outbox& out) {
     next_round_ = kNever;
     if (rules_.pace && view.backlog() > Duration()) return schedule(view, view.now + view.backlog(), out);
+
     last_round_ = view.now;
     if (active_) watch_peers(view, out);
     issue_requests(view, out);
     allocate(view, out);
     note_ended_work(view, out);
+
     active_ = !tasks_.entries().empty() || !requests_.empty() || recovering_;
     send_board(view, out);
     if (!active_) return;
@@ -128,6 +134,7 @@ class ContinuousCbba final : public Protocol {
   void note_change(const View& view, Outbox& out) {
     changed_ = view.now;
     send_soon(view, out);
+
     if (std::exchange(active_, true)) return;
     peers_.restart_timeouts(view.now);
     if (has_quorum_) witnessed_at_ = view.now;
@@ -141,9 +148,11 @@ class ContinuousCbba final : public Protocol {
       if (witnesses_->is_request_confirmed()) witnesses_->request(stamp);
       board.receipts = witnesses_->receipts();
     }
+
     board.awaits_reply = active_;
     const bool probe = view.now - last_probe_ >= rules_.silence / kProbesPerSilence;
     if (probe) last_probe_ = view.now;
+
     std::vector<AgentId> receivers = graph_.neighbours();
     std::erase_if(receivers, [&](AgentId each) {
       return (!probe && peers_.suspected(group_.rank(each))) || (rules_.pace && view.unsent_bytes(each) > 0);
@@ -154,6 +163,7 @@ class ContinuousCbba final : public Protocol {
   void on_board(const View& view, AgentId from, const BundleBoard& board, Outbox& out) {
     if (!group_.contains(from) || from == self_ || !tasks_.is_valid(board)) return;
     if (!active_ && board.awaits_reply) send_soon(view, out);
+
     bool changed = false;
     for (std::uint32_t rank = 0; rank < group_.count; rank++)
       if (board.heard[rank] > tasks_.heard()[rank]) changed |= peers_.on_news(rank, view.now);
@@ -161,12 +171,14 @@ class ContinuousCbba final : public Protocol {
       follow_claims(view, out);
       changed = true;
     }
+
     if (witnesses_) {
       const Time before = witnesses_->majority_stamp();
       witnesses_->note(group_.rank(from), board.heard[group_.rank(self_)]);
       witnesses_->merge(board.receipts);
       if (witnesses_->majority_stamp() > before) witnessed_at_ = view.now;
     }
+
     has_heard_ = true;
     if (changed || disagrees()) note_change(view, out);
   }
@@ -189,6 +201,7 @@ class ContinuousCbba final : public Protocol {
     const bool alone = graph_.degree() == 0 || (!rules_.quorum && running > rules_.silence);
     if (recovering_ && !alone && !(has_heard_ && running >= quiet_)) return;
     recovering_ = false;
+
     for (const std::uint64_t request : std::exchange(requests_, {})) {
       const std::uint64_t task = tasks_.numbering().task(group_.rank(self_), request);
       work_.mark(view, task, false, out);
@@ -205,12 +218,14 @@ class ContinuousCbba final : public Protocol {
     plan_departure(view.now);
     if (tasks_.bid(may_bid ? capacity - std::min(capacity, taken) : 0, view.now)) changed_ = bids_changed_ = view.now;
     if (!may_bid) return;
+
     const Time since = view.now - (view.now - bids_changed_ >= quiet_ ? quiet_ : repeated(quiet_, kQuietPeriodsMax));
     const Time stamp = tasks_.tick(view.now);
     for (const OpenBundleTasks::Won& won : tasks_.claim(since, stamp)) {
       claims_.push_back({won, stamp});
       changed_ = view.now;
     }
+
     for (; !claims_.empty() && is_confirmed(claims_.front().confirm_after); claims_.erase(claims_.begin()))
       hold(view, claims_.front().won, out);
     work_.proceed(view, out);
@@ -224,6 +239,7 @@ class ContinuousCbba final : public Protocol {
       else if (!peers_.suspected(rank))
         return false;
     }
+
     return !witnesses_ || (2 * confirmed > group_.count && witnesses_->majority_stamp() > stamp);
   }
 
@@ -232,11 +248,12 @@ class ContinuousCbba final : public Protocol {
     claim.held = true;
     tasks_.set_claim(won.task, claim);
     changed_ = view.now;
+
     out.emit(BundleTaskWon{.task = won.task, .attempt = claim.attempt, .worth = won.worth});
     work_.add({won.task, tasks_.source().operations(won.task), travel_to(view.now, won.task)}, out);
   }
 
-  /// From the end of the route so far, which this task then is.
+  /// Appends the task to the agent's route, and returns the travel to it. Returns nothing if the agent does not travel.
   std::optional<Duration> travel_to(Time now, std::uint64_t task) {
     if (!tasks_.builder().worth().journey) return std::nullopt;
     route_end_.way_home = way_home_left(now);
@@ -263,11 +280,13 @@ class ContinuousCbba final : public Protocol {
   void plan_departure(Time now) {
     if (!tasks_.builder().worth().journey || planned_revision_ == tasks_.revision()) return;
     planned_revision_ = tasks_.revision();
+
     Duration backlog{};
     const auto add = [&](Duration time) { backlog = std::min(backlog + std::max(time, Duration()), kLongestDuration); };
     for (const BundleWork::Item& item : work_.items())
       add(item.travel.value_or(Duration()) + tasks_.source().work(item.task) -
           (item.task == current_task_ ? now - current_since_ : Duration()));
+
     RouteEnd end{route_end_.place, way_home_left(now)};
     for (const OwnClaim& claim : claims_) add(extend(end, claim.won.task) + tasks_.source().work(claim.won.task));
     add(end.way_home);
@@ -282,18 +301,21 @@ class ContinuousCbba final : public Protocol {
     }
   }
 
-  /// Makes its own claims and work agree with the merged claims.
+  /// Makes the agent's own claims and work agree with the merged claims.
   void follow_claims(const View& view, Outbox& out) {
     const auto is_own = [&](std::uint64_t task, bool held) {
       const auto entry = tasks_.entries().find(task);
       return entry != tasks_.entries().end() && entry->second.claim.holder == self_ && entry->second.claim.held == held;
     };
+
     std::erase_if(claims_, [&](const OwnClaim& claim) { return !is_own(claim.won.task, false); });
     for (const BundleWork::Item& item : std::deque(work_.items()))
       if (!is_own(item.task, true)) work_.drop(view, item.task, "it was allocated again", out);
     work_.proceed(view, out);
     note_ended_work(view, out);
-    for (const auto& [task, entry] : tasks_.entries()) {  // claims from before a loss of its state
+
+    // The others may know of claims that this agent made before it lost its state.
+    for (const auto& [task, entry] : tasks_.entries()) {
       if (entry.claim.holder != self_) continue;
       const std::uint64_t number = task;
       if (entry.claim.held) {
@@ -308,6 +330,7 @@ class ContinuousCbba final : public Protocol {
 
   void watch_peers(const View& view, Outbox& out) {
     if (peers_.suspect_silent(view.now)) changed_ = view.now;
+
     const bool is_heard = group_.count == 1 || view.now - witnessed_at_ <= peers_.lease();
     if (rules_.quorum && (is_heard && peers_.hears_majority(view.now)) != has_quorum_) {
       has_quorum_ = !has_quorum_;
@@ -315,8 +338,10 @@ class ContinuousCbba final : public Protocol {
           ? rejoin(view, {}, out)
           : release(view, peers_.hears_majority(view.now) ? "no majority hears it" : "it hears no majority", out);
     }
+
     for (std::uint32_t rank = 0; rank < group_.count; rank++)
       if (peers_.suspected(rank)) tasks_.forget_bids_of(group_[rank]);
+
     if (!has_quorum_ || !reallocates()) return;
     for (const auto& [task, entry] : tasks_.entries())
       if (entry.claim.holder != kNobody && peers_.suspected(group_.rank(entry.claim.holder))) {
@@ -338,9 +363,11 @@ class ContinuousCbba final : public Protocol {
   void rejoin(const View& view, std::string_view reason, Outbox& out) {
     release(view, reason, out);
     peers_.trust_all(view.now);
+
     // Until the others have heard of its return, they would not wait for it before they hold a task.
     for (OwnClaim& claim : claims_) claim.confirm_after = tasks_.tick(view.now) + quiet_;
     tasks_.bid(0, view.now);
+
     if (has_quorum_) witnessed_at_ = view.now;
     last_round_ = bids_changed_ = view.now;
     note_change(view, out);
@@ -353,26 +380,38 @@ class ContinuousCbba final : public Protocol {
   const Duration quiet_;
   OpenBundleTasks tasks_;
   BundlePeers peers_;
-  std::optional<BundleWitnesses> witnesses_;  ///< with `quorum`
-  Time witnessed_at_;                         ///< when it last learnt that a majority has newer news of it
+  /// It is present only with `quorum`.
+  std::optional<BundleWitnesses> witnesses_;
+  /// When the agent last learnt that a majority has newer news of it.
+  Time witnessed_at_;
   BundleWork work_;
-  std::vector<OwnClaim> claims_;         ///< that are not confirmed, in the order of the route
-  std::vector<std::uint64_t> requests_;  ///< for the next round
-  bool recovering_;                      ///< it has lost its state and not caught up
+  /// The claims that are not yet confirmed, in the order of the route.
+  std::vector<OwnClaim> claims_;
+  /// The requests whose tasks the next round issues.
+  std::vector<std::uint64_t> requests_;
+  /// True if the agent has lost its state and has not caught up.
+  bool recovering_;
   bool has_heard_ = false;
-  bool active_ = false;  ///< it runs rounds
+  /// True while the agent runs rounds.
+  bool active_ = false;
   bool has_quorum_ = true;
   Time begun_;
   Time last_round_;
   Time next_round_ = kNever;
   Time last_probe_;
-  Time changed_;                    ///< a task, a claim or a bid
-  Time bids_changed_;               ///< a best bid
-  Time last_ended_;                 ///< of its work
-  RouteEnd route_end_;              ///< of the tasks that it has held so far
-  std::uint64_t current_task_ = 0;  ///< the first that it holds, as of the last step
+  /// When a task, a claim or a bid last changed.
+  Time changed_;
+  /// When a best bid last changed.
+  Time bids_changed_;
+  /// When the agent's work on a task last ended.
+  Time last_ended_;
+  /// The end of the route through all tasks that the agent has held so far.
+  RouteEnd route_end_;
+  /// The first of the held tasks, as of the last step.
+  std::uint64_t current_task_ = 0;
   Time current_since_;
-  std::uint64_t planned_revision_ = 0;  ///< of the tasks, when it last planned its departure
+  /// The revision of `tasks_` when the agent last planned its departure.
+  std::uint64_t planned_revision_ = 0;
 };
 
 }  // namespace

@@ -11,14 +11,14 @@ namespace conclave {
 
 class BundleGraph {
  public:
-  /// The group's overlay if it has one, otherwise the graph of the option.
+  /// Takes the group's overlay if it has one, and otherwise the graph of the option.
   BundleGraph(Neighbours kind, const Deployment& deployment);
 
   AgentRange group() const { return group_; }
   std::uint32_t degree() const { return complete_ ? group_.count - 1 : static_cast<std::uint32_t>(listed_.size()); }
-  /// Exact, or an upper bound for an overlay whose distances are sampled or that includes other groups.
+  /// The diameter is only an upper bound if the overlay's distances are sampled, or if it includes other groups.
   std::uint32_t diameter() const { return diameter_; }
-  /// Ascending.
+  /// Returns the neighbours in ascending order.
   std::vector<AgentId> neighbours() const;
   void send(RecordPtr body, Outbox& out) const;
 

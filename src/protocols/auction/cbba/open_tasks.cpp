@@ -40,6 +40,7 @@ void OpenBundleTasks::issue(std::uint64_t request, Outbox& out) {
 
 void OpenBundleTasks::add(std::uint64_t task, Outbox& out) {
   if (entries_.contains(task)) return;
+
   if (free_.empty()) {
     free_.push_back(tasks_.size());
     tasks_.emplace_back();
@@ -47,6 +48,7 @@ void OpenBundleTasks::add(std::uint64_t task, Outbox& out) {
   entries_[task].position = free_.back();
   tasks_[free_.back()] = task;
   free_.pop_back();
+
   set_claim(task, {});
   out.emit(BundleTaskValued{.task = task, .score = source_.score(task)});
 }
@@ -81,6 +83,7 @@ void OpenBundleTasks::forget_bids_of(AgentId agent) {
 
 bool OpenBundleTasks::bid(std::size_t room, Time now) {
   builder_.build({.capacity = room});
+
   const BundleBeliefs& beliefs = builder_.beliefs();
   bool changed = false;
   for (auto& [task, entry] : entries_) {
@@ -96,6 +99,7 @@ std::vector<OpenBundleTasks::Won> OpenBundleTasks::claim(Time since, Time stamp)
   const auto recent = [&](std::size_t position) { return entries_.at(tasks_[position]).winner_since > since; };
   const TaskRoute route =
       builder_.take(static_cast<std::size_t>(std::ranges::find_if(bundle, recent) - bundle.begin()));
+
   const std::vector<Millionths> worths = builder_.worth().each_of(route);
   std::vector<Won> won;
   for (std::size_t i = 0; i < route.size(); i++) {
@@ -120,6 +124,7 @@ BundleBoard OpenBundleTasks::board() const {
     board.winners.push_back(beliefs.winners[entry.position]);
     board.claims.push_back(entry.claim);
   }
+
   board.heard = beliefs.heard;
   board.issued = issued_;
   return board;
@@ -130,6 +135,7 @@ bool OpenBundleTasks::is_valid(const BundleBoard& board) const {
   if (board.bids.size() != size || board.winners.size() != size || board.claims.size() != size ||
       board.heard.size() != group_.count || board.issued.size() != group_.count)
     return false;
+
   const auto is_stamp = [](Time stamp) { return stamp >= Time() && stamp < kFarFuture; };
   const auto is_agent = [&](AgentId agent) { return agent == kNobody || group_.contains(agent); };
   const auto is_claim = [&](const BundleClaim& claim) {
@@ -154,11 +160,13 @@ bool OpenBundleTasks::merge(AgentId from, const BundleBoard& board, Outbox& out)
 }
 
 bool OpenBundleTasks::merge_tasks(const BundleBoard& board, Outbox& out) {
+  // The sender has finished each task that it knew of and no longer lists.
   std::vector<std::uint64_t> finished;
   for (const auto& [task, entry] : entries_)
     if (was_issued(task, board.issued) && !std::ranges::binary_search(board.tasks, task)) finished.push_back(task);
   for (const std::uint64_t task : finished) finish(task);
   bool changed = !finished.empty();
+
   for (std::size_t i = 0; i < board.tasks.size(); i++) {
     const std::uint64_t task = board.tasks[i];
     if (!was_issued(task, issued_)) {
@@ -170,6 +178,7 @@ bool OpenBundleTasks::merge_tasks(const BundleBoard& board, Outbox& out) {
       changed = true;
     }
   }
+
   for (std::size_t rank = 0; rank < issued_.size(); rank++) issued_[rank] = std::max(issued_[rank], board.issued[rank]);
   return changed;
 }
@@ -181,6 +190,7 @@ void OpenBundleTasks::merge_bids(AgentId from, const BundleBoard& board) {
   table.bids = beliefs.bids;
   table.winners = beliefs.winners;
   table.heard = board.heard;
+
   for (std::size_t i = 0; i < board.tasks.size(); i++) {
     const auto own = entries_.find(board.tasks[i]);
     if (own == entries_.end() || own->second.claim.holder != kNobody ||
@@ -189,6 +199,7 @@ void OpenBundleTasks::merge_bids(AgentId from, const BundleBoard& board) {
     table.bids[own->second.position] = board.bids[i];
     table.winners[own->second.position] = board.winners[i];
   }
+
   take_in(beliefs, self_, group_, from, table, board.heard[group_.rank(from)]);
   builder_.give_up_lost();
 }

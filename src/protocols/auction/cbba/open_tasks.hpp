@@ -22,7 +22,7 @@ class OpenBundleTasks {
     /// The task's position in the builder.
     std::size_t position = 0;
     BundleClaim claim{};
-    /// As of the last bid(): the best bid, its bidder, and since when that bidder has been the winner.
+    /// These three hold the best bid as of the last bid(), its bidder, and the time since which that bidder has won.
     Millionths bid = 0;
     AgentId winner = kNobody;
     Time winner_since{};
@@ -39,7 +39,7 @@ class OpenBundleTasks {
   const std::map<std::uint64_t, Entry>& entries() const { return entries_; }
   BundleBuilder& builder() { return builder_; }
   const std::vector<Time>& heard() const { return builder_.beliefs().heard; }
-  /// Grows whenever a task is added or finished, or its claim changes.
+  /// The revision grows whenever a task is added or finished, or its claim changes.
   std::uint64_t revision() const { return revision_; }
 
   /// Adds the task of one of this agent's requests. Requires ascending numbers.
@@ -50,16 +50,17 @@ class OpenBundleTasks {
   void reopen(std::uint64_t task, Outbox& out);
   void forget_bids_of(AgentId agent);
 
-  /// Fills the bundle. True if a best bid has changed since the last call.
+  /// Fills the bundle. Returns true if a best bid has changed since the last call.
   bool bid(std::size_t room, Time now);
-  /// Claims the first tasks of the bundle, as far as it has been their winner since `since`. In the order of the route.
+  /// Claims the first tasks of the bundle, as far as the agent has been their winner since `since`. Returns them in the
+  /// order of the route.
   std::vector<Won> claim(Time since, Time stamp);
 
-  /// The next stamp of its logical clock, which is never behind `now` or a stamp that it has seen.
+  /// Returns the next stamp of the agent's logical clock, which is never behind `now` or a stamp that it has seen.
   Time tick(Time now);
   BundleBoard board() const;
   bool is_valid(const BundleBoard& board) const;
-  /// Requires a valid board. True if a task or a claim has changed.
+  /// Requires a valid board. Returns true if a task or a claim has changed.
   bool merge(AgentId from, const BundleBoard& board, Outbox& out);
 
  private:

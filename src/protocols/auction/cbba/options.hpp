@@ -11,12 +11,13 @@
 
 namespace conclave {
 
-/// Unfinished tasks of a group, because every table lists them all.
+/// The largest number of unfinished tasks of a group. It is limited because every table lists them all.
 inline constexpr std::uint32_t kBundleTasksMax = 10'000;
-/// So long an agent waits for the first table of each neighbour, and tables may travel.
+/// The number of rounds for which an agent waits for the first table of each neighbour, and for which a table may
+/// travel.
 inline constexpr std::int64_t kSilentRoundsMost = 100;
 
-/// Who talks to whom.
+/// The communication graph of a group without an overlay.
 enum class Neighbours { all, ring };
 template <>
 struct Choices<Neighbours> {
@@ -32,7 +33,7 @@ struct Choices<Travel> {
       {Travel::none, "none"}, {Travel::shuttle, "shuttle"}, {Travel::tour, "tour"}};
 };
 
-/// A task that everybody knows of, where it differs from the others.
+/// The properties in which a task differs from the defaults. All agents know them.
 struct BundleTask {
   std::string name{kUnnamedTask};
   std::optional<Factor> value;
@@ -51,7 +52,7 @@ struct BundleTask {
   }
 };
 
-/// How many tasks there are, or what they are.
+/// The number of tasks, or their list.
 struct BundleTasks {
   std::uint32_t count = 10;
   /// The properties of each task. The list is empty if only the number of tasks is given.
@@ -69,9 +70,11 @@ struct ParamType<BundleTasks> {
       if (!list) return std::nullopt;
       tasks.list = std::move(*list);
     }
+
     const std::optional<std::uint32_t> count = value.is_list() ? static_cast<std::uint32_t>(tasks.list.size())
                                                                : ParamType<std::uint32_t>::read(value, diagnostics);
     if (!count) return std::nullopt;
+
     tasks.count = *count;
     if (*count <= kBundleTasksMax) return tasks;
     diagnostics.error(value.at, fmt::format("{} tasks", *count), fmt::format("expected at most {}", kBundleTasksMax));
@@ -84,7 +87,7 @@ struct ParamType<BundleTasks> {
 template <>
 struct SectionOf<BundleTasks> : SectionOf<BundleTask> {};
 
-/// What an agent has of its own.
+/// The properties in which an agent differs from its group.
 struct BundleMember {
   std::optional<std::uint32_t> capacity;
   std::optional<Coordinate> x, y;
@@ -99,7 +102,7 @@ struct BundleMember {
   }
 };
 
-/// What holds for each agent of the group alike.
+/// The options that are equal for all agents of the group.
 struct CbbaRules {
   std::uint32_t capacity = 2;
   Factor value = Factor::of(100);
