@@ -64,8 +64,12 @@ std::optional<CostRow> read_table_row(const Value& value, std::string_view noun,
     }
     return row;
   }
-  if (!value.is_list())
-    return params_detail::wrong_type(value, fmt::format("a row of {}", key), diagnostics), std::nullopt;
+
+  if (!value.is_list()) {
+    params_detail::wrong_type(value, fmt::format("a row of {}", key), diagnostics);
+    return std::nullopt;
+  }
+
   const Value* name = nullptr;
   for (const Value& cell : value.items) {
     if (cell.is_scalar() && !(cell.quoted && !says_none(cell.text)) && read_cost(cell.text, row)) continue;
@@ -100,7 +104,11 @@ void check_table_rows(const CostTable& table, std::string_view key, const Deploy
 }  // namespace
 
 std::optional<Coordinate> ParamType<Coordinate>::read(const Value& value, Diagnostics& diagnostics) {
-  if (!value.is_scalar()) return params_detail::wrong_type(value, "a number", diagnostics), std::nullopt;
+  if (!value.is_scalar()) {
+    params_detail::wrong_type(value, "a number", diagnostics);
+    return std::nullopt;
+  }
+
   const bool negative = value.text.starts_with('-');
   Factor size;
   if (const auto failed = parse(std::string_view(value.text).substr(negative ? 1 : 0), size)) {

@@ -60,7 +60,13 @@ class ContinuousCbba final : public Protocol {
         [&](const Message& message) {
           if (const auto* board = message.body->as<BundleBoard>()) on_board(view, message.from, *board, out);
         },
-        [&](const TimerFired& timer) { timer.key.name == kRound ? run_round(view, out) : work_.on_arrival(view, out); },
+        [&](const TimerFired& timer) {
+          if (timer.key.name == kRound) {
+            run_round(view, out);
+          } else {
+            work_.on_arrival(view, out);
+          }
+        },
         [&](const WorkFinished& work) { work_.on_finished(view, work, out); },
         [&](const Restarted&) {
           next_round_ = kNever;
@@ -296,7 +302,11 @@ class ContinuousCbba final : public Protocol {
   void note_ended_work(const View& view, Outbox& out) {
     for (const auto& [task, executed] : work_.take_ended()) {
       last_ended_ = view.now;
-      executed ? tasks_.finish(task) : tasks_.reopen(task, out);
+      if (executed) {
+        tasks_.finish(task);
+      } else {
+        tasks_.reopen(task, out);
+      }
       note_change(view, out);
     }
   }
@@ -334,9 +344,11 @@ class ContinuousCbba final : public Protocol {
     const bool is_heard = group_.count == 1 || view.now - witnessed_at_ <= peers_.lease();
     if (rules_.quorum && (is_heard && peers_.hears_majority(view.now)) != has_quorum_) {
       has_quorum_ = !has_quorum_;
-      has_quorum_
-          ? rejoin(view, {}, out)
-          : release(view, peers_.hears_majority(view.now) ? "no majority hears it" : "it hears no majority", out);
+      if (has_quorum_) {
+        rejoin(view, {}, out);
+      } else {
+        release(view, peers_.hears_majority(view.now) ? "no majority hears it" : "it hears no majority", out);
+      }
     }
 
     for (std::uint32_t rank = 0; rank < group_.count; rank++)
