@@ -19,9 +19,9 @@ class BundlePeers {
   Duration lease() const { return silence_ / 2; }
   bool suspected(std::uint32_t rank) const { return peers_[rank].suspected; }
 
-  /// True if the agent was suspected.
+  /// Returns true if the agent was suspected until now.
   bool on_news(std::uint32_t rank, Time now) { return std::exchange(peers_[rank], {now, false}).suspected; }
-  /// True if another agent is suspected now.
+  /// Returns true if it has begun to suspect a further agent.
   bool suspect_silent(Time now) {
     peers_[self_].news = now;
     bool more = false;
@@ -29,11 +29,11 @@ class BundlePeers {
       if (!peer.suspected && now - peer.news > silence_) more = peer.suspected = true;
     return more;
   }
-  /// After a time without tasks, in which nobody sends.
+  /// Call this after a time without tasks, in which nobody sends.
   void restart_timeouts(Time now) {
     for (Peer& peer : peers_) peer.news = now;
   }
-  /// After a time in which this agent could not hear the others.
+  /// Call this after a time in which this agent could not hear the others.
   void trust_all(Time now) { std::ranges::fill(peers_, Peer{now, false}); }
 
   bool hears_majority(Time now) const {

@@ -29,18 +29,21 @@ void add_cbba_places(const Value& resolved, const Value& written, std::optional<
   Diagnostics reported_before;
   CbbaOptions::params().read(resolved, &options, reported_before);
   if (options.travel == Travel::none) return;
+
   if (places) note_unit_square(options, *places, diagnostics);
   GroupPlaces& own = places ? *places : places.emplace();
   if (own.motion == GroupPlaces::Motion::random_waypoints || own.motion == GroupPlaces::Motion::recorded)
     diagnostics.error(written.at, "with `travel` the agents steer, but their `places` prescribe their tracks",
                       "remove `travel`, or the waypoints");
   own.motion = GroupPlaces::Motion::steered;
+
   if (own.speed == 0) {
     const auto crossing_ns = static_cast<double>(options.crossing.count());
     own.speed = crossing_ns > 0 ? 1e9 / crossing_ns : std::numeric_limits<double>::infinity();
   } else if (options.crossing != CbbaOptions().crossing) {
     diagnostics.error(written.at, "`crossing` beside `places.speed`", "expected one of them");
   }
+
   const bool placed = !own.given.empty();
   for (std::size_t rank = 0; rank < options.members.size(); rank++) {
     const std::optional<Place> home = place_at(options.members[rank].x, options.members[rank].y);

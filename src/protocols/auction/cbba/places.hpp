@@ -16,7 +16,8 @@ inline Place to_place(Point2 point) {
   return {std::llround(point.x * kOne), std::llround(point.y * kOne)};
 }
 
-/// An OwnPlaces: with `travel`, the members' `x` and `y` stand for `places.at`, and `crossing` for `places.speed`.
+/// This is CBBA's OwnPlaces. With `travel`, the members' `x` and `y` stand for `places.at`, and `crossing` for
+/// `places.speed`.
 void add_cbba_places(const Value& resolved, const Value& written, std::optional<GroupPlaces>& places,
                      Diagnostics& diagnostics);
 

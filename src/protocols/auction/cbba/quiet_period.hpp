@@ -41,13 +41,14 @@ class QuietPeriod {
   bool has_just_begun() const { return changed_in_ == round_; }
   bool is_over() const { return round_ - changed_in_ >= hops_ * rounds_of_a_table(); }
   Time middle() const { return changed_at_ + repeated(round_length_, hops_ * rounds_of_a_table() / 2); }
-  /// Rounds that pass until a table has arrived.
+  /// Returns the number of rounds that pass until a table has arrived.
   std::uint64_t rounds_of_a_table() const {
     return given_ || slowest_ <= round_time()
                ? 1
                : static_cast<std::uint64_t>((slowest_ + round_time() - Duration(1)) / round_time());
   }
-  /// In rounds of the paper, which last as long as a table travels. News is seen at the beginning of the next round.
+  /// Counts the rounds of the paper, which last as long as a table travels. News is seen at the beginning of the next
+  /// round.
   std::uint64_t rounds_until_last_change() const {
     return (std::max<std::uint64_t>(changed_in_, 1) - 1 + rounds_of_a_table() - 1) / rounds_of_a_table();
   }

@@ -59,16 +59,18 @@ class StaticCbba final : public Protocol {
   enum Timer : std::uint32_t { kRound, kLinkFree = BundleWork::kArrival + 1 };
   /// The longest interval between the tables of an agent that waits for a quorum, in rounds.
   static constexpr std::int64_t kWaitingRoundsMost = 64;
-  /// Queries of a returning agent in the time that a table takes to arrive, if that is many rounds.
+  /// The number of queries that a returning agent sends while a table travels, if that takes many rounds.
   static constexpr std::uint64_t kQueriesPerTable = 8;
 
   void begin(const View& view, Outbox& out) {
     for (std::uint64_t task = 1; task <= builder_.worth().scores.size(); task++) work_.mark(view, task, false, out);
+
     BundlesBegun event;
     event.worth = builder_.worth();
     event.capacity = source_.capacity();
     event.diameter = graph_.diameter();
     out.emit(std::move(event));
+
     notice_pause(view);
     next_round(view, out);
   }
@@ -92,11 +94,13 @@ class StaticCbba final : public Protocol {
       quiet_.next_round();
       return start_round(view, options_.round, out);
     }
+
     catching_up_ = false;
     if (rejoined_ && quiet_.round() - joined_in_ >= kSilentRoundsMost) {
       finals_.accept_reports(heard_agents(), builder_.beliefs());
       builder_.give_up_lost();
     }
+
     builder_.build({.capacity = source_.capacity(), .outbid = !late_});
     quiet_.note_table(builder_.beliefs(), view.now);
     builder_.beliefs().heard[group_.rank(view.self)] = view.now;
@@ -104,14 +108,17 @@ class StaticCbba final : public Protocol {
       announced_bundle_ = builder_.bundle();
       witnesses_->request(std::max(view.now, Time(Duration(1))));
     }
+
     if (is_table_due(view)) tell(out);
     if (rejoined_ && is_query_due()) ask_neighbours(out);
+
     if (quiet()) {
       if (has_quorum()) return agree(view, out);
       sends_receipts_ |= hears_majority();
       rejoined_ = true;
       waiting_rounds_ = std::clamp<std::int64_t>(2 * waiting_rounds_, 1, kWaitingRoundsMost);
     }
+
     quiet_.next_round();
     start_round(view, options_.round * std::max<std::int64_t>(1, waiting_rounds_), out);
   }
@@ -123,7 +130,7 @@ class StaticCbba final : public Protocol {
 
   // Returning after an absence.
 
-  /// Its table may be out of date: it must hear its neighbours again before it agrees.
+  /// The agent's table may be out of date, so it must hear its neighbours again before it agrees.
   void reset_quiet(const View& view) {
     rejoined_ = true;
     waiting_rounds_ = 0;
@@ -148,13 +155,14 @@ class StaticCbba final : public Protocol {
   void withdraw_if_late(const View& view) {
     const std::int64_t spare_rounds = std::int64_t{quiet_.hops()} - graph_.diameter() - 1;
     if (spare_rounds > 0 && view.now < kStartOfRun + options_.round * spare_rounds) return;
+
     late_ = catching_up_ = true;
     asked_by_.clear();
     builder_.withdraw();
     announced_bundle_.clear();
   }
-  /// After withdrawing, it neither bids nor sends its table until it knows which tasks are free. It does not wait
-  /// for a neighbour that has asked the same question.
+  /// After withdrawing, the agent neither bids nor sends its table until it knows which tasks are free. It does not
+  /// wait for a neighbour that has asked the same question.
   bool awaits_tables() const {
     if (!catching_up_ || quiet_.round() - joined_in_ >= kSilentRoundsMost) return false;
     const std::vector<AgentId> all = graph_.neighbours();
@@ -174,12 +182,12 @@ class StaticCbba final : public Protocol {
     start_round(view, options_.round, out);
   }
 
-  /// True if it hears a majority and a majority has seen its bundle, or if a neighbour has agreed.
+  /// Returns true if the agent hears a majority and a majority has seen its bundle, or if a neighbour has agreed.
   bool has_quorum() const {
     return !witnesses_ || !finals_.empty() || (hears_majority() && witnesses_->is_request_confirmed());
   }
 
-  /// In the second half of the quiet period.
+  /// Only news from the second half of the quiet period counts.
   bool hears_majority() const {
     const Time since = quiet_.middle();
     const auto recent = std::count_if(builder_.beliefs().heard.begin(), builder_.beliefs().heard.end(),
@@ -224,6 +232,7 @@ class StaticCbba final : public Protocol {
     if (agreed_ || !(rejoined_ || options_.quorum) || !group_.contains(from) || finals_.has_agreed(from) ||
         last.winners.size() != builder_.worth().scores.size())
       return;
+
     finals_.add(view.self, from, last.winners, graph_.neighbours(), builder_.beliefs());
     builder_.give_up_lost();
     if (waiting_rounds_ > 0) rejoin(view, out);
@@ -231,7 +240,7 @@ class StaticCbba final : public Protocol {
 
   // Rounds.
 
-  /// Whether nothing new has come for so long that nothing will.
+  /// Returns true if the table has been unchanged for so long that no update can be under way.
   bool quiet() const {
     if (options_.quiet && !rejoined_) return quiet_.is_over();
     return quiet_.is_over() &&
@@ -259,15 +268,18 @@ class StaticCbba final : public Protocol {
       return;
     if (agreed_) return defend_bundle(view.self, from, table, out);
     notice_pause(view);
+
     // A table that a later one has overtaken, such as a retransmission, has no news and does not measure the delay.
     const Time sent = table.heard[group_.rank(from)];
     if (sent < latest_tables_[group_.rank(from)]) return;
     latest_tables_[group_.rank(from)] = sent;
+
     // Nor does a table that has waited for this agent's return.
     if (sent >= returned_at_) {
       heard_from_.add(group_.rank(from), group_.count);
       quiet_.note_delay(view.now - sent);
     }
+
     take_in(builder_.beliefs(), view.self, group_, from, table, view.now);
     if (witnesses_) {
       // The sender has noted when this agent's table arrived. It was sent about one delay earlier.
@@ -275,6 +287,7 @@ class StaticCbba final : public Protocol {
       witnesses_->merge(table.receipts);
       sends_receipts_ |= table.receipts.has_value();
     }
+
     finals_.apply(builder_.beliefs());
     builder_.give_up_lost();
     if (waiting_rounds_ > 0 && (has_quorum() || quiet_.has_other_winners(builder_.beliefs()))) rejoin(view, out);
@@ -283,10 +296,12 @@ class StaticCbba final : public Protocol {
   void agree(const View& view, Outbox& out) {
     agreed_ = true;
     const TaskRoute& route = builder_.route();
+
     BundleAgreed event;
     event.rounds = quiet_.rounds_until_last_change();
     for (const std::size_t task : route) event.tasks.push_back(task + 1);
     out.emit(std::move(event));
+
     BundleWorth ways = builder_.worth();
     if (ways.journey) ways.journey->work.reset();
     const std::vector<Duration> arrivals = ways.arrivals(route);
@@ -307,19 +322,28 @@ class StaticCbba final : public Protocol {
   QuietPeriod quiet_;
   BundleFinals finals_;
   BundleWork work_;
-  std::vector<Time> latest_tables_;            ///< by rank: when the newest table from that agent was sent
-  bool sends_receipts_;                        ///< the neighbours' own tables may not be enough for a quorum
-  std::optional<BundleWitnesses> witnesses_;   ///< with `quorum`
-  std::vector<std::size_t> announced_bundle_;  ///< for which it has last requested a receipt
+  /// When the newest table from each agent was sent, by the agent's rank.
+  std::vector<Time> latest_tables_;
+  /// True if the neighbours' own tables may not be enough for a quorum.
+  bool sends_receipts_;
+  /// It is present only with `quorum`.
+  std::optional<BundleWitnesses> witnesses_;
+  /// The bundle for which the agent has last requested a receipt.
+  std::vector<std::size_t> announced_bundle_;
   VoteSet heard_from_;
-  std::set<AgentId> asked_by_;  ///< since it withdrew its bids
+  /// The neighbours that have sent a query since this agent withdrew its bids.
+  std::set<AgentId> asked_by_;
   Time round_ends_;
-  bool rejoined_ = false;     ///< it has been down or cut off, so neighbours may have agreed without it
-  bool late_ = false;         ///< it has returned too late to outbid other agents
-  bool catching_up_ = false;  ///< it has withdrawn its bids and has not bid since
+  /// True if the agent has been down or cut off, so that neighbours may have agreed without it.
+  bool rejoined_ = false;
+  /// True if the agent has returned too late to outbid others.
+  bool late_ = false;
+  /// True if the agent has withdrawn its bids and has not bid since.
+  bool catching_up_ = false;
   std::uint64_t joined_in_ = 0;
   Time returned_at_;
-  std::int64_t waiting_rounds_ = 0;  ///< between its tables while it waits for a quorum; otherwise 0
+  /// The number of rounds between the agent's tables while it waits for a quorum, and otherwise 0.
+  std::int64_t waiting_rounds_ = 0;
   bool agreed_ = false;
 };
 

@@ -19,6 +19,7 @@ BundleTaskSource::BundleTaskSource(const CbbaOptions& options, const Deployment&
     home_ = to_place(planned_track(deployment.roster, deployment.self, deployment.seed).at(kStartOfRun));
     rules_.crossing = Duration(std::llround(1e9 / places->speed));
   }
+
   const std::uint32_t own = deployment.group.agents.rank(deployment.self);
   if (own >= options.members.size()) return;
   capacity_ = options.members[own].capacity.value_or(capacity_);
@@ -29,12 +30,14 @@ BundleWorth BundleTaskSource::worth() const {
   BundleWorth worth;
   for (std::uint64_t task = 1; task <= tasks_.count; task++) worth.scores.push_back(score(task));
   if (rules_.travel == Travel::none) return worth;
+
   worth.journey = Journey{.home = home_,
                           .places = {},
                           .crossing = rules_.crossing,
                           .half_life = rules_.half_life,
                           .shuttle = rules_.travel == Travel::shuttle};
   for (std::uint64_t task = 1; task <= tasks_.count; task++) worth.journey->places.push_back(place(task));
+
   JourneyWork times;
   for (std::uint64_t task = 1; task <= tasks_.count; task++) times.tasks.push_back(work(task));
   if (std::ranges::any_of(times.tasks, [](Duration time) { return time > Duration(); }))

@@ -17,11 +17,11 @@ class BundleTaskSource {
   std::uint32_t capacity() const { return capacity_; }
   Place home() const { return home_; }
   Travel travel() const { return rules_.travel; }
-  /// Of the initial tasks.
+  /// Returns the worth of the tasks that are known at the start.
   BundleWorth worth() const;
 
   // Tasks are numbered from 1. Those of a workload use the rows of the list in turn.
-  /// The task's value less this agent's cost; 0 if it cannot do the task.
+  /// Returns the task's value less this agent's cost, or 0 if the agent cannot do the task.
   Millionths score(std::uint64_t task) const;
   Place place(std::uint64_t task) const;
   std::uint64_t operations(std::uint64_t task) const;

@@ -1,7 +1,8 @@
-// Which agents have heard this one. Hearing a majority does not show that, because a link can fail in one direction.
+// Records which agents have heard this one. Hearing a majority does not show that, because a link can fail in one
+// direction.
 //
-// A neighbour's table says how recent its news of this agent is. For the others, each agent circulates a receipt: a
-// stamp of its own, to which all that relay it add their ranks.
+// A neighbour's table says how recent its news of this agent is. To reach the others, each agent circulates a receipt.
+// That is a stamp of its own, to which all agents that relay it add their ranks.
 #pragma once
 
 #include <algorithm>
@@ -32,7 +33,7 @@ class BundleWitnesses {
   }
   bool is_request_confirmed() const { return majority_stamp() >= receipts_[self_].stamp; }
 
-  /// The latest stamp of this agent that a majority has, itself included.
+  /// Returns the latest stamp of this agent that a majority has heard, including the agent itself.
   Time majority_stamp() const {
     std::vector<Time> stamps = heard_by_;
     const auto middle = stamps.begin() + std::ssize(stamps) / 2;
@@ -46,6 +47,7 @@ class BundleWitnesses {
   /// Call only for the receipts of a table that this agent takes in. Malformed ones are ignored.
   void merge(const std::optional<std::vector<BundleReceipt>>& theirs) {
     if (!theirs || theirs->size() != receipts_.size()) return;
+
     for (std::size_t rank = 0; rank < receipts_.size(); rank++) {
       BundleReceipt& known = receipts_[rank];
       const BundleReceipt& other = (*theirs)[rank];
@@ -54,6 +56,7 @@ class BundleWitnesses {
       std::ranges::transform(known.witnesses, other.witnesses, known.witnesses.begin(), std::bit_or());
       known.witnesses[self_ / kBits] |= std::uint64_t{1} << self_ % kBits;
     }
+
     const BundleReceipt& own = receipts_[self_];
     for (std::uint32_t rank = 0; rank < heard_by_.size(); rank++)
       if (own.witnesses[rank / kBits] >> rank % kBits & 1) note(rank, own.stamp);

@@ -24,6 +24,7 @@ void BundleWork::drop(const View& view, std::uint64_t task, std::string_view rea
     out.cancel_timer({.name = kArrival, .id = left_++});
     if (moves(view)) request_move(view, {.to = position_of(view)}, out);
   }
+
   off_plan_ = true;
   items_.erase(item);
   out.emit(TaskLeft{.task = task, .reason = std::string(reason)});
@@ -45,11 +46,13 @@ Duration BundleWork::set_out(const View& view, Duration planned, Outbox& out) co
   const Point2 goal = to_point(source_.place(items_.front().task));
   const auto fits = [&](Duration needed) { return !off_plan_ || needed <= planned + kRounding; };
   const double speed = view.body->speed;
+
   if (source_.travel() == Travel::shuttle && fits(travel_time(here, home, speed) + travel_time(home, goal, speed))) {
     request_move(view, {.to = home}, out);
     request_move(view, {.to = goal, .appended = true}, out);
     return planned;
   }
+
   request_move(view, {.to = goal}, out);
   const Duration needed = travel_time(here, goal, speed);
   return fits(needed) ? planned : needed;
@@ -62,6 +65,7 @@ void BundleWork::on_arrival(const View& view, Outbox& out) {
     if (left > kRounding && left < std::exchange(travel_left_, left))
       return out.set_timer({.name = kArrival, .id = left_}, left);
   }
+
   if (under_way_) work(view, out);
   proceed(view, out);
 }
@@ -81,6 +85,7 @@ void BundleWork::begin_again(const View& view, Outbox& out) {
 void BundleWork::work(const View& view, Outbox& out) {
   const Item& item = items_.front();
   if (item.operations == 0) return end_first(view, true, out);
+
   const RecordPtr begun = share(TaskBegun{.task = item.task});
   out.put(Emit{begun});
   annotate_execution({.started = begun}, out);
@@ -93,6 +98,7 @@ void BundleWork::end_first(const View& view, bool executed, Outbox& out) {
   items_.pop_front();
   under_way_ = computing_ = false;
   left_++;
+
   mark(view, task, executed, out);
   if (moves(view) && source_.travel() == Travel::shuttle) request_move(view, {.to = to_point(source_.home())}, out);
   ended_.push_back({task, executed});

@@ -1,4 +1,4 @@
-// The tasks that a CBBA agent holds. It travels to one after the other and computes it.
+// The tasks that a CBBA agent holds. It travels to each in turn and computes it.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ namespace conclave {
 
 class BundleWork {
  public:
-  /// The name of its timer, which the agent passes to on_arrival().
+  /// The name of the timer that the agent must pass to on_arrival().
   static constexpr std::uint32_t kArrival = 1;
 
   struct Item {
@@ -43,7 +43,7 @@ class BundleWork {
 
   void on_arrival(const View& view, Outbox& out);
   void on_finished(const View& view, const WorkFinished& work, Outbox& out);
-  /// After a restart, which has ended the journey or the computation.
+  /// Call this after a restart, which has ended the journey or the computation.
   void begin_again(const View& view, Outbox& out);
 
   const std::deque<Item>& items() const { return items_; }

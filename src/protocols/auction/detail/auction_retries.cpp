@@ -22,17 +22,20 @@ std::optional<AuctionRetries::NextCall> AuctionRetries::schedule_retry(const Vie
                                                                        Outbox& out) {
   const TaskState& state = session.states[at];
   CONCLAVE_ASSERT(!state.contract);
+
   std::optional<Time> again = next_call_with_longer_limit(view.now, session, at, has_new_scale);
   if (!again) again = wait_for_link(view.now, session, at);
   if (!again) again = next_call_without_slack(view.now, session, at);
   if (!again) again = next_call_without_slow_bidders(view.now, session, at);
   if (!again) again = context_.queue.wait_for_bidders(view, session, at);
+
   const TaskSetback& setback = state.setback;
   const bool is_for_silent_bidders = !again && !state.due && state.attempts == 0 && setback.busy > 0 &&
                                      setback.silent > 0 && setback.busy + setback.silent == setback.asked;
   if (!again)
     again = state.due ? next_call_until_due(view.now, session, at) : next_call_after_failure(view.now, session, at);
   if (!again) return std::nullopt;
+
   context_.schedule.schedule_call(view.now, session.tasks[at].number, *again, out);
   return NextCall{.latest = *again, .is_for_silent_bidders = is_for_silent_bidders};
 }
@@ -47,6 +50,7 @@ std::optional<Time> AuctionRetries::next_call_with_longer_limit(Time now, const 
     context_.schedule.keep(task);
     return now + context_.options.answer_within;
   }
+
   if (plan.given_within || session.states[at].attempts > 0 || session.busy_bidders() > session.bids.size())
     return std::nullopt;
   std::optional<Duration> shortest;
@@ -55,10 +59,12 @@ std::optional<Time> AuctionRetries::next_call_with_longer_limit(Time now, const 
         offer != bid->offers.end() && offer->task == task.number)
       shortest = std::min(shortest.value_or(offer->duration), offer->duration);
   if (!shortest || *shortest <= task.within) return std::nullopt;
+
   const std::optional<Time> due = session.states[at].due;
   const Time again = now + context_.options.answer_within;  // the bidders must have been released
   if (due && *shortest >= *due - again - context_.times.longest_bidding() - context_.options.answer_within)
     return std::nullopt;
+
   if (!context_.limits.relax(plan, task.operations, *shortest)) return std::nullopt;
   context_.schedule.keep(task);
   return again;
@@ -73,12 +79,14 @@ std::optional<Time> AuctionRetries::wait_for_link(Time now, const Session& sessi
 std::optional<Time> AuctionRetries::next_call_without_slack(Time now, const Session& session, std::size_t at) {
   const TaskState& state = session.states[at];
   if (!state.due || state.rushed || !state.setback.missed.contains(BidLimit::due)) return std::nullopt;
+
   const AuctionTask& task = session.tasks[at];
   const auto fits = [&task, limit = context_.times.rushed_limit(now, task, *state.due)](const TaskOffer& offer) {
     return offer.task == task.number && offer.duration > task.within && offer.duration <= limit;
   };
   const auto has_fitting_offer = [&](const auto& bid) { return std::ranges::any_of(bid.second->offers, fits); };
   if (std::ranges::none_of(session.bids, has_fitting_offer)) return std::nullopt;
+
   context_.schedule.rush(task.number);
   return context_.queue.enqueue(now, task.number);
 }
@@ -90,6 +98,7 @@ bool AuctionRetries::calls_again_without_slow_bidders(const Session& session) co
 
 std::optional<Time> AuctionRetries::next_call_without_slow_bidders(Time now, const Session& session, std::size_t at) {
   if (!calls_again_without_slow_bidders(session)) return std::nullopt;
+
   const std::uint64_t task = session.tasks[at].number;
   const std::size_t before = context_.schedule.at(task).excluded.size();
   const std::size_t excluded = context_.schedule.exclude(task, too_slow_bidders(now, session, at));
@@ -107,6 +116,7 @@ std::optional<Time> AuctionRetries::next_call_until_due(Time now, const Session&
 std::optional<Time> AuctionRetries::next_call_after_failure(Time now, const Session& session, std::size_t at) {
   const AuctionTask& task = session.tasks[at];
   const TaskState& state = session.states[at];
+
   const auto [earlier_attempts, recalls] = failures_of(task.number);
   const std::uint32_t failures = state.attempts - static_cast<std::uint32_t>(state.busy.size());
   const std::uint32_t attempts = earlier_attempts + std::max(1U, failures);
@@ -115,10 +125,12 @@ std::optional<Time> AuctionRetries::next_call_after_failure(Time now, const Sess
   if ((recall && recalls >= context_.options.recalls.value_or(0)) ||
       !(ranking_left || another_call_may_help(session, at)))
     return std::nullopt;
+
   context_.schedule.keep(task);
   const Failures used{.attempts = recall ? 0 : attempts, .recalls = recalls + recall};
   CONCLAVE_ASSERT(used.attempts <= context_.options.reawards && used.recalls <= context_.options.recalls.value_or(0));
   failures_[task.number] = used;
+
   // Rounds leave no ranking, and a failed bidder would win again. It is asked again only if no other bidder bids.
   // A bidder that has failed by its own fault would also win again, if it is the only one with room.
   const bool exclude = ranking_left || (state.attempts > 0 && (context_.mechanism.in_rounds() || !state.maybe_lost));
@@ -133,6 +145,7 @@ Time AuctionRetries::next_call_after_backoff(Time now, std::uint64_t task) {
   const std::uint32_t calls = context_.schedule.at(task).calls, busy_retries = context_.queue.busy_retries(task);
   CONCLAVE_ASSERT(calls > busy_retries);
   const std::uint32_t doublings = std::min(calls - busy_retries - 1, kDoublingsMax);
+
   Time& free_at = retries_free_at_[doublings];
   const Time again = std::max(now + backed_off(context_.options.call_again, doublings), free_at);
   free_at = again + context_.times.usual_bidding() + context_.options.answer_within * 2;
@@ -144,6 +157,7 @@ bool AuctionRetries::another_call_may_help(const Session& session, std::size_t a
   if (state.attempts > 0)
     return state.maybe_lost || context_.mechanism.in_rounds() || session.busy_bidders() > 0 ||
            session.bids.size() + session.declined.size() + session.excluded.size() < context_.asked;
+
   const bool is_retry = failures_.contains(session.tasks[at].number);
   // Each bidder gets one task of a lot, so the bids that were lost may be the ones that this task needed.
   const std::size_t bids = session.bids.size();
@@ -159,6 +173,7 @@ std::set<AgentId> AuctionRetries::too_slow_bidders(Time now, const Session& sess
   for (const AgentId bidder : session.skipped) slow.erase(bidder);
   const TaskState& state = session.states[at];
   if (!state.due || !state.setback.missed.contains(BidLimit::due)) return slow;
+
   const AuctionTask& task = session.tasks[at];
   const Duration limit = std::max(task.within, context_.times.rushed_limit(now, task, *state.due));
   for (const auto& [bidder, bid] : session.bids)

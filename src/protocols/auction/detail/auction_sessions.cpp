@@ -12,6 +12,7 @@ Session& AuctionSessions::open(std::vector<AuctionTask> tasks) {
   session.number = latest_;
   session.tasks = std::move(tasks);
   session.states.resize(session.tasks.size());
+
   session.overlapped = !reserving_.empty();
   reserving_.insert(latest_);
   for (const AuctionTask& task : session.tasks) {

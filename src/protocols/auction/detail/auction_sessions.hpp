@@ -28,15 +28,15 @@ class AuctionSessions {
   /// Destroys the session. Requires that it is over and has released its bidders.
   void forget(const Session& session);
 
-  /// Null if the auction is over or has never been opened.
+  /// Returns null if the auction is over or has never been opened.
   Session* find(std::uint64_t auction) {
     const auto found = sessions_.find(auction);
     return found == sessions_.end() ? nullptr : &found->second;
   }
   bool has_task(std::uint64_t task) const { return auction_of_task_.contains(task); }
-  /// Null if the task is in no auction.
+  /// Returns null if the task is in no auction.
   Session* of_task(std::uint64_t task);
-  /// Null also while the bidding for the task goes on.
+  /// Returns null also while the bidding for the task goes on.
   Session* settled_of_task(std::uint64_t task);
   const std::map<std::uint64_t, Session>& by_number() const { return sessions_; }
   /// The numbers of the auctions that have not released their bidders.

@@ -5,6 +5,7 @@ namespace conclave {
 Assessment BidderRecords::assess(AgentId bidder, const std::string& task_name) const {
   const Assessment overall = all_tasks_.assess(bidder);
   if (!is_by_task_) return overall;
+
   const auto known = by_task_.find(task_name);
   Assessment own = (known == by_task_.end() ? unknown_task_ : known->second).assess(bidder);
   if (overall.distrusted) {

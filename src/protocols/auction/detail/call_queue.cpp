@@ -20,7 +20,7 @@ namespace {
 constexpr std::uint32_t kBlockedDoublingsMax = 5;
 constexpr std::uint32_t kBlockedCallsMax = 12;
 
-/// Bidders that have answered and have room, as far as the auctioneer knows.
+/// Returns the bidders that have answered and have room, as far as the auctioneer knows.
 std::set<AgentId> idle_bidders(const Session& session) {
   std::set<AgentId> idle;
   for (const auto& [bidder, bid] : session.bids) idle.insert(idle.end(), bidder);
@@ -31,7 +31,8 @@ std::set<AgentId> idle_bidders(const Session& session) {
   return idle;
 }
 
-/// Idle bidders without a considered bid for the task at this position.
+/// Returns the idle bidders. If the awards have run out, it leaves out those with a considered bid for the task at this
+/// position.
 std::set<AgentId> unsuitable_bidders(const Session& session, std::size_t at, bool awards_ran_out) {
   std::set<AgentId> idle = idle_bidders(session);
   for (const Evaluated& each : session.evaluated)
@@ -67,6 +68,7 @@ std::uint32_t CallQueue::busy_retries(std::uint64_t task) const {
 bool CallQueue::is_short_of_time(Time now, const Session& session) const {
   constexpr std::uint64_t kTimeLeftPerBiddingTime = 10;
   if (std::ranges::any_of(session.states, &TaskState::rushed)) return true;
+
   const bool will_wait =
       session.bids.empty() && session.declined.size() == context_.asked && session.busy_bidders() > 0;
   return session.due && (waiting_->in_use() || will_wait) &&
@@ -80,6 +82,7 @@ bool CallQueue::queue_behind_others(const View& view, const std::vector<AuctionT
     return listed.calls == 0 && (!listed.due || view.now < end_of_wait(task, listed.due, view.now));
   };
   if (!waiting_->in_use() || !std::ranges::all_of(tasks, can_queue)) return false;
+
   for (const AuctionTask& task : tasks) {
     const Time latest = enqueue(view.now, task.number, {});
     context_.schedule.schedule_call(view.now, task.number, latest, out);
@@ -94,6 +97,7 @@ void CallQueue::schedule_turn_if_first(const View& view, std::uint64_t task, Out
 
 std::optional<Time> CallQueue::wait_for_bidders(const View& view, const Session& session, std::size_t at) {
   if (!lacks_bidder(session, at)) return std::nullopt;
+
   const TaskState& state = session.states[at];
   const std::uint64_t task = session.tasks[at].number;
   const auto known = waits_.find(task);
@@ -101,9 +105,11 @@ std::optional<Time> CallQueue::wait_for_bidders(const View& view, const Session&
   if (view.now >= end_of_wait(session.tasks[at], state.due, since) &&
       (state.due || busy_retries(task) >= context_.options.busy_retries || !bidders_were_reserved(view, session)))
     return std::nullopt;
+
   context_.schedule.keep(session.tasks[at]);
   Wait& wait = waits_[task];
   wait.busy_retries++;
+
   const bool awards_ran_out = state.attempts > 0 && session.has_untried_bid(at);
   // Bidders that claim to have room and then decline must not use up the awards of every call.
   if (awards_ran_out && session.needs_room) {
@@ -120,9 +126,11 @@ Time CallQueue::enqueue(Time now, std::uint64_t task, std::set<AgentId> unsuitab
   const ScheduledTask& listed = context_.schedule.at(task);
   Wait& wait = waits_[task];
   wait.since = std::min(now, wait.since);
+
   const bool rushed = context_.schedule.is_rushed(now, task);
   waiting_->add({listed.task.needed().priority, rushed, (task - 1) / context_.options.lot, task}, std::move(unsuitable),
                 context_.sessions.latest());
+
   if (listed.due && !rushed) {
     const Time urgent =
         *listed.due - context_.options.answer_within - context_.times.longest_bidding() - context_.options.call_again;
@@ -135,6 +143,7 @@ Time CallQueue::enqueue(Time now, std::uint64_t task, std::set<AgentId> unsuitab
 /// The timer fires when the task's turn has come, or when its wait is over.
 void CallQueue::call(std::uint64_t task, const OpenAuction& open, Outbox& out) {
   if (!turn_is_over()) return open(take_from_queue(task, out));
+
   const std::vector<std::uint64_t> others = waiting_->begin_turn(task);
   open(take_from_queue(task, out));
   for (const std::uint64_t other : others) {
@@ -149,6 +158,7 @@ void CallQueue::prepare(Session& session) {
   session.ends_before = contracts_ended_;
   const auto wait = waits_.find(session.tasks.front().number);
   if (wait == waits_.end()) return;
+
   session.skipped = std::exchange(wait->second.skipped, {});
   session.excluded.insert(session.skipped.begin(), session.skipped.end());
   session.needs_room = context_.mechanism.confirms() && waits_for_workers(session.states.front());
@@ -169,6 +179,7 @@ void CallQueue::note_call_result(const View& view, const Session& ended, Outbox&
   const bool had_bids = !ended.bids.empty();
   if (had_bids) blocked_calls_ = 0;
   if (!waiting_->in_use()) return;
+
   const auto has_contract = [](const TaskState& state) { return state.contract.has_value(); };
   WaitingTasks::CallResult result{.awarded = std::ranges::any_of(ended.states, has_contract),
                                   .outdated = ended.overlapped || !ended.skipped.empty(),
@@ -177,6 +188,7 @@ void CallQueue::note_call_result(const View& view, const Session& ended, Outbox&
   result.only_own = !result.awarded && waits_for_workers(ended.states.front()) && lacks_bidder(ended, 0) &&
                     !bidders_were_reserved(view, ended);
   waiting_->note(result);
+
   if (ended.ends_before != contracts_ended_)
     waiting_->note_free_capacity();
   else if (!had_bids && !result.outdated && !result.only_own && waiting_->size() > 0)
@@ -195,12 +207,14 @@ void CallQueue::note_free_capacity(const View& view, Outbox& out) {
 bool CallQueue::bidders_were_reserved(const View& view, const Session& session) const {
   const bool has_rivals = session.overlapped || view.peers.count > 1;
   if (has_rivals && session.busy_bidders() > 0) return true;
+
   std::set<AgentId> busy;
   for (const auto& [bidder, reason] : session.declined)
     if (reason == kBusyReason) busy.insert(bidder);
   for (const TaskState& state : session.states) busy.insert(state.busy.begin(), state.busy.end());
   if (busy.empty()) return false;
   if (has_rivals) return true;
+
   for (const auto& [number, other] : context_.sessions.by_number())
     for (const TaskState& state : other.states)
       if (state.contract) busy.erase(state.contract->bidder);
@@ -251,6 +265,7 @@ std::vector<AuctionTask> CallQueue::take_from_queue(std::uint64_t first, Outbox&
            context_.schedule.at(task).excluded == context_.schedule.at(first).excluded;
   };
   CONCLAVE_ASSERT(contains(first));
+
   std::vector<AuctionTask> tasks;
   for (std::uint64_t task = first; task == first || joins(task); task++) {
     tasks.push_back(context_.schedule.at(task).task);
@@ -265,6 +280,7 @@ void CallQueue::schedule_turn(const View& view, bool jitter, Outbox& out) {
   if (!turn_is_over()) return;
   const WaitingTasks::Next next = waiting_->next();
   if (next.task == 0) return;
+
   const ScheduledTask& listed = context_.schedule.at(next.task);
   const Duration longest = listed.due ? context_.options.call_again : longest_turn();
   Duration delay{};
@@ -276,6 +292,7 @@ void CallQueue::schedule_turn(const View& view, bool jitter, Outbox& out) {
     delay =
         Duration(static_cast<std::int64_t>(draw_below(view.random.next(), static_cast<std::uint64_t>(window.count()))));
   }
+
   if (listed.due && listed.task.input_bytes > 0) delay = std::max(delay, context_.input_link.busy_until() - view.now);
   context_.schedule.advance_call(view.now, next.task, delay, out);
 }

@@ -70,12 +70,13 @@ class CallQueue {
   /// Queues a task that its auction has not sold, if it may wait for bidders. Returns the latest time of its next call,
   /// which the caller must schedule.
   std::optional<Time> wait_for_bidders(const View& view, const Session& session, std::size_t at);
-  /// The same for a listed task that must wait for another reason. `unsuitable` are idle bidders that did not take it.
+  /// Queues a listed task that must wait for another reason, and returns that time too. `unsuitable` are idle bidders
+  /// that did not take it.
   Time enqueue(Time now, std::uint64_t task, std::set<AgentId> unsuitable = {});
 
   // Leaving the queue.
 
-  /// The timer of a queued task has fired. Has an auction opened for it, and for the others of its turn.
+  /// Handles the timer of a queued task. It calls `open` for that task, and for the others of its turn.
   void call(std::uint64_t task, const OpenAuction& open, Outbox& out);
   /// Tells a new auction which busy bidders it skips, and whether bidders need room to bid. Requires that the schedule
   /// has prepared it.
@@ -93,7 +94,7 @@ class CallQueue {
   void note_free_capacity(const View& view, Outbox& out);
 
  private:
-  /// What a task has been through in the queue.
+  /// The history of a task in the queue.
   struct Wait {
     /// When the task was first queued.
     Time since = kNever;

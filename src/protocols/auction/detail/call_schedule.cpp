@@ -54,6 +54,7 @@ std::vector<AuctionTask> CallSchedule::gather_lot(std::uint64_t task,
            (other->second.due || other->second.calls == 0) && other->second.excluded == own.excluded;
   };
   if (!joins(task)) return {own.task};
+
   std::uint64_t number = task;
   while (joins(number - 1)) number--;
   std::vector<AuctionTask> lot;

@@ -28,10 +28,12 @@ void CallTimes::note_speed(AgentId bidder, Millionths declared) {
 void CallTimes::measure_answers(Time now, const Session& session, std::uint32_t asked) {
   constexpr std::uint64_t kWindowPerAnswerTime = 4, kValidWindows = 50;
   CONCLAVE_ASSERT(session.settled);
+
   const bool full = session.deadline - session.opened == longest_bidding_ && now >= session.deadline;
   const bool missing = session.bids.size() + session.declined.size() + session.excluded.size() < asked;
   if ((full || !missing || session.closed_early) && session.slowest_answer > Duration())
     extra_round_trip_ = std::max(Duration(), session.slowest_answer + session.slowest_answer / 4 - sale_times_.bidding);
+
   if (options_.shortest_window && options_.may_adapt_window()) return;  // The adaptive window takes its place.
   if (!full || !missing || session.slowest_answer == Duration()) return;
   measured_window_ = {repeated(session.slowest_answer, kWindowPerAnswerTime) + thinking_,
@@ -52,6 +54,7 @@ Duration CallTimes::bid_window(const Session& session, bool is_short_of_time) co
   } else if (options_.close_early.value_or(true) && session.opened < measured_window_.valid_until && is_short_of_time) {
     window = std::min(window, measured_window_.length);
   }
+
   for (std::size_t at = 0; at < session.tasks.size(); at++)
     if (const TaskState& state = session.states[at]; state.rushed && state.due)
       window = std::min(window, rushed_window(session.opened, session.tasks[at], *state.due));
@@ -85,6 +88,7 @@ Duration CallTimes::plain_limit(Time now, const AuctionTask& task, Time due) con
 
 Duration CallTimes::rushed_limit(Time now, const AuctionTask& task, Time due) const {
   if (!shortest_promise_->is_known() || task.calls || now > last_call(task, due)) return {};
+
   const Duration computing = due - now - rushed_window(now, task, due) - rushed_handover(task);
   const Duration plain = due - now - least_bidding() - options_.answer_within;
   const Duration usual = limits_.within(options_.plan(task.number), task.operations);

@@ -1,4 +1,4 @@
-// For how long an auctioneer with `shortest_window` waits for bidders that have not answered.
+// Decides how long an auctioneer with `shortest_window` waits for bidders that have not answered.
 //
 // Bids reserve their bidders, so a market that waits out `bid_window` for each crashed bidder or lost message sells one
 // task per window. But a missing answer may only be slow. The auctioneer therefore shortens its wait only after several
@@ -25,6 +25,7 @@ class AdaptiveWindow {
   void note_call(std::uint64_t auction, TimeWindow bidding) {
     while (!calls_.empty() && calls_.begin()->second.until < bidding.from) calls_.erase(calls_.begin());
     calls_.emplace(auction, bidding);
+
     // The period also ends by time, because a busy market makes many calls before a slow answer can arrive.
     if (++calls_in_period_ < kCallsPerPeriod || bidding.from < period_ends_) return;
     slowest_before_ = slowest_;
@@ -35,6 +36,7 @@ class AdaptiveWindow {
   void note_answer(std::uint64_t auction, AgentId bidder, Time now) {
     const auto call = calls_.find(auction);
     if (call == calls_.end() || !call->second.contains(now)) return;
+
     const Duration taken = now - call->second.from;
     slowest_.any = std::max(slowest_.any, taken);
     if (taken <= shortest_)

@@ -24,7 +24,7 @@ class InputLink {
     needed_by_ = free_at_ <= now ? needed_by : std::min(needed_by, needed_by_);
     free_at_ = std::max(now, free_at_) + time_of(bytes);
   }
-  /// When the transfers end that caused the latest refusal.
+  /// Returns the end of the transfers that caused the latest refusal.
   Time busy_until() const { return busy_until_; }
 
  private:
