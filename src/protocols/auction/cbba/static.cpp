@@ -49,10 +49,20 @@ class StaticCbba final : public Protocol {
           if (message.body->as<BundleQuery>()) on_query(message.from, out);
         },
         [&](const TimerFired& timer) {
-          timer.key.name == BundleWork::kArrival ? work_.on_arrival(view, out) : end_round(view, timer.key.name, out);
+          if (timer.key.name == BundleWork::kArrival) {
+            work_.on_arrival(view, out);
+          } else {
+            end_round(view, timer.key.name, out);
+          }
         },
         [&](const WorkFinished& work) { work_.on_finished(view, work, out); },
-        [&](const Restarted&) { agreed_ ? work_.begin_again(view, out) : restart(view, out); });
+        [&](const Restarted&) {
+          if (agreed_) {
+            work_.begin_again(view, out);
+          } else {
+            restart(view, out);
+          }
+        });
   }
 
  private:
