@@ -49,6 +49,7 @@ CostColumnIndex::CostColumnIndex(const std::vector<std::string>& columns) {
 
 std::optional<std::size_t> CostColumnIndex::find(const std::vector<std::string>& columns, std::string_view task) const {
   if (entries_.size() != columns.size()) return cost_column(columns, task);
+
   const std::uint32_t hash = column_name_hash(task);
   std::optional<std::size_t> similar;
   auto entry = std::ranges::lower_bound(entries_, std::pair(hash, std::uint32_t{0}));
@@ -56,6 +57,7 @@ std::optional<std::size_t> CostColumnIndex::find(const std::vector<std::string>&
     if (columns[entry->second] == task) return entry->second;
     if (!similar && is_same_column_name(columns[entry->second], task)) similar = entry->second;
   }
+
   return similar ? similar : cost_column(columns, task);  // A caller may have renamed columns since.
 }
 
@@ -79,11 +81,13 @@ std::optional<Millionths> BidderAbility::cost(const Stream& draws, std::uint64_t
                                               const AuctionTask& task) const {
   if (task.calls || (resources && !resources->suffice_for(task.needed()))) return std::nullopt;
   if (by_task && !quality_at(task)) return std::nullopt;
+
   const auto range = static_cast<std::uint64_t>(cost_most - cost_least);
   std::optional<Millionths> own = known.any()
                                       ? known.of(task.name, task.number)
                                       : cost_least + static_cast<Millionths>(draw_below(
                                                          draws.child(1).child(auctioneer_key).at(task.number), range));
+
   if (own && place && task.place)
     *own += static_cast<Millionths>(Place::distance(*place, *task.place) * static_cast<double>(way_cost));
   return own;
@@ -100,6 +104,7 @@ DoneSo best_done(const AuctionTerms& terms, Millionths cost, Millionths quality)
   if (chosen == terms.criteria.end() || cost <= 0 ||
       !make_by_name<MechanismCatalog>(terms.mechanism)->needs_quasi_linear())
     return {cost, quality};
+
   const auto units = [](Millionths value) { return static_cast<double>(value) / 1e6; };
   const auto rounded = [](double value) { return static_cast<Millionths>(std::floor(value * 1e6 + 0.5)); };
   const double theta = units(cost), root = units(chosen->worth) / (2 * theta);

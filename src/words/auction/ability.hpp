@@ -15,7 +15,8 @@
 
 namespace conclave {
 
-/// The position of a task's column: the one of exactly that name, or else the first that differs only in letter case.
+/// Returns the position of the column with exactly the task's name, or else of the first whose name differs only in
+/// letter case.
 std::optional<std::size_t> cost_column(const std::vector<std::string>& columns, std::string_view task);
 
 /// Gives the result of cost_column() in logarithmic time. An empty index searches linearly.
@@ -98,10 +99,10 @@ struct BidderAbility : RecordOf<BidderAbility> {
     field("performance", self.performance);
     optional_part(field, "resources", self.resources);
   }
-  /// The quality that the bidder delivers at a task; nothing if its listed qualities exclude the task.
+  /// Returns the quality that the bidder delivers at a task, or nothing if its listed qualities exclude the task.
   std::optional<Millionths> quality_at(const AuctionTask& task) const;
-  /// The bidder's cost for a task; nothing if it cannot do the task, or if the task has model calls. `auctioneer_key`
-  /// is the auctioneer's Roster::random_key().
+  /// Returns the bidder's cost for a task, or nothing if it cannot do the task or the task has model calls.
+  /// `auctioneer_key` is the auctioneer's Roster::random_key().
   std::optional<Millionths> cost(const Stream& draws, std::uint64_t auctioneer_key, const AuctionTask& task) const;
   /// Ignores `random_streams: by_name`.
   std::optional<Millionths> cost(const Stream& draws, AgentId auctioneer, const AuctionTask& task) const {

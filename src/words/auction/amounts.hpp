@@ -1,4 +1,4 @@
-// Amounts as people read them in reasons: `13.95 EUR`.
+// Formats amounts for messages, as in `13.95 EUR`.
 #pragma once
 
 #include <string>
@@ -11,13 +11,13 @@ namespace conclave {
 inline Millionths millionths(Factor factor) {
   return static_cast<Millionths>(factor.millionths);
 }
-/// In whole units.
+/// Converts millionths to whole units.
 inline double units(Millionths value) {
   return static_cast<double>(value) / static_cast<double>(kOne);
 }
-/// To two decimals, and no more than it takes.
+/// Formats an amount with at most two decimals, and without trailing zeros.
 std::string amount(Millionths value);
-/// In the unit of the criterion `cost`, if there is one.
+/// Formats an amount with the unit of the criterion `cost`, if there is one.
 std::string money(const AuctionTerms& terms, Millionths value);
 
 }  // namespace conclave

@@ -1,4 +1,4 @@
-// Which groups an auctioneer can address.
+// Declares the groups that an auctioneer can address.
 
 #include "core/groups/addressed_groups.hpp"
 #include "core/variants.hpp"

@@ -1,4 +1,4 @@
-// The most that tasks can be worth to agents that take several each: what CBBA is measured by.
+// The highest total worth of tasks for agents that take several each. CBBA's result is compared with it.
 #pragma once
 
 #include <memory>
@@ -9,8 +9,8 @@
 
 namespace conclave {
 
-/// Exact: an assignment where worth hangs on nothing else; else by going through all routes, for up to 12 tasks, 4 to
-/// an agent. Nothing when that would take too long.
+/// Returns the exact optimum. It solves an assignment problem if no task's worth depends on the others. Otherwise it
+/// enumerates all routes, for up to 12 tasks and 4 for each agent. Returns nothing if that would take too long.
 std::optional<Millionths> best_bundles(const std::vector<std::shared_ptr<const BundlesBegun>>& agents);
 
 }  // namespace conclave

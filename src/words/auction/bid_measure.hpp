@@ -40,7 +40,7 @@ struct MeasuredBid {
 class BidMeasure {
  public:
   virtual ~BidMeasure() = default;
-  /// In millionths of the criterion's unit. If there is no value, the criterion's `missing` applies.
+  /// Returns the value in millionths of the criterion's unit. If there is none, the criterion's `missing` applies.
   virtual std::optional<Millionths> measure(const MeasuredBid& bid) const = 0;
   /// The default of the criterion's `most`, in millionths. A bid with a larger value is not considered.
   virtual Millionths default_most() const { return kOne; }

@@ -1,4 +1,4 @@
-// What a bidder commits itself to by signing a bid.
+// The statements to which a bidder commits itself by signing a bid.
 #pragma once
 
 #include <optional>
@@ -7,7 +7,7 @@
 
 namespace conclave {
 
-/// What a bid says of its bidder rather than of the task; nothing if it says nothing.
+/// Returns the speed that a bid declares, if any. It is the one claim about the bidder rather than about the task.
 inline std::optional<Millionths> speed_in(const BidPtr& bid) {
   return bid && !bid->offers.empty() ? bid->offers.front().performance : std::nullopt;
 }

@@ -83,8 +83,9 @@ struct BidResult {
 class BiddingStrategy {
  public:
   virtual ~BiddingStrategy() = default;
-  /// The price to ask, or nothing to skip the task. The auctioneer does not consider a price that is negative or above
-  /// the reserve. In a mechanism with rounds only the choice of tasks counts: the bidder undercuts down to its cost.
+  /// Returns the price to ask, or nothing to skip the task. The auctioneer does not consider a price that is negative
+  /// or above the reserve. In a mechanism with rounds only the choice of tasks counts, because the bidder undercuts
+  /// down to its cost.
   virtual std::optional<Millionths> price(const AuctionTerms& terms, const BidRequest& request, Random& random) = 0;
   /// Called at most once for each price, and not at all if the message with the result is lost.
   virtual void learn(const AuctionTerms&, const BidResult&) {}

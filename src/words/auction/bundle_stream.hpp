@@ -25,9 +25,9 @@ struct BundleNumbering {
   std::uint64_t request(std::uint64_t task) const { return (task - initial - 1) / agents + 1; }
 };
 
-/// Who may do a task. An agent claims a task that it has won, and holds it once no earlier claim can exist.
+/// The right to do a task. An agent claims a task that it has won, and holds it once no earlier claim can exist.
 struct BundleClaim {
-  std::uint32_t attempt = 0;  ///< how often the task was reopened
+  std::uint32_t attempt = 0;  ///< The number of times that the task was reopened.
   AgentId holder = kNobody;
   Time stamp{};
   bool held = false;
@@ -39,7 +39,7 @@ struct BundleClaim {
   }
 };
 
-/// What an agent knows of the unfinished tasks. A task that is not listed is finished, unless it is beyond `issued`.
+/// An agent's knowledge of the unfinished tasks. A task that is not listed is finished, unless it is beyond `issued`.
 struct BundleBoard : RecordOf<BundleBoard> {
   static constexpr std::string_view kName = "bundle_board";
   /// The numbers of the unfinished tasks, in ascending order.
@@ -93,7 +93,7 @@ struct BundleTaskValued : RecordOf<BundleTaskValued> {
   }
 };
 
-/// A request has found the limit of unfinished tasks reached.
+/// An agent has refused a request, because the limit of unfinished tasks is reached.
 struct BundleTaskRefused : RecordOf<BundleTaskRefused> {
   static constexpr std::string_view kName = "bundle_task_refused";
   std::uint64_t task = 0;

@@ -1,12 +1,15 @@
-// What a bundle of tasks is worth to an agent that does one after the other. Without a journey each task has its score,
-// whatever else is done. With one it has to be reached, and what is reached later is worth less: the time-discounted
-// reward of Choi, Brunet, How (IEEE Transactions on Robotics 25, 2009), score * 2 ^ -(time / half_life). The time is
-// that of the arrival: it includes the agent's backlog, and the travel and the work for the earlier tasks of the route.
+// The worth of a bundle to an agent that does its tasks one after the other. Without a journey, each task is worth its
+// score, whatever else the agent does. With a journey, a task that is reached later is worth less. This is the
+// time-discounted reward of Choi, Brunet, How (IEEE Transactions on Robotics 25, 2009), score * 2 ^ -(time /
+// half_life). The time is that of the arrival. It includes the agent's backlog, and the travel and the work for the
+// earlier tasks.
 //
-// Greedy algorithms such as CBBA live on diminishing marginal gain: a task adds less to a larger bundle.
+// Greedy algorithms such as CBBA rely on diminishing marginal gain, which means that a task adds less to a larger
+// bundle.
 //
-//   shuttle   home after each task. Holds: a further task takes time, which delays this one or what this one delays.
-//   tour      from task to task. Does not: a detour that is made for one task is free for its neighbours.
+//   shuttle   The agent returns home after each task. The gain diminishes, because a further task only causes delays.
+//   tour      The agent goes from task to task. The gain can grow, because one detour serves all tasks that lie near
+//   it.
 #pragma once
 
 #include <cstdint>
@@ -65,9 +68,9 @@ struct BundleWorth {
     field("journey", self.journey);
   }
 
-  /// When each task of the route is reached, from the start. Zero without a journey.
+  /// Returns the time from the start at which each task of the route is reached. All times are 0 without a journey.
   std::vector<Duration> arrivals(const TaskRoute& route) const;
-  /// What each task of the route is worth in its place.
+  /// Returns the worth of each task at its position in the route.
   std::vector<Millionths> each_of(const TaskRoute& route) const;
   Millionths of(const TaskRoute& route) const;
 
@@ -76,7 +79,7 @@ struct BundleWorth {
     std::size_t at = 0;
     Millionths gain = 0;
   };
-  /// Where a further task is best done, the others staying in their order.
+  /// Returns the best position for a further task, while the others keep their order.
   Insertion best_insertion(const TaskRoute& route, std::size_t task) const;
 };
 

@@ -25,7 +25,7 @@ struct PublishedTask {
   }
 };
 
-/// From the auctioneer to all bidders, if the mechanism publishes results.
+/// The auctioneer sends this to all bidders, if the mechanism publishes results.
 struct AuctionResults : RecordOf<AuctionResults> {
   static constexpr std::string_view kName = "auction_results";
   std::uint64_t auction = 0;
@@ -36,7 +36,7 @@ struct AuctionResults : RecordOf<AuctionResults> {
   }
 };
 
-/// From a winner whose input data are overdue. If the contract is over, the auctioneer cancels it again.
+/// A winner sends this if its input data are overdue. If the contract is over, the auctioneer cancels it again.
 struct ContractQuery : RecordOf<ContractQuery> {
   static constexpr std::string_view kName = "contract_query";
   std::uint64_t auction = 0;
@@ -49,7 +49,7 @@ struct ContractQuery : RecordOf<ContractQuery> {
   }
 };
 
-/// From a CBBA agent that was down or cut off. A neighbour that has agreed replies with its BundleFinal.
+/// A CBBA agent sends this after it was down or cut off. A neighbour that has agreed replies with its BundleFinal.
 struct BundleQuery : RecordOf<BundleQuery> {
   static constexpr std::string_view kName = "bundle_query";
   static void fields(auto&, auto&) {}

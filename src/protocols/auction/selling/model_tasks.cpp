@@ -25,7 +25,7 @@ bool has_calls(const TaskOptions& plan) {
   return plan.calls.has_value();
 }
 
-/// Empty unless the group's protocol is `bidder`.
+/// Returns nothing unless the group's protocol is `bidder`.
 std::optional<BidderOptions> bidder_options_of(const Deployment& deployment, const std::string& group) {
   return stack_options<BidderOptions>(deployment.estimate, group,
                                       version_in_stack(deployment.estimate, group, "bidder"));
@@ -37,6 +37,7 @@ Duration capped_sum(Duration a, Duration b) {
 
 Duration longest_retry_waits(const CallerOptions& caller, const ProviderOptions& provider) {
   if (provider.retry_after) return repeated(std::max(caller.retry_after_cap, caller.backoff_cap), caller.retries);
+
   Duration sum{}, wait = caller.backoff;
   std::uint32_t left = caller.retries;
   for (; left > 0 && wait > Duration() && wait < caller.backoff_cap; left--, wait = capped_sum(wait, wait))
@@ -63,9 +64,11 @@ ModelTasks::ModelTasks(const AuctioneerOptions& options, const Deployment& deplo
       rank_(deployment.group.agents.rank(deployment.self)),
       lot_(options.lot) {
   if (std::ranges::none_of(options.tasks, has_calls)) return;
+
   for (const std::string& name : options.bidders.names) {
     const std::optional<BidderOptions> bidder = bidder_options_of(deployment, name);
     if (!bidder || !bidder->caller) continue;
+
     const CallerOptions& caller = *bidder->caller;
     BidderGroup& group = bidders_.emplace_back(BidderGroup{.routes = {}, .margin = bidder->margin});
     for (const FallbackOptions& choice : caller.choices()) {
@@ -87,10 +90,12 @@ void ModelTasks::check(const AuctioneerOptions& options, const Deployment& deplo
     computes = computes || !bidder || !bidder->caller;
     if (bidder && bidder->caller) caller = bidder->caller;
   }
+
   const Value* tasks = written.is_map() ? written.find("tasks") : nullptr;
   for (std::size_t i = 0; i < options.tasks.size() && !options.bidders.names.empty(); i++) {
     const TaskOptions& plan = options.tasks[i];
     const Location at = tasks && i < tasks->items.size() ? tasks->items[i].at : written.at;
+
     if (plan.calls) check_task_calls(plan, deployment, at, diagnostics);
     if (plan.calls && caller && diagnostics.empty()) caller->check_plan(*plan.calls, deployment, at, diagnostics);
     if (plan.calls && !calls)
@@ -104,12 +109,14 @@ void ModelTasks::check(const AuctioneerOptions& options, const Deployment& deplo
 
 void ModelTasks::prepare(AuctionTask& task, const TaskOptions& plan, Outbox& out) const {
   if (!plan.calls) return;
+
   const std::uint64_t request = (task.number - 1) / lot_, part = (task.number - 1) % lot_;
   const CallSubject subject{.task = task_key(rank_, request + 1, part), .kind = plan.calls->kind};
   std::optional<TokenUsage> replayed;
   if (part == 0 && request < replayed_.size())
     replayed = {
         .input = replayed_[request].input, .cached = replayed_[request].cached, .output = replayed_[request].output};
+
   task.calls = {.key = subject.task,
                 .kind = subject.kind,
                 .turns = draw_turns(with_tokens(*plan.calls, replayed), {}, seed_, subject),
@@ -118,6 +125,7 @@ void ModelTasks::prepare(AuctionTask& task, const TaskOptions& plan, Outbox& out
   if (plan.calls->max_tokens || plan.calls->tool_time)
     task.calls->terms = {plan.calls->max_tokens,
                          draw_tool_times(*plan.calls, task.calls->turns.size(), seed_, subject)};
+
   out.emit(ResultWanted{.task = subject.task});
 }
 

@@ -11,6 +11,7 @@ void WaitingTasks::add(Rank rank, std::set<AgentId> unsuitable, std::uint64_t la
     in_turn_ = true;
     last_auction_ = last_auction;
   }
+
   remove(rank.task);
   ranks_.emplace(rank.task, rank);
   tasks_.emplace(rank, std::move(unsuitable));
@@ -30,6 +31,7 @@ std::vector<std::uint64_t> WaitingTasks::begin_turn(std::uint64_t first) {
   std::vector<std::uint64_t> others = promising(calls);
   std::erase(others, first);
   if (others.size() == calls) others.pop_back();
+
   results_ = {};
   in_turn_ = true;
   return others;
@@ -37,11 +39,13 @@ std::vector<std::uint64_t> WaitingTasks::begin_turn(std::uint64_t first) {
 
 void WaitingTasks::note(const CallResult& result) {
   if (!in_use()) return;
+
   results_.calls++;
   results_.awards += result.awarded;
   results_.with_spare += result.spare;
   results_.freed |= result.awarded;
   if (result.awarded) return;
+
   results_.idle.insert(result.idle.begin(), result.idle.end());
   results_.outdated |= result.outdated;
   if (result.outdated) return;
@@ -58,6 +62,7 @@ WaitingTasks::Next WaitingTasks::next() {
 
 std::vector<std::uint64_t> WaitingTasks::promising(std::size_t count) const {
   const bool any = results_.freed || (results_.outdated && !results_.all_busy && results_.idle.empty());
+
   std::vector<std::uint64_t> found;
   if (!any && results_.idle.empty()) return found;
   for (auto entry = tasks_.begin(); entry != tasks_.end() && found.size() < count; ++entry)

@@ -29,10 +29,10 @@ class WaitingTasks {
   /// The result of an auction, when it releases its bidders.
   struct CallResult {
     bool awarded = false;
-    bool spare = false;        ///< a further call might have found a bidder too
-    bool outdated = false;     ///< the auctioneer itself has held or released capacity during the call
-    bool only_own = false;     ///< all busy bidders work on contracts of this auctioneer
-    std::set<AgentId> idle{};  ///< bidders that answered, were not busy and got no contract
+    bool spare = false;        ///< A further call might have found a bidder too.
+    bool outdated = false;     ///< The auctioneer itself has held or released capacity during the call.
+    bool only_own = false;     ///< All busy bidders work on contracts of this auctioneer.
+    std::set<AgentId> idle{};  ///< These bidders answered, were not busy and got no contract.
   };
   enum class Delay : std::uint8_t { none, backoff, poll };
   struct Next {
@@ -68,11 +68,11 @@ class WaitingTasks {
   void end_calls(std::uint64_t last_auction) { last_auction_ = last_auction; }
   void note(const CallResult& result);
   void note_free_capacity() { results_.freed = true; }
-  /// The first call of the next turn; task 0 if none waits. Requires turn_is_over().
+  /// Returns the first call of the next turn, whose task is 0 if none waits. Requires turn_is_over().
   Next next();
 
  private:
-  /// Since the current turn began.
+  /// The results of the auctions since the current turn began.
   struct Results {
     std::size_t calls = 0;
     std::size_t awards = 0;
@@ -84,7 +84,7 @@ class WaitingTasks {
     std::set<AgentId> idle{};
   };
 
-  /// The first tasks that a bidder may take now, by the results of the turn.
+  /// Returns the first tasks that a bidder may take now, according to the results of the turn.
   std::vector<std::uint64_t> promising(std::size_t count) const;
 
   /// The waiting tasks in their order, each with the idle bidders that did not take it.

@@ -41,15 +41,18 @@ class BestResponse final : public BiddingStrategy {
       mechanism_ = make_by_name<MechanismCatalog>(mechanism_name_);
     }
     if (mechanism_->publishes() != Disclosure::bids) return;
-    std::vector<ScoredBid> bids(1);  // its own is the first
+
+    std::vector<ScoredBid> bids(1);  // The first bid is this bidder's own.
     for (const Millionths rival : result.rival_prices)
       bids.push_back({.bidder = AgentId{static_cast<std::uint32_t>(bids.size())}, .price = rival});
+
     const std::vector<AuctionTask> tasks{result.request.task};
     for (std::size_t step = 0; step < earned_.size(); step++) {
       bids[0].price = price_at(step, result.request);
       for (const Settled& settled : mechanism_->settle(tasks, bids))
         if (settled.bid == 0) earned_[step] += settled.payment - result.request.cost;
     }
+
     for (std::size_t step = earned_.size(); step-- > 0;)
       if (earned_[step] > earned_[best_]) best_ = step;
   }
@@ -62,7 +65,7 @@ class BestResponse final : public BiddingStrategy {
   }
 
   Millionths most_;
-  std::vector<Millionths> earned_;  ///< by step: the profit that this factor would have made
+  std::vector<Millionths> earned_;  ///< The profit that the factor of each step would have made.
   std::size_t best_;
   std::string mechanism_name_;
   std::unique_ptr<Mechanism> mechanism_;

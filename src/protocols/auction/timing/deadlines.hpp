@@ -19,15 +19,16 @@ class AuctionDeadlines {
 
   bool perfect() const { return tolerance_.perfect(); }
 
-  /// For the auctioneer's messages. It is positive, because 0 means that a contract has not started.
+  /// Converts a deadline for the auctioneer's messages. The result is positive, because 0 means that a contract has not
+  /// started.
   static Time to_send(const View& view, Time local) {
     return view.clock ? std::max(local + wall_offset(view), Time(Duration(1))) : local;
   }
-  /// A received deadline on the bidder's monotonic clock.
+  /// Converts a received deadline to the bidder's monotonic clock.
   Time received(const View& view, AgentId auctioneer, Time sent) const {
     return tolerance_.latest_wall(auctioneer, sent, view.self) - wall_offset(view);
   }
-  /// When the bidder has passed a deadline for certain, on the auctioneer's monotonic clock.
+  /// Returns the time on the auctioneer's monotonic clock at which the bidder has certainly passed a deadline.
   Time passed_by(const View& view, AgentId bidder, Time local) const {
     const Time at_bidder = tolerance_.latest_wall(view.self, to_send(view, local), bidder);
     return tolerance_.latest_wall(bidder, at_bidder, view.self) - wall_offset(view);

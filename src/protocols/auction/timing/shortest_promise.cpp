@@ -18,21 +18,24 @@ Duration promised_work(const AuctionTask& task, std::uint64_t speed, Factor slac
 
 ShortestPromise::ShortestPromise(const AuctioneerOptions& options, const Deployment& deployment) {
   if (std::ranges::none_of(options.tasks, [](const TaskOptions& task) { return task.due.has_value(); })) return;
+
   std::vector<Bidders> groups;
   for (const std::string& group : options.bidders.names) {
     const auto bidder = stack_options<BidderOptions>(deployment.estimate, group,
                                                      version_in_stack(deployment.estimate, group, "bidder"));
     if (!bidder) return;
+
     Bidders bidders{deployment.roster.find(group)->agents, bidder->slack, bidder->margin};
     for (const AgentId id : bidders.agents) {
       const ComputeSpeed host = deployment.estimate.of({id, 1}).speed;
       const std::uint64_t speed = bidder->traits_of(bidders.agents.rank(id)).speed.value_or(host).flops;
-      if (speed == 0) return;  // unknown
+      if (speed == 0) return;  // The host's speed is unknown.
       bidders.speeds.push_back(speed);
       bidders.sorted_speeds.insert(speed);
     }
     if (!bidders.speeds.empty()) groups.push_back(std::move(bidders));
   }
+
   if (groups.empty()) return;
   groups_ = std::move(groups);
   least_slack_ = std::max(kOne, millionths(std::ranges::min_element(groups_, {}, &Bidders::slack)->slack));
@@ -44,6 +47,7 @@ void ShortestPromise::note_speed(AgentId bidder, Millionths declared) {
     if (declared <= 0 || !group.agents.contains(bidder)) continue;
     std::uint64_t& speed = group.speeds[group.agents.rank(bidder)];
     if (std::cmp_equal(speed, declared)) return;
+
     group.sorted_speeds.erase(group.sorted_speeds.find(speed));
     speed = static_cast<std::uint64_t>(declared);
     group.sorted_speeds.insert(speed);

@@ -19,7 +19,7 @@ class ShortestPromise {
 
   /// A bidder counts with the speed of its options or its host until it declares one, which is lower on a shared host.
   void note_speed(AgentId bidder, Millionths declared);
-  /// A lower bound, which is 0 if some bidders run another protocol than `bidder`.
+  /// Returns a lower bound of all promises, which is 0 if some bidders run another protocol than `bidder`.
   Duration of(const AuctionTask& task) const;
   /// False if the scenario does not declare how all bidders make their promises.
   bool is_known() const { return !groups_.empty(); }

@@ -24,6 +24,7 @@ TaskLimits::TaskLimits(const AuctioneerOptions& options, const Deployment& deplo
     const Value* bidder = version_options(deployment.estimate, group, "bidder");
     const AgentRange agents = deployment.roster.find(group)->agents;
     const ComputeSpeed host = deployment.estimate.of(agents).speed;
+
     std::uint32_t capacity = option_in<std::uint32_t>(bidder, "capacity").value_or(plain.capacity);
     ComputeSpeed speed = option_in<ComputeSpeed>(bidder, "speed").value_or(host.flops > 0 ? host : kUnknownHost);
     if (const Value* members = bidder ? bidder->find("members") : nullptr)
@@ -32,8 +33,10 @@ TaskLimits::TaskLimits(const AuctioneerOptions& options, const Deployment& deplo
         capacity = std::max(capacity, option_in<std::uint32_t>(&member, "capacity").value_or(capacity));
       }
     capacity_ += std::uint64_t{capacity} * agents.count;
+
     const Bandwidth route = deployment.estimate.between(deployment.group.agents, agents).bandwidth;
     if (link_.bandwidth == Bandwidth{0} || (route > Bandwidth{0} && route < link_.bandwidth)) link_.bandwidth = route;
+
     const Factor slack = option_in<Factor>(bidder, "slack").value_or(plain.slack);
     seconds_per_operation_ = std::max(seconds_per_operation_, slack.value() / static_cast<double>(speed.flops));
     margin_ = std::max(margin_, option_in<Duration>(bidder, "margin").value_or(plain.margin));

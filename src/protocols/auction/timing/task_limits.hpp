@@ -15,16 +15,17 @@ class TaskLimits {
 
   /// The promise of the slowest bidder while it is idle.
   Duration slowest_promise(std::uint64_t operations) const;
-  /// The plan's own limit, if it has one. Otherwise its plain default, or twice the promise of the slowest bidder if
-  /// that promise would exceed it.
+  /// Returns the plan's own limit if it has one. Otherwise it returns the plain default, or twice the promise of the
+  /// slowest bidder if that promise would exceed the default.
   Duration within(const TaskOptions& plan, std::uint64_t operations) const;
-  /// Assumes slower bidders from now on, until the default limit of these operations is at least `needed`. They may
-  /// share their hosts or follow a speed profile. False, without a change, if they would be implausibly slow.
+  /// Assumes slower bidders from now on, until the default limit of these operations is at least `needed`. Bidders may
+  /// share their hosts or follow a speed profile. Returns false, and changes nothing, if they would be implausibly
+  /// slow.
   bool relax(const TaskOptions& plan, std::uint64_t operations, Duration needed);
 
   /// The time for so many bytes on the slowest link to a bidder.
   Duration transmission(std::uint64_t bytes) const { return link_.transmission(bytes); }
-  /// Twice that time, if as many transfers share the link as all bidders can hold contracts.
+  /// Returns twice the time of a transfer that shares this link with as many others as all bidders can hold contracts.
   Duration shared_transfer(std::uint64_t bytes) const;
 
  private:
