@@ -1,4 +1,4 @@
-// Whether the quality of a bid lets it win a task.
+// Decides whether the quality of a bid lets it win a task.
 #pragma once
 
 #include <algorithm>

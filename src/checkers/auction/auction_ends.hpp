@@ -38,6 +38,7 @@ class AuctionEnds {
     if (call == calls_.end()) return std::nullopt;
     const std::vector<AuctionTask>& tasks = call->second->tasks;
     if (std::ranges::find(tasks, task, &AuctionTask::number) == tasks.end()) return std::nullopt;
+
     std::set<std::uint64_t>& ended = ended_tasks_[name];
     ended.insert(task);
     if (ended.size() < tasks.size()) return std::nullopt;

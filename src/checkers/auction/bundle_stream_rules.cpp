@@ -11,7 +11,8 @@ namespace conclave {
 
 namespace {
 
-/// Since when the group has been able to allocate without a new fault; kNever if it is not.
+/// Returns the time since which the group has been able to allocate without a new fault, or kNever if it is not able
+/// to.
 Time undisturbed_since(const BundleStreamLog::GroupLog& group, const FaultTimeline& faults, BundleStreamEnd end) {
   Time since = end.cut_until;
   std::uint32_t running = 0;
@@ -41,12 +42,14 @@ std::string judge_bundle_stream(const BundleStreamLog::GroupLog& group, const Ro
         violation.note(fmt::format("{} and {} have both agreed on task {}", roster.name(first.agent),
                                    roster.name(second.agent), number),
                        {{first.agent, second.agent}, {{"task", number}}, {first, second}});
+
     done += task.done != kNever;
     reallocated += task.wins.size() > 1;
     for (const BundleStreamLog::Win& win : task.wins)
       if (win.left != kNever || still_holds(win, faults, end.at))
         busy_until[win.won.agent] = std::max(busy_until[win.won.agent], win.left);
   }
+
   const Time undisturbed = undisturbed_since(group, faults, end);
   const auto keeps = [&](const BundleStreamLog::Win& win) {
     return roster.excuses(win.won.agent, {win.won.time, end.at}) ||
@@ -65,6 +68,7 @@ std::string judge_bundle_stream(const BundleStreamLog::GroupLog& group, const Ro
                      {{wanted.agent}, {{"task", number}}, {wanted}});
     }
   }
+
   return fmt::format("{} of {} tasks done, {} allocated again", done, group.tasks.size(), reallocated);
 }
 

@@ -29,7 +29,7 @@ class NoAuctionCase {
   }
 
  private:
-  std::string byzantine_;  ///< the name of the first such auctioneer
+  std::string byzantine_;  ///< The name of the first Byzantine auctioneer.
 };
 
 }  // namespace conclave

@@ -46,12 +46,14 @@ std::optional<AuctionName> OpenAuctions::observe(const Event& event) {
       auction->second.awarded[award->task].push_back(
           {event, std::static_pointer_cast<const TaskAwarded>(event.record)});
   }
+
   const auto note_setback = [&](const auto& end) {
     if (const auto auction = auctions_.find({event.agent, end.auction}); auction != auctions_.end())
       auction->second.note_setback(end.task, end.setback);
   };
   if (const auto* closed = event.record->as<TaskClosed>()) note_setback(*closed);
   if (const auto* put_off = event.record->as<TaskPutOff>()) note_setback(*put_off);
+
   return ends_.observe(event);
 }
 

@@ -45,11 +45,13 @@ std::optional<TaskRecordAudit::Finding> TaskRecordAudit::observe(const Event& ev
   if (auctioneers_.empty()) return std::nullopt;
   const Record& record = *event.record;
   if (const auto* placed = record.as<BidPlaced>()) on_placed(event.agent, *placed);
+
   const auto known = auctioneers_.find(event.agent);
   if (known == auctioneers_.end()) return std::nullopt;
   Books& books = known->second;
   if (const auto* assessed = record.as<CapabilityAssessed>()) return on_assessed(books, *assessed);
   if (const auto* bid = record.as<BidScored>()) return on_scored(books, *bid);
+
   if (const auto* call = record.as<AuctionOpened>())
     for (const AuctionTask& task : call->tasks)
       books.tasks[task.number] = {std::static_pointer_cast<const AuctionOpened>(event.record), task.name};
@@ -59,6 +61,7 @@ std::optional<TaskRecordAudit::Finding> TaskRecordAudit::observe(const Event& ev
     if (counts && task != books.tasks.end()) books.contracts[{ended->bidder, task->second.name}]++;
   }
   if (const auto* closed = record.as<TaskClosed>()) books.tasks.erase(closed->task);
+
   const FaultEffect effect = fault_effect(event);
   if (effect == FaultEffect::restarted_without_state || effect == FaultEffect::restarted_from_disk) books = {};
   return std::nullopt;
@@ -79,8 +82,10 @@ std::optional<TaskRecordAudit::Finding> TaskRecordAudit::on_assessed(Books& book
                    fmt::format("assessed {} {}", roster_.name(assessed.bidder), how)};
   };
   if (!assessed.task_name) return finding("for all tasks at once, despite `records: per_task`");
+
   const RecordKey key{assessed.bidder, *assessed.task_name};
   books.latest_assessments[key] = assessed;
+
   const std::uint64_t contracts = books.contracts[key];
   if (assessed.contracts == contracts) return std::nullopt;
   return finding(fmt::format("for `{}` by {}, but it has had {} for such tasks", key.second,
@@ -95,6 +100,7 @@ std::optional<TaskRecordAudit::Finding> TaskRecordAudit::on_scored(const Books& 
   const auto promise = task.promised_qualities.find(bid.bidder);
   const bool is_promise_known = promise != task.promised_qualities.end() && roster_.truthful(bid.bidder);
   const auto promised = is_promise_known ? std::optional(promise->second) : std::nullopt;
+
   const bool is_assessed = assessed != books.latest_assessments.end() && assessed->second.auction == bid.auction;
   if (is_assessed && follows_assessment(bid, task.call->terms, assessed->second, promised)) return std::nullopt;
   return Finding{bid.auction, bid.bidder,

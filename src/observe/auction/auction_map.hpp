@@ -20,7 +20,7 @@ class AuctionMap {
   AuctionMap(const AuctionMap&) = delete;
   AuctionMap& operator=(const AuctionMap&) = delete;
 
-  /// Null if there is no such entry.
+  /// Returns null if there is no such entry.
   [[gnu::always_inline]] Value* find(const Key& key) { return is_recent(key) ? &recent_->second : search(key); }
   [[gnu::always_inline]] Value& operator[](const Key& key) { return is_recent(key) ? recent_->second : insert(key); }
   void erase(Key key) {

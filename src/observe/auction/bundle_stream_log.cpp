@@ -13,6 +13,7 @@ bool BundleStreamLog::observe(const Event& event) {
                                                .begun = event.time,
                                                .tasks = {}});
   }
+
   const auto found = groups_.empty() ? groups_.end() : groups_.find(roster_->group_of(event.agent).agents.first);
   if (found == groups_.end()) return false;
   GroupLog& group = found->second;
@@ -56,6 +57,7 @@ void BundleStreamLog::on_left(const Event& event, const TaskLeft& left, Task& ta
   if (own == task.wins.rend()) return;
   own->left = task.changed = event.time;
   if (!left.executed || task.done != kNever) return;
+
   task.begun = std::min(task.begun, event.time);
   task.done = event.time;
   task.done_by = event.agent;
@@ -71,6 +73,7 @@ std::vector<std::pair<EventPlace, EventPlace>> rival_wins(const BundleStreamLog:
   for (const BundleStreamLog::Win& win : task.wins) {
     const auto [known, is_first] = winners.try_emplace(win.attempt, win.won);
     if (is_first) continue;
+
     EventPlace& earlier = known->second;
     const bool replaces = (!group.rules->quorum || earlier.agent == win.won.agent) &&
                           faults.was_down(earlier.agent, {earlier.time, win.won.time});

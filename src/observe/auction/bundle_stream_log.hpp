@@ -1,4 +1,4 @@
-// What became of the tasks of the groups that run continuous CBBA, for its checker and its outcome.
+// The history of each task in the groups that run continuous CBBA. Its checker and its outcome share it.
 #pragma once
 
 #include <cstdint>
@@ -25,33 +25,33 @@ class BundleStreamLog {
   };
   struct Task {
     std::vector<Win> wins;
-    Time begun = kNever;  ///< its first execution
+    Time begun = kNever;  ///< The start of its first execution.
     std::uint32_t executions = 0;
     Time done = kNever;
     AgentId done_by = kNobody;
     Millionths done_worth = 0;
     Time refused = kNever;
-    Time changed;                    ///< when it was last learnt of, released or reopened
-    std::vector<EventPlace> wanted;  ///< while it is not done: where agents gave it a positive score
+    Time changed;                    ///< When it was last learnt of, released or reopened.
+    std::vector<EventPlace> wanted;  ///< The events in which agents gave it a positive score, until it is done.
   };
   struct GroupLog {
     AgentRange agents;
     BundleNumbering numbering;
     std::shared_ptr<const BundleStreamBegun> rules;
     Time begun;
-    std::map<std::uint64_t, Task> tasks;  ///< that an agent has known
+    std::map<std::uint64_t, Task> tasks;  ///< The tasks that some agent has known, by their numbers.
   };
 
   /// Borrows the roster.
   explicit BundleStreamLog(const Roster& roster) : roster_(&roster) {}
 
-  /// Requires an emitted event. True if its agent belongs to such a group.
+  /// Requires an emitted event. Returns true if its agent belongs to such a group.
   bool observe(const Event& event);
   static bool reads_record(const RecordType& kind) {
     return is_kind_among<BundleStreamBegun, BundlesBegun, BundleTaskValued, BundleTaskRefused, BundleTaskWon,
                          BundleTaskReopened, TaskBegun, TaskLeft>(kind);
   }
-  /// By their first agents.
+  /// The key is the first agent of each group.
   const std::map<AgentId, GroupLog>& groups() const { return groups_; }
 
  private:
@@ -63,7 +63,8 @@ class BundleStreamLog {
   std::map<AgentId, GroupLog> groups_;
 };
 
-/// Each win of an attempt that has a winner already, after the earlier win, which is a truthful agent's if possible.
+/// Returns each win of an attempt that already has a winner, paired with the earlier win. That one is a truthful
+/// agent's if possible.
 ///
 /// A winner can go down before the others have seen its claim, and they then cannot know that theirs is a further
 /// attempt. Such a win is no rival. With `quorum` a majority has seen the claim, so only the same agent can win again.

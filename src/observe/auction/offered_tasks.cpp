@@ -16,6 +16,7 @@ void OfferedTasks::observe(const Event& event) {
       workloads_[event.agent].requests.emplace(event.message, event);
     return;
   }
+
   const auto* opened = event.kind == EventKind::emitted ? event.record->as<AuctionOpened>() : nullptr;
   if (!opened) return;
   if (const auto found = workloads_.find(event.agent); found != workloads_.end())
@@ -29,6 +30,7 @@ std::uint64_t OfferedTasks::lot(AgentId auctioneer) const {
     Diagnostics already_checked;
     return std::max(ParamType<std::uint32_t>::read(*lot, already_checked).value_or(1), 1U);
   }
+
   const auto found = workloads_.find(auctioneer);
   return found == workloads_.end() ? 1 : found->second.largest_lot;
 }
@@ -47,14 +49,17 @@ std::uint64_t OfferedTasks::requests(AgentId auctioneer, const FaultTimeline& fa
     seen = found->second.requests.rbegin()->first;
     last = found->second.requests.rbegin()->second.time;
   }
+
   if (const OfferSchedule offers = offer_schedule(*estimate_, auctioneer); offers.requests > 0)
     return std::max(seen, offers.before(end));
+
   // The number of a later request reveals the lost ones. After the last request, only the workload's rate does.
   Time off_until = last;
   for (const Downtime& downtime : faults.downtimes(auctioneer))
     if (downtime.cause == Downtime::Cause::host_off)
       off_until = std::max(off_until, std::min(downtime.window.until, end));
   if (off_until == last) return seen;
+
   const AgentsEstimate group = estimate_->of(roster_->group_of(auctioneer).agents);
   const std::uint64_t planned = group.requests / std::max(group.count, 1U);
   if (planned <= seen || group.every == Duration::zero()) return std::max(planned, seen);

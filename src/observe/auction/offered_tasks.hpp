@@ -16,7 +16,8 @@ class OfferedTasks {
   static constexpr EventKinds kInterests{EventKind::requested, EventKind::emitted};
 
   struct Workload {
-    std::map<std::uint64_t, EventPlace> requests;  ///< by number; requests to a host that is off leave no event
+    /// The requests by their numbers. A request to a host that is off leaves no event.
+    std::map<std::uint64_t, EventPlace> requests;
     std::uint64_t largest_lot = 1;
   };
 
@@ -25,7 +26,7 @@ class OfferedTasks {
 
   void observe(const Event& event);
 
-  /// By auctioneer. An auctioneer that is embedded in a layer has no workload.
+  /// The key is the auctioneer. An auctioneer that is embedded in a layer has no workload.
   const std::map<AgentId, Workload>& workloads() const { return workloads_; }
   /// The number of tasks in each request of this auctioneer.
   std::uint64_t lot(AgentId auctioneer) const;

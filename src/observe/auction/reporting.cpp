@@ -1,4 +1,4 @@
-// How auction events appear in reports.
+// The phrases and stages with which reports show the events of auctions.
 
 #include "core/reporting.hpp"
 

@@ -74,6 +74,7 @@ void AuctionWaste::on_left(const Event& event, const TaskLeft& left) {
   for (Execution& execution : task->executions) {
     if (execution.bidder != event.agent || execution.ended != kNever) continue;
     end_execution(execution, event.time);
+
     if (!left.executed || event.time == execution.begun) continue;
     double& speed = machines_[event.agent].speed;
     speed = std::max(speed, static_cast<double>(task->operations) / seconds(event.time - execution.begun));
@@ -90,16 +91,19 @@ void AuctionWaste::end_execution(Execution& execution, Time now) {
 void AuctionWaste::on_closed(const Event& event, const TaskClosed& closed) {
   auto entry = tasks_.extract({event.agent, closed.task});
   if (!entry) return;
+
   Task& task = entry.mapped();
   const bool computed = closed.done && !task.executions.empty() && task.executions.back().bidder == closed.bidder &&
                         task.executions.back().ended != kNever;
   for (Execution& execution : task.executions)
     if (execution.ended == kNever) end_execution(execution, event.time);
   if (!computed) return;
+
   first_call_ = std::min(first_call_, task.called);
   last_done_ = event.time;
   subcontracted_ = subcontracted_ || served_by(roster_->group_of(event.agent)) != kAuctionedWork;
   operations_ += static_cast<double>(task.operations);
+
   const auto later = critical_.lower_bound(task.called);
   if (later != critical_.end() && later->second >= task.operations) return;
   const auto own = critical_.insert_or_assign(task.called, task.operations).first;
@@ -111,9 +115,11 @@ AuctionWaste::Unpaid AuctionWaste::unpaid(Time end) const {
   for (auto& [name, attempts] : executions_->by_task(end)) {
     const auto known = work_->called().find({agent(static_cast<std::uint32_t>(name.first)), name.second});
     if (known == work_->called().end()) continue;
+
     const WorkUnit& task = known->second;
     all.repeated += attempts.size() - 1;
     all.finished_twice += std::ranges::count(attempts, true, &TaskExecutions::Attempt::finished) > 1;
+
     if (task.state == WorkState::open && !lost_by_owner(task, work_->timeline(), end)) attempts.pop_back();
     bool paid = false;
     for (const TaskExecutions::Attempt& each : attempts) {
@@ -154,6 +160,7 @@ OrderedJson AuctionWaste::value(Time end) const {
                   {"unpaid_ns", lost.time.count()},
                   {"idle_bidders", std::count_if(machines_.begin(), machines_.end(),
                                                  [](const auto& bidder) { return !bidder.second.has_held; })}};
+
   if (first_call_ == kNever) return out;
   out["makespan_ns"] = (last_done_ - first_call_).count();
   out["makespan_lower_bound_ns"] = lower_bound().count();
@@ -164,6 +171,7 @@ OrderedJson AuctionWaste::value(Time end) const {
 void AuctionWaste::add_figures(SummaryFigures& figures, Time end) const {
   const Unpaid lost = unpaid(end);
   if (lost.phantoms > 0) figures.add_key(counted(lost.phantoms, "result") + " rejected or lost");
+
   if (first_call_ != kNever) {
     // Subcontracted tasks have their jobs' makespans, and this one includes the idle time between jobs.
     std::string makespan =
@@ -174,6 +182,7 @@ void AuctionWaste::add_figures(SummaryFigures& figures, Time end) const {
       makespan += fmt::format(", or {} if all tasks were called at once", rounded(work_bound()));
     figures.add(makespan, subcontracted_ ? "" : makespan);
   }
+
   const auto add = [&](std::uint64_t count, std::string_view noun, const std::string& more = {}) {
     if (count > 0) figures.add_key(counted(count, noun) + more);
   };

@@ -31,9 +31,9 @@ class AuctionWaste {
   struct Unpaid {
     std::uint64_t executions = 0;
     Duration time{};
-    std::uint64_t phantoms = 0;        ///< those that finished, for a task that is done or has failed
-    std::uint64_t repeated = 0;        ///< executions of a task after its first
-    std::uint64_t finished_twice = 0;  ///< tasks
+    std::uint64_t phantoms = 0;        ///< The finished ones among them whose task is done or has failed.
+    std::uint64_t repeated = 0;        ///< The executions of a task after its first.
+    std::uint64_t finished_twice = 0;  ///< The tasks that were finished more than once.
   };
   /// Leaves out the latest execution of an open task, unless its auctioneer has lost the task.
   Unpaid unpaid(Time end) const;
@@ -52,7 +52,7 @@ class AuctionWaste {
     bool awarded = false;
     std::vector<Execution> executions{};
   };
-  /// At least what the bidder has declared, and at least what it has shown.
+  /// A bidder's machine, which is at least as large as the bidder has declared or shown.
   struct Machine {
     double speed = 0;  ///< operations per second of one computation
     std::uint32_t cores = 1;
@@ -79,19 +79,20 @@ class AuctionWaste {
   const Roster* roster_;
   const AuctionTaskWork* work_;
   const TaskExecutions* executions_;
-  std::map<std::pair<AgentId, std::uint64_t>, Task> tasks_;  ///< by auctioneer and number
+  std::map<std::pair<AgentId, std::uint64_t>, Task> tasks_;  ///< The key is the auctioneer and the task's number.
   std::map<AgentId, Machine> machines_;
   std::uint64_t accusations_ = 0;
   std::uint64_t repeated_calls_ = 0;
   std::uint64_t fallback_awards_ = 0;
-  double fastest_ = 0;  ///< of all machines
+  double fastest_ = 0;  ///< The highest speed of all machines.
 
-  // Of the tasks that were computed and done.
+  // These members cover the tasks that were computed and done.
   Time first_call_ = kNever;
   Time last_done_;
   double operations_ = 0;
-  bool subcontracted_ = false;  ///< the protocol inside a layer has decided when one of them was called
-  /// Calls and operations of the tasks that no later one exceeds in both; ascending calls, descending operations.
+  bool subcontracted_ = false;  ///< True if the protocol inside a layer has decided when one of them was called.
+  /// The call and the operations of each task that no other exceeds in both. The calls ascend and the operations
+  /// descend.
   std::map<Time, std::uint64_t> critical_;
 };
 

@@ -13,6 +13,7 @@ bool BundleStreamTasks::observe(const Event& event) {
 BundleStreamTasks::Totals BundleStreamTasks::totals(Time end) const {
   Totals totals;
   each(end, [&](std::string_view, const WorkUnit& unit) { totals.tasks += unit.count; });
+
   for (const auto& [first, group] : log_.groups())
     for (const auto& [number, task] : group.tasks) {
       if (task.wins.empty()) continue;
@@ -44,6 +45,7 @@ void BundleStreamTasks::each(Time end, const Visit& visit) const {
       const std::string_view cause = cause_of(task, end, unit);
       visit(cause, unit);
     }
+
     for (std::uint32_t rank = 0; rank < group.agents.count; rank++)
       offers_.each_unserved(group.agents[rank], served, 1, end, [&](WorkUnit unit) {
         unit.number = numbering.task(rank, unit.number);
@@ -60,14 +62,17 @@ std::string_view BundleStreamTasks::cause_of(const BundleStreamLog::Task& task, 
     unit.end(task.done, true);
     return {};
   }
+
   if (task.refused != kNever) {
     unit.end(task.refused, false);
     return "arrived while 10,000 others were unfinished";
   }
+
   if (!task.wins.empty() && task.wins.back().left == kNever) {
     unit.peer = task.wins.back().won.agent;
     return faults_.down(unit.peer, end) ? "stayed with an agent that is down; see `reallocate` and `silence`" : "";
   }
+
   const auto is_running = [&](const EventPlace& wanted) { return !faults_.down(wanted.agent, end); };
   return std::ranges::any_of(task.wanted, is_running) ? "still waited for an agent (`capacity`, `quorum`)"
                                                       : "had no running agent with a bid (`value`, `costs`)";

@@ -28,7 +28,8 @@ class BundleStreamTasks {
         log_(facts.roster),
         offers_(facts, faults) {}
 
-  /// Takes the events of OfferLog::kInterests, after the timeline. True for an emitted event of such a group.
+  /// Takes the events of OfferLog::kInterests, after the timeline has seen them. Returns true for an emitted event of a
+  /// group that allocates continuously.
   bool observe(const Event& event);
 
   bool empty() const { return log_.groups().empty(); }

@@ -41,6 +41,7 @@ void MissingRivals::on_opened(AgentId auctioneer, const AuctionOpened& call) {
   if (group == groups_.end()) return;
   const auto mechanism = make_by_name<MechanismCatalog>(call.terms.mechanism);
   if (!mechanism || mechanism->truthful() || mechanism->in_rounds()) return;
+
   OpenCall open{.first_bidder = group->first};
   for (std::uint32_t id = index(group->first); const BidderAbility& ability : group->second.abilities) {
     const Stream draws = bidder_draws(seed_, roster_.random_key(agent(id++)));
@@ -67,6 +68,7 @@ std::vector<Advisory> MissingRivals::notes() const {
   for (const auto& [first, group] : groups_) {
     const std::uint64_t auctions = group.short_auctions;
     if (auctions == 0 || auctions * kAuctionsPerShortOneMost < group.awarded_auctions) continue;
+
     const auto mean = [auctions](std::uint64_t bids) {
       return static_cast<double>(bids) / static_cast<double>(auctions);
     };

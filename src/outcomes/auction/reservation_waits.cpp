@@ -25,7 +25,8 @@ bool declares_bid_window(std::string_view protocol) {
   return info && std::ranges::count(info->params->params(), "bid_window", &ParamTable::Param::name) > 0;
 }
 
-/// The options of the group's protocol that has a bid window, which a layer may embed. Null if there is none.
+/// Returns the options of the group's protocol that has a bid window, which a layer may embed. Returns null if there is
+/// none.
 const Value* bidding_options(const NetworkEstimate& estimate, const Group& group) {
   if (declares_bid_window(group.protocol)) return estimate.options(group.name, group.protocol);
   for (const ComponentInfo& layer : all_components())
@@ -52,6 +53,7 @@ bool ReservationWaits::reads_record(const RecordType& kind) {
 
 void ReservationWaits::observe(const Event& event) {
   advance(event.time);
+
   const auto task_of = [&](std::uint64_t number) -> OpenTask& { return tasks_[{event.agent, number}]; };
   const auto on_opened = [&](const AuctionOpened& opened) {
     for (const AuctionTask& each : opened.tasks) {
@@ -90,6 +92,7 @@ void ReservationWaits::on_setback(Time now, OpenTask& task, const TaskSetback& s
   set_waiting(task, setback.busy > 0);
   task.blocked_in_a_row = blocked ? task.blocked_in_a_row + 1 : 0;
   if (!blocked) return;
+
   blocked_s_ += seconds(now - task.called);
   blocked_calls_++;
   full_windows_ += now >= task.deadline;
@@ -99,6 +102,7 @@ void ReservationWaits::on_setback(Time now, OpenTask& task, const TaskSetback& s
 std::vector<Advisory> ReservationWaits::notes() const {
   constexpr double kShareLeast = 0.25;
   if (blocked_s_ <= kShareLeast * open_s_) return {};
+
   const double share = blocked_s_ / open_s_;
   const std::string reason = remedies_.empty()
                                  ? "while answers were slow or missing"

@@ -16,7 +16,7 @@
 
 namespace conclave {
 
-/// From the layer `auctioned` to the auctioneer of the same agent: a request to auction this work.
+/// The layer `auctioned` sends this to the auctioneer of the same agent, to have the work auctioned.
 ///
 /// A protocol inside that layer may emit one directly before a computation, to describe it. The layer removes it, and
 /// takes `operations` from the computation.
@@ -60,7 +60,7 @@ struct CallForBids : RecordOf<CallForBids> {
   }
 };
 
-/// What a bidder offers for one task.
+/// A bidder's offer for one task.
 struct TaskOffer {
   std::uint64_t task = 0;
   Millionths price = 0;
@@ -77,7 +77,7 @@ struct TaskOffer {
   bool operator==(const TaskOffer&) const = default;
 };
 
-/// Offers for one task.
+/// The offers of several bidders for one task.
 using TaskOffers = std::vector<std::pair<AgentId, TaskOffer>>;
 
 /// propose: a signed bid. It names its auctioneer and its auction, so it cannot be replayed in another. A bidder may

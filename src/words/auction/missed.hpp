@@ -1,4 +1,4 @@
-// What auctions emit of what did not come about.
+// The events of auctions that end without the intended result.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@
 
 namespace conclave {
 
-/// Nobody has done a task, and it will be called for again, under its own number in another auction.
+/// An auction has ended without the task being done. Another auction will offer it under the same task number.
 struct TaskPutOff : RecordOf<TaskPutOff> {
   static constexpr std::string_view kName = "task_put_off";
   std::uint64_t auction = 0;
@@ -31,7 +31,7 @@ struct TaskPutOff : RecordOf<TaskPutOff> {
   }
 };
 
-/// The deadline has ended bidding in rounds while somebody still undercut: these prices are not agreed.
+/// The deadline has ended an auction in rounds while a bidder still undercut, so these prices are not agreed.
 struct PricesCutOff : RecordOf<PricesCutOff> {
   static constexpr std::string_view kName = "prices_cut_off";
   std::uint64_t auction = 0;

@@ -1,4 +1,4 @@
-// What bidders can do according to the scenario, so that an observer also knows those that never start.
+// The abilities of bidders according to the scenario, so that an observer also knows the bidders that never start.
 #pragma once
 
 #include <string_view>
@@ -11,10 +11,10 @@ namespace conclave {
 
 using MakeAbilities = std::vector<BidderAbility> (*)(const RunFacts& facts, const Group& bidders);
 
-/// For a protocol to call before main().
+/// A protocol calls this before main().
 bool declare_abilities(std::string_view protocol, MakeAbilities make);
-/// By rank; empty if the group's protocol declares none. What a bidder emits later takes precedence, because only that
-/// allows for the other agents on its host.
+/// Returns the abilities by rank, or none if the group's protocol declares none. An ability that a bidder emits later
+/// takes precedence, because only that one allows for the other agents on its host.
 std::vector<BidderAbility> planned_abilities(const RunFacts& facts, const Group& bidders);
 
 }  // namespace conclave

@@ -20,6 +20,7 @@ nlohmann::ordered_json options_to_json(const Value& value) {
     for (const Value& item : value.items) list.push_back(options_to_json(item));
     return list;
   }
+
   if (!value.is_map()) return nullptr;
   auto map = nlohmann::ordered_json::object();
   for (const Value::Entry& entry : value.entries) map[entry.key] = options_to_json(entry.value);
@@ -36,6 +37,7 @@ Value options_from_json(const nlohmann::ordered_json& json) {
     for (const auto& item : json) list.items.push_back(options_from_json(item));
     return list;
   }
+
   if (!json.is_object()) return {};
   Value map = Value::map();
   for (const auto& entry : json.items()) map.set(entry.key(), options_from_json(entry.value()));

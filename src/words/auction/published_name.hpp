@@ -17,7 +17,7 @@ std::string published_name(std::string_view name, const Value& options);
 inline std::string_view plain_name(std::string_view published) {
   return published.substr(0, published.find('{'));
 }
-/// A map, which is empty if there are no options; nothing if they are malformed.
+/// Returns the options as a map, which may be empty. Returns nothing if they are malformed.
 std::optional<Value> published_options(std::string_view published);
 
 /// The entries of `resolved` that must be published: the required ones, and those that differ from `defaults`.

@@ -29,6 +29,7 @@ Scores checked_scores(const AuctionTerms& terms, const ScoringRule& rule, const 
 std::vector<Settled> checked_settlement(const AuctionTerms& terms, const Mechanism& mechanism,
                                         const std::vector<AuctionTask>& tasks, const std::vector<ScoredBid>& bids) {
   std::vector<Settled> all = mechanism.settle(tasks, bids);
+
   std::vector<bool> awarded(tasks.size());
   for (const Settled& each : all) {
     std::string problem;
@@ -38,6 +39,7 @@ std::vector<Settled> checked_settlement(const AuctionTerms& terms, const Mechani
       problem = fmt::format("that bid is for task {}", bids[each.bid].task);
     else if (awarded[each.task])
       problem = "it has awarded that task already";
+
     if (!problem.empty())
       throw UserError(fmt::format("the mechanism `{}` awarded task {} to bid {}, but {}", plain_name(terms.mechanism),
                                   each.task, each.bid, problem));

@@ -106,11 +106,13 @@ struct MechanismKind {
 using MechanismCatalog = Catalog<MechanismKind>;
 extern template class Catalog<MechanismKind>;
 
-/// A component by its published name; nullptr if the name or the options are invalid, as in a corrupted message.
+/// Makes a component from its published name. Returns null if the name or the options are invalid, as in a corrupted
+/// message.
 template <class Catalog>
 std::unique_ptr<typename Catalog::Product> make_by_name(std::string_view name) {
   const std::optional<Value> options = published_options(name);
   if (!options || !Catalog::has(plain_name(name))) return nullptr;
+
   Diagnostics errors;
   const auto chosen = Catalog::configure(plain_name(name), *options, errors);
   return errors.empty() ? chosen.make(NoOptions{}) : nullptr;
@@ -177,11 +179,13 @@ struct ParamType<NameIn<Catalog<Kind>>> {
                         suggestion(choice->name, Names::names()));
       return std::nullopt;
     }
+
     const auto errors = diagnostics.count();
     const auto chosen = Names::configure(choice->name, choice->options, diagnostics);
     if constexpr (std::same_as<typename Kind::Context, NoOptions>)
       if (diagnostics.count() == errors) chosen.check(NoOptions{}, diagnostics);
     if (diagnostics.count() != errors) return std::nullopt;
+
     Diagnostics of_required;
     const Value defaults = Names::configure(choice->name, Value::map(), of_required).options;
     const ParamTable* params = find_component(Kind::kName, choice->name)->params;

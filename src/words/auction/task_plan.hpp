@@ -18,19 +18,20 @@ struct TaskPlan {
   std::vector<AgentRange> bidders;
   /// A bidder can win only one of this many successive tasks. It is 1 if the tasks of a lot can wait for each other.
   std::uint64_t lot = 1;
-  /// By number, from 1. Its `within` is the longest promise that the scenario allows for it.
+  /// Returns a task by its number, from 1. Its `within` is the longest promise that the scenario allows for it.
   std::function<AuctionTask(std::uint64_t number)> task;
-  /// The most time in which each task can compute before it is due, in a cycle. Empty if it is not known.
+  /// The longest time for which each task can compute before it is due, in a cycle. It is empty if that is not known.
   std::vector<Duration> times_until_due{};
-  /// From a request to the end of the first contract of a task that must wait for its `earliest`; 0 if none must.
+  /// The time from a request to the end of the first contract of a task that must wait for its `earliest`. It is 0 if
+  /// no task must wait.
   Duration planned_delay{};
 };
 
 using MakeTaskPlan = std::optional<TaskPlan> (*)(const RunFacts& facts, const Group& auctioneers);
 
-/// For a protocol to call before main().
+/// A protocol calls this before main().
 bool declare_task_plan(std::string_view protocol, MakeTaskPlan make);
-/// Nothing if the group's protocol declares no plan. Its tasks are then known only from their calls.
+/// Returns nothing if the group's protocol declares no plan. Its tasks are then known only from their calls.
 std::optional<TaskPlan> task_plan(const RunFacts& facts, const Group& auctioneers);
 
 }  // namespace conclave

@@ -26,7 +26,7 @@ inline constexpr Millionths kOne = 1'000'000;
 /// The largest amount, measure or score: 10^12 millionths. The product of two fits easily into 128 bits.
 inline constexpr Millionths kMillionthsMax = kOne * kOne;
 
-/// a * b / c, rounded towards minus infinity. Requires c > 0 and that the result fits.
+/// Returns a * b / c, rounded towards minus infinity. Requires c > 0 and that the result fits.
 constexpr Millionths scaled(Millionths a, Millionths b, Millionths c) {
   __extension__ using Wide = __int128;
   const Wide product = static_cast<Wide>(a) * b;
@@ -80,7 +80,7 @@ struct Criterion {
   }
 };
 
-/// The name of its measure, as a scenario writes it.
+/// Returns the name of the criterion's measure, as a scenario writes it.
 inline std::string_view name(const Criterion& criterion) {
   const std::string_view custom = criterion.custom;
   return criterion.of == Measure::custom ? custom.substr(0, custom.find('{')) : name(criterion.of);
