@@ -17,25 +17,23 @@ bool BundleStreamLog::observe(const Event& event) {
   const auto found = groups_.empty() ? groups_.end() : groups_.find(roster_->group_of(event.agent).agents.first);
   if (found == groups_.end()) return false;
   GroupLog& group = found->second;
-  dispatch<BundlesBegun, BundleTaskValued, BundleTaskRefused, BundleTaskWon, BundleTaskReopened, TaskBegun, TaskLeft>(
-      *event.record,
-      Overload{
-          [&](const BundlesBegun& begun) { on_begun(event, begun, group); },
-          [&](const BundleTaskValued& valued) { on_valued(event, valued.score, group.tasks[valued.task]); },
-          [&](const BundleTaskRefused& refused) { group.tasks[refused.task].refused = event.time; },
-          [&](const BundleTaskWon& won) {
-            group.tasks[won.task].wins.push_back({event, won.attempt, won.worth});
-          },
-          [&](const BundleTaskReopened& reopened) { group.tasks[reopened.task].changed = event.time; },
-          [&](const TaskBegun& begun) {
-            if (begun.auctioneer != kNobody) return;
-            Task& task = group.tasks[begun.task];
-            task.begun = std::min(task.begun, event.time);
-            task.executions++;
-          },
-          [&](const TaskLeft& left) {
-            if (left.auctioneer == kNobody) on_left(event, left, group.tasks[left.task]);
-          },
+
+  dispatch_to(
+      *event.record, [&](const BundlesBegun& begun) { on_begun(event, begun, group); },
+      [&](const BundleTaskValued& valued) { on_valued(event, valued.score, group.tasks[valued.task]); },
+      [&](const BundleTaskRefused& refused) { group.tasks[refused.task].refused = event.time; },
+      [&](const BundleTaskWon& won) {
+        group.tasks[won.task].wins.push_back({event, won.attempt, won.worth});
+      },
+      [&](const BundleTaskReopened& reopened) { group.tasks[reopened.task].changed = event.time; },
+      [&](const TaskBegun& begun) {
+        if (begun.auctioneer != kNobody) return;
+        Task& task = group.tasks[begun.task];
+        task.begun = std::min(task.begun, event.time);
+        task.executions++;
+      },
+      [&](const TaskLeft& left) {
+        if (left.auctioneer == kNobody) on_left(event, left, group.tasks[left.task]);
       });
   return true;
 }

@@ -26,10 +26,7 @@ void OfferedTasks::observe(const Event& event) {
 std::uint64_t OfferedTasks::lot(AgentId auctioneer) const {
   const Group& group = roster_->group_of(auctioneer);
   const Value* options = estimate_->options(group.name, group.protocol);
-  if (const Value* lot = options ? options->find("lot") : nullptr) {
-    Diagnostics already_checked;
-    return std::max(ParamType<std::uint32_t>::read(*lot, already_checked).value_or(1), 1U);
-  }
+  if (options && options->find("lot")) return std::max(option_in<std::uint32_t>(options, "lot").value_or(1), 1U);
 
   const auto found = workloads_.find(auctioneer);
   return found == workloads_.end() ? 1 : found->second.largest_lot;

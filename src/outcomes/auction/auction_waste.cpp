@@ -29,30 +29,26 @@ bool AuctionWaste::reads_record(const RecordType& kind) {
 }
 
 void AuctionWaste::observe(const Event& event) {
-  dispatch<AuctionOpened, TaskAwarded, TaskHeld, TaskBegun, TaskLeft, TaskClosed, TaskPutOff, BidderAbility, Accused>(
+  dispatch_to(
       *event.record,
-      Overload{
-          [&](const AuctionOpened& opened) {
-            for (const AuctionTask& task : opened.tasks)
-              tasks_.try_emplace({event.agent, task.number}, Task{.called = event.time, .operations = task.operations});
-          },
-          [&](const TaskAwarded& awarded) {
-            if (Task* task = find(event.agent, awarded.task)) fallback_awards_ += std::exchange(task->awarded, true);
-          },
-          [&](const TaskHeld& held) {
-            if (held.auctioneer != kNobody) machines_[event.agent].has_held = true;
-          },
-          [&](const TaskBegun& begun) { on_begun(event, begun); },
-          [&](const TaskLeft& left) { on_left(event, left); },
-          [&](const TaskClosed& closed) { on_closed(event, closed); },
-          [&](const TaskPutOff&) { repeated_calls_++; },
-          [&](const BidderAbility& ability) {
-            double& speed = machines_[event.agent].speed;
-            speed = std::max(speed, static_cast<double>(ability.performance));
-            fastest_ = std::max(fastest_, speed);
-          },
-          [&](const Accused& accusation) { accusations_ += machines_.contains(accusation.accused); },
-      });
+      [&](const AuctionOpened& opened) {
+        for (const AuctionTask& task : opened.tasks)
+          tasks_.try_emplace({event.agent, task.number}, Task{.called = event.time, .operations = task.operations});
+      },
+      [&](const TaskAwarded& awarded) {
+        if (Task* task = find(event.agent, awarded.task)) fallback_awards_ += std::exchange(task->awarded, true);
+      },
+      [&](const TaskHeld& held) {
+        if (held.auctioneer != kNobody) machines_[event.agent].has_held = true;
+      },
+      [&](const TaskBegun& begun) { on_begun(event, begun); }, [&](const TaskLeft& left) { on_left(event, left); },
+      [&](const TaskClosed& closed) { on_closed(event, closed); }, [&](const TaskPutOff&) { repeated_calls_++; },
+      [&](const BidderAbility& ability) {
+        double& speed = machines_[event.agent].speed;
+        speed = std::max(speed, static_cast<double>(ability.performance));
+        fastest_ = std::max(fastest_, speed);
+      },
+      [&](const Accused& accusation) { accusations_ += machines_.contains(accusation.accused); });
 }
 
 AuctionWaste::Task* AuctionWaste::find(AgentId auctioneer, std::uint64_t task) {

@@ -67,11 +67,11 @@ void ReservationWaits::observe(const Event& event) {
     set_waiting(task_of(closed.task), false);
     tasks_.erase({event.agent, closed.task});
   };
-  dispatch<AuctionOpened, TaskClosed, TaskQueued, TaskPutOff, TaskAwarded, ContractEnded>(
-      *event.record,
-      Overload{on_opened, on_closed, [&](const TaskQueued& queued) { set_waiting(task_of(queued.task), true); },
-               [&](const TaskPutOff& later) { on_setback(event.time, task_of(later.task), later.setback); },
-               [&](const TaskAwarded&) { contracts_++; }, [&](const ContractEnded&) { contracts_ -= contracts_ > 0; }});
+
+  dispatch_to(
+      *event.record, on_opened, on_closed, [&](const TaskQueued& queued) { set_waiting(task_of(queued.task), true); },
+      [&](const TaskPutOff& later) { on_setback(event.time, task_of(later.task), later.setback); },
+      [&](const TaskAwarded&) { contracts_++; }, [&](const ContractEnded&) { contracts_ -= contracts_ > 0; });
 }
 
 void ReservationWaits::advance(Time now) {
