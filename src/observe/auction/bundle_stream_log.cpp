@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/dispatch_to.hpp"
+
 namespace conclave {
 
 bool BundleStreamLog::observe(const Event& event) {

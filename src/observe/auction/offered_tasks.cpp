@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/estimate.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
-#include "core/params.hpp"
 #include "observe/served_work.hpp"
 #include "words/auction/events.hpp"
 

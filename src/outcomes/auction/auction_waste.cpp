@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "core/dispatch_to.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observe/served_work.hpp"

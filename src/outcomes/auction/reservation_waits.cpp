@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/dispatch_to.hpp"
 #include "core/estimate.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
