@@ -4,6 +4,7 @@ import itertools
 import json
 import math
 import random
+import re
 import unittest
 
 from auction_faults_test import AuctionTest
@@ -118,6 +119,57 @@ class Scores(AuctionTest):
                 result = self.arrival(at, distance)
                 self.assertEqual(tasks, [len(robot["work"]) for robot in result["bundles"]])
                 self.assertAlmostEqual(100 + 100 * 0.5 ** (delay / 60), result["value"], delta=0.3)
+
+
+class HalfLife(AuctionTest):
+    def fleet(self, options, count=4, group="", tasks="12"):
+        text = f"edition: 4\nagents: [{{ group: robot, count: {count}, stack: [cbba], {group} " \
+               f"cbba: {{ tasks: {tasks}, capacity: 12, travel: tour, {options} }} }}]"
+        return self.run_json(self.write("s.yaml", text), "--no-trace", "--out", "out")
+
+    def shares(self, result):
+        return [len(robot["work"]) for robot in result["outcome"]["bundles"]["bundles"]]
+
+    def half_life_s(self):
+        value, unit = re.search(r"half_life: ([\d.]+)(\w+)", (self.folder / "out/scenario.yaml").read_text()).groups()
+        return float(value) * {"ms": 0.001, "s": 1, "min": 60}[unit]
+
+    def test_equal_robots_share_long_tasks_equally(self):
+        for options, group in (("operations: 300Gf", ""), ("operations: 3000Gf, crossing: 0s", ""),
+                               ("operations: 3Gf", "host_speed: 10Mf,")):
+            with self.subTest(options):
+                result = self.fleet(f"{options}, cost_least: 10, cost_most: 10", group=group)
+                self.assertEqual(([3, 3, 3, 3], []), (self.shares(result), result["warnings"]))
+
+    def test_equal_robots_share_a_burst_of_long_tasks(self):
+        result = self.fleet("operations: 300Gf, cost_least: 10, cost_most: 10, heartbeat: 10s", tasks="0",
+                            group="workload: { requests: 3, every: 1s },")
+        self.assertEqual([3, 3, 3, 3], self.shares(result))
+
+    def test_the_vehicle_among_the_orders_takes_them_all(self):
+        orders = json.dumps([{"x": 100 + x, "y": y} for x, y in ((1, 1), (2, 3), (-2, 2), (-3, -2), (3, -3))])
+        options = "crossing: 1min, operations: 300Gf, members: [{ x: 0, y: 0 }, { x: 100, y: 0 }]"
+        self.assertEqual([0, 5], self.shares(self.fleet(options, 2, tasks=orders)))
+
+    def test_the_default_stays_for_short_tasks_and_then_grows_without_a_step(self):
+        defaults = []
+        for work in (1, 60, 70, 80, 90, 100):
+            self.fleet(f"operations: {work}Gf")
+            defaults.append(self.half_life_s())
+        self.assertEqual([10, 10], defaults[:2])
+        self.assertTrue(all(1 < longer / shorter <= 1.25 for shorter, longer in itertools.pairwise(defaults[1:])), defaults)
+
+    def test_a_short_stated_value_gets_a_warning_whose_advice_helps(self):
+        options = "operations: 300Gf, cost_least: 10, cost_most: 10, half_life: "
+        result = self.fleet(options + "10s")
+        self.assertEqual([9, 1, 1, 1], self.shares(result))
+
+        (warning,) = result["warnings"]
+        result = self.fleet(options + re.search(r"half_life` is 10s.* at least (\w+)", warning)[1])
+        self.assertEqual(([3, 3, 3, 3], []), (self.shares(result), result["warnings"]))
+
+    def test_bundles_that_stay_small_need_no_long_half_life(self):
+        self.assertEqual([], self.fleet("operations: 300Gf, half_life: 10s", count=12)["warnings"])
 
 
 class Overlays(AuctionTest):

@@ -5,6 +5,7 @@
 #include "core/estimates/protocol_growth.hpp"
 #include "core/overlay.hpp"
 #include "protocols/auction/cbba/graph.hpp"
+#include "protocols/auction/cbba/horizon.hpp"
 #include "protocols/auction/cbba/witnesses.hpp"
 #include "words/auction/bundle_stream.hpp"
 #include "words/auction/messages.hpp"
@@ -76,7 +77,8 @@ const ParamTable& CbbaOptions::params() {
                "travel time per unit of distance; random homes and tasks lie in the unit square")
           .only_if("travel is not none")
           .add("half_life", &Options::half_life,
-               "a task that is reached this much later is worth half; the work of earlier tasks delays it too",
+               "a task that is reached this much later is worth half; the work of earlier tasks delays it too. By "
+               "default longer if a winning bid could otherwise round to 0",
                {.least = Duration(1)})
           .only_if("travel is not none")
           .add("speed", &Options::speed,
@@ -142,6 +144,7 @@ void CbbaOptions::derive(CbbaOptions& options, const Deployment& deployment, Der
                         needed == busy ? "sending and processing the tables of one round takes that long"
                                        : "an agent waits at most 100 rounds for a table");
   if (options.continuous(deployment)) derive_failure_detection(options, deployment, derivation);
+  derive_half_life(options, deployment, derivation);
   if (options.tasks.count == 0 && deployment.estimate.of(group).requests == 0)
     derivation.warn("tasks", "is 0 and the group has no `workload`, so there is nothing to allocate");
   warn_of_overlay(deployment, derivation);
