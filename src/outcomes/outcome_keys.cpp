@@ -80,8 +80,8 @@ std::vector<ResultKeys> auction_result_keys() {
        "awards winner score~ payment reason risk risk_factors{failure% quality_shortfall~ performance_shortfall~} "
        "work[]{bidder from_ns begun_ns to_ns executed} status paid closed_at_ns why able}}",
        "each task of an auction"},
-      {"auctions[]{bids[]{task bidder price risk score~ infeasible assessment{contracts quality_calibration "
-       "performance_calibration reliability% failure% risk} measured" +
+      {"auctions[]{bids[]{task bidder price promised_quality promised_performance risk score~ infeasible "
+       "assessment{contracts quality_calibration performance_calibration reliability% failure% risk} measured" +
            criteria + " scores" + criteria + "}}",
        "each bid of an auction"},
       {"definitions{NAME$}", "how these figures are counted"},

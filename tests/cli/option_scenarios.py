@@ -499,6 +499,7 @@ VALUES = {
     "costs": [["1 2 3 4 5", "2 3 4 5 6", "3 4 5 6 7", "4 5 6 7 8"]],
     "qualities": [["0.9 0.3", "0.3 0.9", "0.5 0.5", "0.6 0.6"]],
     "auctioneer.records": ["per_task"],
+    "auctioneer.tasks.criteria": [{"quality": 1}],
     "scheduler": ["least_loaded"],
     "orders": [["none"]],
     "roles.demand": [[101]],

@@ -26,6 +26,8 @@ BidScored ScoredBids::record(const Row& row) const {
   bid.risk = row.risk;
   bid.score = row.score;
   bid.tie = row.tie;
+  if (row.promised_quality != kNotPromised) bid.promised_quality = row.promised_quality;
+  if (row.promised_performance != kNotPromised) bid.promised_performance = row.promised_performance;
   return bid;
 }
 
@@ -75,6 +77,8 @@ void ScoredBidLog::on_scored(const Event& event, const BidScored& bid) {
                         .risk = bid.risk,
                         .score = bid.score,
                         .tie = bid.tie,
+                        .promised_quality = bid.promised_quality.value_or(ScoredBids::kNotPromised),
+                        .promised_performance = bid.promised_performance.value_or(ScoredBids::kNotPromised),
                         .scored_in = event,
                         .bidder = bid.bidder,
                         .reason = static_cast<std::uint32_t>(bid.infeasible.empty() ? 0 : table.reasons.size()),

@@ -21,10 +21,14 @@ enum class Auctioneers : std::uint8_t { all, truthful };
 /// The bids that were scored in one auction, in the order of their events.
 class ScoredBids {
  public:
+  static constexpr Millionths kNotPromised = INT64_MIN;
+
   struct Row {
     std::uint64_t task = 0;
     Millionths price = 0, risk = 0, score = 0;
     std::uint64_t tie = 0;
+    /// Each is kNotPromised if the bid leaves it out.
+    Millionths promised_quality = kNotPromised, promised_performance = kNotPromised;
     EventPlace scored_in;
     AgentId bidder = kNobody;
     std::uint32_t reason = 0;  ///< The position of an infeasible bid's reason, from 1.

@@ -121,6 +121,59 @@ void set_derived_bound(const CriterionOptions& options, Millionths most, Criteri
   if (!options.ideal && options.better == Better::higher) criterion.ideal = most;
 }
 
+std::string_view measure_name(const CriterionOptions& criterion) {
+  return criterion.of == Measure::custom ? std::string_view(criterion.of.custom.name) : name(criterion.of.measure);
+}
+
+bool has_criterion(const std::vector<CriterionOptions>& criteria, std::string_view measure) {
+  return std::ranges::any_of(criteria, [&](const CriterionOptions& each) { return measure_name(each) == measure; });
+}
+
+/// Returns the auctioneer's criteria with the task's weights, followed by the measures that only the task names. Under
+/// a quasi-linear rule, the task replaces the worths instead. Returns nothing if the task's `criteria` do not apply.
+std::optional<std::vector<CriterionOptions>> own_criteria(const AuctioneerOptions& options, const TaskCriteria& task) {
+  if (task.entries.empty() || !options.make_mechanism()->by_score()) return std::nullopt;
+  const bool in_money = make_by_name<ScoringCatalog>(options.scoring.published())->quasi_linear();
+  if (!(in_money ? task.has_worths() : task.has_weights())) return std::nullopt;
+
+  const auto stated = [&](std::string_view measure) -> std::optional<Factor> {
+    const TaskCriterion* entry = task.find(measure);
+    if (!entry) return std::nullopt;
+    return in_money ? entry->worth : entry->weight;
+  };
+
+  std::vector<CriterionOptions> criteria = options.criteria;
+  for (const auto& [measure, key] : Choices<Measure>::kNames)
+    if (stated(key) && !has_criterion(criteria, key)) criteria.push_back(criterion_defaults(measure));
+
+  for (CriterionOptions& each : criteria) {
+    Factor& replaced = in_money ? each.worth : each.weight;
+    replaced = stated(measure_name(each)).value_or(Factor());
+  }
+  return criteria;
+}
+
+AuctionTerms terms_with_criteria(const AuctioneerOptions& options, const std::vector<CriterionOptions>& criteria) {
+  AuctionTerms terms{.mechanism = options.mechanism.published(),
+                     .scoring = options.scoring.published(),
+                     .criteria = {},
+                     .risk_aversion = millionths(options.risk_aversion),
+                     .epsilon = millionths(options.epsilon),
+                     .must_buy = options.must_buy};
+
+  Factor highest;
+  for (const TaskOptions& task : options.tasks) highest = std::max(highest, task.reserve);
+  for (const CriterionOptions& each : criteria) {
+    Criterion& criterion = terms.criteria.emplace_back(each.criterion());
+    if (each.of == Measure::cost) criterion.most = std::max(criterion.most, millionths(highest));
+    if (each.scaled_to_tasks)
+      set_derived_bound(each, each.of == Measure::cost ? criterion.most : millionths(Factor{Factor::kMost}), criterion);
+  }
+
+  normalise_weights(terms.criteria);
+  return terms;
+}
+
 Value written_usual_criteria() {
   Value cost = Value::map(), all = Value::map();
   cost.set("weight", Value::scalar("0.4"));
@@ -161,8 +214,7 @@ std::optional<std::vector<CriterionOptions>> ParamType<std::vector<CriterionOpti
     CriterionOptions::params().read(item, &options, diagnostics);
     options.scaled_to_tasks = options.scaled_to_tasks && !item.find("most");
     options.prefers_one_second = value.is_list() && prefers_one_second(options, item);
-    if (options.of == Measure::custom && of && !item.find("most"))
-      options.most = default_most(options.of.custom);
+    if (options.of == Measure::custom && of && !item.find("most")) options.most = default_most(options.of.custom);
   }
   return criteria;
 }
@@ -259,6 +311,10 @@ const ParamTable& TaskOptions::params() {
           .add("result", &TaskOptions::result, "data that the winner sends back")
           .add("reserve", &TaskOptions::reserve, "the maximum payment")
           .add("quality_least", &TaskOptions::quality_least, "minimum quality that a bid must promise")
+          .add("criteria", &TaskOptions::criteria,
+               "weights that replace the auctioneer's for this task, such as `{ quality: 1 }`; for quasi_linear its "
+               "worths, such as `{ quality: { worth: 50 } }`")
+          .only_if("the mechanism chooses by score", chooses_by_score)
           .add("within", &TaskOptions::given_within,
                "maximum duration that a bid may promise, without data transfers. By default 10s, or twice the promise "
                "of the slowest bidder if that promise is longer. For a task with `calls` it is the length of the "
@@ -418,6 +474,45 @@ void check_criteria(const AuctioneerOptions& options, const Value& written, Diag
                       "expected weights such as `{ cost: 0.6, quality: 0.4 }`");
 }
 
+/// A custom criterion has no default scale, so a task can name only those that the auctioneer lists.
+void check_task_measures(const AuctioneerOptions& options, const TaskCriteria& task, Diagnostics& diagnostics) {
+  if (task.entries.empty()) return;
+  std::vector<std::string> known = ParamType<Measure>::names();
+  for (const CriterionOptions& each : options.criteria)
+    if (each.of == Measure::custom) known.push_back(each.of.custom.name);
+
+  for (const TaskCriterion& entry : task.entries) {
+    if (std::ranges::count(known, entry.measure) > 0) continue;
+    if (CriterionCatalog::has(entry.measure)) {
+      diagnostics.error(entry.at, fmt::format("the auctioneer has no criterion `{}`", entry.measure),
+                        "add it to the auctioneer's `criteria`, where its weight may be 0");
+    } else {
+      diagnostics.error(entry.at, fmt::format("unknown measure `{}`", entry.measure), suggestion(entry.measure, known));
+    }
+  }
+}
+
+/// An auction publishes one set of weights. Only a user's mechanism both scores bids and sells lots.
+void check_weights_of_lots(const AuctioneerOptions& options, const Value& written, Diagnostics& diagnostics) {
+  const auto has_criteria = [](const TaskOptions& task) { return !task.criteria.entries.empty(); };
+  if (options.lot == 1 || std::ranges::none_of(options.tasks, has_criteria)) return;
+  if (const auto mechanism = options.make_mechanism(); !mechanism->by_score() || !mechanism->many_tasks()) return;
+
+  const auto same_weight = [](const Criterion& one, const Criterion& other) {
+    return one.of == other.of && one.weight == other.weight && one.worth == other.worth;
+  };
+  for (std::uint64_t number = 1; number <= options.tasks.size(); number++) {
+    const bool always_ends_lot = number % options.lot == 0 && options.tasks.size() % options.lot == 0;
+    const TaskOptions &task = options.plan(number), &next = options.plan(number + 1);
+    if (always_ends_lot ||
+        std::ranges::equal(options.terms_of(task).criteria, options.terms_of(next).criteria, same_weight))
+      continue;
+    return diagnostics.error(place(written, "lot"),
+                             fmt::format("`{}` and `{}` share a lot, but their weights differ", task.name, next.name),
+                             "expected `lot: 1`, or equal `criteria` for the tasks of each lot");
+  }
+}
+
 void check_groups(const GroupNames& asked, const Roster& roster, const Value& written, Diagnostics& diagnostics) {
   const Location at = place(written, "bidders");
   if (asked.names.empty()) diagnostics.error(at, "nobody is asked for bids");
@@ -500,7 +595,9 @@ void AuctioneerOptions::check(const AuctioneerOptions& options, const Deployment
   check_groups(options.bidders, deployment.roster, written, diagnostics);
   check_criteria(options, written, diagnostics);
   if (options.tasks.empty()) diagnostics.error(place(written, "tasks"), "there are no tasks");
+  for (const TaskOptions& task : options.tasks) check_task_measures(options, task.criteria, diagnostics);
   check_rules(options, written, diagnostics);
+  check_weights_of_lots(options, written, diagnostics);
   if (!options.tasks.empty()) check_times(options, written, diagnostics);
 }
 
@@ -528,28 +625,22 @@ std::vector<AgentRange> AuctioneerOptions::asked(const Roster& roster) const {
 }
 
 AuctionTerms AuctioneerOptions::terms() const {
-  AuctionTerms terms{.mechanism = mechanism.published(),
-                     .scoring = scoring.published(),
-                     .criteria = {},
-                     .risk_aversion = millionths(risk_aversion),
-                     .epsilon = millionths(epsilon),
-                     .must_buy = must_buy};
-  Factor highest;
-  for (const TaskOptions& task : tasks) highest = std::max(highest, task.reserve);
-  for (const CriterionOptions& each : criteria) {
-    Criterion& criterion = terms.criteria.emplace_back(each.criterion());
-    if (each.of == Measure::cost) criterion.most = std::max(criterion.most, millionths(highest));
-    if (each.scaled_to_tasks)
-      set_derived_bound(each, each.of == Measure::cost ? criterion.most : millionths(Factor{Factor::kMost}), criterion);
-  }
-  normalise_weights(terms.criteria);
-  return terms;
+  return terms_with_criteria(*this, criteria);
+}
+
+AuctionTerms AuctioneerOptions::terms_of(const TaskOptions& task) const {
+  return terms_with_criteria(*this, own_criteria(*this, task.criteria).value_or(criteria));
 }
 
 AuctionTerms AuctioneerOptions::terms_for(AuctionTerms general, const std::vector<AuctionTask>& sold,
                                           bool bids_fit_one_second) const {
-  for (std::size_t i = 0; i < criteria.size(); i++) {
-    const CriterionOptions& each = criteria[i];
+  // The tasks of a lot have equal weights.
+  const auto own = sold.empty() ? std::nullopt : own_criteria(*this, plan(sold.front().number).criteria);
+  if (own) general = terms_with_criteria(*this, *own);
+
+  const std::vector<CriterionOptions>& scored = own ? *own : criteria;
+  for (std::size_t i = 0; i < scored.size(); i++) {
+    const CriterionOptions& each = scored[i];
     if (!each.scaled_to_tasks || each.of != Measure::completion) continue;
     Millionths most = std::max(millionths(each.least) + 1, millionths(each.ideal.value_or(each.least)));
     for (const AuctionTask& task : sold) most = std::max<Millionths>(most, nanoseconds(task.within) / 1000);

@@ -8,6 +8,7 @@
 
 #include "protocols/auction/assessment/history.hpp"
 #include "protocols/auction/own_data.hpp"
+#include "protocols/auction/task_criteria.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/bid_measure.hpp"
 #include "words/auction/rules.hpp"
@@ -104,6 +105,7 @@ struct TaskOptions {
   std::optional<Coordinate> x, y;
   std::optional<Duration> given_within{};  ///< the option `within`
   std::optional<CallPlan> calls{};
+  TaskCriteria criteria{};
   static const ParamTable& params();
   Duration plain_within() const { return given_within.value_or(within); }
 };
@@ -170,7 +172,10 @@ struct AuctioneerOptions {
   std::vector<AgentRange> asked(const Roster& roster) const;
   /// The weights sum to 1. A completion without `most` has no upper bound yet.
   AuctionTerms terms() const;
-  /// `general`, which comes from terms(), with the bound of such a completion for one auction.
+  /// The same with the weights of a task that has its own `criteria`.
+  AuctionTerms terms_of(const TaskOptions& task) const;
+  /// The terms of one auction: `general`, which comes from terms(), with the weights of the sold tasks and with the
+  /// bound of such a completion.
   AuctionTerms terms_for(AuctionTerms general, const std::vector<AuctionTask>& sold,
                          bool bids_fit_one_second = false) const;
   Learning learning() const;

@@ -5,6 +5,7 @@
 #include "core/groups/group_stack.hpp"
 #include "protocols/auction/auction_options.hpp"
 #include "words/auction/task_plan.hpp"
+#include "words/auction/task_terms.hpp"
 
 namespace conclave {
 namespace {
@@ -34,7 +35,18 @@ std::optional<TaskPlan> plan_of_auctioneers(const RunFacts& facts, const Group& 
   return all;
 }
 
-const bool registered = declare_task_plan("auctioneer", &plan_of_auctioneers);
+std::vector<AuctionTerms> terms_of_auctioneers(const RunFacts& facts, const Group& group) {
+  const auto found = stack_options<AuctioneerOptions>(facts.estimate, group.name, group.protocol);
+  const auto has_criteria = [](const TaskOptions& task) { return !task.criteria.entries.empty(); };
+  if (!found || std::ranges::none_of(found->tasks, has_criteria)) return {};
+
+  std::vector<AuctionTerms> cycle;
+  for (const TaskOptions& task : found->tasks) cycle.push_back(found->terms_of(task));
+  return cycle;
+}
+
+const bool registered =
+    declare_task_plan("auctioneer", &plan_of_auctioneers) && declare_task_terms("auctioneer", &terms_of_auctioneers);
 
 }  // namespace
 }  // namespace conclave

@@ -140,6 +140,9 @@ struct BidScored : RecordOf<BidScored> {
   std::uint64_t tie = 0;
   /// The limit that the bid misses, if it is infeasible. It is not encoded.
   BidLimit missed{};
+  /// The bid's own claims, before the auctioneer's correction. They are not encoded.
+  std::optional<Millionths> promised_quality{};
+  std::optional<Millionths> promised_performance{};
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);

@@ -45,6 +45,30 @@ bool differs(const Value& member) {
   });
 }
 
+/// Returns the worth of the quality for a task, which is `usual` unless the task has worths of its own.
+std::string_view quality_worth(const Value& task, std::string_view usual) {
+  const Value* own = task.is_map() ? task.find("criteria") : nullptr;
+  const auto has_worth = [](const Value::Entry& measure) { return !option(measure.value, "worth").empty(); };
+  if (!own || std::ranges::none_of(own->entries, has_worth)) return usual;
+
+  const Value* quality = own->find("quality");
+  const std::string_view worth = quality ? option(*quality, "worth") : std::string_view();
+  return worth.empty() ? "0" : worth;
+}
+
+/// Returns true if the quality of every task has a worth that grows with its root, so that bidders choose it.
+bool is_quality_chosen(const Value& auctioneer) {
+  const Value* criteria = auctioneer.find("criteria");
+  const Value* tasks = auctioneer.find("tasks");
+  if (!criteria || !tasks) return false;
+
+  return std::ranges::any_of(criteria->items, [&](const Value& criterion) {
+    const auto is_worthless = [&](const Value& task) { return quality_worth(task, option(criterion, "worth")) == "0"; };
+    return option(criterion, "of") == "quality" && option(criterion, "curve") == "root" &&
+           std::ranges::none_of(tasks->items, is_worthless);
+  });
+}
+
 /// Why nobody knows what pays best for these bidders under these rules; empty if that is known. Of score auctions it is
 /// only where bidders choose their quality and its worth grows with the root (Che 1993).
 std::string why_no_equilibrium(const Value& auctioneer, const Value& bidder) {
@@ -59,13 +83,9 @@ std::string why_no_equilibrium(const Value& auctioneer, const Value& bidder) {
       members && std::any_of(members->items.begin(), members->items.end(), differs))
     return "members whose costs are not drawn alike";
   if (mechanism != "first_score") return {};
-  const Value* criteria = auctioneer.find("criteria");
-  const bool chosen =
-      criteria && std::any_of(criteria->items.begin(), criteria->items.end(), [](const Value& criterion) {
-        return option(criterion, "of") == "quality" && option(criterion, "curve") == "root" &&
-               option(criterion, "worth") != "0";
-      });
-  return chosen ? "" : "`first_score` without a quality whose worth grows with its root (`curve: root`)";
+  return is_quality_chosen(auctioneer)
+             ? ""
+             : "`first_score` without a quality whose worth grows with its root (`curve: root`)";
 }
 
 /// Returns no titles if the table is not given, or has no header.

@@ -84,6 +84,9 @@ void QualityBounds::observe(const Event& event) {
   if (event.record->as<BidderAbility>()) abilities_.try_emplace(event.agent, event.record);
   const auto* call = event.record->as<AuctionOpened>();
   if (!call) return;
+
+  // With `criteria` of their own, only some tasks may have a criterion `quality`.
+  if (std::ranges::count(call->terms.criteria, Measure::quality, &Criterion::of) == 0) return;
   Market& market = by_auctioneer_[event.agent];
   if (!market.first_call) market.first_call = event.record;
   for (const AuctionTask& task : call->tasks) market.tasks.add(task);

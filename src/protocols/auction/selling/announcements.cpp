@@ -87,6 +87,8 @@ void announce_moving_measures(std::uint64_t auction, Evaluated& bid, Outbox& out
   event.score = bid.score;
   event.tie = bid.tie;
   event.missed = bid.missed;
+  event.promised_quality = bid.offer.quality;
+  event.promised_performance = bid.offer.performance;
   out.emit(std::move(event));
 }
 

@@ -25,6 +25,12 @@ constexpr MessageEstimate kTypicalCall{.bytes = 600};
 MessageEstimate call_size(const AuctioneerOptions& options) {
   CallForBids call;
   call.terms = options.terms();
+  for (const TaskOptions& task : options.tasks) {
+    if (task.criteria.entries.empty()) continue;
+    AuctionTerms own = options.terms_of(task);
+    if (own.criteria.size() > call.terms.criteria.size()) call.terms = std::move(own);
+  }
+
   for (std::uint32_t i = 1; i <= options.lot; i++) call.tasks.push_back(options.task(i, Stream()));
   return {.bytes = call.encode().wire_bytes()};
 }
