@@ -16,6 +16,11 @@
 // as replies.
 //
 // With `travel`, a route begins where and when the agent expects to have finished the tasks that it holds or claims.
+//
+// Claims cost each allocation another round trip across the graph, and a crash delays all allocations until `silence`
+// has passed. The alternatives are worse. A complete run of the static algorithm for each batch of tasks needs
+// agreement on the batches. Resetting all bundles for each new task gives better plans, but takes tasks from agents
+// that are on their way. The static agent remains, so that the paper's algorithm can still be measured under loss.
 
 #include <algorithm>
 #include <optional>

@@ -11,7 +11,11 @@
 //   all bidders were busy                          the first task, later
 //
 // A turn has twice as many calls as the previous one if all of those found bidders to spare, and otherwise as many as
-// were awarded.
+// were awarded. Calling one task at a time would keep the exact order, but limit a backlog to one task per bid window.
+//
+// Bidders do not announce that they have room, because the contract net has no such message. About one call per task
+// therefore finds only busy bidders. Without a common queue, tasks would call on their own timers. They would then be
+// served in random order, and cost calls in proportion to their number. Different auctioneers share no order.
 #pragma once
 
 #include <cstddef>
