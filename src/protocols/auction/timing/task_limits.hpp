@@ -1,4 +1,7 @@
 // The default of a task's `within`, which follows its operations and the slowest bidder, and the time for its data.
+//
+// That default should exclude no bidder. Shared hosts and speed profiles make bidders slower than estimated, so the
+// auctioneer relaxes the limit if every bid exceeds it, and calls again.
 #pragma once
 
 #include <cstdint>
