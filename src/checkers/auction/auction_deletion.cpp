@@ -113,7 +113,8 @@ const bool registered = CheckerCatalog::add<AuctionDeletion>(
     {.name = "auction_deletion",
      .family = "auction",
      .summary = "no losing bid decides who wins",
-     .about = "A case is an auction that is repeated without one losing bid.",
+     .about = "A case is an auction that is repeated without one losing bid. It samples up to 64 losing bidders of "
+              "each auction.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

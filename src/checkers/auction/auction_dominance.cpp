@@ -223,7 +223,9 @@ const bool registered = CheckerCatalog::add<AuctionDominance>(
     {.name = "auction_dominance",
      .family = "auction",
      .summary = "truthfulness: no other price earns a bidder more than its true cost",
-     .about = "A case is another price that is tried for a bid.",
+     .about = "A case is another price that is tried for a bid. It probes up to 32 bids of each auction against their "
+              "16 best rivals. Without `exhaustive`, it assumes that allocation and payment in a large lot are "
+              "monotone in the price.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -129,7 +129,8 @@ const bool registered = CheckerCatalog::add<AuctionEpsilon>(
     {.name = "auction_epsilon",
      .family = "auction",
      .summary = "at the final prices no bidder could gain more than epsilon with another task",
-     .about = "A case is an honest bidder at the final prices of an auction.",
+     .about = "A case is an honest bidder at the final prices of an auction. It leaves out the rejected offers, and "
+              "the other tasks of a bidder that misses a criterion other than quality and performance.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -171,7 +171,8 @@ const bool registered = CheckerCatalog::add<AuctionOptimum>(
     {.name = "auction_optimum",
      .family = "auction",
      .summary = "assignments of several tasks are as near to the best as their mechanism claims; VCG payments",
-     .about = "A case is an assignment by `vcg` or `bertsekas`.",
+     .about = "A case is an assignment by `vcg` or `bertsekas` of up to 12 tasks. In `bertsekas`, it leaves out the "
+              "same offers as `auction_epsilon`.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

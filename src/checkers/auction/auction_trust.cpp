@@ -282,9 +282,9 @@ class AuctionTrust final : public Checker, public TimeDemand {
     }
     if (undecided > 0)
       advisories_.warn("unjudged_cases",
-           fmt::format("the run ended too early to judge {} that a Byzantine auctioneer had not sent",
-                       counted(undecided, "payment")),
-           {{"cases", undecided}});
+                       fmt::format("the run ended too early to judge {} that a Byzantine auctioneer had not sent",
+                                   counted(undecided, "payment")),
+                       {{"cases", undecided}});
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
       for (const auto& [auctioneer, harm] : harms_) verdict.detail += "; in all, " + text_of(auctioneer, harm);
@@ -499,11 +499,11 @@ class AuctionTrust final : public Checker, public TimeDemand {
   Advisories advisories_;
   OpenAuctions open_;
   std::map<AuctionName, std::set<AgentId>> declined_;
-  std::set<std::pair<Time, AuctionName>> ended_;                        ///< of truthful auctioneers, by deadline
-  std::set<AuctionName> closed_;                                        ///< auctions of which a task has ended
+  std::set<std::pair<Time, AuctionName>> ended_;                          ///< of truthful auctioneers, by deadline
+  std::set<AuctionName> closed_;                                          ///< auctions of which a task has ended
   std::map<std::tuple<AgentId, std::uint64_t, AgentId>, Prices> placed_;  ///< of truthful bidders
-  std::map<std::pair<AgentId, std::uint64_t>, AuctionName> under_way_;  ///< by sender and its number for the message
-  std::map<AuctionName, std::map<AgentId, Arrival>> arrived_;           ///< the first bid of each truthful bidder
+  std::map<std::pair<AgentId, std::uint64_t>, AuctionName> under_way_;    ///< by sender and its number for the message
+  std::map<AuctionName, std::map<AgentId, Arrival>> arrived_;             ///< the first bid of each truthful bidder
   std::map<AgentId, std::pair<AgentId, AuctionName>> in_process_;  ///< by auctioneer, if its last message was a new bid
   std::map<AuctionName, Time> early_ends_;                         ///< of the bidding
   std::map<AgentId, Harm> harms_;                                  ///< by auctioneer
@@ -517,7 +517,12 @@ const bool registered = CheckerCatalog::add<AuctionTrust>(
     {.name = "auction_trust",
      .family = "auction",
      .summary = "every timely bid is considered and paid by the rule; also checks Byzantine auctioneers",
-     .about = "A case is a sealed bid that has reached its auctioneer.",
+     .about = "A case is a sealed bid that has reached its auctioneer. The award and the payment that a Byzantine "
+              "auctioneer sends to an honest bidder must agree with each other and with its events. An unsent payment "
+              "fails if a Byzantine behaviour has dropped it, but not if a built-in fault only delays or loses it. If "
+              "a layer or your own behaviour may hold it, it fails once it is 1 s old at the end, and otherwise gives "
+              "a warning. A derived end waits one bound for your behaviour. If a C++ behaviour records no fault and "
+              "the stack has layers, the drop shows only once a later award to that bidder has been sent.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

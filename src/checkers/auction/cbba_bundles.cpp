@@ -212,7 +212,11 @@ const bool registered = CheckerCatalog::add<CbbaBundles>(
     {.name = "cbba_bundles",
      .family = "auction",
      .summary = "no task taken twice or forgotten, a promised share of the optimum, within N D rounds",
-     .about = "A case is a group in which an agent has agreed on a bundle, or which was offered a task.",
+     .about = "A case is a group in which an agent has agreed on a bundle, or which was offered a task. With a "
+              "workload or `reallocate`, the bounds on rounds and worth do not apply. It then fails if two agents win "
+              "the same attempt at a task. Without `quorum`, that is allowed if the first winner was down in between, "
+              "because its claim may have reached nobody. It also fails if an idle agent wants a free task for longer "
+              "than 3 times `silence` plus 16 quiet periods after the last fault.",
      .traits = {.checker = {.property = PropertyKind::safety},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::group}}});
