@@ -55,11 +55,13 @@ const ParamTable& BidderOptions::params() {
   static const auto table =
       Params<BidderOptions>()
           .add("capacity", &BidderOptions::capacity, "auctions and contracts that it serves at once", {.least = 1})
-          .add("cost_least", &BidderOptions::cost_least, "minimum of its cost, which is sampled for each task")
+          .add("cost_least", &BidderOptions::cost_least,
+               "minimum of its cost, which is sampled uniformly for each task")
           .only_if("costs is not given and caller is not given")
           .add("cost_most", &BidderOptions::cost_most, "maximum of its cost")
           .only_if("costs is not given and caller is not given")
-          .add("quality_least", &BidderOptions::quality_least, "minimum of its quality, which is sampled once")
+          .add("quality_least", &BidderOptions::quality_least,
+               "minimum of its quality, which is sampled uniformly, once")
           .only_if("qualities is not given and caller is not given")
           .add("quality_most", &BidderOptions::quality_most, "maximum of its quality")
           .only_if("qualities is not given and caller is not given")
