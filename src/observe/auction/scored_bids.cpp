@@ -50,6 +50,7 @@ void ScoredBidLog::on_opened(const Name& auction, std::uint32_t asked) {
     std::erase_if(tables_, [](const auto& entry) { return entry.second.expired(); });
     sweep_at_ = 2 * tables_.size();
   }
+
   std::weak_ptr<Table>& table = tables_[auction];
   recent_name_ = auction;
   recent_ = table.lock();
@@ -64,6 +65,7 @@ void ScoredBidLog::on_scored(const Event& event, const BidScored& bid) {
     recent_ = found == tables_.end() ? nullptr : found->second.lock();
   }
   if (!recent_) return;
+
   Table& table = *recent_;
   const std::size_t width = bid.measured.size() + bid.parts.size();
   CONCLAVE_ASSERT(table.numbers.size() + width <= UINT32_MAX);
@@ -71,6 +73,7 @@ void ScoredBidLog::on_scored(const Event& event, const BidScored& bid) {
     table.rows.reserve(table.expected_rows);
     table.numbers.reserve(table.expected_rows * width);
   }
+
   if (!bid.infeasible.empty()) table.reasons.push_back(bid.infeasible);
   table.rows.push_back({.task = bid.task,
                         .price = bid.price,

@@ -15,7 +15,7 @@
 
 namespace conclave {
 
-/// Whose events a reader takes. A truthful auctioneer can become Byzantine in the middle of an auction.
+/// The auctioneers whose events a reader takes. A truthful one can become Byzantine in the middle of an auction.
 enum class Auctioneers : std::uint8_t { all, truthful };
 
 /// The bids that were scored in one auction, in the order of their events.
@@ -103,7 +103,7 @@ class ScoredBidReader {
       held_.try_emplace({event.agent, opened->auction}, log_->follow({event.agent, opened->auction}));
   }
 
-  /// Empty if the auction was never opened, or is forgotten.
+  /// Returns no bids if the auction was never opened, or is forgotten.
   ScoredBids of(const Name& auction) const {
     const auto found = held_.find(auction);
     return found == held_.end() ? ScoredBids() : found->second;

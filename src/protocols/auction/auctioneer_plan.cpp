@@ -1,4 +1,4 @@
-// The tasks that the options of an auctioneer describe, for observers.
+// Describes the tasks in an auctioneer's options for observers.
 
 #include <algorithm>
 
@@ -13,6 +13,7 @@ namespace {
 std::optional<TaskPlan> plan_of_auctioneers(const RunFacts& facts, const Group& group) {
   const auto found = stack_options<AuctioneerOptions>(facts.estimate, group.name, group.protocol);
   if (!found) return std::nullopt;
+
   const auto waits = [first = found->plan(1).earliest](const TaskOptions& plan) {
     return plan.due || plan.earliest != first;
   };
@@ -23,8 +24,10 @@ std::optional<TaskPlan> plan_of_auctioneers(const RunFacts& facts, const Group& 
     if (plan.calls) task.calls.emplace();
     return task;
   };
+
   const bool sold_at_once = found->busy_wait == Duration::zero() && std::ranges::none_of(found->tasks, waits);
   TaskPlan all{found->terms(), found->asked(facts.roster.whole()), sold_at_once ? found->lot : 1, describe};
+
   const AgentsEstimate link = facts.estimate.of(group.agents);
   for (const TaskOptions& plan : found->tasks) {
     const Duration start = plan.earliest + link.transmission(plan.input.bytes);

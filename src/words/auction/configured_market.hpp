@@ -11,8 +11,8 @@
 
 namespace conclave {
 
-/// Returns an option of the group's auctioneer, also of one inside the layer `auctioned`. Null if it has no such
-/// option.
+/// Returns an option of the group's auctioneer, also of one inside the layer `auctioned`. Returns null if it has no
+/// such option.
 inline const Value* auctioneer_option(const NetworkEstimate& estimate, const Group& group, std::string_view key) {
   const Value* options = version_options(estimate, group.name, "auctioneer");
   if (const Value* layer = version_options(estimate, group.name, "auctioned"))

@@ -38,7 +38,7 @@ bool asks(const Value& auctioneer, std::string_view group) {
                                                        [&](const Value& each) { return each.text == group; }));
 }
 
-/// Whether a member has costs of its own, or a way to its tasks.
+/// Returns true if a member has its own costs, or a place from which it travels to its tasks.
 bool differs(const Value& member) {
   return std::any_of(member.entries.begin(), member.entries.end(), [](const Value::Entry& each) {
     return each.value.kind != Value::Kind::null && is_one_of({"cost", "cost_least", "cost_most", "x", "y"}, each.key);
@@ -69,11 +69,13 @@ bool is_quality_chosen(const Value& auctioneer) {
   });
 }
 
-/// Why nobody knows what pays best for these bidders under these rules; empty if that is known. Of score auctions it is
-/// only where bidders choose their quality and its worth grows with the root (Che 1993).
+/// Returns the reason why no equilibrium is known for these bidders under these rules, or an empty text if one is
+/// known. For `first_score`, that requires bidders that choose a quality whose worth grows with its root (Che 1993).
 std::string why_no_equilibrium(const Value& auctioneer, const Value& bidder) {
   const std::string_view mechanism = original_in(auctioneer, "mechanism");
-  if (is_one_of({"second_price", "second_score", "vcg"}, mechanism)) return {};  // it is to be honest
+  // Asking for the true cost is the equilibrium.
+  if (is_one_of({"second_price", "second_score", "vcg"}, mechanism)) return {};
+
   if (const Value* asked = auctioneer.find("bidders"); asked && asked->is_list())
     return "bidders of several groups, which differ";
   if (const Value* costs = bidder.find("costs"); costs && !costs->items.empty())
@@ -82,6 +84,7 @@ std::string why_no_equilibrium(const Value& auctioneer, const Value& bidder) {
   if (const Value* members = bidder.find("members");
       members && std::any_of(members->items.begin(), members->items.end(), differs))
     return "members whose costs are not drawn alike";
+
   if (mechanism != "first_score") return {};
   return is_quality_chosen(auctioneer)
              ? ""
@@ -143,6 +146,7 @@ void check_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bid
   const std::vector<std::string> columns = column_titles(bidders, key);
   const Value* tasks = auctioneer.options.find("tasks");
   if (!tasks || columns.empty()) return;
+
   const CostColumnIndex column_index(columns);
   for (const Value& task : tasks->items) {
     if (diagnostics.count() >= kDiagnosticsMax) return;
@@ -165,10 +169,12 @@ void check_quality_positions(const ConfiguredGroup& auctioneer, const Configured
   const Value* table = bidders.options.find("qualities");
   const Value* tasks = auctioneer.options.find("tasks");
   if (!table || !tasks || table->items.empty() || table->items[0].is_list()) return;
+
   const std::uint64_t columns = column_count(*table);
   const std::uint64_t lot = std::stoull(std::string(option(auctioneer.options, "lot")));
   const std::uint64_t two_passes = 2 * tasks->items.size();  // If the second pass agrees with the first, all do.
   const std::uint64_t sold = std::min(two_passes, auctioneer.requests.value_or(two_passes)) * lot;
+
   std::map<std::string_view, std::uint64_t> first_columns;
   for (std::uint64_t i = 0; i < std::min(sold, two_passes); i++) {
     const std::string_view name = option(tasks->items[i % tasks->items.size()], "name");
@@ -214,14 +220,15 @@ std::optional<std::string> skipped_quality_title(const ConfiguredGroup& bidders,
   return std::nullopt;
 }
 
-/// A first column of row labels under an unknown title is read as values, which leaves a column over. Empty if the
-/// columns are used by name, or all of them are used.
+/// A first column of row labels under an unknown title is read as values, which leaves a column over. Returns the
+/// warning about that, or an empty text if the columns are used by name or all of them are used.
 std::string unused_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, std::string_view key) {
   const Value* table = bidders.options.find(key);
   const Value* tasks = auctioneer.options.find("tasks");
   if (!table || !tasks || table->items.empty() || !auctioneer.requests) return {};
   const auto named = [](const Value& task) { return option(task, "name") != "task"; };
   if (table->items[0].is_list() && std::any_of(tasks->items.begin(), tasks->items.end(), named)) return {};
+
   const std::uint64_t columns = column_count(*table);
   const std::uint64_t used =
       std::min(columns, *auctioneer.requests) * std::stoull(std::string(option(auctioneer.options, "lot")));
@@ -248,6 +255,7 @@ void check_equilibrium(const ConfiguredGroup& auctioneer, const ConfiguredGroup&
     diagnostics.error(bidders.place_of("strategy"),
                       fmt::format("no equilibrium is known for the rules of `{}`: {}", auctioneer.name, why),
                       "expected `strategy: truthful`");
+
   const std::string_view mechanism = original_in(auctioneer.options, "mechanism");
   if (is_one_of({"contract_net", "confirmed_contract_net", "bertsekas"}, mechanism))
     diagnostics.warn(
@@ -261,6 +269,7 @@ void check_strategy(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bi
   const auto chosen = ParamType<NameIn<MechanismCatalog>>::read(*auctioneer.options.find("mechanism"), diagnostics);
   if (!chosen) return;
   const auto mechanism = make_by_name<MechanismCatalog>(chosen->published());
+
   const std::string_view strategy = original_in(bidders.options, "strategy");
   if (strategy == "best_response") {
     const bool fits = !mechanism->by_score() && !mechanism->in_rounds() && option(auctioneer.options, "lot") == "1";

@@ -40,11 +40,13 @@ class CalledColumns {
 std::vector<Millionths> CalledColumns::qualities(const BidderAbility& ability) const {
   if (names_.empty()) return {};
   if (!ability.by_task) return {ability.quality};
+
   const KnownQualities& table = *ability.by_task;
   std::vector<Millionths> found;
   const auto take = [&](std::size_t column) {
     if (const std::optional<Millionths>& quality = table.qualities[column]) found.push_back(*quality);
   };
+
   if (table.tasks.empty() || names_.contains(kUnnamedTask)) {
     const std::uint64_t columns = std::max(table.qualities.size(), ability.known.tasks.size());
     AuctionTask unnamed;
@@ -52,6 +54,7 @@ std::vector<Millionths> CalledColumns::qualities(const BidderAbility& ability) c
     for (unnamed.number = 1; unnamed.number <= std::min(columns, last_number_); unnamed.number++)
       if (const std::optional<Millionths> quality = ability.quality_at(unnamed)) found.push_back(*quality);
   }
+
   for (const std::string& name : names_)
     if (const std::optional<std::size_t> column = table.task_index.find(table.tasks, name)) take(*column);
   return found;
@@ -87,6 +90,7 @@ void QualityBounds::observe(const Event& event) {
 
   // With `criteria` of their own, only some tasks may have a criterion `quality`.
   if (std::ranges::count(call->terms.criteria, Measure::quality, &Criterion::of) == 0) return;
+
   Market& market = by_auctioneer_[event.agent];
   if (!market.first_call) market.first_call = event.record;
   for (const AuctionTask& task : call->tasks) market.tasks.add(task);
@@ -96,16 +100,19 @@ QualityBounds::Excluded QualityBounds::excluded(const Market& market, const Crit
   const AuctionOpened& call = *market.first_call->as<AuctionOpened>();
   const auto is_beyond = [above](Millionths value, Millionths limit) { return above ? value > limit : value < limit; };
   const Millionths bound = above ? criterion.most : criterion.least;
+
   Excluded found{.quality = bound};
   for (const AskedBidders& asked : call.bidders)
     for (const AgentId bidder : AgentRange{asked.first, asked.count}) {
       const auto known = abilities_.find(bidder);
       if (known == abilities_.end()) continue;
+
       Millionths extreme = bound;
       for (const Millionths quality : market.tasks.qualities(*known->second->as<BidderAbility>()))
         if (is_beyond(quality, extreme)) extreme = quality;
       // Under some rules a bidder chooses a quality within the range.
       if (extreme == bound || !is_beyond(best_done(call.terms, kOne, extreme).quality, bound)) continue;
+
       found.bidders++;
       if (is_beyond(extreme, found.quality)) found = {found.bidders, bidder, extreme};
     }
@@ -119,6 +126,7 @@ Advisories QualityBounds::advisories(const RunFacts& facts) const {
     const std::string& group = facts.roster.group_of(auctioneer).name;
     by_group.try_emplace(group, Market{market.first_call}).first->second.tasks.merge(market.tasks);
   }
+
   const auto exactly = [](Millionths value) { return fmt::format("{}", units(value)); };
   Advisories found;
   for (const auto& [group, market] : by_group)

@@ -24,9 +24,11 @@ MessageEstimate table_size(const CbbaOptions& options, const Deployment& deploym
       table.receipts = BundleWitnesses(group.count, 0).receipts();
     return {.bytes = table.encode().wire_bytes()};
   }
+
   const std::uint64_t arriving =
       std::min(deployment.estimate.of(group).requests, 2 * std::uint64_t{options.capacity} * group.count);
   const std::size_t tasks = std::min<std::uint64_t>(options.tasks.count + arriving, kBundleTasksMax);
+
   BundleBoard board;
   board.tasks.resize(tasks), board.bids.resize(tasks), board.winners.resize(tasks), board.claims.resize(tasks);
   board.heard.resize(group.count), board.issued.resize(group.count);
@@ -43,6 +45,7 @@ void warn_of_overlay(const Deployment& deployment, Derivation& derivation) {
 void derive_failure_detection(CbbaOptions& options, const Deployment& deployment, Derivation& derivation) {
   const AgentRange group = deployment.group.agents;
   derivation.at_least("heartbeat", options.heartbeat, repeated(options.round, 10));
+
   const Duration beat = std::max(options.heartbeat, options.round);
   const Duration crossing =
       repeated(beat + options.board_delay(deployment), estimated_graph(options.neighbours, deployment).diameter);
@@ -122,9 +125,11 @@ void CbbaOptions::check(const CbbaOptions& options, const Deployment& deployment
   if (options.cost_least > options.cost_most)
     diagnostics.error(at ? at->at : written.at, fmt::format("cost_least is {}, above cost_most, {}",
                                                             text(options.cost_least), text(options.cost_most)));
+
   check_one_each(options.members.size(), "members", deployment, written, diagnostics);
   check_costs(options.costs, deployment, written, diagnostics);
   for (const BundleTask& task : options.tasks.list) check_column(options.costs, task.name, written, diagnostics);
+
   const auto placed = [](const auto& each) { return each.x || each.y; };
   if (options.travel == Travel::none && (std::any_of(options.members.begin(), options.members.end(), placed) ||
                                          std::any_of(options.tasks.list.begin(), options.tasks.list.end(), placed)))
@@ -143,8 +148,10 @@ void CbbaOptions::derive(CbbaOptions& options, const Deployment& deployment, Der
     derivation.at_least("round", options.round, std::max(2 * busy, path.worst / 4), needed,
                         needed == busy ? "sending and processing the tables of one round takes that long"
                                        : "an agent waits at most 100 rounds for a table");
+
   if (options.continuous(deployment)) derive_failure_detection(options, deployment, derivation);
   derive_half_life(options, deployment, derivation);
+
   if (options.tasks.count == 0 && deployment.estimate.of(group).requests == 0)
     derivation.warn("tasks", "is 0 and the group has no `workload`, so there is nothing to allocate");
   warn_of_overlay(deployment, derivation);

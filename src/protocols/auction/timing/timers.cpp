@@ -17,9 +17,9 @@ namespace conclave {
 
 namespace {
 
-/// An award, an answer, a start or a result.
+/// The size of an award, an answer, a start or a result.
 constexpr MessageEstimate kContractMessage{.bytes = 60};
-/// A call for one task with the default criteria.
+/// The size of a call for one task with the default criteria.
 constexpr MessageEstimate kTypicalCall{.bytes = 600};
 
 MessageEstimate call_size(const AuctioneerOptions& options) {
@@ -68,16 +68,19 @@ Duration queueing_time(const PathEstimate& path, MessageEstimate call, MessageEs
   return path.senders.requests == 1 ? Duration() : polling_time(path, call, bid) - path.round_trip(call, bid);
 }
 
-/// The longest queue at an auctioneer whose workload is an open loop: the most by which the work of the auctions in any
-/// window exceeds that window. Longer windows than those tried matter only in an overload, which no timer suits.
+/// Returns the longest queue at an auctioneer whose workload is an open loop. It is the largest amount by which the
+/// work of the auctions in a window exceeds that window. Longer windows than those tried matter only in an overload,
+/// which no timer suits.
 Duration offered_queue(const NetworkEstimate& estimate, AgentRange auctioneers, std::uint64_t bidders) {
   constexpr std::uint64_t kOtherInputs = 6;  // the request, timers, the answer and the result
   constexpr std::uint64_t kWindowAuctionsMax = 1024;
   const OfferedLoad* load = offered_load(estimate, auctioneers);
   if (!load || !load->open_loop()) return {};
+
   const AgentsEstimate own = estimate.of(auctioneers);
   const Duration cost = std::max(repeated(own.handling + own.verify, bidders + kOtherInputs),
                                  own.transmission(bidders * kTypicalCall.bytes));
+
   Duration longest{};
   for (std::uint64_t auctions = 1; auctions <= kWindowAuctionsMax; auctions *= 2) {
     const Duration window = repeated(cost, auctions);
@@ -133,6 +136,7 @@ void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Durati
     const Duration round = polling_time(path, quote_size(options.lot), bid_size(1));
     derivation.at_least("round", options.round, 2 * (round + queue), round, reason);
   }
+
   const Duration plain = options.bidding_most();
   Duration window = plain;
   const Duration bidding = std::max(2 * (first + queue), in_rounds && thinking > options.round ? plain : Duration());
@@ -141,6 +145,7 @@ void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Durati
     derivation.at_least("bid_window", window, *options.shortest_window);
   // The plain window of bidding in rounds is no timer: it follows from `round` and the prices, and can be an hour.
   if (window != plain || !in_rounds) options.bid_window = window;
+
   const bool is_stated = derivation.given("bid_window") || (in_rounds && derivation.given("round"));
   if (options.adaptive_window && options.may_adapt_window() && !is_stated && !options.shortest_window)
     options.shortest_window =
@@ -155,9 +160,11 @@ void derive_contracts(AuctioneerOptions& options, const Deployment& deployment, 
   const Duration consensus = contract_commit_delay(deployment) + leader_change_allowance(options, deployment);
   derivation.at_least("answer_within", options.answer_within, 2 * (all_awards + queueing + consensus),
                       options.acknowledge ? round_trip : Duration(), "an award and its answer take that long");
+
   const Duration results = path.reversed().fan_in(kContractMessage, options.lot);
   derivation.at_least("grace", options.grace,
                       2 * (results + queueing + commit_delay(deployment, ContractResult::kName)));
+
   std::uint64_t bytes = 0;
   for (const TaskOptions& task : options.tasks) bytes = std::max({bytes, task.input.bytes, task.result.bytes});
   if (bytes == 0) return;
@@ -173,6 +180,7 @@ void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deploym
   const AgentsEstimate& own = path.senders;
   if (options.busy_retries > 0 || options.close_early.value_or(options.shortest_window.has_value())) return;
   if (mechanism->confirms() || mechanism->in_rounds() || own.every == Duration() || any_task_has_due(options)) return;
+
   const Duration reserved = options.bidding_most() + (options.acknowledge ? path.round_trip() : Duration());
   const std::uint64_t open = std::min(own.requests / own.count, static_cast<std::uint64_t>(reserved / own.every) + 1);
   for (const std::string& group : options.bidders.names) {
@@ -180,6 +188,7 @@ void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deploym
     if (!bidder || !bidder->find("members")->items.empty() || std::stoull(bidder->find("capacity")->text) >= open)
       return;
   }
+
   derivation.warn("bid_window", fmt::format("is {} and a request comes every {}, so a bidder needs `capacity: {}` to "
                                             "bid in every auction; a task that all bidders decline fails",
                                             text(options.bidding_most()), text(own.every), open));
@@ -191,6 +200,7 @@ void report_thinking(const AuctioneerOptions& options, const Deployment& deploym
   const Duration longest = longest_thinking(options, deployment.estimate);
   const Duration window = options.bidding_most(), needed = rounded_up(longest + path.round_trip());
   if (longest == Duration() || window >= longest + path.round_trip()) return;
+
   const std::string problem = fmt::format(
       "is {}, but bidders think for up to {} (`thinking`), so bids will be late; all arrive within about {}",
       text(window), text(longest), text(needed));
@@ -205,14 +215,17 @@ void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Der
   const Duration queue = offered_queue(deployment.estimate, deployment.group.agents, path.receivers.count);
   derive_bidding(options, path, queue, longest_thinking(options, deployment.estimate), derivation);
   derive_contracts(options, deployment, path, queue, derivation);
+
   warn_of_overlap(options, deployment, path, derivation);
   report_thinking(options, deployment, path, derivation);
+
   // A task's `due` is the user's value, so it takes precedence over derived timers.
   const Duration needed = options.bidding_most() + options.answer_within;
   const auto urgent = std::find_if(options.tasks.begin(), options.tasks.end(), [&](const TaskOptions& task) {
     return task.due && *task.due <= task.earliest + needed;
   });
   if (urgent == options.tasks.end()) return;
+
   derivation.warn("tasks", fmt::format("has the task `{}` with `due: {}`; it needs more than {}, because bidding and "
                                        "the award take that long on this network",
                                        urgent->name, text(*urgent->due), text(urgent->earliest + needed)));
@@ -224,6 +237,7 @@ void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Der
 SaleTimes sale_times(const AuctioneerOptions& options, const Deployment& deployment) {
   if (!any_task_has_due(options)) return {};
   const PathEstimate path = path_to_bidders(options, deployment);
+
   const Duration queue = offered_queue(deployment.estimate, deployment.group.agents, path.receivers.count);
   const Duration queueing = queueing_time(path, call_size(options), bid_size(options.lot)) + queue;
   const Duration start = path.message(kContractMessage) + contract_commit_delay(deployment);
@@ -247,9 +261,11 @@ void derive_timers(BidderOptions& options, const Deployment& deployment, Derivat
   for (const Group& group : deployment.roster.groups())
     if (version_options(deployment.estimate, group.name, "auctioneer"))
       queue = std::max(queue, offered_queue(deployment.estimate, group.agents, path.receivers.count));
+
   const Duration delays = queueing_time(path, kTypicalCall, bid_size(1)) + contract_commit_delay(deployment);
   const Duration start = path.message(kContractMessage);
   const Duration round_trip = path.round_trip(kContractMessage, kContractMessage);
+
   derivation.at_least("margin", options.margin, 2 * (start + delays), start,
                       "the start of a contract takes that long to arrive, which a short task cannot make up");
   derivation.at_least("patience", options.patience, 2 * (round_trip + delays + queue), round_trip,
