@@ -134,8 +134,9 @@ Advisories QualityBounds::advisories(const RunFacts& facts) const {
       for (const bool above : {true, false}) {
         const Excluded outside = criterion.of == Measure::quality ? excluded(market, criterion, above) : Excluded();
         if (outside.bidders == 0) continue;
-        (above == (criterion.better == Better::higher) ? found.warnings : found.notes)
-            .emplace_back("quality_out_of_range",
+
+        std::vector<Advisory>& list = above == (criterion.better == Better::higher) ? found.warnings : found.notes;
+        list.emplace_back("quality_out_of_range",
                           fmt::format("`{}` rejects bids of {}: {} has a quality of {}, but the criterion `quality` "
                                       "ranges from {} to {}; {} in `criteria`, or scale the qualities",
                                       group, counted(outside.bidders, "bidder"), facts.roster.name(outside.farthest),

@@ -19,7 +19,9 @@ MessageEstimate table_size(const CbbaOptions& options, const Deployment& deploym
   const AgentRange group = deployment.group.agents;
   if (!options.continuous(deployment)) {
     BundleTable table;
-    table.bids.resize(options.tasks.count), table.winners.resize(options.tasks.count), table.heard.resize(group.count);
+    table.bids.resize(options.tasks.count);
+    table.winners.resize(options.tasks.count);
+    table.heard.resize(group.count);
     if (options.quorum && estimated_graph(options.neighbours, deployment).diameter > 1)
       table.receipts = BundleWitnesses(group.count, 0).receipts();
     return {.bytes = table.encode().wire_bytes()};
@@ -30,8 +32,12 @@ MessageEstimate table_size(const CbbaOptions& options, const Deployment& deploym
   const std::size_t tasks = std::min<std::uint64_t>(options.tasks.count + arriving, kBundleTasksMax);
 
   BundleBoard board;
-  board.tasks.resize(tasks), board.bids.resize(tasks), board.winners.resize(tasks), board.claims.resize(tasks);
-  board.heard.resize(group.count), board.issued.resize(group.count);
+  board.tasks.resize(tasks);
+  board.bids.resize(tasks);
+  board.winners.resize(tasks);
+  board.claims.resize(tasks);
+  board.heard.resize(group.count);
+  board.issued.resize(group.count);
   if (options.quorum) board.receipts = BundleWitnesses(group.count, 0).receipts();
   return {.bytes = board.encode().wire_bytes()};
 }
