@@ -134,7 +134,7 @@ struct BidScored : RecordOf<BidScored> {
   Millionths price = 0;
   /// The bid's value for each criterion, in the order of the criteria.
   std::vector<Millionths> measured;
-  std::vector<Millionths> parts;  ///< what each criterion adds to the score
+  std::vector<Millionths> parts;  ///< The amount that each criterion adds to the score.
   Millionths risk = 0;
   Millionths score = 0;  ///< the sum of the parts, minus the penalty for risk
   std::uint64_t tie = 0;
