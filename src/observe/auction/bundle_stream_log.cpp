@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/dispatch_to.hpp"
+
 namespace conclave {
 
 bool BundleStreamLog::observe(const Event& event) {
@@ -13,28 +15,27 @@ bool BundleStreamLog::observe(const Event& event) {
                                                .begun = event.time,
                                                .tasks = {}});
   }
+
   const auto found = groups_.empty() ? groups_.end() : groups_.find(roster_->group_of(event.agent).agents.first);
   if (found == groups_.end()) return false;
   GroupLog& group = found->second;
-  dispatch<BundlesBegun, BundleTaskValued, BundleTaskRefused, BundleTaskWon, BundleTaskReopened, TaskBegun, TaskLeft>(
-      *event.record,
-      Overload{
-          [&](const BundlesBegun& begun) { on_begun(event, begun, group); },
-          [&](const BundleTaskValued& valued) { on_valued(event, valued.score, group.tasks[valued.task]); },
-          [&](const BundleTaskRefused& refused) { group.tasks[refused.task].refused = event.time; },
-          [&](const BundleTaskWon& won) {
-            group.tasks[won.task].wins.push_back({event, won.attempt, won.worth});
-          },
-          [&](const BundleTaskReopened& reopened) { group.tasks[reopened.task].changed = event.time; },
-          [&](const TaskBegun& begun) {
-            if (begun.auctioneer != kNobody) return;
-            Task& task = group.tasks[begun.task];
-            task.begun = std::min(task.begun, event.time);
-            task.executions++;
-          },
-          [&](const TaskLeft& left) {
-            if (left.auctioneer == kNobody) on_left(event, left, group.tasks[left.task]);
-          },
+
+  dispatch_to(
+      *event.record, [&](const BundlesBegun& begun) { on_begun(event, begun, group); },
+      [&](const BundleTaskValued& valued) { on_valued(event, valued.score, group.tasks[valued.task]); },
+      [&](const BundleTaskRefused& refused) { group.tasks[refused.task].refused = event.time; },
+      [&](const BundleTaskWon& won) {
+        group.tasks[won.task].wins.push_back({event, won.attempt, won.worth});
+      },
+      [&](const BundleTaskReopened& reopened) { group.tasks[reopened.task].changed = event.time; },
+      [&](const TaskBegun& begun) {
+        if (begun.auctioneer != kNobody) return;
+        Task& task = group.tasks[begun.task];
+        task.begun = std::min(task.begun, event.time);
+        task.executions++;
+      },
+      [&](const TaskLeft& left) {
+        if (left.auctioneer == kNobody) on_left(event, left, group.tasks[left.task]);
       });
   return true;
 }
@@ -56,6 +57,7 @@ void BundleStreamLog::on_left(const Event& event, const TaskLeft& left, Task& ta
   if (own == task.wins.rend()) return;
   own->left = task.changed = event.time;
   if (!left.executed || task.done != kNever) return;
+
   task.begun = std::min(task.begun, event.time);
   task.done = event.time;
   task.done_by = event.agent;
@@ -71,6 +73,7 @@ std::vector<std::pair<EventPlace, EventPlace>> rival_wins(const BundleStreamLog:
   for (const BundleStreamLog::Win& win : task.wins) {
     const auto [known, is_first] = winners.try_emplace(win.attempt, win.won);
     if (is_first) continue;
+
     EventPlace& earlier = known->second;
     const bool replaces = (!group.rules->quorum || earlier.agent == win.won.agent) &&
                           faults.was_down(earlier.agent, {earlier.time, win.won.time});

@@ -15,16 +15,20 @@
 
 namespace conclave {
 
-/// Whose events a reader takes. A truthful auctioneer can become Byzantine in the middle of an auction.
+/// The auctioneers whose events a reader takes. A truthful one can become Byzantine in the middle of an auction.
 enum class Auctioneers : std::uint8_t { all, truthful };
 
 /// The bids that were scored in one auction, in the order of their events.
 class ScoredBids {
  public:
+  static constexpr Millionths kNotPromised = INT64_MIN;
+
   struct Row {
     std::uint64_t task = 0;
     Millionths price = 0, risk = 0, score = 0;
     std::uint64_t tie = 0;
+    /// Each is kNotPromised if the bid leaves it out.
+    Millionths promised_quality = kNotPromised, promised_performance = kNotPromised;
     EventPlace scored_in;
     AgentId bidder = kNobody;
     std::uint32_t reason = 0;  ///< The position of an infeasible bid's reason, from 1.
@@ -99,7 +103,7 @@ class ScoredBidReader {
       held_.try_emplace({event.agent, opened->auction}, log_->follow({event.agent, opened->auction}));
   }
 
-  /// Empty if the auction was never opened, or is forgotten.
+  /// Returns no bids if the auction was never opened, or is forgotten.
   ScoredBids of(const Name& auction) const {
     const auto found = held_.find(auction);
     return found == held_.end() ? ScoredBids() : found->second;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/dispatch_to.hpp"
 #include "core/estimate.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
@@ -25,7 +26,8 @@ bool declares_bid_window(std::string_view protocol) {
   return info && std::ranges::count(info->params->params(), "bid_window", &ParamTable::Param::name) > 0;
 }
 
-/// The options of the group's protocol that has a bid window, which a layer may embed. Null if there is none.
+/// Returns the options of the group's protocol that has a bid window, which a layer may embed. Returns null if there is
+/// none.
 const Value* bidding_options(const NetworkEstimate& estimate, const Group& group) {
   if (declares_bid_window(group.protocol)) return estimate.options(group.name, group.protocol);
   for (const ComponentInfo& layer : all_components())
@@ -52,6 +54,7 @@ bool ReservationWaits::reads_record(const RecordType& kind) {
 
 void ReservationWaits::observe(const Event& event) {
   advance(event.time);
+
   const auto task_of = [&](std::uint64_t number) -> OpenTask& { return tasks_[{event.agent, number}]; };
   const auto on_opened = [&](const AuctionOpened& opened) {
     for (const AuctionTask& each : opened.tasks) {
@@ -65,11 +68,11 @@ void ReservationWaits::observe(const Event& event) {
     set_waiting(task_of(closed.task), false);
     tasks_.erase({event.agent, closed.task});
   };
-  dispatch<AuctionOpened, TaskClosed, TaskQueued, TaskPutOff, TaskAwarded, ContractEnded>(
-      *event.record,
-      Overload{on_opened, on_closed, [&](const TaskQueued& queued) { set_waiting(task_of(queued.task), true); },
-               [&](const TaskPutOff& later) { on_setback(event.time, task_of(later.task), later.setback); },
-               [&](const TaskAwarded&) { contracts_++; }, [&](const ContractEnded&) { contracts_ -= contracts_ > 0; }});
+
+  dispatch_to(
+      *event.record, on_opened, on_closed, [&](const TaskQueued& queued) { set_waiting(task_of(queued.task), true); },
+      [&](const TaskPutOff& later) { on_setback(event.time, task_of(later.task), later.setback); },
+      [&](const TaskAwarded&) { contracts_++; }, [&](const ContractEnded&) { contracts_ -= contracts_ > 0; });
 }
 
 void ReservationWaits::advance(Time now) {
@@ -90,6 +93,7 @@ void ReservationWaits::on_setback(Time now, OpenTask& task, const TaskSetback& s
   set_waiting(task, setback.busy > 0);
   task.blocked_in_a_row = blocked ? task.blocked_in_a_row + 1 : 0;
   if (!blocked) return;
+
   blocked_s_ += seconds(now - task.called);
   blocked_calls_++;
   full_windows_ += now >= task.deadline;
@@ -99,6 +103,7 @@ void ReservationWaits::on_setback(Time now, OpenTask& task, const TaskSetback& s
 std::vector<Advisory> ReservationWaits::notes() const {
   constexpr double kShareLeast = 0.25;
   if (blocked_s_ <= kShareLeast * open_s_) return {};
+
   const double share = blocked_s_ / open_s_;
   const std::string reason = remedies_.empty()
                                  ? "while answers were slow or missing"

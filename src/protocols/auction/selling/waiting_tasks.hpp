@@ -11,7 +11,11 @@
 //   all bidders were busy                          the first task, later
 //
 // A turn has twice as many calls as the previous one if all of those found bidders to spare, and otherwise as many as
-// were awarded.
+// were awarded. Calling one task at a time would keep the exact order, but limit a backlog to one task per bid window.
+//
+// Bidders do not announce that they have room, because the contract net has no such message. About one call per task
+// therefore finds only busy bidders. Without a common queue, tasks would call on their own timers. They would then be
+// served in random order, and cost calls in proportion to their number. Different auctioneers share no order.
 #pragma once
 
 #include <cstddef>
@@ -29,10 +33,10 @@ class WaitingTasks {
   /// The result of an auction, when it releases its bidders.
   struct CallResult {
     bool awarded = false;
-    bool spare = false;        ///< a further call might have found a bidder too
-    bool outdated = false;     ///< the auctioneer itself has held or released capacity during the call
-    bool only_own = false;     ///< all busy bidders work on contracts of this auctioneer
-    std::set<AgentId> idle{};  ///< bidders that answered, were not busy and got no contract
+    bool spare = false;        ///< A further call might have found a bidder too.
+    bool outdated = false;     ///< The auctioneer itself has held or released capacity during the call.
+    bool only_own = false;     ///< All busy bidders work on contracts of this auctioneer.
+    std::set<AgentId> idle{};  ///< These bidders answered, were not busy and got no contract.
   };
   enum class Delay : std::uint8_t { none, backoff, poll };
   struct Next {
@@ -68,11 +72,11 @@ class WaitingTasks {
   void end_calls(std::uint64_t last_auction) { last_auction_ = last_auction; }
   void note(const CallResult& result);
   void note_free_capacity() { results_.freed = true; }
-  /// The first call of the next turn; task 0 if none waits. Requires turn_is_over().
+  /// Returns the first call of the next turn, whose task is 0 if none waits. Requires turn_is_over().
   Next next();
 
  private:
-  /// Since the current turn began.
+  /// The results of the auctions since the current turn began.
   struct Results {
     std::size_t calls = 0;
     std::size_t awards = 0;
@@ -84,7 +88,7 @@ class WaitingTasks {
     std::set<AgentId> idle{};
   };
 
-  /// The first tasks that a bidder may take now, by the results of the turn.
+  /// Returns the first tasks that a bidder may take now, according to the results of the turn.
   std::vector<std::uint64_t> promising(std::size_t count) const;
 
   /// The waiting tasks in their order, each with the idle bidders that did not take it.
