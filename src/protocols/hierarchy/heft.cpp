@@ -15,8 +15,9 @@ class Heft {
  public:
   Heft(const SchedulingProblem& problem, bool insertion)
       : problem_(problem), insertion_(insertion), placed_(problem.tasks.size()), by_end_(problem.workers.size()) {
-    std::size_t usable = 0;  // cores, by all tasks together
+    std::size_t usable = 0;  // the most cores that all tasks together can use
     for (const SchedulingTask& task : problem.tasks) usable += task.memory > 0 ? kCoresMax : task.cores;
+
     for (std::size_t worker = 0; worker < problem.workers.size(); worker++) {
       Core core{worker, {}};
       if (const Duration backlog = problem.workers[worker].backlog; backlog > Duration())
@@ -32,6 +33,7 @@ class Heft {
     // Predecessors have a higher rank, or a lower number where work takes no time.
     std::stable_sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) { return rank[a] > rank[b]; });
     for (const std::uint32_t task : order) place(task);
+
     JobSchedule schedule;
     for (const Place& each : placed_) {
       schedule.workers.push_back(problem_.workers[each.worker].agent);
@@ -43,7 +45,7 @@ class Heft {
  private:
   struct Core {
     std::size_t worker;
-    std::set<std::pair<Duration, Duration>> busy;  ///< from, until
+    std::set<std::pair<Duration, Duration>> busy;  ///< the start and the end of each booking
   };
   struct Place {
     std::size_t worker = 0;
@@ -57,12 +59,14 @@ class Heft {
     Core* best = &cores_.front();
     Duration begins{}, done = Duration::max();
     if (!anybody && (problem_.tasks[task].cores > 1 || problem_.tasks[task].memory > 0)) return place_wide(task);
+
     for (Core& core : cores_) {
       if (!anybody && !able(core)) continue;
       const Duration takes = problem_.duration(task, core.worker);
       const Duration start = std::min(kPlanningHorizon, gap(core, ready(task, core.worker), takes));
       if (start + takes < done) best = &core, begins = start, done = start + takes;
     }
+
     best->busy.emplace(begins, done);
     by_end_[best->worker].clear();
     placed_[task] = {best->worker, begins, done};
@@ -70,17 +74,18 @@ class Heft {
 
   static Duration end_of(const Core* core) { return core->busy.empty() ? Duration() : core->busy.rbegin()->second; }
 
-  /// The worker's cores, by the end of their last tasks.
+  /// Returns the worker's cores, sorted by the end of their last tasks.
   const std::vector<Core*>& cores_by_end(std::size_t worker) {
     std::vector<Core*>& own = by_end_[worker];
     if (!own.empty()) return own;
+
     auto core = std::ranges::lower_bound(cores_, worker, {}, &Core::worker);
     for (; core != cores_.end() && core->worker == worker; ++core) own.push_back(&*core);
     if (!std::ranges::is_sorted(own, {}, end_of)) std::ranges::stable_sort(own, {}, end_of);
     return own;
   }
 
-  /// A task with several cores or with memory reserves its slots after all that they have already.
+  /// A task with several cores or with memory reserves its slots after their last bookings.
   void place_wide(std::uint32_t task) {
     TaskDetails needs;
     needs.cores = problem_.tasks[task].cores, needs.memory = problem_.tasks[task].memory;
@@ -95,12 +100,13 @@ class Heft {
       const Duration takes = problem_.duration(task, worker);
       if (best.empty() || start + takes < done) best = own, begins = start, done = start + takes;
     }
+
     for (Core* core : best) core->busy.emplace(begins, done);
     placed_[task] = {best.front()->worker, begins, done};
     by_end_[placed_[task].worker].clear();
   }
 
-  /// When all that a task needs can be with a worker.
+  /// Returns the time at which all inputs of the task can be at the worker.
   Duration ready(std::uint32_t task, std::size_t worker) const {
     const SchedulingTask& own = problem_.tasks[task];
     const std::uint32_t machine = problem_.direct_data ? problem_.workers[worker].machine : 0;
@@ -114,7 +120,7 @@ class Heft {
     return at;
   }
 
-  /// The first time from `ready` on at which the worker has so long nothing to do.
+  /// Returns the first time from `ready` on at which the core is idle for the time `takes`.
   Duration gap(const Core& core, Duration ready, Duration takes) const {
     for (const auto& [from, until] : core.busy) {
       if (insertion_ && ready + takes <= from) return ready;
@@ -126,8 +132,8 @@ class Heft {
   const SchedulingProblem& problem_;
   const bool insertion_;
   std::vector<Core> cores_;
-  std::vector<Place> placed_;  ///< by task
-  /// By worker: the result of cores_by_end(), or empty after a change.
+  std::vector<Place> placed_;  ///< indexed by task
+  /// The result of cores_by_end() for each worker, which is empty after a change.
   std::vector<std::vector<Core*>> by_end_;
 };
 
@@ -141,7 +147,7 @@ void add_details(SchedulingTask& task, const TaskDetails& details, const std::ve
     task.times.push_back(details.time_on(workers[i].agent));
 }
 
-/// At the workers' mean speed, or the mean of the task's row in the table of times.
+/// Returns the task's time at the workers' mean speed, or the mean of its row in the table of times.
 Duration mean_time(const SchedulingTask& task, std::uint64_t mean_speed) {
   if (task.call_time) return *task.call_time;
   Duration total{};
@@ -161,12 +167,14 @@ SchedulingProblem scheduling_problem(const std::vector<JobTask>& tasks, const st
     problem.tasks.push_back({task.flops, task.uncertainty, task.kind, task.bytes, task.after, {}, task.name});
     for (std::size_t k = 0; k < task.after.size(); k++) problem.tasks.back().takes.push_back(bytes_taken(tasks, i, k));
   }
+
   for (const OrgNode& node : nodes)
     if (node.skills != 0)
       problem.workers.push_back({node.holder, node.speed > 0 ? node.speed : facts.speed.flops, node.cores, node.machine,
                                  node.skills, node.paces, node.memory});
   for (std::size_t i = 0; i < tasks.size(); i++)
     if (tasks[i].details) add_details(problem.tasks[i], *tasks[i].details, problem.workers);
+
   problem.members = static_cast<std::uint32_t>(nodes.size());
   problem.latency = facts.latency;
   problem.message_cost = facts.message;
@@ -179,6 +187,7 @@ std::vector<Duration> upward_ranks(const SchedulingProblem& problem, std::uint64
   std::uint64_t total = 0;
   for (const SchedulingWorker& worker : problem.workers) total += worker.speed;
   const std::uint64_t mean = problem.workers.empty() ? speed : total / problem.workers.size();
+
   std::vector<Duration> rank(problem.tasks.size());
   for (std::size_t i = rank.size(); i-- > 0;) {
     const SchedulingTask& task = problem.tasks[i];

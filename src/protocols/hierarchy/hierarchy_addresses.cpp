@@ -1,4 +1,4 @@
-// Which groups the owner of a job can address.
+// Declares which groups the owner of a job can address.
 
 #include "core/groups/addressed_groups.hpp"
 

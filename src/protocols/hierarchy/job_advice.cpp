@@ -13,7 +13,7 @@ namespace {
 
 struct JobSkills {
   std::set<std::string> written;
-  std::set<std::string> imported;  ///< of the tasks of a workflow file
+  std::set<std::string> imported;  ///< the skills of the tasks of a workflow file
 };
 
 /// The loader gives the tasks of a workflow file quoted names, and the place of the file's name.
@@ -30,6 +30,7 @@ JobSkills skills_of(const JobSection& job, const Value& written) {
     if (rules.review) skills.written.insert(rules.review->skill);
   };
   add_review(job);
+
   std::set<std::string>& of_graph = has_imported_tasks(written) ? skills.imported : skills.written;
   for (const TaskSection& task : job.graph) {
     of_graph.insert(task.skill);
@@ -39,6 +40,7 @@ JobSkills skills_of(const JobSection& job, const Value& written) {
     skills.written.insert(type.skill);
     add_review(type);
   }
+
   skills.written.erase("");
   skills.imported.erase("");
   return skills;
@@ -51,6 +53,7 @@ void check_job_skills(const JobSection& job, const Value& written, const Group& 
   const Value* options = deployment.estimate.options(members.name, members.protocol);
   const Value* roles = options ? options->find("roles") : nullptr;
   if (!roles) return;
+
   const JobSkills skills = skills_of(job, written);
   const std::string path = fmt::format("agents.{}.{}.job", deployment.group.name, deployment.group.protocol);
   if (roles->items.empty()) {
@@ -61,6 +64,7 @@ void check_job_skills(const JobSection& job, const Value& written, const Group& 
           {{"option", path}});
     return;
   }
+
   std::vector<std::string> known, unused;
   for (const Value& role : roles->items)
     if (const Value* skill = role.find("skill")) known.push_back(skill->text);
@@ -73,6 +77,7 @@ void check_job_skills(const JobSection& job, const Value& written, const Group& 
         {{"option", path}, {"name", skill}, {"nearest", nearest(skill, known)}});
   };
   for (const std::string& skill : skills.written) report(skill);
+
   // A workflow has many skills without a role, so only the misspelling of a role is reported. If no role is used at
   // all, the loader warns.
   for (const std::string& role : known)

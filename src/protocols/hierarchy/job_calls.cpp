@@ -37,11 +37,13 @@ bool calls_models(const JobSection& job) {
   return any_task(job, [](const TaskRules& rules, const TaskSection*) { return rules.has_calls(); });
 }
 
-/// The caller of the members, once for each model that one of them has. Empty if they have none.
+/// Returns the options of the members' caller, once for each model that a member has. The list is empty without a
+/// caller.
 std::vector<CallerOptions> callers_of(const Value& member) {
   Diagnostics none;  // the members report their own errors
   const std::optional<MemberOptions> options = ParamType<MemberOptions>::read(member, none);
   if (!options || !options->caller) return {};
+
   std::vector<CallerOptions> callers{*options->caller};
   std::set<std::string> seen;
   for (const ProfileSection& profile : options->profiles)
@@ -67,6 +69,7 @@ class JobCallsCheck {
       check_task(job_.graph[i].over(job_), &job_.graph[i], item_or_list(key_or_map(written_, "graph"), i));
     for (std::size_t i = 0; i < job_.types.size(); i++)
       check_task(job_.types[i].over(job_), &job_.types[i], item_or_list(key_or_map(written_, "types"), i));
+
     if (!job_.budget) return;
     const CallPlan priced{
         .input_tokens = TokenCount::fixed(1), .output_tokens = TokenCount::fixed(1), .budget = job_.budget};
@@ -88,6 +91,7 @@ class JobCallsCheck {
                          fmt::format("expected at most {}", kCallAttemptsMax));
     if (rules.review && rules.review->calls)
       check_plan(*rules.review->calls, key_or_map(rule_of(task, "review"), "calls"));
+
     if (!rules.calls) return;
     check_plan(*rules.calls, rule_of(task, "calls"));
     if (own && (own->times || own->actual_work)) {
@@ -124,9 +128,11 @@ Conversation conversation_of(const HierarchyDelegate& order, const std::string& 
   } else if (calls.sample > 0) {
     conversation.purpose = "rework";
   }
+
   conversation.context_tokens = std::min(calls.context_tokens, kCallTokensMax);
   conversation.model = model;
   if (calls.job_budget) conversation.account = {.key = order.name.job + 1, .limit = *calls.job_budget};
+
   if (order.name.job >> 32 >= roster.size()) return conversation;  // a Byzantine manager can name any job
   const AgentId owner = agent(order.name.job >> 32);
   conversation.account_keeper = caller.sole_provider().value_or(owner);
@@ -163,6 +169,7 @@ void check_member_models(const MemberOptions& options, const Deployment& deploym
       continue;
     }
     options.caller->check_model(*model, deployment, at, diagnostics);
+
     if (!options.caller->budget) continue;
     CallerOptions own = *options.caller;
     own.model = model;
@@ -194,6 +201,7 @@ void report_unused_call_options(const JobSection& job, const Group& members, con
                                 Derivation& derivation) {
   if (!calls_models(job))
     return job.budget ? derivation.no_effect("job.budget", "has no effect without `calls`") : void();
+
   const auto note_if = [&](std::string_view option, const auto& has) {
     if (any_task(job, [&](const TaskRules& rules, const TaskSection* own) { return rules.calls && has(rules, own); }))
       derivation.no_effect("job", fmt::format("has tasks with `calls`, on which {} has no effect", option));
@@ -207,6 +215,7 @@ void report_unused_call_options(const JobSection& job, const Group& members, con
   note_if("`work`", [&](const TaskRules&, const TaskSection* own) {
     return own && !own->calls && !job.file && own->work.flops != TaskSection().work.flops;
   });
+
   if (sells_work(estimate, members))
     derivation.no_effect("job",
                          "has tasks with `calls`, which `auctioned` does not sell: the members make these calls");

@@ -13,19 +13,19 @@ namespace conclave {
 class ModelCaller;
 struct MemberOptions;
 
-/// Requires an order whose task has calls with a plan. `model` is empty for the caller's.
+/// Requires an order whose task has calls with a plan. An empty `model` stands for the caller's model.
 Conversation conversation_of(const HierarchyDelegate& order, const std::string& model, const ModelCaller& caller,
                              const Roster& roster);
 CallsResult result_of(const TaskCalls& calls, const ConversationResult& conversation);
 
-/// The model in the profile of the member with that rank; empty if it has the group's.
+/// Returns the model in the profile of the member with that rank, or an empty string if it uses the group's model.
 std::string profile_model(const std::vector<ProfileSection>& profiles, std::uint32_t rank);
 
 void check_member_models(const MemberOptions& options, const Deployment& deployment, const Value& written,
                          Diagnostics& diagnostics);
 void report_unused_caller(const MemberOptions& options, const Deployment& deployment, Derivation& derivation);
 
-/// `deployment` is that of the owner, and `written` its job.
+/// `deployment` is the owner's, and `written` is its job as the scenario has it.
 void check_job_calls(const JobSection& job, const Value& written, const Group& members, const Deployment& deployment,
                      Diagnostics& diagnostics);
 void report_unused_call_options(const JobSection& job, const Group& members, const NetworkEstimate& estimate,

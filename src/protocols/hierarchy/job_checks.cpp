@@ -20,7 +20,7 @@ Location place_of_key(const Value& map, std::string_view key) {
   return value ? value->at : map.at;
 }
 
-/// The item of a list in the map; the map itself if there is none.
+/// Returns an item of a list in the map, or the map itself if there is no such item.
 const Value& item_of_key(const Value& map, std::string_view key, std::size_t position) {
   const Value* list = map.is_map() ? map.find(key) : nullptr;
   return list && position < list->items.size() ? list->items[position] : map;
@@ -64,6 +64,7 @@ void check_times(const TaskSection& task, const Value& written, std::size_t colu
     if (time <= Duration() || time > kTaskTimeMax)
       return diagnostics.error(at, fmt::format("a time of {}", text(time)),
                                fmt::format("expected 1ns to {}", text(kTaskTimeMax)));
+
   if (task.actual_work)
     diagnostics.error(place_of_key(written, "actual_work"), "`actual_work` beside `times`",
                       "expected `variation` or `uncertainty` instead");
@@ -116,9 +117,11 @@ void report_oversized_tasks(const JobSection& job, const Value& member, std::uin
     cores = std::max(cores, task.cores.value_or(job.cores.value_or(1)));
     memory = std::max(memory, task.memory.value_or(job.memory.value_or(ByteCount())).bytes);
   }
+
   if (member.find("all_cores")->text == "true" && !member.find("machine") && host_cores > 0 && cores > host_cores)
     derivation.warn("job", fmt::format("has a task with {} `cores`, which no member can run: they have at most {}",
                                        cores, host_cores));
+
   const std::optional<ByteCount> common = option_in<ByteCount>(&member, "memory");
   if (!common) return;  // a member without a profile has no limit
   std::uint64_t most = common->bytes;
@@ -142,6 +145,7 @@ void report_inside_auctioned(const JobSection& job, Derivation& derivation) {
 void check_job(const JobSection& job, const Value& written, const Group& members, const Roster& roster,
                Diagnostics& diagnostics) {
   check_columns(job, written, members, roster, diagnostics);
+
   std::vector<std::string> types;
   for (std::size_t i = 0; i < job.types.size(); i++) {
     const std::string& name = job.types[i].name;
@@ -151,6 +155,7 @@ void check_job(const JobSection& job, const Value& written, const Group& members
                         "expected a different `name` for each entry of `types`");
     types.push_back(name);
   }
+
   check_creations(job, written, types, diagnostics);
   const auto check_all = [&](const auto& tasks, std::string_view key) {
     for (std::size_t i = 0; i < tasks.size(); i++) {
@@ -174,6 +179,7 @@ void report_unused_job_options(const JobSection& job, bool has_model, const Grou
   if (!has_model && !creates && !job.types.empty())
     derivation.no_effect("job.types", "has no effect without `creates`");
   if (!job.workers.empty() && !any_times(job)) derivation.no_effect("job.workers", "has no effect without `times`");
+
   if (const Value* member = estimate.options(members.name, ProtocolCatalog::built_in_name("hierarchy_member")))
     report_beside_members(job, *member,
                           bidders_declare_memory(version_options(estimate, members.name, "auctioned"), estimate),

@@ -38,6 +38,7 @@ void note_extreme_jobs(const ReplayedJobs& log, Derivation& derivation) {
                                 counted(log.all().size(), "job"), first->line),
                     {});
   };
+
   note("larger ones are divided by their cores",
        [&](const RecordedJob& row) { return row.flops * std::min(row.cores, log.worker_cores()) > kRecordedFlopsMax; });
   note("larger estimates are reduced to that", [&](const RecordedJob& row) {
@@ -52,6 +53,7 @@ JobSection replayed_job(JobSection section, const ReplayedJobs& log, const Recor
   section.cores.reset();
   section.calls.reset();
   section.graph.assign(log.tasks(row), {});
+
   for (std::size_t i = 0; i < section.graph.size(); i++) {
     const std::uint32_t cores = cores_of_part(row, log.parts(row), i % log.parts(row));
     const auto work = [&](double flops) {
@@ -78,11 +80,13 @@ JobSection largest_replayed_job(const JobSection& section, const ReplayedJobs& l
 void report_replayed_jobs(const JobSection& section, const ReplayedJobs& log, Derivation& derivation) {
   if (log.all().empty()) return;
   for (const RecordedJob& row : log.all()) check_replayed_limits(log, row);
+
   const JobSection defaults;
   const Value given = JobSection::params().write(&section), usual = JobSection::params().write(&defaults);
   for (const std::string key : {"tasks", "layers", "work", "spread", "graph", "cores", "calls"})
     if (given.find(key) && (!usual.find(key) || !same_value(*given.find(key), *usual.find(key))))
       derivation.no_effect("job." + key, "has no effect, because the job log defines the tasks");
+
   note_extreme_jobs(log, derivation);
   const auto is_wide = [&](const RecordedJob& row) { return row.cores > log.worker_cores(); };
   if (const auto wide = std::ranges::count_if(log.all(), is_wide))

@@ -7,7 +7,8 @@
 
 namespace conclave {
 
-/// `section` with the row's independent tasks instead of its own. Throws UserError if they exceed the limits of a job.
+/// Returns `section` with the row's independent tasks instead of its own. Throws UserError if they exceed the limits of
+/// a job.
 JobSection replayed_job(JobSection section, const ReplayedJobs& log, const RecordedJob& row);
 
 /// The job of the row with the most tasks, or `section` itself without a log.

@@ -20,13 +20,13 @@ constexpr std::uint64_t kCreatedByDefault = 10'000, kCreatedPerWrittenTask = 10;
 
 /// Sub-streams of an attempt.
 enum AttemptDraw : std::uint64_t { kDrawUncertainty, kDrawVariation, kDrawFailure, kDrawReview, kDrawModel };
-/// Sub-streams of a task; those of its attempts have the attempts' numbers.
+/// Sub-streams of a task. The sub-stream of an attempt has the attempt's number.
 constexpr std::uint64_t kDrawCreations = 0, kDrawChildren = UINT32_MAX;
 
-/// What tasks of one sort have in common.
+/// The properties that tasks of one sort have in common.
 struct TaskSort {
   std::string type;
-  JobTask task;  ///< without predecessors
+  JobTask task;  ///< It has no predecessors.
   TaskRules rules;
   std::optional<ComputeSpeed> actual_work;
   std::shared_ptr<const CallPlan> calls{};
@@ -64,6 +64,7 @@ class ScriptWriter {
   HierarchyJob write(const std::vector<JobTask>& written, const Stream& draws) {
     tasks_end_ = written.size() + creation_limit(section_, written.size());
     script_end_ = written.size() + kCreatedMax;
+
     for (std::uint32_t number = 0; number < written.size(); number++) {
       const TaskSection* own = section_.graph.empty() ? nullptr : &section_.graph[number];
       TaskSortPtr sort = sort_of({}, written[number], own, own ? own->over(section_) : TaskRules(section_));
@@ -72,9 +73,11 @@ class ScriptWriter {
       tasks_.back().details = sort->task.details;
       pending_.push_back({number, sort, draws.child(number), 0, number});
     }
+
     for (; !pending_.empty(); pending_.pop_front()) play_attempts(pending_.front());
     for (JobTask& task : tasks_)
       if (task.details == TaskDetails()) task.details.reset();
+
     HierarchyJob job;
     job.job = id_;
     const auto later = tasks_.begin() + static_cast<std::ptrdiff_t>(written.size());
@@ -89,11 +92,11 @@ class ScriptWriter {
     TaskSortPtr sort;
     Stream draws;
     std::uint32_t depth;
-    std::uint64_t part;  ///< of its task key, which follows from its ancestry
+    std::uint64_t part;  ///< The part of the task's key that follows from its ancestry.
   };
   struct Child {
     CreatedTask task;
-    std::uint64_t key;  ///< of its random stream, unique among its siblings
+    std::uint64_t key;  ///< The key of the child's random stream, which is unique among its siblings.
   };
 
   TaskSortPtr sort_of(std::string type, JobTask task, const TaskSection* own, TaskRules rules) const {
@@ -107,6 +110,7 @@ class ScriptWriter {
       details.times.push_back({columns_[i], (*own->times)[i]});
     std::ranges::sort(details.times, {}, &WorkerTime::worker);
     details.varies = rules.variation.has_value();
+
     TaskSort sort{std::move(type), std::move(task), std::move(rules), own ? own->actual_work : std::nullopt};
     sort.calls = own && own->calls ? std::make_shared<const CallPlan>(*own->calls) : job_calls_;
     if (const auto& review = sort.rules.review; review && review->calls)
@@ -128,6 +132,7 @@ class ScriptWriter {
       const bool failed = result.failed.value_or(rules.fails && rules.fails->hits(draws.at(kDrawFailure)));
       const bool rejected = result.rejected.value_or(rules.review && !rules.review->accept.hits(draws.at(kDrawReview)));
       set_calls(last = current, task.sort->calls, task, attempt);
+
       if (failed) {
         tasks_[current].bytes = 0;
       } else if (rules.review) {
@@ -135,16 +140,19 @@ class ScriptWriter {
         last = review = add_review(current, review, *rules.review);
         set_calls(review, task.sort->review_calls, task, attempt);
       }
+
       if (failed || rejected) {
         tasks_[last].details->end = failed ? AttemptEnd::failed : AttemptEnd::rejected;
       } else {
         if (accepting.empty()) creates = std::move(result.creates);
         accepting.push_back(last);
       }
+
       if (attempt >= rules.attempts.value_or(kDefaultAttempts) || (!accepting.empty() && !rules.has_calls())) break;
       if (!has_room_for_sequel(last, !accepting.empty())) return stop_at_limit(accepting);
       current = add_attempt(task, current, last);
     }
+
     if (accepting.empty()) return;
     const std::vector<Child> children = children_of(task, std::move(creates));
     tasks_.size() + children.size() <= tasks_end_ ? add_children(task, last, children) : stop_at_limit(accepting);
@@ -175,6 +183,7 @@ class ScriptWriter {
       task.details->varies = true;
       return;
     }
+
     // make_job() has applied `uncertainty` to the written tasks.
     if (task.details->origin != TaskOrigin::written)
       task.actual_flops = varied_work(task.flops, task.uncertainty, draws.at(kDrawUncertainty));
@@ -182,8 +191,8 @@ class ScriptWriter {
     task.actual_flops = bounded_flops(static_cast<double>(task.actual_flops) * ratio);
   }
 
-  /// If the job has no room for a review or a further attempt, its creator fails. One that only calls can make
-  /// necessary is `contingent`, and does not count towards `created_most`.
+  /// If the job has no room for a review or a further attempt, its creator fails. A sequel is `contingent` if only
+  /// model calls can make it necessary, and then it does not count towards `created_most`.
   bool has_room_for_sequel(std::uint32_t creator, bool contingent) {
     if (contingent && tasks_end_ < script_end_) tasks_end_++;
     if (tasks_.size() < tasks_end_) return true;
@@ -203,6 +212,7 @@ class ScriptWriter {
     details.attempt = previous == kNoTask ? 1 : tasks_[previous].details->attempt + 1;
     details.end = AttemptEnd::succeeded;
     details.creates = 0;
+
     tasks_[creator].details->creates++;
     tasks_.push_back(std::move(task));
     return static_cast<std::uint32_t>(tasks_.size() - 1);
@@ -233,6 +243,7 @@ class ScriptWriter {
     std::vector<Child> children;
     if (given)
       for (CreatedTask& each : *given) children.push_back({std::move(each), children.size()});
+
     const auto& creates = task.sort->rules.creates;
     for (std::uint64_t rule = 0; !given && creates && rule < creates->size(); rule++) {
       const CreationSection& creation = (*creates)[rule];
@@ -252,6 +263,7 @@ class ScriptWriter {
       throw UserError(fmt::format("the job model created a task of the unknown type `{}`; {}", child.type,
                                   names.empty() ? "the job has no `types`" : suggestion(child.type, names)));
     }
+
     TaskSortPtr like = child.type.empty() ? parent.sort : type->second;
     if (!child.name && !child.flops && !child.bytes && !child.skill) return like;
     TaskSort own = *like;
@@ -276,6 +288,7 @@ class ScriptWriter {
                                       tasks_.size() - base, sibling));
         task.after.push_back(base + sibling);
       }
+
       const std::uint32_t number = add(std::move(task), TaskOrigin::created, creator);
       pending_.push_back({number, sort, parent.draws.child(kDrawChildren).child(child.key), parent.depth + 1,
                           mix(mix(parent.part + 1) + child.key)});
@@ -287,9 +300,9 @@ class ScriptWriter {
   const JobSection& section_;
   JobModel* const model_;
   std::shared_ptr<const CallPlan> job_calls_;
-  std::vector<AgentId> columns_;  ///< of the table of times
+  std::vector<AgentId> columns_;  ///< The workers of the table of times.
   std::map<std::string, TaskSortPtr> types_;
-  std::vector<JobTask> tasks_;  ///< each has details
+  std::vector<JobTask> tasks_;  ///< Each of them has details.
   std::size_t tasks_end_ = 0;   ///< the largest size of `tasks_`
   std::size_t script_end_ = 0;  ///< the upper limit of `tasks_end_`
   std::deque<Pending> pending_;
@@ -325,9 +338,11 @@ bool has_calls(const HierarchyJob& job) {
 std::shared_ptr<const JobGraph> graph_of_job(const HierarchyJob& job) {
   const auto is_independent = [](const JobTask& task) { return task.after.empty(); };
   if (job.later.empty() && std::ranges::all_of(job.tasks, is_independent)) return nullptr;
+
   auto graph = std::make_shared<JobGraph>();
   graph->tasks.reserve(job.tasks.size() + job.later.size());
   for (const JobTask& task : job.tasks) graph->tasks.push_back({.after = task.after});
+
   const bool calls_models = has_calls(job);
   for (const JobTask& task : job.later) {
     const TaskDetails& details = details_of(task);
@@ -351,13 +366,14 @@ bool models_review_all(const HierarchyJob& job) {
 JobTally tally(const HierarchyJob& job, const std::vector<std::uint32_t>& failed,
                const std::vector<std::uint32_t>& skipped) {
   JobTally found;
-  std::vector<bool> passed(job.tasks.size() + job.later.size());  // executed or skipped
-  std::vector<bool> counted(passed.size());                       // it, or an earlier attempt
+  std::vector<bool> passed(job.tasks.size() + job.later.size());  // the task was executed or skipped
+  std::vector<bool> counted(passed.size());                       // it or an earlier attempt has counted
   for (std::uint32_t number = 0; number < passed.size(); number++) {
     const TaskDetails* later = number < job.tasks.size() ? nullptr : &*job.later[number - job.tasks.size()].details;
     if (later && !passed[later->creator]) continue;
     passed[number] = !std::ranges::binary_search(failed, number);
     counted[number] = later && later->previous != kNoTask && counted[later->previous];
+
     if (later && std::ranges::binary_search(skipped, number)) continue;
     found.tasks += !counted[number];
     counted[number] = true;

@@ -40,13 +40,13 @@ HierarchyJob script_job(std::uint64_t id, const JobSection& section, const Strea
 /// True if any task of the script calls a model.
 bool has_calls(const HierarchyJob& job);
 
-/// Null if no task of the script depends on another.
+/// Returns null if no task of the script depends on another.
 std::shared_ptr<const JobGraph> graph_of_job(const HierarchyJob& job);
 
 /// True if the job has tasks with calls, and the reviewer's model judges each of them.
 bool models_review_all(const HierarchyJob& job);
 
-/// What the report of a job amounts to. A task counts once, however many attempts it has had.
+/// The totals that the report of a job should have. A task counts once, however many attempts it has had.
 struct JobTally {
   std::uint64_t tasks = 0;
   /// The sum of the true results of all attempts that have been executed and have not failed.

@@ -19,6 +19,7 @@ void permit_roles(std::vector<OrgNode>& nodes, const Profiles& profiles, const s
   for (std::size_t i = 1; i < nodes.size(); i++)
     for (std::size_t kind = 0; kind < roles.size(); kind++)
       if ((assigned_roles(nodes[i]) >> kind & 1) != 0 && permits[kind]++ < roles[kind].fewest) stays[i] = true;
+
   for (std::size_t i = 1; i < nodes.size(); i++) {
     const std::uint32_t assigned = assigned_roles(nodes[i]);
     std::uint32_t skills = assigned;
@@ -28,6 +29,7 @@ void permit_roles(std::vector<OrgNode>& nodes, const Profiles& profiles, const s
       skills |= 1U << kind;
       permits[kind]++;
     }
+
     nodes[i].assigned = skills == assigned ? std::nullopt : std::optional(assigned);
     if (std::exchange(nodes[i].skills, skills) == skills) continue;
     for (std::size_t at = i; at != 0; at = nodes[at].parent) nodes[nodes[at].parent].appointment = nullptr;
@@ -44,10 +46,12 @@ void WorkerRoles::take_place(const OrgNode& node) {
 bool WorkerRoles::change_for(const HierarchyDelegate& order, std::uint32_t busy, Outbox& out) {
   CONCLAVE_ASSERT(lacks_role_for(order));
   const std::uint32_t wanted = role_bit(order);
+
   std::uint32_t kept = held_ & busy;
   if (kept != 0 && !can_hold_together(kept | wanted)) return false;
   for (std::uint32_t role = std::bit_floor(held_); role != 0; role >>= 1)
     if ((held_ & role) != 0 && can_hold_together(kept | role | wanted)) kept |= role;
+
   out.emit(RoleChanged{.role = roles_[order.task.kind].skill,
                        .dropped = names_of(held_ & ~kept),
                        .kept = names_of(kept),
@@ -59,6 +63,7 @@ bool WorkerRoles::change_for(const HierarchyDelegate& order, std::uint32_t busy,
 
 bool WorkerRoles::can_hold_together(std::uint32_t roles) const {
   if (static_cast<std::uint32_t>(std::popcount(roles)) > profile_.roles_max) return false;
+
   std::vector<std::uint32_t> left = profile_.capacity;
   for (std::size_t kind = 0; kind < roles_.size(); kind++) {
     if ((roles >> kind & 1) == 0) continue;

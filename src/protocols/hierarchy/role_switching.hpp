@@ -23,7 +23,7 @@ namespace conclave {
 /// collect at the head of the queue until they fill this range, so it is the hysteresis of a change.
 inline constexpr std::size_t kRoleLookahead = 64;
 
-/// The role that a worker needs for the order; 0 if it needs none.
+/// Returns the bit of the role that a worker needs for the order, or 0 if it needs none.
 std::uint32_t role_bit(const HierarchyDelegate& order);
 
 /// The roles that the root has assigned to the node, without those that are only permitted.
@@ -44,7 +44,8 @@ class WorkerRoles {
   /// The worker keeps its present roles, unless the root has assigned others or no longer permits them.
   void take_place(const OrgNode& node);
   bool lacks_role_for(const HierarchyDelegate& order) const { return (role_bit(order) & permitted_ & ~held_) != 0; }
-  /// Takes the role for the order, and gives up others if necessary. False if one of the `busy` roles is in the way.
+  /// Takes the role for the order, and gives up others if necessary. Returns false if it would have to give up one of
+  /// the `busy` roles.
   bool change_for(const HierarchyDelegate& order, std::uint32_t busy, Outbox& out);
 
  private:

@@ -37,7 +37,8 @@ struct CallPlan;
 
 /// A conversation with the worker's model, which a task has instead of a computation.
 struct TaskCalls {
-  /// Part of the script, like HierarchyJob::later: it costs no bytes, and is null in a record that was decoded.
+  /// The plan is part of the script, like HierarchyJob::later: it costs no bytes, and is null in a record that was
+  /// decoded.
   std::shared_ptr<const CallPlan> plan{};
   /// The TaskKey that all attempts and reviews of the task share.
   std::uint64_t key = 0;
@@ -79,7 +80,7 @@ struct CallsResult {
 };
 
 struct TaskDetails {
-  // What schedulers may know.
+  // Schedulers may know these properties.
   std::uint32_t priority = 0;
   /// The task can be preempted at the end of each slice of this length. With 0 it cannot be preempted.
   Duration time_slice{};
@@ -93,14 +94,14 @@ struct TaskDetails {
   /// For a review, the worker whose result it judges. The root fills this in.
   AgentId author = kNobody;
 
-  // Where it comes from.
+  // These fields describe the task's origin.
   TaskOrigin origin = TaskOrigin::written;
   std::uint32_t creator = kNoTask;
   /// The task that was the previous attempt at the same work, or kNoTask.
   std::uint32_t previous = kNoTask;
   std::uint32_t attempt = 1;
 
-  // What its execution will show. Like `actual_flops`, nothing may depend on it before then.
+  // Only the task's execution reveals these fields. As with `actual_flops`, nothing may depend on them before then.
   AttemptEnd end = AttemptEnd::succeeded;
   /// The number of tasks whose `creator` is this task.
   std::uint32_t creates = 0;
@@ -129,17 +130,18 @@ struct TaskDetails {
   AttemptEnd end_with(const std::optional<CallsResult>& result) const {
     return calls && result && result->end != AttemptEnd::succeeded ? result->end : end;
   }
-  /// True if some workers may be unable to run it.
+  /// True if some workers may be unable to run the task.
   bool constrained() const { return cores > 1 || memory > 0 || !times.empty(); }
   /// True if a manager has no free choice of its worker: it is constrained, a review, or returns to its author.
   bool restricted() const { return constrained() || author != kNobody || previous != kNoTask; }
   /// False if its duration does not depend on its worker's speed and ability.
   bool follows_speed() const { return times.empty() && !calls; }
-  /// Its time on that worker, if the table has one.
+  /// Returns the task's time on that worker, if the table has one.
   std::optional<Duration> time_on(AgentId worker) const;
   /// A worker without a `worker_memory` has no limit.
   bool fits(AgentId worker, std::uint32_t worker_cores, std::optional<std::uint64_t> worker_memory) const;
-  /// The cores that a schedule reserves for it: its own, or its share of the worker's memory if that is larger.
+  /// Returns the cores that a schedule reserves for the task: its own, or its share of the worker's memory if that is
+  /// larger.
   std::uint32_t slots(std::uint32_t worker_cores, std::optional<std::uint64_t> worker_memory) const;
 };
 

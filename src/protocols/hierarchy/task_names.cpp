@@ -53,6 +53,7 @@ void warn_of_ambiguous_positions(const Value& graph, Diagnostics& diagnostics) {
     if (name && !name->text.empty() && is_digit(name->text[0]) && name->text != std::to_string(position))
       numbered.try_emplace(name->text, position);
   }
+
   const Value* first = nullptr;
   std::uint64_t count = 0;
   for (const Value& task : graph.items)
@@ -60,6 +61,7 @@ void warn_of_ambiguous_positions(const Value& graph, Diagnostics& diagnostics) {
       if (is_task_name(reference) || !numbered.contains(reference.text) || is_generated_task(task)) continue;
       if (count++ == 0) first = &reference;
     }
+
   if (!first) return;
   diagnostics.warn("ambiguous_position",
                    fmt::format("`{0}` in `after` means the task at position {0}, counted from 0, but the task named "
@@ -86,6 +88,7 @@ class TaskPositions {
       diagnostics.error(name.at, fmt::format("no task is named `{}`", name.text), hint(name.text, successor));
       return std::nullopt;
     }
+
     const std::vector<std::size_t>& positions = known->second;
     if (positions.size() > 1) {
       diagnostics.error(
@@ -93,6 +96,7 @@ class TaskPositions {
           fmt::format("expected a unique `name`, or a position such as {} or {}", positions[0], positions[1]));
       return std::nullopt;
     }
+
     if (positions.front() < successor) return positions.front();
     diagnostics.error(name.at, fmt::format("`{}` is not listed before the task that needs it", name.text),
                       "expected a task that is above this one in `graph`");
@@ -114,6 +118,7 @@ bool read_task_list(const Value& written, void* target, Diagnostics& diagnostics
   using TaskList = ParamKindOf<std::vector<TaskSection>>;
   warn_of_ambiguous_positions(written, diagnostics);
   if (std::ranges::none_of(written.items, has_named_predecessor)) return TaskList::read(written, target, diagnostics);
+
   const TaskPositions positions(written);
   Value graph = written;
   for (std::size_t task = 0; task < graph.items.size(); task++) {

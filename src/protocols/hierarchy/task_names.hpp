@@ -6,10 +6,11 @@
 
 namespace conclave {
 
-/// For JobSection::graph. It reports a name that is unknown, ambiguous, or not that of an earlier task.
+/// The kind of the option JobSection::graph. It reports a name that is unknown, ambiguous, or not that of an earlier
+/// task.
 const ParamKind& task_list_kind();
 
-/// For TaskSection::after. It reads positions, and describes the names as well.
+/// The kind of the option TaskSection::after. It reads positions, and describes the names as well.
 const ParamKind& predecessor_list_kind();
 
 }  // namespace conclave

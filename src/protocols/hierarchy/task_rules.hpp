@@ -66,7 +66,7 @@ struct TaskRules {
   std::optional<std::vector<CreationSection>> creates{};
   std::optional<CallPlan> calls{};
 
-  /// These rules, with `defaults` for those that are not set.
+  /// Returns these rules, with `defaults` for those that are not set.
   TaskRules over(const TaskRules& defaults) const;
   bool any() const {
     return priority || time_slice || cores || memory || variation || fails || review || attempts || creates || calls;
