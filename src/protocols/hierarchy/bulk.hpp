@@ -43,7 +43,11 @@ inline std::uint64_t size_of(const std::vector<Filler>& payload) {
 /// `key`.
 inline bool send_data(AgentId to, RecordPtr body, std::uint64_t bytes, WorkKey key, Outbox& out) {
   const bool bulk = bytes > kBulkBytes;
-  bulk ? out.transfer(key, to, bytes, std::move(body)) : out.send(to, std::move(body));
+  if (bulk) {
+    out.transfer(key, to, bytes, std::move(body));
+  } else {
+    out.send(to, std::move(body));
+  }
   return bulk;
 }
 

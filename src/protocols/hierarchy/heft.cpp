@@ -64,7 +64,10 @@ class Heft {
       if (!anybody && !able(core)) continue;
       const Duration takes = problem_.duration(task, core.worker);
       const Duration start = std::min(kPlanningHorizon, gap(core, ready(task, core.worker), takes));
-      if (start + takes < done) best = &core, begins = start, done = start + takes;
+      if (start + takes >= done) continue;
+      best = &core;
+      begins = start;
+      done = start + takes;
     }
 
     best->busy.emplace(begins, done);
@@ -88,7 +91,9 @@ class Heft {
   /// A task with several cores or with memory reserves its slots after their last bookings.
   void place_wide(std::uint32_t task) {
     TaskDetails needs;
-    needs.cores = problem_.tasks[task].cores, needs.memory = problem_.tasks[task].memory;
+    needs.cores = problem_.tasks[task].cores;
+    needs.memory = problem_.tasks[task].memory;
+
     std::span<Core* const> best;
     Duration begins{}, done = Duration::max();
     for (std::size_t worker = 0; worker < problem_.workers.size(); worker++) {
@@ -98,7 +103,10 @@ class Heft {
       const std::span<Core* const> own(all.data(), std::min(all.size(), slots));
       const Duration start = std::min(kPlanningHorizon, std::max(ready(task, worker), end_of(own.back())));
       const Duration takes = problem_.duration(task, worker);
-      if (best.empty() || start + takes < done) best = own, begins = start, done = start + takes;
+      if (!best.empty() && start + takes >= done) continue;
+      best = own;
+      begins = start;
+      done = start + takes;
     }
 
     for (Core* core : best) core->busy.emplace(begins, done);
@@ -152,7 +160,10 @@ Duration mean_time(const SchedulingTask& task, std::uint64_t mean_speed) {
   if (task.call_time) return *task.call_time;
   Duration total{};
   std::int64_t listed = 0;
-  for (const std::optional<Duration>& time : task.times) total += time.value_or(Duration()), listed += time.has_value();
+  for (const std::optional<Duration>& time : task.times) {
+    total += time.value_or(Duration());
+    listed += time.has_value();
+  }
   return listed > 0 ? total / listed : work_time(task.flops, mean_speed) / task.cores;
 }
 

@@ -199,8 +199,10 @@ void check_job_calls(const JobSection& job, const Value& written, const Group& m
 
 void report_unused_call_options(const JobSection& job, const Group& members, const NetworkEstimate& estimate,
                                 Derivation& derivation) {
-  if (!calls_models(job))
-    return job.budget ? derivation.no_effect("job.budget", "has no effect without `calls`") : void();
+  if (!calls_models(job)) {
+    if (job.budget) derivation.no_effect("job.budget", "has no effect without `calls`");
+    return;
+  }
 
   const auto note_if = [&](std::string_view option, const auto& has) {
     if (any_task(job, [&](const TaskRules& rules, const TaskSection* own) { return rules.calls && has(rules, own); }))

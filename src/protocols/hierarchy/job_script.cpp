@@ -100,7 +100,9 @@ class ScriptWriter {
   };
 
   TaskSortPtr sort_of(std::string type, JobTask task, const TaskSection* own, TaskRules rules) const {
-    task.after.clear(), task.takes.clear();
+    task.after.clear();
+    task.takes.clear();
+
     TaskDetails& details = task.details.emplace();
     details.priority = rules.priority.value_or(0);
     details.time_slice = rules.time_slice.value_or(Duration());
@@ -131,7 +133,8 @@ class ScriptWriter {
       set_actual_work(current, *task.sort, result.actual_flops, draws);
       const bool failed = result.failed.value_or(rules.fails && rules.fails->hits(draws.at(kDrawFailure)));
       const bool rejected = result.rejected.value_or(rules.review && !rules.review->accept.hits(draws.at(kDrawReview)));
-      set_calls(last = current, task.sort->calls, task, attempt);
+      last = current;
+      set_calls(current, task.sort->calls, task, attempt);
 
       if (failed) {
         tasks_[current].bytes = 0;
@@ -155,7 +158,8 @@ class ScriptWriter {
 
     if (accepting.empty()) return;
     const std::vector<Child> children = children_of(task, std::move(creates));
-    tasks_.size() + children.size() <= tasks_end_ ? add_children(task, last, children) : stop_at_limit(accepting);
+    if (tasks_.size() + children.size() > tasks_end_) return stop_at_limit(accepting);
+    add_children(task, last, children);
   }
 
   void set_calls(std::uint32_t number, const std::shared_ptr<const CallPlan>& plan, const Pending& task,
@@ -271,7 +275,10 @@ class ScriptWriter {
     own.task.flops = std::clamp<std::uint64_t>(child.flops.value_or(own.task.flops), 1, kTaskFlopsMax);
     own.task.bytes = std::min(child.bytes.value_or(own.task.bytes), kResultBytesMax);
     own.task.skill = child.skill.value_or(own.task.skill);
-    if (child.flops) own.actual_work.reset(), own.task.details->times.clear();
+    if (child.flops) {
+      own.actual_work.reset();
+      own.task.details->times.clear();
+    }
     return std::make_shared<const TaskSort>(std::move(own));
   }
 
@@ -357,9 +364,12 @@ std::shared_ptr<const JobGraph> graph_of_job(const HierarchyJob& job) {
 bool models_review_all(const HierarchyJob& job) {
   std::set<TaskKey> answered, reviewed;
   for (const auto* tasks : {&job.tasks, &job.later})
-    for (const JobTask& task : *tasks)
-      if (const TaskDetails& details = details_of(task); details.calls)
-        (details.origin == TaskOrigin::review ? reviewed : answered).insert(details.calls->key);
+    for (const JobTask& task : *tasks) {
+      const TaskDetails& details = details_of(task);
+      if (!details.calls) continue;
+      std::set<TaskKey>& keys = details.origin == TaskOrigin::review ? reviewed : answered;
+      keys.insert(details.calls->key);
+    }
   return !answered.empty() && std::ranges::includes(reviewed, answered);
 }
 
