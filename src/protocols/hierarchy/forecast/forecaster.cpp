@@ -26,11 +26,15 @@ bool root_does_fallback(const HierarchyJob& job, const std::vector<OrgNode>& nod
 void refine_by_simulation(PerformancePredicted& predicted, const TreeProblem& problem) {
   const auto is_written = [](const JobTask& task) { return details_of(task).origin == TaskOrigin::written; };
   if (problem.network.is_even(problem.nodes) && std::ranges::all_of(problem.tasks, is_written)) return;
+
   const std::optional<Duration> simulated = simulate_tree(problem);
   if (!simulated || *simulated == Duration()) return;
+
+  // The simulation has its own error, so a small difference counts only if it may cost a deadline.
   const Duration difference = *simulated - predicted.makespan;
   const bool risks_deadline = problem.queue.has_deadline && difference > Duration();
   if (!risks_deadline && std::chrono::abs(difference) <= predicted.makespan / kSimulationResolution) return;
+
   set_makespan(predicted, *simulated);
   predicted.lower = std::min(predicted.lower, predicted.makespan);
   if (predicted.upper > Duration()) predicted.upper = std::max(predicted.upper, predicted.makespan);
@@ -45,17 +49,20 @@ Forecaster::Forecaster(const Context& context, const PredictionFacts& facts)
       timetable_(context.timetable),
       facts_(facts) {}
 
-/// A root that leads badly takes longer for each message.
 PerformancePredicted Forecaster::expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
                                         const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
                                         const PredictionQueue& queue) const {
+  // A root that leads badly takes longer for each message.
   PredictionFacts facts = facts_;
   facts.message += lead_delay(profiles_.at(nodes[0].holder).abilities[kLead], rules_.lead_needs, facts_.message);
+
+  // The root counts as a worker for the roles that are left to it.
   std::uint32_t needed = 0;
   for (const JobTask& task : job.tasks) needed |= task.kind < rules_.roles.size() ? 1u << task.kind : 0;
   std::uint32_t own = kinds_left_to_root(nodes, needed, profiles_, rules_), vacant = needed & ~own;
   for (const OrgNode& node : nodes) vacant &= ~node.skills;
   if (rules_.fallback == Fallback::manager && root_does_fallback(job, nodes)) own |= std::exchange(vacant, 0);
+
   std::vector<OrgNode> with_working_root;
   if (own != 0) {
     with_working_root = nodes;
@@ -63,6 +70,7 @@ PerformancePredicted Forecaster::expect(Epoch epoch, const HierarchyJob& job, co
     rate_workers(with_working_root, profiles_, rules_, facts_);
   }
   const std::vector<OrgNode>& working = own == 0 ? nodes : with_working_root;
+
   PerformancePredicted predicted = predict(epoch, job.job, job.tasks, working, facts, plan, urgencies, queue);
   refine_by_simulation(predicted, {job.tasks, working, profiles_, facts_, network_, plan, urgencies, queue});
   predicted.ignores_fallback = vacant != 0 && rules_.fallback != Fallback::generalist;
@@ -88,6 +96,7 @@ std::vector<AgentId> Forecaster::preview_plan(const HierarchyJob& job, const std
   if (!previewed_scheduler_ || rules_.switch_roles || jobs_.begun() > 0 || network_.is_even(nodes)) return {};
   const SchedulingProblem problem = scheduling_problem(job.tasks, nodes, facts_);
   if (problem.workers.empty()) return {};
+
   const std::vector<AgentId> planned = previewed_scheduler_->plan(problem).workers;
   const auto makespan = [&](const std::vector<AgentId>& workers) {
     return expect({}, job, nodes, workers, {}, {.at_team_leaders = in_teams}).makespan;
@@ -110,6 +119,7 @@ Forecaster::Draft Forecaster::judge_schedule(const Start& start, const JobSchedu
                         .stated_order = timetable_.stated_order(job.job),
                         .at_team_leaders = start.in_teams};
   if (jobs_.begun() > 1) queue.backlog = backlog(start.nodes, start.progress, tasks_ahead_of(start.ledger));
+
   const auto written = [&](const std::vector<AgentId>& workers, const PredictionQueue& waits) {
     return expect(start.epoch, job, start.nodes, workers, start.ledger.urgencies(), waits);
   };
@@ -130,8 +140,11 @@ PerformancePredicted Forecaster::complete(const Start& start, Draft draft) const
     if (!job.later.empty()) whole.lower = std::min(draft.predicted.lower, whole.makespan);
     return whole;
   };
+
   PerformancePredicted predicted = job.later.empty() ? draft.predicted : refined();
   add_queueing(predicted, start.ledger, start.nodes, start.progress);
+
+  // In a stream, the simulated delay replaces the backlog, which it includes.
   if (const std::optional<Duration> delay = stream_.delay({jobs_, timetable_, start.progress, start.nodes, facts_})) {
     draft.queue.backlog.clear();
     PerformancePredicted simulated = refined();
@@ -140,6 +153,7 @@ PerformancePredicted Forecaster::complete(const Start& start, Draft draft) const
     const double difference = seconds(std::chrono::abs(simulated.makespan - predicted.makespan));
     if (difference > 1.0 / kSimulationResolution * seconds(predicted.makespan)) predicted = simulated;
   }
+
   if (jobs_.begun() > 1) predicted.upper = {};  // the bound is for a job that has the workers to itself
   return predicted;
 }

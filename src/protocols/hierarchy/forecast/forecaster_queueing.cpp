@@ -17,7 +17,7 @@ std::uint32_t lowest_priority(const HierarchyJob& job) {
   return lowest;
 }
 
-/// For how long tasks keep each worker busy.
+/// Estimates for how long tasks keep each worker busy.
 class BacklogEstimate {
  public:
   explicit BacklogEstimate(const std::vector<OrgNode>& nodes) : nodes_(nodes) {
@@ -52,6 +52,7 @@ class BacklogEstimate {
       }
       for (const AgentId holder : holders) shared[holder] += flops / std::max(speed, 1.0);
     }
+
     std::map<AgentId, Duration> all;
     for (const OrgNode& node : nodes_) {
       const auto own = core_seconds_.find(node.holder);
@@ -67,7 +68,7 @@ class BacklogEstimate {
   Workforce workforce_;
   double fastest_ = 1;
   std::map<AgentId, double> core_seconds_;
-  std::map<std::uint32_t, double> unassigned_;  ///< flops, by kind
+  std::map<std::uint32_t, double> unassigned_;  ///< The flops of each kind of task.
   double chain_flops_ = 0;
 };
 
@@ -92,11 +93,11 @@ Forecaster::TaskFilter Forecaster::tasks_ahead_of(const TaskLedger& ledger) cons
   };
 }
 
-/// By worker: the time for the open tasks that `counts` selects.
+/// Returns each worker's time for the open tasks that `counts` selects.
 std::map<AgentId, Duration> Forecaster::backlog(const std::vector<OrgNode>& nodes, const TaskProgress& progress,
                                                 const TaskFilter& counts) const {
   BacklogEstimate estimate(nodes);
-  std::vector<double> chain;  // by task: the flops of the longest open chain that ends with it
+  std::vector<double> chain;  // for each task, the flops of the longest open chain that ends with it
   for (const TaskLedger* ledger : jobs_.ledgers()) {
     const std::uint64_t id = ledger->job().job;
     const std::vector<JobTask>& tasks = ledger->job().tasks;
@@ -130,6 +131,7 @@ Duration Forecaster::blocking_time(const TaskLedger& ledger, const std::vector<O
   for (const JobTask& task : ledger.offered()->tasks) own_flops += static_cast<double>(task.flops);
   for (const OrgNode& node : nodes)
     if (node.skills != 0) cores += node.cores, speed += static_cast<double>(node.speed) * node.cores;
+
   const Precedence least = least_precedence(ledger);
   for (const TaskLedger* other : jobs_.ledgers())
     for (std::uint32_t number = 0; speed > 0 && number < other->job().tasks.size(); number++) {
@@ -144,6 +146,7 @@ Duration Forecaster::blocking_time(const TaskLedger& ledger, const std::vector<O
         overtaken += details.cores, waits += time * (facts_.limits.window - 0.5);
       }
     }
+
   if (overtaken == 0 || overtaken < cores) return {};
   return Duration(static_cast<std::int64_t>(std::min(waits / overtaken * 1e9, 1e18)));
 }
@@ -164,6 +167,7 @@ void Forecaster::add_queueing(PerformancePredicted& predicted, const TaskLedger&
           .add(open.kind, static_cast<std::uint64_t>(flops), jobs_.result_bytes(*other, task));
     }
   }
+
   PredictionFacts facts = facts_;
   if (!network_.is_even(nodes))
     facts.bandwidth = network_.link_of(profiles_.at(nodes[0].holder).machine, facts.bandwidth).download;

@@ -54,6 +54,7 @@ Workforce::Choice SimulatedManager::soonest(Time now, Workforce::Work work, cons
     found_full.push_back(branch);
     return kFarFuture;
   };
+
   for (;;) {
     const Workforce::Choice choice = workforce_.soonest(work, arrivals.near, arrivals.elsewhere, arrival);
     for (const std::uint32_t branch : std::exchange(found_full, {})) workforce_.mark_full(branch, work.room);
@@ -69,6 +70,7 @@ Workforce::Choice SimulatedManager::or_idle(const Workforce::Work& work, const A
     return room.given < room.cores;
   };
   if (branches_.at(best.branch).workers == 1 || is_idle(best.branch)) return best;
+
   std::vector<std::uint32_t> idle;
   for (const auto& [branch, own] : branches_)
     if (is_idle(branch)) idle.push_back(branch);
@@ -83,10 +85,13 @@ Workforce::Choice SimulatedManager::or_idle(const Workforce::Work& work, const A
 Workforce::Choice SimulatedManager::choose(Time now, const SimulatedOrder& order, const Arrivals& arrivals) {
   if (workforce_.can(order.only, order.work))
     return workforce_.of(order.only, order.work, arrivals.in(workforce_.kind(order.only).branch));
+
   Workforce::Choice best = soonest(now, order.work, arrivals, false);
   if (best.worker == kNobody) return best;
   best = or_idle(order.work, arrivals, best);
   if (has_room(room_in(best.branch, order.work))) return best;
+
+  // The best worker's branch is full, so prefer a worker with room that would finish almost as early.
   const Workforce::Choice other = soonest(now, order.work, arrivals, true);
   if (arrivals.refill_period) best.done = std::max(best.done, best.free + arrivals.refill_period(best, window_));
   return Workforce::hardly_later(other, best, now) ? other : best;
@@ -96,6 +101,7 @@ void SimulatedManager::dispatch(Time now, const Callbacks& callbacks) {
   std::vector<Cursor> cursors;
   for (auto& [kind, queue] : waiting_)
     if (!queue.empty()) cursors.push_back({&queue, queue.begin()});
+
   std::vector<Workforce::Choice> reserved;  // for the tasks that wait for their best worker
   while (!cursors.empty()) {
     const auto cursor = std::ranges::min_element(cursors, {}, [](const Cursor& each) { return each.next->first; });
@@ -105,6 +111,7 @@ void SimulatedManager::dispatch(Time now, const Callbacks& callbacks) {
       cursors.erase(cursor);
       continue;
     }
+
     const Workforce::Choice choice = choose(now, order, callbacks.arrivals(order.task));
     if (choice.worker != kNobody && has_room(room_in(choice.branch, order.work))) {
       cursor->next = cursor->queue->erase(cursor->next);
@@ -117,6 +124,7 @@ void SimulatedManager::dispatch(Time now, const Callbacks& callbacks) {
     }
     if (cursor->next == cursor->queue->end()) cursors.erase(cursor);
   }
+
   cancel_provisional_bookings(workforce_, now, reserved);
 }
 

@@ -1,5 +1,5 @@
-// One manager's choice of workers in a TreeSimulation. Like Team, it goes by the estimates of BranchRoutes,
-// and gives each branch a window of tasks. Branches are named by their head's index in the organisation.
+// One manager's choice of workers in a TreeSimulation. Like Team, it uses the estimates of BranchRoutes, and gives each
+// branch a window of tasks. Branches are named by their head's index in the organisation.
 #pragma once
 
 #include <cstddef>
@@ -21,11 +21,11 @@ namespace conclave {
 struct SimulatedOrder {
   std::uint32_t task = 0;
   Duration urgency{};
-  /// Its `details` are never null.
+  /// The `details` of this work are never null.
   Workforce::Work work{};
   /// The planned worker, or the author of the previous attempt.
   AgentId only = kNobody;
-  /// How often a team leader has lent it.
+  /// How often a team leader has lent the task.
   std::uint32_t loans = 0;
 };
 
@@ -74,7 +74,7 @@ class SimulatedManager {
   };
   struct Branch {
     Room all{};
-    /// By the kind of task.
+    /// The room for each kind of task.
     std::map<std::uint32_t, Room> roles{};
     std::uint32_t workers = 0;
   };
@@ -102,7 +102,7 @@ class SimulatedManager {
   Room all_;
   std::map<std::uint32_t, Room> roles_;
   WorkerLoads loads_;
-  /// By the kind of task.
+  /// The queue of each kind of task.
   std::map<std::uint32_t, Queue> waiting_;
   std::size_t waiting_count_ = 0;
 };

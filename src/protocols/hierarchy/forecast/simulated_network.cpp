@@ -35,6 +35,7 @@ void SimulatedNetwork::send(std::uint32_t from, std::uint32_t to, std::uint64_t 
   constexpr std::uint64_t kEnvelopeBytes = 200;  // an order or a result without data, with the network's header
   const Member &sender = members_[from], &receiver = members_[to];
   if (sender.host == receiver.host) return process(to, now_, std::move(handle));
+
   const Duration latency = network_.latency(sender.agent, receiver.agent);
   if (bytes > kBulkBytes) {
     const Bandwidth limit = network_.core_limit(sender.machine, receiver.machine, latency);
@@ -42,6 +43,7 @@ void SimulatedNetwork::send(std::uint32_t from, std::uint32_t to, std::uint64_t 
       begin_transfer(from, to, bytes, limit, std::move(handle));
     });
   }
+
   Host& source = hosts_[sender.host];
   source.upload_free = std::max(source.upload_free, now_) + transfer_time(bytes + kEnvelopeBytes, source.link.upload);
   at(source.upload_free + latency, [this, to, bytes, handle = std::move(handle)]() mutable {
@@ -57,11 +59,13 @@ void SimulatedNetwork::begin_transfer(std::uint32_t from, std::uint32_t to, std:
   bytes = std::min(bytes, kResultBytesMax);
   const std::uint32_t transfer = ++last_transfer_;
   transfers_.emplace(transfer, Transfer{to, std::move(handle)});
+
   Host &source = hosts_[members_[from].host], &target = hosts_[members_[to].host];
   source.uploads.add(transfer, now_ - Time(), transfer_time(bytes, source.link.upload));
   target.downloads.add(transfer, now_ - Time(), transfer_time(bytes, target.link.download));
   watch(source.uploads);
   watch(target.downloads);
+
   const Duration least = limit.bits_per_second > 0 ? transfer_time(bytes, limit) : Duration();
   at(now_ + least, [this, transfer] { end_part(transfer); });
 }

@@ -52,7 +52,7 @@ class SimulatedNetwork {
   struct Transfer {
     std::uint32_t to;
     Action handle;
-    /// It waits for its two links, and for the limit between them.
+    /// A transfer waits for its two links, and for the limit between them.
     std::uint32_t open_parts = 3;
   };
 

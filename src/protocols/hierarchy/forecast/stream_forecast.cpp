@@ -17,12 +17,12 @@ constexpr std::size_t kArrivalsRemembered = 64;
 constexpr std::size_t kArrivalsLeast = 3;
 /// A stream that has been silent for this many of its mean intervals has ended.
 constexpr std::int64_t kSilentIntervals = 4;
-/// Tasks and choices of workers in one simulation.
+/// The most tasks and choices of workers in one simulation.
 constexpr std::size_t kDispatchStepsMax = 50'000;
 /// With more open jobs for each core, the work that is queued ahead explains nearly all of the delay.
 constexpr std::size_t kOpenJobsPerCoreMax = 8;
 
-/// By the time from now.
+/// The expected jobs, keyed by the time from now until their arrival.
 using ExpectedJobs = std::multimap<Time, const JobArrival*>;
 
 /// Each frequent owner is a stream, and all other owners together are one more.
@@ -31,6 +31,7 @@ ExpectedJobs expected_jobs(const std::deque<JobArrival>& recent) {
   for (const JobArrival& each : recent) counts[each.owner]++;
   std::map<AgentId, std::vector<const JobArrival*>> streams;
   for (const JobArrival& each : recent) streams[counts[each.owner] > 1 ? each.owner : kNobody].push_back(&each);
+
   ExpectedJobs expected;
   for (const auto& [owner, jobs] : streams) {
     if (jobs.size() < kArrivalsLeast) continue;
@@ -39,6 +40,7 @@ ExpectedJobs expected_jobs(const std::deque<JobArrival>& recent) {
     const Duration mean = (jobs.back()->at - jobs.front()->at) / std::ssize(intervals);
     const Duration median = percentile(intervals, 50), silence = recent.back().at - jobs.back()->at;
     if (silence / kSilentIntervals >= mean) continue;
+
     Time at(silence <= median ? median - silence : median);
     for (auto job = jobs.rbegin(); job != jobs.rend(); ++job, at += mean) expected.emplace(at, *job);
   }
@@ -85,6 +87,7 @@ class DispatchSimulation {
       task.own = name.job == job_;
       own_open_ += task.own;
       if (!state_.timetable.is_optional(name.job)) task.worker = state_.timetable.worker(name);
+
       const auto given = state_.progress.find(name);
       if (task.missing > 0 || given == state_.progress.end() || !workforce_.has(given->second.worker)) continue;
       given_.emplace(std::pair(given->second.share_left, numbers[i]), given->second);
@@ -93,14 +96,17 @@ class DispatchSimulation {
     release_job(numbers, [&](std::uint32_t task) { return state_.timetable.follows({ledger.job().job, task}); });
   }
 
-  /// The makespan of the job.
+  /// Returns the makespan of the job, or nothing if the simulation is too long or cannot end it.
   std::optional<Duration> run(ExpectedJobs expected) {
     if (steps_ > kDispatchStepsMax) return std::nullopt;
+
+    // The tasks that are already assigned need only their remaining time.
     for (const auto& [order, progress] : given_) {
       Workforce::Choice choice = workforce_.of(progress.worker, work_of(tasks_[order.second]), now_);
       choice.done += progress.left / choice.slots - choice.takes;
       give(order.second, choice);
     }
+
     while (own_open_ > 0) {
       dispatch();
       if (results_.empty() || steps_ > kDispatchStepsMax) return std::nullopt;
@@ -120,8 +126,8 @@ class DispatchSimulation {
     std::uint64_t turn;
     Duration urgency;
     bool own = false;
-    AgentId worker = kNobody;   ///< planned or given
-    std::uint32_t missing = 0;  ///< results, and the task that it follows
+    AgentId worker = kNobody;   ///< The worker for which it is planned, or that has it.
+    std::uint32_t missing = 0;  ///< The results that it waits for, and the task that it follows.
     bool released = false;
     std::uint32_t follower = kNoTask;
     std::vector<std::uint32_t> successors{};
@@ -185,7 +191,7 @@ class DispatchSimulation {
     return (state_.facts.latency + state_.facts.message + transfer_time(bytes, state_.facts.bandwidth)) * levels_;
   }
 
-  /// Its worker may have no room yet.
+  /// The chosen worker may have no room yet.
   Workforce::Choice choose(const Task& task) const {
     const Time there = now_ + trip(0);
     Workforce::Work work = work_of(task);
@@ -194,11 +200,13 @@ class DispatchSimulation {
       return workforce_.soonest(
           work, {}, there, [&](std::uint32_t branch) { return with_room && branch == kFull ? kFarFuture : there; });
     };
+
     Workforce::Choice best = soonest(false);
     if (best.worker == kNobody) {
       work.by_role = false;
       best = soonest(false);
     }
+
     if (best.worker == kNobody || best.branch == kWithRoom) return best;
     const Workforce::Choice other = soonest(true);
     return Workforce::hardly_later(other, best, now_) ? other : best;
@@ -219,6 +227,8 @@ class DispatchSimulation {
       reserved.push_back(choice);
       workforce_.book(choice.worker, choice.done, choice.slots);
     }
+
+    // Undo the bookings of the tasks that still wait.
     for (auto each = reserved.rbegin(); each != reserved.rend(); ++each) {
       workforce_.release(each->worker, each->done, now_, each->slots);
       workforce_.set_free(each->worker, each->free);
@@ -252,16 +262,18 @@ class DispatchSimulation {
 
   const StreamState& state_;
   const std::uint64_t job_;
-  std::uint32_t priority_ = UINT32_MAX;  ///< the job's lowest
+  std::uint32_t priority_ = UINT32_MAX;  ///< The lowest priority among the job's tasks.
   std::uint32_t levels_ = 0;
   Workforce workforce_;
-  std::map<AgentId, std::int64_t> room_;  ///< in each worker's window, in cores
+  std::map<AgentId, std::int64_t> room_;  ///< The free cores in each worker's window.
   std::size_t workers_with_room_ = 0;
   std::vector<Task> tasks_;
-  std::map<std::pair<double, std::uint32_t>, Team::Progress> given_;  ///< at the start; running tasks come first
+  /// The tasks that are assigned at the start. Running tasks come first.
+  std::map<std::pair<double, std::uint32_t>, Team::Progress> given_;
   std::set<Rank> ready_;
-  std::multimap<Time, std::uint32_t> results_;  ///< by their arrival at the root
-  std::map<AgentId, std::uint64_t> next_turn_;  ///< by owner; kNobody stands for all
+  /// The assigned tasks, keyed by the arrival of their results at the root.
+  std::multimap<Time, std::uint32_t> results_;
+  std::map<AgentId, std::uint64_t> next_turn_;  ///< The next turn of each owner. kNobody stands for all owners.
   std::uint64_t served_ = 0;                    ///< the highest turn of a finished task
   std::size_t own_open_ = 0;
   std::size_t steps_ = 0;
@@ -281,6 +293,8 @@ void StreamForecast::note_arrival(Time now, const TaskLedger& ledger, const Time
     recent_.back().workers = plan.workers;
     recent_.back().follows = worker_order(plan, ledger.offered()->tasks);
   }
+
+  // Forget the oldest arrivals, and more of them if their tasks would exceed the steps of a simulation.
   std::size_t tasks = 0;
   for (const JobArrival& each : recent_) tasks += each.urgencies.size();
   for (; recent_.size() > (tasks > kDispatchStepsMax ? 1 : kArrivalsRemembered); recent_.pop_front())
@@ -293,11 +307,13 @@ std::optional<Duration> StreamForecast::delay(const StreamState& state) const {
   if (state.jobs.begun() > kOpenJobsPerCoreMax * cores || waits_only_once(recent_.back(), recent_)) return std::nullopt;
   ExpectedJobs expected = expected_jobs(recent_);
   if (state.jobs.begun() == 1 && expected.empty()) return std::nullopt;
+
   const HierarchyJob& job = *recent_.back().job;
   DispatchSimulation alone(state, job), shared(state, job);
   alone.add_open(*state.jobs.ledger(job.job));
   const std::optional<Duration> least = alone.run({});
   if (!least || (state.jobs.begun() == 1 && Time(*least) <= expected.begin()->first)) return std::nullopt;
+
   for (const TaskLedger* ledger : state.jobs.ledgers()) shared.add_open(*ledger);
   const std::optional<Duration> makespan = shared.run(std::move(expected));
   return makespan ? std::optional(std::max(Duration(), *makespan - *least)) : std::nullopt;

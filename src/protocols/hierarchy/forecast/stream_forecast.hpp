@@ -49,8 +49,8 @@ class StreamForecast {
   void note_arrival(Time now, const TaskLedger& ledger, const Timetable& timetable, JobOrder order,
                     const JobSchedule& plan);
 
-  /// By how much the job that has just arrived will take longer than alone. Tasks of lower priorities are left out.
-  /// Nothing if only the work ahead of it can delay it, or if the simulation would be too long.
+  /// Returns by how much the job that has just arrived will take longer than alone. Tasks of lower priorities are left
+  /// out. Returns nothing if only the work ahead of the job can delay it, or if the simulation would be too long.
   std::optional<Duration> delay(const StreamState& state) const;
 
  private:

@@ -18,7 +18,7 @@ void TaskFlow::request_missing_inputs(Outbox& out) const {
   for (const OrderPtr& order : labour_.queued()) request_inputs(*order, out);
 }
 
-/// False if the message is of another kind.
+/// Returns false if the message is of another kind.
 bool TaskFlow::on_data_message(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   if (options_.data != DataPath::direct || !view.peers.contains(from)) return false;
@@ -36,6 +36,7 @@ void TaskFlow::on_fetch(const View& view, AgentId from, const HierarchyFetch& fe
     lost.name = fetch.name;
     return out.send(from, share(std::move(lost)));
   }
+
   if (outgoing_.has_input(fetch.to, fetch.name)) return;
   HierarchyData data;
   data.name = fetch.name;

@@ -49,13 +49,16 @@ AgentId Discipline::note_return(AgentId came, Time heard, Time now) {
   const AgentId manager = doubtful_alarm(came, heard, now);
   alarms_.erase(came);
   if (manager == kNobody) return kNobody;
+
   // A member that one manager after another finds silent is at fault itself, and could have them all dismissed.
   if (const auto earlier = convicted_.find(came); earlier != convicted_.end() && earlier->second != manager)
     return kNobody;
+
   std::deque<Time>& recent = false_alarms_[manager];
   recent.push_back(now);
   while (now - recent.front() > rules_.calm * kCalmsRemembered) recent.pop_front();
   if (recent.size() < kFalseAlarmsMost) return kNobody;
+
   false_alarms_.erase(manager);
   convicted_[came] = manager;
   return manager;
@@ -64,11 +67,13 @@ AgentId Discipline::note_return(AgentId came, Time heard, Time now) {
 AgentId Discipline::unheard_manager(AgentId came, Time heard) {
   const auto alarm = alarms_.find(came);
   if (alarm == alarms_.end()) return kNobody;
+
   FailedPlacements& failed = failed_placements_[came];
   if (failed.heard != heard) failed = {.heard = heard};
   if (failed.last_alarm == alarm->second.at) return kNobody;
   failed.last_alarm = alarm->second.at;
   failed.count++;
+
   const bool at_limit =
       failed.count % kFailedPlacementsMost == 0 && std::has_single_bit(failed.count / kFailedPlacementsMost);
   return at_limit ? alarm->second.manager : kNobody;

@@ -47,8 +47,8 @@ class Discipline {
   /// The manager whose alarm note_return would count as false, or kNobody.
   AgentId doubtful_alarm(AgentId came, Time heard, Time now) const;
 
-  /// Records a registration of `came`. If it has been reported as silent again and again, and has never heard from a
-  /// manager in between, returns the one that reported it last. Otherwise returns kNobody.
+  /// Records a registration of `came`. If it has repeatedly been reported as silent, and has never heard from a manager
+  /// in between, returns the manager that reported it last. Otherwise returns kNobody.
   AgentId unheard_manager(AgentId came, Time heard);
   /// A demoted member manages again only if no other can.
   void demote(AgentId manager) { demoted_.insert(manager); }

@@ -23,6 +23,7 @@ void HierarchyMember::neighbours_changed(const View& view, Outbox& out) {
   std::set<AgentId> wanted(reports.begin(), reports.end());
   if (place_.manager() != kNobody) wanted.insert(place_.manager());
   if (elector_ && !leadership_.leads() && leadership_.root() != kNobody) wanted.insert(leadership_.root());
+
   for (const AgentId agent : oversight_.watched())
     if (!wanted.contains(agent)) oversight_.unwatch(agent, out);
   for (const AgentId agent : wanted) oversight_.watch(view, agent, out);
@@ -40,6 +41,7 @@ void HierarchyMember::beat(const View& view, Outbox& out) {
   } else if (pulse_.overloaded(lag, options_.overload) && elector_->on_overload(view, lag, out)) {
     pulse_.relieved();
   }
+
   if (elector_) elector_->review_roles(view, out);
   const std::vector<AgentId> reports = team().reports();
   if (!options_.pace || !heartbeats_.queued(view.now)) {
@@ -48,6 +50,7 @@ void HierarchyMember::beat(const View& view, Outbox& out) {
     for (const AgentId report : reports)
       if (oversight_.suspects(report)) tell_loss(view, report, LossReason::silent, out);  // the notice may be lost
   }
+
   tasks_.check_deadlines(view, loan_retry(), out);
   tasks_.assign_tasks(view, out);
   retransmit(view, out);
@@ -76,6 +79,7 @@ void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
     for (const AgentId each : leadership_.electors()) add(each);
   if (elector_ && leadership_.root() != kNobody) add(leadership_.root());
   std::erase_if(to, [&](AgentId agent) { return agent == view.self || agent == place_.manager(); });
+
   if (!to.empty()) out.multicast(std::move(to), share(heartbeat(view, false)));
   if (place_.manager() != kNobody) out.send(place_.manager(), share(heartbeat(view, true)));
 }
@@ -94,6 +98,7 @@ void HierarchyMember::on_report_beat(const View& view, AgentId from, const Hiera
     released.epoch = beat.epoch;
     return out.send(from, share(std::move(released)));
   }
+
   if (beat.under == view.self) {
     pulse_.note(from, beat.lag);
     tasks_.note_held(view, from, beat.held);
@@ -130,6 +135,7 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
   // A worker that had already missed a heartbeat when an order left was not lost to that task.
   if (options_.worker_loss_limit && reason == LossReason::silent)
     running = team().running_tasks(report, oversight_.last_heard(report) + oversight_.beat());
+
   tasks_.exclude(report);
   const Supervision::Response response = supervision_.lost(view.now, report, rooted());
   for (const AgentId each : response.stop) {
@@ -143,6 +149,7 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
     out.send(each, share(std::move(recall)));
   }
   supervision_.ended(report);
+
   if (!running.empty()) blame_tasks(view, report, reason, {response.incident, std::move(running)}, out);
   if (response.escalate) {
     tasks_.escalate(view, response.incident, out);

@@ -1,4 +1,4 @@
-// What a member remembers about the heartbeats that it sends and receives.
+// A member's record of the heartbeats that it sends and receives.
 #pragma once
 
 #include <cstdint>
@@ -17,27 +17,27 @@ class HeartbeatLog {
   bool queued(Time now) const { return now < leaves_; }
   void on_send(const View& view) { leaves_ = view.now + view.backlog(); }
 
-  /// The lag that its latest periodic heartbeat has reported.
+  /// The lag that the member's latest periodic heartbeat has reported.
   Duration lag() const { return lag_; }
   void note_lag(Duration lag) { lag_ = lag; }
 
   void count() { beats_++; }
-  /// Returns true, and counts from zero again, if this many have been counted.
+  /// Returns true, and counts from zero again, if this many heartbeats have been counted.
   bool take_period(std::int64_t beats) {
     if (beats_ < beats) return false;
     beats_ = 0;
     return true;
   }
 
-  /// A heartbeat names this member as a manager that it is not. Returns true if the sender is to be told: after the
-  /// first such heartbeat, its new manager has had time to reach it.
+  /// Records a heartbeat that wrongly names this member as the sender's manager. Returns true if the sender is to be
+  /// released: after the first such heartbeat, its new manager has had time to reach it.
   bool note_stray(AgentId sender) {
     if (++strays_[sender] <= kStraysTolerated) return false;
     strays_.erase(sender);
     return true;
   }
 
-  /// Needed only if some clock is imperfect.
+  /// The estimate of a subordinate's clock is needed only if some clock is imperfect.
   PeerClock& clock_of(AgentId subordinate) { return clocks_[subordinate]; }
 
  private:
@@ -60,14 +60,14 @@ class RootLease {
   Time end() const { return end_; }
   void extend_to(Time end) { end_ = end; }
 
-  /// The election counts as a confirmation by all.
+  /// Begins the lease. The election counts as a confirmation by all electors.
   void begin(const View& view, const std::vector<AgentId>& electors) { begin(view, electors, view.now); }
   void begin(const View& view, const std::vector<AgentId>& electors, Time confirmed) {
     echoes_.clear();
     for (const AgentId each : electors)
       if (each != view.self) echoes_[each] = confirmed;
   }
-  /// An elector confirms the heartbeat that was sent at `echo`. Returns true if that is news.
+  /// An elector confirms the heartbeat that was sent at `echo`. Returns true if that is its latest confirmation.
   bool confirm(AgentId elector, Time echo, Time now) {
     Time& latest = echoes_[elector];
     if (echo <= latest || echo > now) return false;

@@ -8,7 +8,7 @@
 
 namespace conclave {
 
-/// Root to a member without results: has this manager left you without work for the last `period`?
+/// The root asks a member without results whether this manager has left it without work for the last `period`.
 struct HierarchyIdleQuery : RecordOf<HierarchyIdleQuery> {
   static constexpr std::string_view kName = "hierarchy_idle_query";
   Epoch epoch;
@@ -21,7 +21,7 @@ struct HierarchyIdleQuery : RecordOf<HierarchyIdleQuery> {
   }
 };
 
-/// The answer, if it is yes.
+/// The member confirms that it has been idle. Otherwise it does not answer.
 struct HierarchyIdle : RecordOf<HierarchyIdle> {
   static constexpr std::string_view kName = "hierarchy_idle";
   /// The epoch of the query that this message answers.

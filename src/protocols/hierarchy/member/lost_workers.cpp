@@ -22,7 +22,7 @@ namespace conclave {
 
 namespace {
 
-/// The time of a restart tells it from the worker's other losses.
+/// The time of a restart distinguishes it from the worker's other losses.
 std::uint64_t incident_of_restart(Time restarted) {
   return static_cast<std::uint64_t>(nanoseconds(restarted));
 }
@@ -66,12 +66,13 @@ void HierarchyMember::report_own_restart(const View& view, LostTasks running, Ou
                                                  .running = std::move(running)}));
 }
 
-/// At the root. The member has forgotten its manager, which must hear of the restart before the member gets a new
+/// Runs at the root. The member has forgotten its manager, which must hear of the restart before the member gets a new
 /// place.
 void HierarchyMember::on_restarted_member(const View& view, AgentId member, Time restarted, Outbox& out) {
   const std::vector<OrgNode>& nodes = place_.nodes();
   const auto node = std::ranges::find(nodes, member, &OrgNode::holder);
   if (node == nodes.end() || node->skills == 0) return;
+
   const AgentId manager = nodes[node->parent].holder;
   HierarchyRestart notice{.worker = member, .restarted = restarted};
   manager == view.self ? on_restart(view, view.self, notice, out) : out.send(manager, share(std::move(notice)));
@@ -80,10 +81,12 @@ void HierarchyMember::on_restarted_member(const View& view, AgentId member, Time
 void HierarchyMember::on_restart(const View& view, AgentId from, const HierarchyRestart& notice, Outbox& out) {
   const AgentId worker = notice.worker;
   if (!counts_lost_workers() || from != leadership_.owner_of(place_.epoch()) || !team().has(worker)) return;
+
   // A worker that had already missed a heartbeat when an order left was not lost to that task.
   const Time given_by = std::min(notice.restarted, team().last_heartbeat(worker) + oversight_.beat());
   const LostTasks running{incident_of_restart(notice.restarted), team().running_tasks(worker, given_by)};
   if (running.names.empty()) return;
+
   tasks_.exclude(worker);
   tasks_.suspend(view, worker, running.incident);
   blame_tasks(view, worker, LossReason::restarted, running, out);

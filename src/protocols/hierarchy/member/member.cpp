@@ -83,6 +83,7 @@ void HierarchyMember::derive(Options& options, const Deployment& deployment, Der
   if (!derivation.given("speculate") && options.caller) options.speculate = false;
   // A task that has crashed its worker is late, and each copy would crash another before the loss is counted.
   if (!derivation.given("speculate") && options.worker_loss_limit) options.speculate = false;
+
   derive_timers(options, deployment, derivation);
   if (options.caller) note_capped_backoff(*options.caller, derivation);
   options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many
@@ -112,11 +113,13 @@ void HierarchyMember::start(const View& view, Outbox& out) {
   if (tasks_.cores() > 1)
     out.emit(WorkControl{.action = WorkControl::Action::annotate,
                          .note = share(CoresNote{.member = view.self, .cores = tasks_.cores()})});
+
   if (elector_) elector_->open_registration(view, out);
   const bool late = true_time(view) > kStartOfRun;
   if (late && counts_lost_workers()) restarted_ = view.now;
   declare(out);
   if (late) place_.leave();  // it may have lost its state, and the root may believe that it has had a place
+
   if (elector_) elector_->start(view, late, out);
   neighbours_changed(view, out);
   set_beat(view, out);
@@ -128,6 +131,7 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   for (const AgentId agent : oversight_.watched()) oversight_.unwatch(agent, out);
   neighbours_changed(view, out);
   set_beat(view, out);
+
   if (elector_) elector_->restart_timers(view, out);
   if (!placed()) declare(out);
   if (placed() && !place_.ready()) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);
@@ -162,6 +166,7 @@ void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
 void HierarchyMember::hear(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   if (!team().empty()) out.spend(lead_delay(profile_.abilities[kLead], options_.lead_needs, options_.message_cost));
+
   // A manager of an earlier term that has lost its memory keeps asking the electors for a place. That must not keep one
   // of them below it, because the new root may have no place for either.
   const auto* request = message.body->as<HierarchyProfile>();
@@ -199,6 +204,7 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
   if (const auto* amendment = known ? nullptr : message.body->as<HierarchyAmendment>())
     return on_amendment(view, from, *amendment, out);
   if (known || tasks_.on_other_message(view, message, out)) return;
+
   if (const auto* notice = message.body->as<HierarchyRestart>()) return on_restart(view, from, *notice, out);
   if (const auto* profile = message.body->as<HierarchyProfile>(); profile && profile->restarted && rooted())
     on_restarted_member(view, from, *profile->restarted, out);

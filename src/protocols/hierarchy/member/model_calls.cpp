@@ -30,6 +30,7 @@ Duration mean_conversation_time(const ModelCaller& caller, const CallPlan& plan)
 /// Roles and ranks are designed from work, so a task also gets the work that takes this member as long as its calls.
 HierarchyJobPtr TaskFlow::with_call_times(const HierarchyJobPtr& job) const {
   if (!caller_ || !has_calls(*job)) return job;
+
   const auto speed = static_cast<double>(profile_.machine.speed > 0 ? profile_.machine.speed : options_.speed.flops);
   HierarchyJob timed = *job;
   std::map<const CallPlan*, Duration> times;  // only looked up; many tasks share a plan
@@ -43,6 +44,7 @@ HierarchyJobPtr TaskFlow::with_call_times(const HierarchyJobPtr& job) const {
         const Duration trips = repeated(2 * options_.latency, calls.plan->turns);
         expected = std::min(mean_conversation_time(*caller_, *calls.plan) + trips, kTaskTimeMax);
       }
+
       calls.expected = expected;
       task.flops = task.actual_flops =
           static_cast<std::uint64_t>(std::clamp(seconds(expected) * speed, 1.0, static_cast<double>(kTaskFlopsMax)));

@@ -1,4 +1,5 @@
-// The results that a member is sending: in bulk, where it must not start the same transfer twice, and to a new root.
+// The results that a member is sending as transfers, which it must not start twice, and those that it repeats for a new
+// root.
 #pragma once
 
 #include <algorithm>

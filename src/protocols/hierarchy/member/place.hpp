@@ -23,12 +23,12 @@ class MemberPlace {
   bool placed() const { return !nodes_.empty(); }
   /// The epoch in which the member last took a place.
   Epoch epoch() const { return epoch_; }
-  /// kNobody at the root and without a place.
+  /// Returns kNobody at the root and without a place.
   AgentId manager() const { return manager_; }
   /// The member's own node, followed by the nodes of its descendants.
   const std::vector<OrgNode>& nodes() const { return nodes_; }
   const Branches& branches() const { return branches_; }
-  /// One for each of branches(), in the same order.
+  /// The head of each of branches(), in the same order.
   const std::vector<BranchHead>& heads() const { return heads_; }
   /// True once all subordinates have joined, or `join_within` has expired.
   bool ready() const { return ready_; }
@@ -46,6 +46,7 @@ class MemberPlace {
     manager_ = manager;
     nodes_ = std::move(nodes);
     ready_ = homeless_ = false;
+
     Branches before = std::exchange(branches_, conclave::branches(nodes_));
     heads_.clear();
     for (const std::vector<OrgNode>& branch : branches_) {
@@ -102,7 +103,7 @@ class ManagerContact {
     refused_ = sender;
     on_heartbeat(now, sender);
   }
-  /// Keeps that claim up to date.
+  /// Keeps the claim of a false alarm up to date after an invalid charter.
   void on_heartbeat(Time now, AgentId sender) {
     if (sender != refused_) return;
     false_alarm_.manager = sender;

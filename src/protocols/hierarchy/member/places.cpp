@@ -41,12 +41,13 @@ std::vector<AgentId> leaders_of(const std::vector<std::vector<OrgNode>>& branche
   return leaders;
 }
 
-/// The charter that `message` is or encloses, with the cores of its workers. Nothing if it is malformed.
+/// Returns the charter that `message` is or encloses, with the cores of its workers, or nothing if it is malformed.
 std::optional<HierarchyCharter> charter_in(const Record& message) {
   if (const auto* plain = message.as<HierarchyCharter>()) return *plain;
   const auto* envelope = message.as<HierarchyCores>();
   const auto* enclosed = envelope && envelope->body ? envelope->body->as<HierarchyCharter>() : nullptr;
   if (!enclosed || enclosed->nodes.size() != envelope->cores.size()) return std::nullopt;
+
   HierarchyCharter charter = *enclosed;
   for (std::size_t i = 0; i < charter.nodes.size(); i++)
     charter.nodes[i].cores = std::clamp(envelope->cores[i], 1u, kCoresMax);
@@ -63,7 +64,8 @@ RecordPtr message_of_charter(HierarchyCharter charter) {
   return share(std::move(envelope));
 }
 
-/// The earlier branch of the same subordinate. Empty if there is none, or `branch` is too small to be amended.
+/// Returns the earlier branch of the same subordinate. It is empty if there is none, or if `branch` is too small to be
+/// amended.
 std::vector<OrgNode> earlier_version(const std::vector<OrgNode>& branch, const MemberPlace::Branches& before) {
   if (branch.size() < kAmendedNodesMin) return {};
   const auto same = std::ranges::find_if(before, [&](const auto& each) { return each[0].holder == branch[0].holder; });
@@ -78,6 +80,7 @@ void HierarchyMember::on_charter(const View& view, AgentId from, const Hierarchy
     if (!placed()) contact_.on_invalid_charter(view.now, from);
   };
   if (!is_well_formed(view, from, charter)) return reject();
+
   // An elector may know a later term than that of its place. It may still confirm the place, because nothing changes.
   const bool repeated = placed() && charter.epoch == place_.epoch() && from == place_.manager();
   if (charter.epoch < leadership_.known() && !repeated) {
@@ -85,11 +88,13 @@ void HierarchyMember::on_charter(const View& view, AgentId from, const Hierarchy
     return report_later_term(charter.epoch, out);
   }
   if (!entitled(view, charter)) return reject();
+
   if (leadership_.leads()) elector_->resign(out);
   if (repeated) {
     if (place_.ready()) place_.revoke_ready(), in_place(view, out);  // its answer was lost
     return;
   }
+
   leadership_.obey(charter.epoch);
   obeyed_ = charter.manager;
   place_.set_in_teams(charter.teams);
@@ -117,6 +122,7 @@ void HierarchyMember::on_amendment(const View& view, AgentId from, const Hierarc
   if (!amendment.body) return;
   if (const auto* copy = amendment.body->as<HierarchyConstitution>(); copy && elector_)
     return elector_->on_amended_copy(view, from, *copy, amendment, out);
+
   std::optional<HierarchyCharter> charter = charter_in(*amendment.body);
   if (!charter) return;
   // A repeated charter changes nothing, so any version will do.
@@ -142,6 +148,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   if (new_manager) contact_.on_new_manager(view.now);
   restarted_.reset();
   out.cancel_timer({.name = MemberTimer::kOrphan});
+
   const bool new_root = epoch.term != place_.epoch().term;
   const bool is_waiting = placed() && !place_.ready() && !new_manager && !new_root;
   const MemberPlace::Branches before = place_.take(manager, epoch, std::move(nodes));
@@ -150,6 +157,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
                       {.kept = kept, .peers = std::move(peers), .new_manager = new_manager, .new_root = new_root});
   const auto has_left = [&](AgentId report) { return !team().has(report); };
   chartered_.erase_if(has_left), lost_tasks_.erase_if(has_left);
+
   out.emit(MemberJoined{.epoch = epoch,
                         .position = place_.nodes()[0].position,
                         .manager = manager,
@@ -158,6 +166,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
     if (!kept.contains(branch[0].holder)) send_charter(view, branch, earlier_version(branch, before), out);
   neighbours_changed(view, out);
   tasks_.on_charters_sent(view, out);
+
   if (awaits_nobody()) return in_place(view, out);
   if (!is_waiting) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);
 }
@@ -170,6 +179,7 @@ bool HierarchyMember::awaits_nobody() const {
 std::set<AgentId> HierarchyMember::unchanged_since(const std::vector<std::vector<OrgNode>>& before) const {
   if (place_.new_term()) return {};  // a new root has to learn which results each worker holds
   const bool same_peers = !place_.in_teams() || leaders_of(before) == leaders_of(place_.branches());
+
   std::map<AgentId, const std::vector<OrgNode>*> old;
   for (const auto& branch : before) old[branch[0].holder] = &branch;
   std::set<AgentId> kept;
@@ -195,6 +205,7 @@ void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>&
     charter.peers = leaders_of(place_.branches());
     std::erase(charter.peers, branch[0].holder);
   }
+
   std::optional<HierarchyAmendment> amendment = extract_amendment(base, charter.nodes);
   out.send(branch[0].holder, with_amendment(std::move(amendment), message_of_charter(std::move(charter))));
 }
@@ -214,6 +225,7 @@ void HierarchyMember::in_place(const View& view, Outbox& out) {
   place_.become_ready();
   out.cancel_timer({.name = MemberTimer::kJoin});
   if (rooted()) return elector_->on_tree_ready(view, out);
+
   HierarchyJoined joined;
   joined.epoch = place_.epoch();
   joined.members = team().members();

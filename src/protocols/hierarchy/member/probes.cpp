@@ -14,6 +14,7 @@ void HierarchyMember::on_silence(const View& view, AgentId agent, Outbox& out) {
   if (agent == place_.manager() && oversight_.watches(agent) &&
       view.now - oversight_.last_heard(agent) > 2 * oversight_.beat())
     tasks_.note_contact_gap(view.now);
+
   if (!oversight_.watches(agent) || !oversight_.wait_longer(view, agent, out)) return suspect(view, agent, out);
   if (team().joined(agent) || (elector_ && agent == leadership_.root())) probe(view, agent, out);
 }
@@ -29,7 +30,7 @@ void HierarchyMember::on_probe(const View& view, AgentId from, const HierarchyPr
   const auto* beat = probe.body ? probe.body->as<HierarchyBeat>() : nullptr;
   if (!beat) return;
   on_beat(view, from, *beat, out);
-  // Only those answer who would send this member a heartbeat anyway.
+  // A member answers only those to which it would send a heartbeat anyway.
   const bool neighbour = from == place_.manager() || (elector_ && from == leadership_.root()) ||
                          (leadership_.leads() && leadership_.is_elector(from));
   if (neighbour && !send_queue_.congested(view)) out.send(from, share(heartbeat(view, from == place_.manager())));

@@ -29,10 +29,12 @@ constexpr std::int64_t kBeatsPerRetry = 10;
 void HierarchyMember::retransmit(const View& view, Outbox& out) {
   heartbeats_.count();
   if (send_queue_.congested(view)) return;
+
   tasks_.rebalance(view, out);
   tasks_.retransmit_loans_and_results(view, loan_retry(), out);
   retransmit_charters(view, out);
   if (leadership_.leads()) elector_->ask_owners(view, out);
+
   if (!heartbeats_.take_period(kBeatsPerRetry)) return;
   if (place_.homeless()) declare(out);
   tasks_.request_missing_inputs(out);
@@ -43,7 +45,8 @@ Duration HierarchyMember::loan_retry() const {
   return oversight_.beat() * kBeatsPerRetry + send_queue_.recent_delay();
 }
 
-/// To subordinates that have been silent since their charter. The others send heartbeats, which retransmit_to answers.
+/// Repeats the charters of subordinates that have been silent since. The others send heartbeats, which retransmit_to()
+/// answers.
 void HierarchyMember::retransmit_charters(const View& view, Outbox& out) {
   if (team().all_joined()) return;
   for (const std::vector<OrgNode>& branch : place_.branches()) {
@@ -60,6 +63,7 @@ void HierarchyMember::retransmit_to(const View& view, AgentId report, const Hier
   const Duration queued = send_queue_.recent_delay();
   const Time sent =
       clocks_.perfect() ? beat.sent : heartbeats_.clock_of(report).earliest_arrival(beat.sent, view.now) - transit_;
+
   if (!team().joined(report) && !send_queue_.congested(view)) {
     if (view.unacknowledged_bytes(report) > kBulkBytes) chartered_[report] = view.now;  // TCP is still sending it
     // On a slow network, many heartbeats cross the charter on its way.
@@ -71,6 +75,7 @@ void HierarchyMember::retransmit_to(const View& view, AgentId report, const Hier
       if (!crossed && branch[0].holder == report)
         send_charter(view, branch, reminds ? branch : std::vector<OrgNode>(), out);
   }
+
   if (beat.under != view.self) return;
   const Time arrived_if_before = sent - std::max(oversight_.beat(), transit_ * 3 / 2) - queued;
   tasks_.retransmit_orders(view, report, beat.held, arrived_if_before, out);

@@ -1,4 +1,4 @@
-// What a member knows of the queue at its own link, so that it retransmits nothing that has not had time to arrive.
+// Tracks the queue at a member's own link, so that the member retransmits nothing that has not had time to arrive.
 #pragma once
 
 #include "core/protocol.hpp"

@@ -19,7 +19,7 @@ class Staffing {
   bool registration_closed() const { return registered_; }
   void close_registration() { registered_ = true; }
 
-  /// Members that have registered since get a place together. Returns true for the first of them.
+  /// Members that register close together get their places in one revision. Returns true for the first of them.
   bool add_newcomer(AgentId member) {
     const bool first = newcomers_.empty();
     newcomers_.insert(member);
@@ -28,7 +28,7 @@ class Staffing {
   bool has_newcomers() const { return !newcomers_.empty(); }
   std::set<AgentId> take_newcomers() { return std::exchange(newcomers_, {}); }
 
-  /// Members for whom there is no room.
+  /// The members for which no team has room.
   const std::set<AgentId>& waiting() const { return waiting_; }
   void set_waiting(AgentId member, bool waits) { waits ? void(waiting_.insert(member)) : void(waiting_.erase(member)); }
   void clear_waiting() { waiting_.clear(); }

@@ -26,7 +26,8 @@ void TaskFlow::note_held(const View& view, AgentId subordinate, const std::vecto
 void TaskFlow::check_deadlines(const View& view, Duration loan_retry, Outbox& out) {
   if (options_.task_timeout.count() == 0) return;
   take_back_loans(view, loan_retry, out);
-  // A copy, because an accusation may change the branches.
+
+  // The heads are copied, because an accusation may change the branches.
   const std::vector<MemberPlace::BranchHead> heads = place_.heads();
   for (const auto [report, levels] : heads) {
     const Duration most = repeated(options_.task_timeout, levels);
@@ -34,6 +35,7 @@ void TaskFlow::check_deadlines(const View& view, Duration loan_retry, Outbox& ou
       member_.accuse(view, {report, kKeptTooLong, *name, LossReason::slow}, out);
       continue;
     }
+
     team_.take_overdue(view, report, most);
     for (const TaskName name : team_.take_offences(view, report, most, levels, place_.epoch(), out)) {
       if (!strikes_.add(report)) continue;
@@ -47,12 +49,14 @@ void TaskFlow::check_deadlines(const View& view, Duration loan_retry, Outbox& ou
 /// that peer's excuse for its own late tasks.
 void TaskFlow::take_back_loans(const View& view, Duration loan_retry, Outbox& out) {
   if (!exchange_.has_loans()) return;
+
   // A lost loan or result must have had time for its retransmission.
   const Duration least = std::max(2 * options_.task_timeout, 3 * loan_retry);
   const auto allowed = [&](const HierarchyDelegate& order, std::uint64_t speed) {
     return team_.loan_allowance(order, speed, least);
   };
   const auto could_start = [&](const HierarchyDelegate& order) { return team_.has_idle_core_for(order); };
+
   for (const auto& [peer, orders] :
        exchange_.take_overdue({options_.heartbeat, view.now + options_.probation, allowed, could_start})) {
     HierarchyRecall recall;

@@ -115,6 +115,7 @@ void TaskFlow::on_order(const View& view, AgentId from, const OrderPtr& order, O
   if ((from != place_.manager() && !peer) || !place_.placed()) return;
   // An order that was rebuilt from its bytes has lost its calls. It counts as lost, and is sent again.
   if (const auto& calls = details_of(order->task).calls; calls && (!calls->plan || !caller_)) return;
+
   if (peer) {
     exchange_.note_loan();
     if (outgoing_.has_report(order->name) || exchange_.just_returned(from, order->name)) return;
@@ -124,6 +125,7 @@ void TaskFlow::on_order(const View& view, AgentId from, const OrderPtr& order, O
       return;  // otherwise two peers lent the same task, and its result went to the other one
     }
   }
+
   const OrderPtr received = peer ? order : with_delegation_context(order);
   if (team_.empty()) return execute(view, received, out);
   team_.enqueue(received);
@@ -134,6 +136,7 @@ void TaskFlow::execute(const View& view, const OrderPtr& order, Outbox& out) {
   if (const ResultPtr done = labour_.done(order->name)) return report_result(view, done, out);
   if (!team_.manager_fits(view.self, *order))
     return is_root() ? team_.enqueue(order) : return_untried(view, {order}, out);
+
   OrderPtr current = order;
   if (order->epoch < place_.epoch()) {
     HierarchyDelegate anew = *order;
@@ -156,6 +159,7 @@ void TaskFlow::take_own_tasks(const View& view, Outbox& out) {
   team_.adopt_inherited(view);
   const std::vector<TaskName> own = labour_.held();
   for (const TaskName name : own) team_.withdraw(name);
+
   const std::size_t window = own_window();
   if (!is_root() || member_.kinds_left_to_root() == 0 || own.size() >= window) return;
   for (const OrderPtr& order : team_.take_kinds(member_.kinds_left_to_root(), window - own.size()))
@@ -165,10 +169,12 @@ void TaskFlow::take_own_tasks(const View& view, Outbox& out) {
 void TaskFlow::on_recall(const View& view, AgentId from, const HierarchyRecall& recall, Outbox& out) {
   if (from != place_.manager() && !exchange_.has(from)) return;
   if (!labour_.held().empty()) idle_since_ = view.now;
+
   std::vector<TaskName> names = recall.names;
   if (from != place_.manager())
     std::erase_if(names, [&](TaskName name) { return exchange_.last_creditor(name) != from; });
   for (const ResultPtr& effort : labour_.drop(view, names, out)) out.send(place_.manager(), effort);
+
   std::map<AgentId, std::vector<TaskName>> lent;
   for (const TaskName name : names) {
     team_.recall(view, name, out, place_.epoch());
@@ -176,6 +182,7 @@ void TaskFlow::on_recall(const View& view, AgentId from, const HierarchyRecall& 
   }
   for (auto& [peer, own] : lent)
     out.send(peer, share(HierarchyRecall{.epoch = place_.epoch(), .names = std::move(own)}));
+
   if (team_.has_queue()) assign_tasks(view, out);
 }
 
@@ -194,11 +201,13 @@ void TaskFlow::on_result(const View& view, AgentId from, const ResultPtr& result
   if (result->called_off) return on_effort(view, from, result, out);
   if (!result->completed && !result->tried && on_returned(view, from, result->name, out))
     return assign_tasks(view, out);
+
   const bool lent = exchange_.settle(from, result->name);
   if ((!team_.has(from) && !lent) || !verify_result(view, from, *result, out)) return;
   const bool news = team_.settle(view, from, *result, out);
   exchange_.busy();
   if (result->completed) team_.withdraw(result->name);
+
   if (news) report_result(view, result, out);
   assign_tasks(view, out);
   request_loans(out);
@@ -226,6 +235,7 @@ bool TaskFlow::verify_result(const View& view, AgentId from, const HierarchyResu
     member_.accuse(view, {from, "forged result", result.name}, out);
     return false;
   }
+
   if (result.value == true_value(result.name)) return true;
   member_.accuse(view, {team_.has(result.worker) || is_root() ? result.worker : from, "false result", result.name},
                  out);
@@ -254,6 +264,7 @@ void TaskFlow::send_result(AgentId to, const ResultPtr& result, Outbox& out) {
   const std::uint64_t bytes = size_of(result->output);
   if (!send_data(to, result, bytes, key, out)) return;
   outgoing_.add_report(result->name);
+
   // If the transfer takes longer than the latency, a short notice tells the manager early that the task has finished.
   if (to != place_.manager() || transfer_time(bytes, bandwidth_of(options_)) <= options_.latency) return;
   HierarchyFinished finished;

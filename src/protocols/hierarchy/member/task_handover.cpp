@@ -1,5 +1,5 @@
-// What becomes of tasks when the member changes its place, or a subordinate joins or is lost. A task must not be lost,
-// and should not be executed twice, so the member drops the waiting tasks that another manager will assign again.
+// Hands tasks over when the member changes its place, or a subordinate joins or is lost. A task must not be lost, and
+// should not be executed twice, so the member drops the waiting tasks that another manager will assign again.
 
 #include <algorithm>
 #include <utility>
@@ -21,16 +21,20 @@ void TaskFlow::on_new_place(const View& view, PlaceChange change) {
   team_.reset(view, place_.nodes(), change.kept);
   // Managers above teams delegate all tasks immediately, so tasks queue at the team leaders, which can exchange them.
   team_.set_window(place_.in_teams() && !leads_team(place_.nodes()) ? kNoWindow : options_.window);
+
   // A new root reassigns every task that no member reports. Drop the queue, because a former subordinate may already be
   // executing these tasks.
   if (change.new_root) team_.give_away_all(), exchange_.forget_loans();
+
   if (!change.peers.empty()) exchange_.set_team(place_.nodes());
   std::sort(change.peers.begin(), change.peers.end());
   for (const OrderPtr& order : exchange_.reset(std::move(change.peers))) team_.enqueue(order);
+
   if (team_.empty() && manager != kNobody) keep_one_window();
   if (!team_.empty())  // a root that began a job alone has taken all of it
     for (const OrderPtr& order : labour_.shed(own_window())) team_.enqueue(order);
   if (change.new_manager && manager != kNobody) drop_waiting_tasks();
+
   listed_running_.reset();  // the manager has forgotten the list
   labour_.renew(manager, place_.epoch());
   labour_.take_roles(place_.nodes()[0]);

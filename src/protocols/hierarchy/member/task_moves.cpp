@@ -15,9 +15,11 @@ void TaskFlow::rebalance(const View& view, Outbox& out) {
   if (options_.speculate && (!place_.in_teams() || leads_team(place_.nodes())))
     team_.dispatch_again(view, place_.epoch(), out);
   report_load(out);
+
   if (team_.empty() || (is_root() && place_.new_term())) return;
   if (team_.take_stranded() && !is_root()) return_untried(view, team_.take_hopeless(), out);
   team_.balance(view, place_.epoch(), out);
+
   if (!exchange_.has_peers()) return;
   exchange_.on_beat(team_.has_waiting(), place_.epoch(), out);
   request_loans(out);
@@ -29,6 +31,7 @@ void TaskFlow::report_load(Outbox& out) {
   if (place_.manager() == kNobody) return;
   const bool hides = !earlier_managers_tasks_.empty() || exchange_.has_loans() || team_.hides_load();
   if (!std::exchange(hidden_load_reported_, hides) && !hides) return;
+
   HierarchyLoad load;
   load.epoch = place_.epoch();
   load.names = team_.held();
@@ -36,9 +39,11 @@ void TaskFlow::report_load(Outbox& out) {
     load.names.insert(load.names.end(), more.begin(), more.end());
   std::ranges::sort(load.names);
   load.names.erase(std::unique(load.names.begin(), load.names.end()), load.names.end());
+
   team_.add_load(load);
   if (team_.empty())
     for (const OrderPtr& order : labour_.orders()) load.add(order->task);
+
   std::erase_if(earlier_managers_tasks_, [&](TaskName name) { return !std::ranges::binary_search(load.names, name); });
   out.send(place_.manager(), share(std::move(load)));
 }
@@ -52,6 +57,7 @@ void TaskFlow::on_reclaim(const View& view, AgentId from, const HierarchyReclaim
       team_.empty() ? labour_.release(view, request, out) : team_.take_waiting(named, request.most);
   for (const OrderPtr& order : orders) note_task_move(order->name.job, order->name.task, out);
   return_untried(view, orders, out);
+
   auto missing = static_cast<std::uint32_t>(request.most - orders.size());
   missing -= team_.forward_reclaim(request, missing, out);
   exchange_.forward_reclaim(request, missing, out);
@@ -66,6 +72,7 @@ bool TaskFlow::on_returned(const View& view, AgentId from, TaskName name, Outbox
     team_.enqueue(loan);
     return true;
   }
+
   if (team_.has_returned(from, name)) out.send(from, share(HierarchyRecall{.epoch = place_.epoch(), .names = {name}}));
   const Team::Returned returned = team_.note_returned(view, from, name);
   if (returned.loan) {
@@ -98,12 +105,14 @@ void TaskFlow::on_steal(const View& view, AgentId from, const HierarchySteal& st
     return Team::can_lend(order, steal.skills) && !team_.is_pinned(order) && may_go(order.name);
   };
   const auto share_of_kind = [&](std::uint32_t kind) { return exchange_.share_for(steal, kind); };
+
   std::vector<OrderPtr> orders = team_.give_away_half(steal.skills, may_go, share_of_kind);
   const auto missing = [&] {
     return steal.idle - static_cast<std::uint32_t>(std::min<std::size_t>(steal.idle, orders.size()));
   };
   if (exchange_.is_fast_enough(steal))
     for (OrderPtr& order : team_.take_waiting(suits, missing())) orders.push_back(std::move(order));
+
   HierarchyNothing answer;
   answer.epoch = place_.epoch();
   answer.loans =
@@ -114,7 +123,7 @@ void TaskFlow::on_steal(const View& view, AgentId from, const HierarchySteal& st
   for (const OrderPtr& order : orders) lend(view, from, order, out);
 }
 
-/// False if the message is of another kind.
+/// Returns false if the message is of another kind.
 bool TaskFlow::on_move_message(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   return dispatch<HierarchyReclaim, HierarchySteal, HierarchyNothing, HierarchySpare, HierarchyLoad>(

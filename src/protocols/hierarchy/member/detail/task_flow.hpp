@@ -98,7 +98,7 @@ class TaskFlow {
   void return_untried(const View& view, const std::vector<OrderPtr>& orders, Outbox& out);
   /// Call before restart(). Removes the member's own tasks that restart() would begin, and returns their orders.
   std::vector<OrderPtr> abandon_own_tasks() { return labour_.abandon(); }
-  /// Returns those of these tasks that wait here, untried.
+  /// Returns as untried those of the named tasks that wait here.
   void return_waiting(const View& view, const std::vector<TaskName>& names, Outbox& out);
 
   // The running tasks, which `worker_loss_limit` blames (team/detail/running_tasks.hpp).
@@ -143,7 +143,7 @@ class TaskFlow {
   /// Returns the job with the expected duration of each task's model calls, which the root needs for planning.
   HierarchyJobPtr with_call_times(const HierarchyJobPtr& job) const;
 
-  // For a member that leads.
+  // These functions are for a member that leads.
 
   /// The team, into which RootOffice puts the tasks that are ready.
   Team& root_team() {
