@@ -106,8 +106,11 @@ std::map<AgentId, Duration> Forecaster::backlog(const std::vector<OrgNode>& node
       if (!ledger->exists(task) || ledger->settled(task) || !counts(*ledger, task)) continue;
       for (const std::uint32_t before : tasks[task].after) chain[task] = std::max(chain[task], chain[before]);
       const auto given = progress.find({id, task});
-      given == progress.end() ? estimate.add_task(tasks[task], timetable_.worker({id, task}), chain[task])
-                              : estimate.add_time(given->second.worker, given->second.left);
+      if (given == progress.end()) {
+        estimate.add_task(tasks[task], timetable_.worker({id, task}), chain[task]);
+      } else {
+        estimate.add_time(given->second.worker, given->second.left);
+      }
       chain[task] += static_cast<double>(tasks[task].flops);
     }
   }
@@ -129,8 +132,11 @@ Duration Forecaster::blocking_time(const TaskLedger& ledger, const std::vector<O
   double own_flops = 0, speed = 0, cores = 0, overtaken = 0, waits = 0;
   const std::uint32_t priority = lowest_priority(*ledger.offered());
   for (const JobTask& task : ledger.offered()->tasks) own_flops += static_cast<double>(task.flops);
-  for (const OrgNode& node : nodes)
-    if (node.skills != 0) cores += node.cores, speed += static_cast<double>(node.speed) * node.cores;
+  for (const OrgNode& node : nodes) {
+    if (node.skills == 0) continue;
+    cores += node.cores;
+    speed += static_cast<double>(node.speed) * node.cores;
+  }
 
   const Precedence least = least_precedence(ledger);
   for (const TaskLedger* other : jobs_.ledgers())
@@ -141,9 +147,11 @@ Duration Forecaster::blocking_time(const TaskLedger& ledger, const std::vector<O
       const double time = static_cast<double>(task.flops) * cores / speed;
       if (details.priority < priority) {
         const bool sliced = details.time_slice > Duration();
-        overtaken += details.cores, waits += (sliced ? std::min(time, seconds(details.time_slice)) : time) / 2;
+        overtaken += details.cores;
+        waits += (sliced ? std::min(time, seconds(details.time_slice)) : time) / 2;
       } else if (precedence(*other, number) < least && static_cast<double>(task.flops) > own_flops) {
-        overtaken += details.cores, waits += time * (facts_.limits.window - 0.5);
+        overtaken += details.cores;
+        waits += time * (facts_.limits.window - 0.5);
       }
     }
 
@@ -163,8 +171,8 @@ void Forecaster::add_queueing(PerformancePredicted& predicted, const TaskLedger&
       const JobTask& open = other->job().tasks[task];
       const auto given = progress.find({other->job().job, task});
       const double flops = static_cast<double>(open.flops) * (given == progress.end() ? 1 : given->second.share_left);
-      (other == &ledger ? own : ahead)
-          .add(open.kind, static_cast<std::uint64_t>(flops), jobs_.result_bytes(*other, task));
+      TaskTotals& totals = other == &ledger ? own : ahead;
+      totals.add(open.kind, static_cast<std::uint64_t>(flops), jobs_.result_bytes(*other, task));
     }
   }
 

@@ -111,8 +111,11 @@ class DispatchSimulation {
       dispatch();
       if (results_.empty() || steps_ > kDispatchStepsMax) return std::nullopt;
       now_ = std::min(results_.begin()->first, expected.empty() ? kNever : expected.begin()->first);
-      now_ == results_.begin()->first ? finish(results_.extract(results_.begin()).mapped())
-                                      : add_expected(*expected.extract(expected.begin()).mapped());
+      if (now_ == results_.begin()->first) {
+        finish(results_.extract(results_.begin()).mapped());
+      } else {
+        add_expected(*expected.extract(expected.begin()).mapped());
+      }
     }
     return now_ - Time();
   }
@@ -148,8 +151,11 @@ class DispatchSimulation {
                     Duration urgency) {
     const auto number = static_cast<std::uint32_t>(tasks_.size());
     tasks_.push_back({&source, turn, urgency});
-    for (const std::uint32_t before : source.after)
-      if (numbers[before] != kNoTask) tasks_[numbers[before]].successors.push_back(number), tasks_.back().missing++;
+    for (const std::uint32_t before : source.after) {
+      if (numbers[before] == kNoTask) continue;
+      tasks_[numbers[before]].successors.push_back(number);
+      tasks_.back().missing++;
+    }
     for (const AgentId each : {owner, kNobody}) next_turn_[each] = std::max(next_turn_[each], turn + 1);
     steps_++;
     return number;

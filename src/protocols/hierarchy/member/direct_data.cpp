@@ -22,11 +22,9 @@ void TaskFlow::request_missing_inputs(Outbox& out) const {
 bool TaskFlow::on_data_message(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   if (options_.data != DataPath::direct || !view.peers.contains(from)) return false;
-  return dispatch<HierarchyFetch, HierarchyData>(
-      *message.body, Overload{
-                         [&](const HierarchyFetch& fetch) { on_fetch(view, from, fetch, out); },
-                         [&](const HierarchyData& data) { labour_.receive(view, data.name, out); },
-                     });
+  return dispatch_to(
+      *message.body, [&](const HierarchyFetch& fetch) { on_fetch(view, from, fetch, out); },
+      [&](const HierarchyData& data) { labour_.receive(view, data.name, out); });
 }
 
 void TaskFlow::on_fetch(const View& view, AgentId from, const HierarchyFetch& fetch, Outbox& out) {

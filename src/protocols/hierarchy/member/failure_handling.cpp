@@ -87,7 +87,8 @@ void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
 void HierarchyMember::on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
   contact_.on_heartbeat(view.now, from);
   if (elector_ && leadership_.is_elector(from)) elector_->on_elector_beat(view, from, beat, out);
-  team().has(from) ? on_report_beat(view, from, beat, out) : on_stray(view, from, beat, out);
+  if (!team().has(from)) return on_stray(view, from, beat, out);
+  on_report_beat(view, from, beat, out);
 }
 
 void HierarchyMember::on_report_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {

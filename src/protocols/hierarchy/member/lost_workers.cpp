@@ -75,7 +75,8 @@ void HierarchyMember::on_restarted_member(const View& view, AgentId member, Time
 
   const AgentId manager = nodes[node->parent].holder;
   HierarchyRestart notice{.worker = member, .restarted = restarted};
-  manager == view.self ? on_restart(view, view.self, notice, out) : out.send(manager, share(std::move(notice)));
+  if (manager == view.self) return on_restart(view, view.self, notice, out);
+  out.send(manager, share(std::move(notice)));
 }
 
 void HierarchyMember::on_restart(const View& view, AgentId from, const HierarchyRestart& notice, Outbox& out) {

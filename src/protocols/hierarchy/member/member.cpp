@@ -136,7 +136,11 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   if (!placed()) declare(out);
   if (placed() && !place_.ready()) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);
   if (elector_) elector_->restart_root_search(out);
-  counts_lost_workers() ? restart_without_own_tasks(view, out) : tasks_.restart(view, out);
+  if (counts_lost_workers()) {
+    restart_without_own_tasks(view, out);
+  } else {
+    tasks_.restart(view, out);
+  }
   if (elector_) elector_->restart_election(view, out);
 }
 
@@ -176,29 +180,26 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
     out.cancel_timer({.name = MemberTimer::kOrphan});
   if (from == place_.manager() && !message.body->as<HierarchyReleased>())
     contact_.on_message(view.now, options_.heartbeat);
-  const bool known = dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined,
-                              HierarchyLoss, HierarchyReleased, HierarchyRecall, HierarchyFinished, HierarchyRollCall,
-                              HierarchyAlarmQuery, HierarchyIdleQuery, HierarchyCores>(
+
+  const bool known = dispatch_to(
       *message.body,
-      Overload{
-          [&](const HierarchyDelegate&) {
-            tasks_.on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
-          },
-          [&](const HierarchyResult&) {
-            tasks_.on_result(view, from, std::static_pointer_cast<const HierarchyResult>(message.body), out);
-          },
-          [&](const HierarchyBeat& beat) { on_beat(view, from, beat, out); },
-          [&](const HierarchyCharter& charter) { on_charter(view, from, charter, out); },
-          [&](const HierarchyCores& envelope) { on_cores(view, from, envelope, out); },
-          [&](const HierarchyJoined& joined) { on_joined(view, from, joined, out); },
-          [&](const HierarchyLoss& loss) { on_loss(view, from, loss, out); },
-          [&](const HierarchyReleased& released) { on_released(view, from, released, out); },
-          [&](const HierarchyAlarmQuery& query) { on_alarm_query(from, query, out); },
-          [&](const HierarchyIdleQuery& query) { on_idle_query(view, from, query, out); },
-          [&](const HierarchyRollCall& call) { on_roll_call(from, call, out); },
-          [&](const HierarchyFinished& finished) { tasks_.on_finished(from, finished, out); },
-          [&](const HierarchyRecall& recall) { tasks_.on_recall(view, from, recall, out); },
-      });
+      [&](const HierarchyDelegate&) {
+        tasks_.on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
+      },
+      [&](const HierarchyResult&) {
+        tasks_.on_result(view, from, std::static_pointer_cast<const HierarchyResult>(message.body), out);
+      },
+      [&](const HierarchyBeat& beat) { on_beat(view, from, beat, out); },
+      [&](const HierarchyCharter& charter) { on_charter(view, from, charter, out); },
+      [&](const HierarchyJoined& joined) { on_joined(view, from, joined, out); },
+      [&](const HierarchyLoss& loss) { on_loss(view, from, loss, out); },
+      [&](const HierarchyReleased& released) { on_released(view, from, released, out); },
+      [&](const HierarchyRecall& recall) { tasks_.on_recall(view, from, recall, out); },
+      [&](const HierarchyFinished& finished) { tasks_.on_finished(from, finished, out); },
+      [&](const HierarchyRollCall& call) { on_roll_call(from, call, out); },
+      [&](const HierarchyAlarmQuery& query) { on_alarm_query(from, query, out); },
+      [&](const HierarchyIdleQuery& query) { on_idle_query(view, from, query, out); },
+      [&](const HierarchyCores& envelope) { on_cores(view, from, envelope, out); });
   if (const auto* probe = known ? nullptr : message.body->as<HierarchyProbe>())
     return on_probe(view, from, *probe, out);
   if (const auto* amendment = known ? nullptr : message.body->as<HierarchyAmendment>())

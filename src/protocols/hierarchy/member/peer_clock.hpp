@@ -12,7 +12,11 @@ class PeerClock {
  public:
   /// Takes a heartbeat, and returns when it would have arrived if it had been as fast as the fastest recent one.
   Time earliest_arrival(Time sent, Time arrived) {
-    if (beats_++ % kBeatsPerPeriod == 0) previous_ = current_, current_ = Duration::max();
+    if (beats_++ % kBeatsPerPeriod == 0) {
+      previous_ = current_;
+      current_ = Duration::max();
+    }
+
     sent = std::clamp(sent, kStartOfRun, kFarFuture);
     current_ = std::min(current_, arrived - sent);
     return sent + std::min(previous_, current_);

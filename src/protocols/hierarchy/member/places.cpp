@@ -91,7 +91,10 @@ void HierarchyMember::on_charter(const View& view, AgentId from, const Hierarchy
 
   if (leadership_.leads()) elector_->resign(out);
   if (repeated) {
-    if (place_.ready()) place_.revoke_ready(), in_place(view, out);  // its answer was lost
+    if (place_.ready()) {  // its answer was lost
+      place_.revoke_ready();
+      in_place(view, out);
+    }
     return;
   }
 
@@ -156,7 +159,8 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   tasks_.on_new_place(view,
                       {.kept = kept, .peers = std::move(peers), .new_manager = new_manager, .new_root = new_root});
   const auto has_left = [&](AgentId report) { return !team().has(report); };
-  chartered_.erase_if(has_left), lost_tasks_.erase_if(has_left);
+  chartered_.erase_if(has_left);
+  lost_tasks_.erase_if(has_left);
 
   out.emit(MemberJoined{.epoch = epoch,
                         .position = place_.nodes()[0].position,

@@ -30,7 +30,13 @@ class Staffing {
 
   /// The members for which no team has room.
   const std::set<AgentId>& waiting() const { return waiting_; }
-  void set_waiting(AgentId member, bool waits) { waits ? void(waiting_.insert(member)) : void(waiting_.erase(member)); }
+  void set_waiting(AgentId member, bool waits) {
+    if (waits) {
+      waiting_.insert(member);
+    } else {
+      waiting_.erase(member);
+    }
+  }
   void clear_waiting() { waiting_.clear(); }
 
   /// There is no role for this member. Returns false if that has been reported already.
@@ -68,11 +74,17 @@ class Staffing {
 
   /// Members or jobs have gone or returned, so the division of roles may no longer fit the remaining work.
   /// No single division may fit, so reviews recur until as many jobs have ended as are open now.
-  void request_review(std::size_t open_jobs) { review_due_ = true, disturbed_jobs_ = open_jobs; }
+  void request_review(std::size_t open_jobs) {
+    review_due_ = true;
+    disturbed_jobs_ = open_jobs;
+  }
   void repeat_review() { review_due_ = review_due_ || disturbed_jobs_ > 0; }
   bool review_due() const { return review_due_; }
   /// If the roles were `divided` for the remaining work, the next job that begins or ends makes another review due.
-  void note_review(bool divided) { review_due_ = false, divided_ = divided_ || divided; }
+  void note_review(bool divided) {
+    review_due_ = false;
+    divided_ = divided_ || divided;
+  }
   void note_job() { review_due_ = std::exchange(divided_, false) || review_due_; }
   void note_job_end() {
     note_job();

@@ -134,8 +134,10 @@ void TaskFlow::on_order(const View& view, AgentId from, const OrderPtr& order, O
 
 void TaskFlow::execute(const View& view, const OrderPtr& order, Outbox& out) {
   if (const ResultPtr done = labour_.done(order->name)) return report_result(view, done, out);
-  if (!team_.manager_fits(view.self, *order))
-    return is_root() ? team_.enqueue(order) : return_untried(view, {order}, out);
+  if (!team_.manager_fits(view.self, *order)) {
+    if (is_root()) return team_.enqueue(order);
+    return return_untried(view, {order}, out);
+  }
 
   OrderPtr current = order;
   if (order->epoch < place_.epoch()) {
@@ -223,8 +225,8 @@ void TaskFlow::on_finished(AgentId from, const HierarchyFinished& finished, Outb
 /// than it claims, and the root has no results from which to see that.
 void TaskFlow::on_effort(const View& view, AgentId from, const ResultPtr& effort, Outbox& out) {
   if (!team_.has(from) || !view.crypto.verify(*effort, effort->worker)) return;
-  if (!is_root()) return place_.manager() == kNobody ? void() : out.send(place_.manager(), effort);
-  member_.note_effort_at_root(view, *effort, out);
+  if (is_root()) return member_.note_effort_at_root(view, *effort, out);
+  if (place_.manager() != kNobody) out.send(place_.manager(), effort);
 }
 
 /// Verifies the signature and the value of a completed result. On failure it accuses the sender, which should have

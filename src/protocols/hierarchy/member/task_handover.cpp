@@ -24,7 +24,10 @@ void TaskFlow::on_new_place(const View& view, PlaceChange change) {
 
   // A new root reassigns every task that no member reports. Drop the queue, because a former subordinate may already be
   // executing these tasks.
-  if (change.new_root) team_.give_away_all(), exchange_.forget_loans();
+  if (change.new_root) {
+    team_.give_away_all();
+    exchange_.forget_loans();
+  }
 
   if (!change.peers.empty()) exchange_.set_team(place_.nodes());
   std::sort(change.peers.begin(), change.peers.end());

@@ -77,7 +77,11 @@ bool TaskFlow::on_returned(const View& view, AgentId from, TaskName name, Outbox
   const Team::Returned returned = team_.note_returned(view, from, name);
   if (returned.loan) {
     const bool may_lend = exchange_.has(returned.peer) && !exchange_.loan_to(returned.peer, name);
-    may_lend ? lend(view, returned.peer, returned.loan, out) : team_.enqueue(returned.loan);
+    if (may_lend) {
+      lend(view, returned.peer, returned.loan, out);
+    } else {
+      team_.enqueue(returned.loan);
+    }
   }
   return returned.handled;
 }
@@ -126,25 +130,23 @@ void TaskFlow::on_steal(const View& view, AgentId from, const HierarchySteal& st
 /// Returns false if the message is of another kind.
 bool TaskFlow::on_move_message(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
-  return dispatch<HierarchyReclaim, HierarchySteal, HierarchyNothing, HierarchySpare, HierarchyLoad>(
-      *message.body, Overload{
-                         [&](const HierarchyReclaim& request) { on_reclaim(view, from, request, out); },
-                         [&](const HierarchySteal& steal) { on_steal(view, from, steal, out); },
-                         [&](const HierarchyNothing& answer) {
-                           if (!exchange_.has(from)) return;
-                           exchange_.note_answer(from, answer);
-                           request_loans(out);
-                         },
-                         [&](const HierarchyLoad& load) {
-                           // Forward it now, because waiting for a heartbeat on each level is too slow.
-                           if (team_.note_load(from, load)) report_load(out);
-                         },
-                         [&](const HierarchySpare&) {
-                           if (!exchange_.has(from)) return;
-                           exchange_.note_spare(from);
-                           request_loans(out);
-                         },
-                     });
+  return dispatch_to(
+      *message.body, [&](const HierarchyReclaim& request) { on_reclaim(view, from, request, out); },
+      [&](const HierarchySteal& steal) { on_steal(view, from, steal, out); },
+      [&](const HierarchyNothing& answer) {
+        if (!exchange_.has(from)) return;
+        exchange_.note_answer(from, answer);
+        request_loans(out);
+      },
+      [&](const HierarchySpare&) {
+        if (!exchange_.has(from)) return;
+        exchange_.note_spare(from);
+        request_loans(out);
+      },
+      [&](const HierarchyLoad& load) {
+        // Forward it now, because waiting for a heartbeat on each level is too slow.
+        if (team_.note_load(from, load)) report_load(out);
+      });
 }
 
 }  // namespace conclave
