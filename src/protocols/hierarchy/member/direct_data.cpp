@@ -1,6 +1,7 @@
 // Large results that go from worker to worker (data_messages.hpp). A worker asks for the inputs of a task as soon as it
 // has the order, and again with the other periodic retransmissions. Meanwhile it computes its other tasks.
 
+#include "core/dispatch_to.hpp"
 #include "protocols/hierarchy/member/detail/task_flow.hpp"
 
 namespace conclave {

@@ -38,6 +38,7 @@
 
 #include <algorithm>
 
+#include "core/dispatch_to.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/hosting/work_control.hpp"
 #include "core/promises.hpp"

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/dispatch_to.hpp"
 #include "protocols/hierarchy/member/detail/task_flow.hpp"
 #include "protocols/hierarchy/team/load.hpp"
 #include "words/hierarchy/move_note.hpp"
