@@ -53,6 +53,7 @@ ComputePower power_of_all(const Profiles& profiles, const std::vector<RoleSectio
     host.core = std::max(host.core, speed * std::clamp(pace, 1.0 / kSlowdownMax, 1.0));
     host.used = facts.all_cores ? machine.cores : std::min(machine.cores, host.used + 1);
   }
+
   ComputePower power;
   for (const auto& [number, host] : hosts) {
     power.total += host.core * host.used;
@@ -83,6 +84,7 @@ double least_by_needs(const std::vector<JobTask>& tasks, const std::function<boo
   for (std::uint32_t task = 0; task < tasks.size(); task++)
     if (const TaskDetails& needs = details_of(tasks[task]); needs.constrained() && needs.times.empty() && counted(task))
       work[{needs.cores, needs.memory}] += static_cast<double>(tasks[task].actual_flops);
+
   double least = 0;
   for (const auto& [needs, flops] : work) {
     Profiles able = profiles;
@@ -109,6 +111,7 @@ class UpperBound {
       held_ |= node.skills;
       leading_ = std::max(leading_, lead_delay(nodes[node.parent].ability, limits_.lead_needs, facts.message));
     }
+
     for (const JobTask& task : tasks) work_[task.kind] += most_flops(task);
     for (const auto& [kind, work] : work_)
       for (const OrgNode& node : nodes)
@@ -118,14 +121,15 @@ class UpperBound {
   /// A worker whose window is full idles only while all these tasks travel. So each task costs it at most its round
   /// trip over the size of the window, which counts as work at the highest speed.
   void add_waits_for_orders() {
-    std::map<std::uint32_t, double> fastest;  // by kind
+    std::map<std::uint32_t, double> fastest;  // for each kind of task
     for (const auto& [kind, work] : work_)
       for (const OrgNode& node : nodes_)
         if (may_do(node, kind)) fastest[kind] = std::max(fastest[kind], speed_at(node, kind));
     for (const JobTask& task : tasks_) work_[task.kind] += round_trip() / limits_.window * fastest[task.kind];
   }
 
-  /// All tasks in turn, each on the slowest qualified worker. It holds for any order, since some task always advances.
+  /// Returns the time of all tasks in turn, each on the slowest qualified worker. This bound holds for any order,
+  /// because some task always advances.
   double seconds_in_turn() const {
     // A task may be lent to another team. A long one is computed in pieces, each of which ends with an input.
     const double trips = seconds(limits_.hop) * (2 * levels_ + 2 + (facts_.direct_data ? 3 : 0));
@@ -137,7 +141,7 @@ class UpperBound {
     return total;
   }
 
-  /// Holds only if no worker idles for the sake of an order.
+  /// This bound holds only if no worker idles for the sake of an order.
   double seconds_most() const {
     double longest = 0;
     std::vector<double> times;
@@ -145,6 +149,7 @@ class UpperBound {
       times.push_back(most_flops(task) * slowest_.at(task.kind));
       longest = std::max(longest, times.back());
     }
+
     const double window = nodes_.size() == 1 ? 0 : longest * (limits_.window - 1);
     for (double& time : times) time += window + round_trip();
     return waiting() + heaviest_chain(tasks_, std::move(times)) + traffic();
@@ -181,12 +186,13 @@ class UpperBound {
       if (speed > pool.fastest_core) pool = {0, speed};
       if (speed == pool.fastest_core) pool.total += worst * node.cores;
     }
+
     double weakest = kUnlimited;
     for (const auto& [manager, pool] : pools) weakest = std::min(weakest, pool.total);
     return weakest;
   }
 
-  /// For how long the pools can be busy: kind by kind, or with all the work at the weakest pool of any kind.
+  /// Returns for how long the pools can be busy: kind by kind, or with all the work at the weakest pool of any kind.
   double waiting() const {
     double by_kind = 0, all = 0, weakest = kUnlimited;
     for (const auto& [kind, work] : work_) {
@@ -202,7 +208,8 @@ class UpperBound {
     return std::min(by_kind, all / weakest);
   }
 
-  /// All orders, results and data, one after the other on each level. Heartbeats and acknowledgements share the links.
+  /// Returns the time for all orders, results and data, one after the other on each level. The headroom is for the
+  /// heartbeats and acknowledgements that share the links.
   double traffic() const {
     constexpr double kHeadroom = 2;
     double bytes = 0;
@@ -211,6 +218,7 @@ class UpperBound {
       for (std::size_t i = 0; i < tasks_[task].after.size(); i++)
         bytes += static_cast<double>(bytes_taken(tasks_, task, i));
     }
+
     const Bandwidth slowest = limits_.bandwidth.bits_per_second > 0 ? limits_.bandwidth : facts_.bandwidth;
     const double messages = 2 * static_cast<double>(tasks_.size()) * seconds(limits_.message + leading_);
     return kHeadroom * levels_ * (messages + 8 * bytes / static_cast<double>(slowest.bits_per_second));
@@ -222,10 +230,11 @@ class UpperBound {
   const PredictionFacts& facts_;
   const bool pooled_;
   std::uint32_t levels_ = 0;
-  Duration leading_{};                       ///< that the weakest leader adds to each message
-  std::uint32_t held_ = 0;                   ///< kinds of tasks whose role has a holder, as bits
-  std::map<std::uint32_t, double> work_;     ///< by kind
-  std::map<std::uint32_t, double> slowest_;  ///< by kind: seconds per operation at the slowest qualified worker
+  Duration leading_{};                    ///< The time that the weakest leader adds to each message.
+  std::uint32_t held_ = 0;                ///< The kinds of tasks whose role has a holder, as bits.
+  std::map<std::uint32_t, double> work_;  ///< The work of each kind of task.
+  /// For each kind, the seconds per operation at the slowest qualified worker.
+  std::map<std::uint32_t, double> slowest_;
 };
 
 }  // namespace
@@ -234,7 +243,7 @@ Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<b
                         const Profiles& profiles, const std::vector<RoleSection>& roles, const PredictionFacts& facts,
                         const std::function<double(const std::vector<double>&)>& critical_path) {
   std::map<std::uint32_t, ComputePower> powers{{kNoSkill, power_of_all(profiles, roles, kNoSkill, facts)}};
-  std::map<std::uint32_t, double> work;  // by kind; all of it under kNoSkill
+  std::map<std::uint32_t, double> work;  // for each kind; kNoSkill has the total
   std::vector<double> times(tasks.size());
   for (std::uint32_t task = 0; task < tasks.size(); task++) {
     if (!counted(task)) continue;
@@ -243,6 +252,7 @@ Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<b
       times[task] = time, work[kNoSkill] += flops;
       continue;
     }
+
     const std::uint32_t kind = tasks[task].kind;
     const auto flops = static_cast<double>(tasks[task].actual_flops);
     if (!powers.contains(kind)) powers[kind] = power_of_all(profiles, roles, kind, facts);
@@ -250,6 +260,7 @@ Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<b
     if (kind != kNoSkill) work[kind] += flops;
     times[task] = flops / powers[kind].fastest_core / details_of(tasks[task]).cores;
   }
+
   double least = std::max(critical_path(times), least_by_needs(tasks, counted, profiles, facts));
   for (const auto& [kind, flops] : work) least = std::max(least, flops / powers[kind].total);
   return whole_nanoseconds(least);
@@ -260,6 +271,7 @@ Duration most_makespan(const std::vector<JobTask>& tasks, const std::vector<OrgN
   if (std::ranges::any_of(tasks, [](const JobTask& task) { return task.details.has_value(); })) return {};
   const auto works = [](const OrgNode& node) { return node.skills != 0; };
   if (nodes.size() == 1 ? !works(nodes[0]) : std::none_of(nodes.begin() + 1, nodes.end(), works)) return {};
+
   UpperBound bound(tasks, nodes, facts, planned);
   if (waits) bound.add_waits_for_orders();
   const double most = std::min(bound.seconds_in_turn(), ordered ? kUnlimited : bound.seconds_most());

@@ -1,5 +1,5 @@
 // Bounds on the makespan of a job: one that no organisation of the members can beat, and one that a given organisation
-// keeps to if the job runs alone and without faults. docs/reference/hierarchy-rules.md has the formulas.
+// keeps to if the job runs alone and without faults.
 #pragma once
 
 #include <functional>
@@ -9,14 +9,24 @@
 
 namespace conclave {
 
-/// With the actual work of the tasks that are `counted`, if all members worked, in any role, and data cost nothing.
-/// `critical_path` gets the seconds of each task. Requires at least one profile.
+/// Returns the largest of the work over the total power, the same for each role, and the critical path on the fastest
+/// able hosts. It uses the actual work of the tasks that are `counted`, and assumes that all members work, in any role,
+/// and that data cost nothing. `critical_path` gets the seconds of each task. Requires at least one profile.
 Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<bool(std::uint32_t)>& counted,
                         const Profiles& profiles, const std::vector<RoleSection>& roles, const PredictionFacts& facts,
                         const std::function<double(const std::vector<double>&)>& critical_path);
 
-/// `planned` says that the workers of the tasks are fixed in advance, and `ordered` that their order is too. With
-/// `waits`, it allows for workers that wait for orders. Zero if there is no bound.
+/// Extends Graham's bound. It assumes that hosts are as fast as declared, that no other traffic uses the links, and
+/// that every estimate is at the top of its `uncertainty`. The bound is the sum of three parts:
+/// - The work over the speed of the weakest pool. A pool is the fastest qualified workers of one manager, or one worker
+/// if the scheduler chooses workers.
+/// - The longest chain, if each task runs on the slowest qualified worker, behind `window` - 1 of the longest tasks,
+/// and crosses the slowest routes.
+/// - Twice the time for all orders, results and data on the slowest link, for each level.
+/// It is never above the time of all tasks in turn on the slowest qualified worker, with their messages and data.
+/// `planned` says that the workers of the tasks are fixed in advance. `ordered` says that their order is fixed too, and
+/// then only the time in turn applies. With `waits`, each task's work also includes its slowest round trip over
+/// `window`. Returns zero if there is no bound.
 Duration most_makespan(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
                        const PredictionFacts& facts, bool planned, bool ordered, bool waits = false);
 

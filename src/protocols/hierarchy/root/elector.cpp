@@ -50,11 +50,13 @@ Elector::Elector(const Context& context, Scheduler& scheduler, const Deployment&
              {options_.heartbeat, options_.calm, options_.probation}) {
   CONCLAVE_ASSERT(leadership_.is_elector(deployment.self));
   office_.set_network({deployment.estimate, deployment.group.agents, deployment.self});
+
   const std::string_view scheduler_name =
       options_.scheduler ? options_.scheduler->chosen.name : default_scheduler(name(options_.structure));
   if (scheduler_name == "adaptive") office_.allow_plan_previews();
   // Such a limit expects tasks that crash their workers, and a hierarchy ends with the majority of its electors.
   if (options_.worker_loss_limit) office_.hold_in_reserve(leadership_.electors());
+
   office_.limit_jobs(options_.job_limit);
   office_.set_policy({.keeps_spares = options_.staffing == StaffingPolicy::fewest,
                       .stops_failed_jobs = options_.on_failure == FailurePolicy::stop_job,
@@ -75,9 +77,12 @@ void Elector::start(const View& view, bool late, Outbox& out) {
     lease_.begin(view, succession_.electors());
     return renew_lease(view, out);
   }
+
+  // The first root assumes a lease, and a restart may have erased a promise, so an elector supports no rival at first.
   if (oversight_.on()) succession_.promise_at_start(view.now);
   if (!late) return;
   succession_.skip_used_terms(true_time(view));
+
   if (!is_first) return;
   leadership_.forget_root();  // it has used the first term already
   // Without a lease it would depose a successor that knows the organisation, so it listens for one first.
@@ -174,6 +179,7 @@ void Elector::take_over(const View& view, Epoch epoch, Outbox& out) {
   lease_.begin(view, succession_.electors(), succession_.lease_start(view.now));
   out.emit(LeaderElected{.epoch = epoch});
   renew_lease(view, out);
+
   member_.forget_manager();
   office_.doubt_jobs(options_.answer_within);
   ask_owners(view, out);
@@ -181,6 +187,7 @@ void Elector::take_over(const View& view, Epoch epoch, Outbox& out) {
     resume_jobs(view, out);
     if (options_.staffing == StaffingPolicy::fewest) call_roll(view, out);  // finds the spares that are alive
   }
+
   member_.neighbours_changed(view, out);
 }
 
@@ -189,6 +196,7 @@ void Elector::follow(const View& view, AgentId root, Epoch epoch, Outbox& out) {
   if (epoch < leadership_.root_epoch() || root == view.self ||
       (leadership_.leads() && lease_.excludes_rivals(view.now)))
     return;
+
   leadership_.follow(root, epoch);
   succession_.settled(out);
   succession_.renew(epoch, view.now);
@@ -202,6 +210,7 @@ void Elector::step_down(const View& view, std::string reason, Outbox& out) {
   resign(out);
   const bool alone = leadership_.root() == view.self;
   if (alone) leadership_.forget_root();
+
   if (place_.placed()) {
     member_.leave_place(view, std::move(reason), out);
   } else {
@@ -224,22 +233,26 @@ void Elector::resign(Outbox& out) {
 void Elector::on_superseded(const View& view, AgentId from, const HierarchySuperseded& superseded, Outbox& out) {
   const Epoch later{superseded.epoch.term, 0};
   if (!leadership_.leads() || later.term <= leadership_.known().term) return;
+
   const AppointmentPtr& proof = superseded.proof;
   const auto proven = [&] {
     return proof && proof->epoch.term == later.term && view.crypto.verify(*proof, leadership_.owner_of(later));
   };
   if (!leadership_.is_elector(from) && !owns_jobs(view.roster, from) && !proven()) return;
+
   leadership_.learn_term(later);
   step_down(view, "a later term has begun", out);
 }
 
 void Elector::on_elector_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
   if (leadership_.leads() && lease_.confirm(from, beat.echo, view.now)) renew_lease(view, out);
+
   const bool as_root = from == leadership_.owner_of(beat.epoch) && beat.under == kNobody && beat.epoch.term > 0 &&
                        beat.epoch.term >= leadership_.root_epoch().term;
   // An elector that has falsely claimed to lead is never silent, so the failure detector would not suspect it.
   if (!as_root && from == leadership_.root() && succession_.doubt_root()) member_.suspect(view, from, out);
   if (!as_root || beat.epoch < leadership_.root_epoch()) return;
+
   if (from != leadership_.root() || beat.epoch.term > leadership_.root_epoch().term)
     follow(view, from, beat.epoch, out);
   if (from != leadership_.root()) return;
@@ -263,6 +276,7 @@ void Elector::renew_lease(const View& view, Outbox& out) {
   if (succession_.kind() != ElectionKind::lease || !oversight_.on() || succession_.electors().size() < 2) return;
   const Time end = succession_.lease_end(lease_.echoes(), view.now);
   lease_.extend_to(end);
+
   // Without losses, a heartbeat is confirmed within a round trip and two intervals.
   const Duration slack = options_.lease - oversight_.beat() * 9 / 4 - 2 * transit_;
   const Duration left = end - view.now, early = std::max(left - slack, oversight_.probe_interval());

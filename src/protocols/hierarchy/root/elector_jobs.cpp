@@ -1,5 +1,5 @@
-// The life of a job at the root: its offer, its beginning, the results of its tasks, and its end. RootOffice keeps the
-// ledgers and reports to the owners. The other electors only store the offers and learn which jobs have ended.
+// The stages of a job at the root: its offer, its beginning, the results of its tasks, and its end. RootOffice keeps
+// the ledgers and reports to the owners. The other electors only store the offers and learn which jobs have ended.
 
 #include <algorithm>
 #include <vector>
@@ -21,6 +21,7 @@ HierarchyJobPtr with_kinds_of(const std::vector<RoleSection>& roles, const Hiera
         std::find_if(roles.begin(), roles.end(), [&](const RoleSection& each) { return each.skill == task.skill; });
     return role == roles.end() ? kNoSkill : static_cast<std::uint32_t>(role - roles.begin());
   };
+
   const auto right = [&](const JobTask& task) { return task.kind == kind_of(task); };
   if (std::ranges::all_of(job->tasks, right) && std::ranges::all_of(job->later, right)) return job;
   HierarchyJob same = *job;
@@ -35,9 +36,11 @@ void Elector::on_job(const View& view, AgentId from, const HierarchyJobPtr& job,
   if (view.peers.contains(from) ||
       (leadership_.leads() && office_.tell_again(from, job->job, leadership_.known(), out)))
     return;
+
   const bool fresh = office_.note_job(from, tasks_.with_call_times(with_kinds_of(options_.roles, job)));
   if (leadership_.leads() && (fresh || !oversight_.on())) ask_owners(view, out);  // or at the next heartbeat
   if (!fresh) return;
+
   const bool was_ready = is_root() && place_.ready();
   reorganiser_.on_new_job(view, out);
   if (!was_ready) return;
@@ -119,6 +122,7 @@ void Elector::on_locate(const View& view, AgentId from, const HierarchyLocate& l
 void Elector::on_cancel(const View& view, AgentId from, std::uint64_t job, Outbox& out) {
   if (!leadership_.leads() || job >> 32 != index(from) || office_.tell_again(from, job, leadership_.known(), out))
     return;
+
   tasks_.recall_job(view, job, out);
   office_.end_without_result(leadership_.known(), from, job, false, out);
   close_jobs(view, out);
@@ -134,6 +138,7 @@ bool Elector::close_jobs(const View& view, Outbox& out) {
     office_.note_closed(report);
     reorganiser_.on_job_closed();
     tasks_.root_team().forget(view, report->job);
+
     HierarchyClosed closed;
     closed.epoch = leadership_.known();
     closed.report = report;

@@ -15,12 +15,14 @@ void Elector::on_profile(const View& view, AgentId from, const HierarchyProfile&
   const bool bounded = std::all_of(profile.abilities.begin(), profile.abilities.end(),
                                    [](std::uint32_t ability) { return ability <= kAbilityMost; });
   if (!view.peers.contains(from) || !whole || !bounded) return;
+
   if (is_root()) {
     audit_.query_alarm(view, from, profile.heard, out);
     const AgentId demoted =
         options_.demote_managers.value_or(false) ? audit_.demote_unheard_manager(from, profile.heard) : kNobody;
     if (demoted != kNobody) remove_member(view, demoted, kNobody, LossReason::silent, out);
   }
+
   if (audit_.is_dismissed(from, view.now)) return;
   Profile believed{profile.abilities, profile.capacity, profile.roles_max, profile.machine};
   if (audit_.is_demoted(from)) believed.abilities[kLead] = 0;  // or the next design would appoint it again
@@ -44,6 +46,7 @@ void Elector::call_roll(const View& view, Outbox& out) {
     call.epoch = leadership_.known();
     out.multicast(std::move(missing), share(std::move(call)));
   }
+
   reorganiser_.place_waiting_members(view, out);
 }
 
@@ -52,6 +55,7 @@ void Elector::on_loss(const View& view, const HierarchyLoss& loss, Outbox& out) 
   const std::vector<OrgNode>& nodes = place_.nodes();
   const std::uint32_t gone = place_of(nodes, loss.gone);
   if (gone == nodes.size() || gone == 0 || nodes[nodes[gone].parent].holder != loss.manager) return;
+
   if (loss.running) count_lost_worker(view, loss.manager, loss.gone, *loss.running, out);
   remove_member(view, loss.gone, loss.manager, loss.reason, out);
 }

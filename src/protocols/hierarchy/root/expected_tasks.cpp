@@ -29,7 +29,8 @@ class ScriptGraph {
         entries_[creator].family_size += entries_[number].family_size;
     }
     descendants_most_ = std::max<std::size_t>(1, kDescendantEdgesMax / edges);
-    std::vector<std::uint32_t> next_turn(entries_.size());  // of each task's next child
+
+    std::vector<std::uint32_t> next_turn(entries_.size());  // the turn of each task's next child
     for (std::uint32_t number = 0, next_written = 0; number < entries_.size(); number++) {
       Entry& own = entries_[number];
       std::uint32_t& next = creator_of(number) == kNoTask ? next_written : next_turn[creator_of(number)];
@@ -56,14 +57,14 @@ class ScriptGraph {
 
  private:
   struct Entry {
-    /// The number of its descendants, plus 1.
+    /// The number of the task's descendants, plus 1.
     std::uint32_t family_size = 1;
-    /// Its index in `preorder_`.
+    /// The task's index in `preorder_`.
     std::uint32_t turn = 0;
     std::uint32_t first_attempt = 0;
-    /// Its position in the graph, or kNoTask.
+    /// The task's position in the graph, or kNoTask.
     std::uint32_t position = kNoTask;
-    /// The position of itself or of its nearest ancestor in the graph.
+    /// The position of the task, or of its nearest ancestor in the graph.
     std::uint32_t nearest = kNoTask;
     /// For a first attempt, the position of the last attempt.
     std::uint32_t last_attempt = kNoTask;
@@ -78,6 +79,7 @@ class ScriptGraph {
     const JobTask& source = task_of_script(job_, number);
     Entry& own = entries_[number];
     JobTask task = source;
+
     const bool is_review = details_of(task).origin == TaskOrigin::review;
     for (std::uint32_t& before : task.after)
       before = is_review ? position_of(before) : entries_[entries_[before].first_attempt].last_attempt;
@@ -87,6 +89,7 @@ class ScriptGraph {
       task.details->creator = position_of(task.details->creator);
       task.details->previous = position_of(task.details->previous);
     }
+
     if (!leaves_.empty() && leaves_.back() == own.nearest) leaves_.pop_back();
     own.position = own.nearest = static_cast<std::uint32_t>(graph_.size());
     entries_[own.first_attempt].last_attempt = own.position;
@@ -106,9 +109,11 @@ class ScriptGraph {
       const auto end = std::ranges::lower_bound(leaves_, sizes_at_turn_[family.turn + family.family_size]);
       waits.insert(waits.end(), end - std::min(end - first, static_cast<std::ptrdiff_t>(descendants_most_)), end);
     }
+
     std::ranges::sort(inputs);
     std::erase_if(waits, [&](std::uint32_t wait) { return std::ranges::binary_search(inputs, wait); });
     if (waits.empty()) return;
+
     if (task.takes.empty())
       for (const std::uint32_t before : task.after) task.takes.push_back(graph_[before].bytes);
     task.after.insert(task.after.end(), waits.begin(), waits.end());
@@ -117,7 +122,7 @@ class ScriptGraph {
 
   const HierarchyJob& job_;
   std::vector<JobTask>& graph_;
-  /// By the script's numbers.
+  /// The entries are indexed by the script's numbers.
   std::vector<Entry> entries_;
   std::vector<std::uint32_t> preorder_;
   /// The size of the graph when each visited task had its turn.

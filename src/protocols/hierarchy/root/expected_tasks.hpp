@@ -37,7 +37,7 @@ struct ExpectedJob {
     for (const std::uint32_t number : numbers) result.push_back(number < entries.size() ? entries[number] : missing);
     return result;
   }
-  /// The same for a list whose entries are numbers of written tasks, or kNoTask.
+  /// Like reordered(), for a list whose entries are numbers of written tasks, or kNoTask. They become positions.
   std::vector<std::uint32_t> renumbered(const std::vector<std::uint32_t>& tasks) const;
 
   HierarchyJob job;

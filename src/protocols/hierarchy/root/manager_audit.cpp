@@ -24,6 +24,7 @@ std::optional<MemberAccusation> ManagerAudit::review_loss(AgentId gone, AgentId 
     if (discipline_.blames_others(manager, static_cast<std::size_t>(subordinates), gone))
       return MemberAccusation{manager, "blame for others"};
   }
+
   if (reason != LossReason::silent) discipline_.dismiss(gone, now);
   if (reason == LossReason::silent && by_another) discipline_.note_alarm(gone, manager, now);
   return std::nullopt;

@@ -37,6 +37,7 @@ void OwnerCheck::ask(const View& view, Epoch epoch, AgentId owner, std::uint64_t
   if (known.wait > Duration() && view.now - known.asked < known.wait) return;
   known.asked = view.now;
   known.wait = std::max(*patience_, repeated(known.wait, 2));
+
   HierarchyJobQuery query;
   query.epoch = {epoch.term, 0};
   query.latest = latest;

@@ -18,7 +18,7 @@ class OwnerCheck {
  public:
   /// The member has been elected. `patience` is the time before the first repetition of a query.
   void begin(Duration patience);
-  /// True if the owner's jobs may begin. Only those for which owns_jobs() holds are asked.
+  /// True if the owner's jobs may begin. Only an agent for which owns_jobs() holds is asked.
   bool passed(const Roster& roster, AgentId owner) const;
   /// True if the job's owner has said that it has ended.
   bool ended(std::uint64_t job) const;
@@ -27,7 +27,7 @@ class OwnerCheck {
   void ask(const View& view, Epoch epoch, AgentId owner, std::uint64_t latest, Outbox& out);
   /// The owner is alive, so the interval starts anew.
   void note_offer(AgentId owner);
-  /// False if the owner has not been asked, or has answered already.
+  /// Returns false if the owner has not been asked, or has answered already.
   bool note_answer(AgentId owner, const HierarchyOpenJobs& answer);
 
  private:

@@ -60,6 +60,7 @@ bool Reorganiser::begin_term(const View& view, std::uint32_t ability_to_lead, Ou
     design_if_due(view, out);
     return false;
   }
+
   office_.reopen(view, organisation_, ability_to_lead);
   staffing_.request_review(office_.open_jobs());
   staffing_.note_placed(organisation_[0].holder);
@@ -67,6 +68,7 @@ bool Reorganiser::begin_term(const View& view, std::uint32_t ability_to_lead, Ou
   // The new term has to reach every branch: it makes workers send their results again, and names their root.
   for (OrgNode& node : nodes) node.appointment = nullptr;
   office_.forget_all_but(nodes);  // members outside the tree may have crashed; live ones register again
+
   begin_forced_revision("somebody else leads", view.self, out);
   enact(view, std::move(nodes), out);
   return true;
@@ -78,6 +80,7 @@ void Reorganiser::on_copy(const View& view, AgentId from, const HierarchyConstit
   std::vector<OrgNode> nodes = amendment ? apply_amendment(*amendment, organisation_, copy.nodes) : copy.nodes;
   if (amendment && nodes.empty()) return out.send(from, share(HierarchyCopyRequest{.epoch = copy.epoch}));
   if (!is_tree_of(view.peers, nodes)) return;  // a corrupted copy counts as lost
+
   organisation_ = std::move(nodes);
   office_.note_design(copy.span, copy.teams);
 }
@@ -105,6 +108,7 @@ void Reorganiser::on_registration_timer(const View& view, Outbox& out) {
 /// Designs the first organisation of a term, or redesigns it for newcomers that found no room.
 void Reorganiser::design_if_due(const View& view, Outbox& out) {
   if (!staffing_.registration_closed() || !leadership_.leads() || (!place_.placed() && !office_.can_plan())) return;
+
   if (place_.placed() &&
       place_.epoch().term == leadership_.known().term) {  // a place from an earlier term is only one branch
     if (staffing_.waiting().empty()) return;
@@ -122,6 +126,7 @@ void Reorganiser::design_if_due(const View& view, Outbox& out) {
 /// The same revision removes the members that have left meanwhile.
 void Reorganiser::place_newcomers(const View& view, Outbox& out) {
   if (!place_.ready() && leadership_.known().revision > 1) return;  // on_tree_ready() sets the timer again
+
   const bool removes = staffing_.has_removals();
   std::vector<OrgNode> nodes = removes ? without_removed(out) : place_.nodes();
   AgentId about = kNobody;
@@ -131,6 +136,7 @@ void Reorganiser::place_newcomers(const View& view, Outbox& out) {
     const bool had_one = before != nodes.size();
     const std::uint32_t position = had_one ? nodes[before].position : 0;
     nodes = with_newcomer(without(std::move(nodes), each), each);
+
     // The member lost its place unnoticed. At the same position its branch would look unchanged and get no charter.
     if (had_one && nodes.back().holder == each && nodes.back().position == position) nodes.back().position++;
     if (had_one || place_of(nodes, each) != nodes.size()) about = each;
@@ -140,6 +146,7 @@ void Reorganiser::place_newcomers(const View& view, Outbox& out) {
       out.emit(MemberDeclined{.member = each});
     }
   }
+
   if (!staffing_.waiting().empty() && calm_has_passed(view)) return design_if_due(view, out);
   if (about != kNobody) {
     begin_forced_revision("somebody has come", about, out);
@@ -148,6 +155,7 @@ void Reorganiser::place_newcomers(const View& view, Outbox& out) {
     leadership_.begin_revision();
     enact(view, std::move(nodes), out);
   }
+
   design_if_due(view, out);  // schedules the redesign if newcomers still wait
   if (is_root() && place_.ready()) add_spares(view, out);
 }
@@ -160,6 +168,7 @@ std::vector<OrgNode> Reorganiser::with_newcomer(std::vector<OrgNode> nodes, Agen
     staffing_.set_waiting(agent, false);
     return nodes;
   }
+
   const auto near = [&](AgentId manager) { return office_.near(agent, manager); };
   nodes =
       with_worker(std::move(nodes), agent, skills, office_.ability_to_lead(agent), office_.span(place_.nodes()), near);
@@ -200,6 +209,7 @@ std::vector<OrgNode> Reorganiser::without_removed(Outbox& out) {
     nodes = without(std::move(nodes), gone);
     out.emit(Reorganised{.epoch = next, .reason = std::string(kRemovalReasons[why]), .about = gone, .forced = true});
   }
+
   for (const AgentId each : std::set<AgentId>(staffing_.waiting())) nodes = with_newcomer(std::move(nodes), each);
   return nodes;
 }
@@ -233,6 +243,7 @@ void Reorganiser::on_tree_ready(const View& view, Outbox& out) {
   if (team_.members() == place_.nodes().size())
     for (const OrgNode& node : place_.nodes()) staffing_.note_placed(node.holder);
   out.emit(StructureReady{.epoch = leadership_.known(), .members = team_.members()});
+
   const bool has_arrivals = staffing_.has_newcomers() || !staffing_.waiting().empty();
   if (staffing_.has_removals() || (has_arrivals && leadership_.known().revision > 1))
     out.set_timer({.name = MemberTimer::kRegister}, Duration());
@@ -265,6 +276,7 @@ void Reorganiser::refill_roles(const View& view, Outbox& out) {
     begin_forced_revision("a job needs a vacant role", kNobody, out);
     return enact(view, place_.nodes(), out);
   }
+
   const auto change =
       calm_has_passed(view) ? office_.better_roles(view.self, place_.nodes(), options_.hysteresis) : std::nullopt;
   if (change) divide_roles(view, *change, out);
@@ -282,12 +294,14 @@ void Reorganiser::divide_roles(const View& view, const RootOffice::Change& chang
 }
 
 /// Overloaded managers show as late heartbeats. Fewer subordinates relieve them, if the lag exceeds the cost of the
-/// change.
+/// change. The root never widens the span again, because it could only find out by a new overload whether the cause has
+/// passed.
 bool Reorganiser::halve_span_if_worthwhile(const View& view, Duration lag, Outbox& out) {
   if (!office_.has_jobs() || !calm_has_passed(view)) return false;
   const std::uint32_t span = widest(place_.nodes());
   const Duration price = office_.price_of(place_.nodes().size());
   if (span < 4 || lag <= price) return false;
+
   office_.narrow(span / 2);
   redesign(view, "a manager is overloaded", {.gain = lag, .price = price}, out);
   return true;
@@ -322,6 +336,7 @@ void Reorganiser::enact(const View& view, std::vector<OrgNode> nodes, Outbox& ou
     if (!team_.held().empty()) staffing_.note_review(true);
     staffing_.clear_waiting();
   }
+
   office_.appoint(view, leadership_.known(), nodes, organisation_, out);
   const bool in_teams = office_.in_teams();
   if (leadership_.electors().count > 1)

@@ -14,12 +14,14 @@ std::map<AgentId, std::uint32_t> relative_power(const Profiles& profiles, bool a
     const double cores = static_cast<double>(machine.cores) / (machine.number == 0 ? 1 : sharing.at(machine.number));
     return static_cast<double>(machine.speed) * (all_cores ? cores : std::min(cores, 1.0));
   };
+
   double strongest = 0;
   bool known = true;
   for (const auto& [agent, profile] : profiles) {
     strongest = std::max(strongest, power_of(profile.machine));
     known = known && power_of(profile.machine) > 0;
   }
+
   std::map<AgentId, std::uint32_t> power;
   for (const auto& [agent, profile] : profiles)
     power[agent] =
@@ -29,13 +31,14 @@ std::map<AgentId, std::uint32_t> relative_power(const Profiles& profiles, bool a
 
 namespace {
 
-/// Those with the fewest choices first, then the strongest.
+/// Orders the candidates with the fewest choices first, and among those the strongest first.
 std::vector<std::size_t> order_of_candidates(const std::vector<RoleCandidate>& candidates) {
   std::vector<std::pair<std::int64_t, std::uint64_t>> turn;  // choices; power, strongest first
   turn.reserve(candidates.size());
   for (const RoleCandidate& each : candidates)
     turn.emplace_back(std::ranges::count_if(each.power, [](std::uint64_t power) { return power > 0; }),
                       each.power.empty() ? 0 : ~std::ranges::max(each.power));
+
   std::vector<std::size_t> order(candidates.size());
   std::iota(order.begin(), order.end(), 0);
   std::ranges::stable_sort(order, {}, [&](std::size_t i) { return turn[i]; });
@@ -43,13 +46,13 @@ std::vector<std::size_t> order_of_candidates(const std::vector<RoleCandidate>& c
 }
 
 struct RoleSplit {
-  std::vector<std::uint32_t> held;  ///< by candidate
-  // By role.
+  std::vector<std::uint32_t> held;  ///< The roles of each candidate, as bits.
+  // These three are indexed by role.
   std::vector<std::uint64_t> power;
   std::vector<std::uint64_t> strongest;
   std::vector<std::uint64_t> holders;
 
-  /// Of the busiest role, in units of work per power. Infinite if a role has no holder.
+  /// Returns the time of the busiest role, in units of work per power. It is infinite if a role has no holder.
   double time(const std::vector<RoleLoad>& roles) const {
     double most = 0;
     for (std::size_t role = 0; role < roles.size(); role++) {
@@ -80,6 +83,7 @@ RoleSplit split_greedily(const std::vector<RoleLoad>& roles, const std::vector<R
         if (!best || need > most) best = role, most = need;
       }
       if (!best) break;
+
       split.held[i] |= 1u << *best;
       split.power[*best] += candidates[i].power[*best], split.holders[*best]++;
       split.strongest[*best] = std::max(split.strongest[*best], candidates[i].power[*best]);
@@ -97,6 +101,7 @@ std::vector<std::uint32_t> balance_roles(const std::vector<RoleLoad>& roles,
   for (const RoleLoad& role : roles) work += static_cast<double>(role.work);
   for (const RoleCandidate& each : candidates)
     power += each.power.empty() ? 0 : static_cast<double>(std::ranges::max(each.power));
+
   const auto by_load = [&](const RoleSplit& split, std::size_t role, double own, std::size_t) {
     const double share = own / static_cast<double>(std::max<std::uint64_t>(1, split.power[role]));
     return std::pair(split.holders[role] == 0, static_cast<double>(roles[role].work) * share);
@@ -106,6 +111,7 @@ std::vector<std::uint32_t> balance_roles(const std::vector<RoleLoad>& roles,
     const double due = power * static_cast<double>(roles[role].work) / std::max(work, 1.0);
     return std::pair(split.holders[role] == 0 && later < empty, due - static_cast<double>(split.power[role]));
   };
+
   const RoleSplit first = split_greedily(roles, candidates, by_load);
   const RoleSplit second = split_greedily(roles, candidates, by_deficit);
   return second.time(roles) < kClearlyLess * first.time(roles) ? second.held : first.held;
@@ -123,6 +129,7 @@ RoleTimes role_times(const std::vector<JobTask>& tasks, const std::vector<OrgNod
     for (std::size_t role = 0; role < roles; role++)
       if (node.skills >> role & 1) power[role] += role < node.paces.size() ? own * node.paces[role] / 1000 : own;
   }
+
   const auto time_for = [](double operations, double speed) {
     return Duration(static_cast<std::int64_t>(std::min(operations / speed, seconds(kLongestDuration)) * 1e9));
   };

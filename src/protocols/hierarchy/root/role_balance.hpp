@@ -10,8 +10,8 @@
 
 namespace conclave {
 
-/// By agent: the operations per second that its host gives it, in thousandths of the strongest agent's and at least 1.
-/// Agents that share a host share its cores. All get 1000 if some speed is unknown.
+/// Returns for each agent the operations per second that its host gives it, in thousandths of the strongest agent's and
+/// at least 1. Agents that share a host share its cores. All get 1000 if some speed is unknown.
 std::map<AgentId, std::uint32_t> relative_power(const Profiles& profiles, bool all_cores);
 
 struct RoleLoad {
@@ -34,10 +34,10 @@ struct RoleCandidate {
   std::uint32_t cores = 1;
 };
 
-/// By candidate: its roles, as bits of their indices. Candidates with the fewest choices go first, then the strongest.
-/// Each takes the role with the most work for its power, as in the longest-processing-time rule (Graham 1969). That
-/// rule gives a strong member to every role. So each may instead take the role that lacks most of its share of the
-/// power, if the busiest role then needs clearly less time.
+/// Returns each candidate's roles, as bits of their indices. Candidates with the fewest choices go first, then the
+/// strongest. Each takes the role with the most work for its power, as in the longest-processing-time rule (Graham
+/// 1969). That rule gives a strong member to every role. So each may instead take the role that lacks most of its share
+/// of the power, if the busiest role then needs clearly less time.
 std::vector<std::uint32_t> balance_roles(const std::vector<RoleLoad>& roles,
                                          const std::vector<RoleCandidate>& candidates);
 

@@ -10,14 +10,16 @@ namespace conclave {
 void rate_workers(std::vector<OrgNode>& nodes, const Profiles& profiles, const PlanningRules& rules,
                   const PredictionFacts& facts) {
   if (rules.switch_roles) permit_roles(nodes, profiles, rules.roles);
-  std::map<std::uint32_t, std::uint64_t> sharing;  // by machine: those who work
+  std::map<std::uint32_t, std::uint64_t> sharing;  // the number of workers on each machine
   for (const OrgNode& node : nodes)
     if (node.skills != 0) sharing[profiles.at(node.holder).machine.number]++;
+
   for (OrgNode& node : nodes) {
     const Profile& profile = profiles.at(node.holder);
     const Machine& machine = profile.machine;
     node.link = machine.link;
     if (node.skills == 0) continue;
+
     const std::uint64_t workers =
         machine.number == 0 ? 1 : std::max<std::uint64_t>(machine.cores, sharing[machine.number]);
     const std::uint64_t cores = machine.number == 0 ? 1 : machine.cores;
@@ -25,8 +27,9 @@ void rate_workers(std::vector<OrgNode>& nodes, const Profiles& profiles, const P
     node.machine = machine.number;
     node.memory = machine.memory;
     node.cores = facts.all_cores ? std::clamp(machine.cores, 1u, kCoresMax) : 1;
-    if (node.cores > 1 && machine.speed > 0)  // all who share the machine use all of its cores
+    if (node.cores > 1 && machine.speed > 0)  // the workers that share the machine use all of its cores
       node.speed = std::max<std::uint64_t>(1, machine.speed / (machine.number == 0 ? 1 : sharing[machine.number]));
+
     node.paces.clear();
     for (std::size_t kind = 0; kind < rules.roles.size(); kind++)
       node.paces.push_back(std::clamp(profile.abilities[kind + 1] * 1000 / rules.roles[kind].needs, 10u, 1000u));

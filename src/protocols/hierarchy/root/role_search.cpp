@@ -22,11 +22,11 @@ constexpr double kNeverEnds = std::numeric_limits<double>::infinity();
 /// Candidates with equal powers and cores form a class. Times are in operations per power.
 class SplitSearch {
  public:
-  /// Holders, by role and class.
+  /// The number of holders, indexed by role and then by class.
   using Counts = std::vector<std::vector<std::size_t>>;
   struct Split {
     Counts counts;
-    std::vector<double> ends;  ///< of the roles, latest first; splits are compared by these
+    std::vector<double> ends;  ///< When the roles end, latest first. Splits are compared by these times.
   };
 
   SplitSearch(const std::vector<JobTask>& tasks, const std::vector<RoleLoad>& roles,
@@ -38,6 +38,7 @@ class SplitSearch {
       for (const std::uint32_t before : tasks[task].after)
         if (before < task) rank[before] = std::max(rank[before], rank[task]);
     }
+
     std::iota(order_.begin(), order_.end(), 0);
     std::ranges::stable_sort(order_, std::greater(), [&](std::size_t task) { return rank[task]; });
     span_ = std::ranges::max(rank);
@@ -55,15 +56,17 @@ class SplitSearch {
     return most;
   }
 
-  /// A clearly faster split whose load is at most `load_most`. Requires a holder of each role.
+  /// Returns a clearly faster split whose load is at most `load_most`. Requires a holder of each role.
   std::optional<Counts> improve(const Counts& first, double load_most) {
     if (tasks_.size() * classes_.size() > kComparisonsMax) return std::nullopt;
     Split current = rated(first);
     const double wanted = kClearlyFaster * current.ends.front();
     if (lower_bound(first) >= wanted) return std::nullopt;
+
     load_most_ = load_most;
     best_ = current;
     descend(current, {});
+
     // One fast worker may be worth several slow ones. So force a move, and let the other classes make up for it.
     for (Counts start; start != best_.counts;) {
       start = best_.counts;
@@ -107,6 +110,7 @@ class SplitSearch {
           pools.push_back({role, static_cast<double>(classes_[i].power[role]) / classes_[i].cores,
                            decltype(Pool::free_at)(std::greater<>(), std::vector<double>(cores))});
     splits_++, comparisons_ += tasks_.size() * pools.size();
+
     std::vector<double> ends(roles_.size()), done(tasks_.size(), kNeverEnds);
     for (const std::size_t number : order_) {
       const JobTask& task = tasks_[number];
@@ -124,11 +128,12 @@ class SplitSearch {
       chosen->free_at.push(done[number]);
       ends[chosen->role] = std::max(ends[chosen->role], done[number]);
     }
+
     std::ranges::sort(ends, std::greater());
     return {std::move(counts), std::move(ends)};
   }
 
-  /// All of a class's holders of a role, half of them, and so on.
+  /// Returns the moves to another role of all of a class's holders of a role, of half of them, and so on.
   std::vector<Move> moves(const Counts& counts) const {
     std::vector<Move> all;
     for (std::size_t i = 0; i < classes_.size(); i++)
@@ -172,8 +177,8 @@ class SplitSearch {
   const std::vector<JobTask>& tasks_;
   const std::vector<RoleLoad>& roles_;
   const std::vector<RoleCandidate>& classes_;
-  std::vector<std::size_t> order_;  ///< of the tasks
-  double span_ = 0;                 ///< operations of the longest chain
+  std::vector<std::size_t> order_;  ///< The tasks in the order of their upward ranks.
+  double span_ = 0;                 ///< The operations of the longest chain.
   double load_most_ = kNeverEnds;
   Split best_;
   std::size_t splits_ = 0, comparisons_ = 0;
@@ -188,6 +193,7 @@ std::optional<FasterSplit> find_faster_split(const std::vector<JobTask>& tasks, 
     return details_of(task).constrained() || details_of(task).calls;
   };
   if (tasks.empty() || std::ranges::any_of(tasks, has_other_needs)) return std::nullopt;
+
   std::map<std::pair<std::vector<std::uint64_t>, std::uint32_t>, std::vector<std::size_t>> alike;
   for (std::size_t i = 0; i < candidates.size(); i++) {
     if (std::popcount(held[i]) > 1) return std::nullopt;
@@ -199,11 +205,13 @@ std::optional<FasterSplit> find_faster_split(const std::vector<JobTask>& tasks, 
     for (const std::size_t i : members) first[std::countr_zero(held[i])][classes.size()]++;
     classes.push_back(candidates[members.front()]);
   }
+
   SplitSearch search(tasks, roles, classes);
   const double load = search.load(first);
   if (load == kNeverEnds) return std::nullopt;
   const std::optional<SplitSearch::Counts> counts = search.improve(first, keep_throughput ? load : kNeverEnds);
   if (!counts) return std::nullopt;
+
   FasterSplit faster{held, search.load(*counts) > load};
   std::size_t of_class = 0;
   for (const auto& [key, members] : alike) {

@@ -17,8 +17,9 @@ struct FasterSplit {
   bool limits_throughput = false;
 };
 
-/// A local search from `held`, which rates each split by a list schedule of the tasks. Nothing if no split is clearly
-/// faster, if a candidate holds several roles, or if a task has cores, memory, a table of times or model calls.
+/// Searches locally from `held`, and rates each split by a list schedule of the tasks. Returns nothing if no split is
+/// clearly faster, if a candidate holds several roles, or if a task has cores, memory, a table of times or model calls.
+/// With `keep_throughput`, which applies once jobs have overlapped, the busiest role must not get more work per power.
 std::optional<FasterSplit> find_faster_split(const std::vector<JobTask>& tasks, const std::vector<RoleLoad>& roles,
                                              const std::vector<RoleCandidate>& candidates,
                                              const std::vector<std::uint32_t>& held, bool keep_throughput);

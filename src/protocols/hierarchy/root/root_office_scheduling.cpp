@@ -24,6 +24,7 @@ void check_schedule(const JobSchedule& schedule, const SchedulingProblem& proble
   check_length(schedule.priorities.size(), "priorities");
   check_length(schedule.workers.size(), "workers");
   check_length(schedule.starts.size(), "starts");
+
   if (!schedule.starts.empty() && schedule.workers.empty())
     throw UserError("the scheduler returned starts without workers; expected both, or no starts");
   for (std::size_t task = 0; task < schedule.starts.size(); task++)
@@ -31,6 +32,7 @@ void check_schedule(const JobSchedule& schedule, const SchedulingProblem& proble
       if (schedule.starts[task] < schedule.starts[before])
         throw UserError(fmt::format("the scheduler starts task {} before its predecessor {}; expected no earlier start",
                                     task, before));
+
   std::set<AgentId> allowed{kNobody};
   for (const SchedulingWorker& worker : problem.workers) allowed.insert(worker.agent);
   for (std::size_t task = 0; task < schedule.workers.size(); task++) {
@@ -56,11 +58,13 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
     const auto busy = forecaster_->backlog_before(job, nodes, progress);
     for (SchedulingWorker& worker : problem.workers) worker.backlog = busy.at(worker.agent);
   }
+
   JobSchedule plan;
   if (!problem.workers.empty()) plan = scheduler_ ? scheduler_->plan(problem) : tentative_heft(problem, kPlannedMost);
   check_schedule(plan, problem, view.roster);
   // A static schedule ignores who holds which role, so workers would change theirs for most tasks.
   if (rules_.switch_roles && plan.only_if_faster) plan.workers.clear(), plan.starts.clear();
+
   const bool has_priorities = !plan.priorities.empty();
   if (!has_priorities)
     for (const Duration rank : upward_ranks(problem, facts_.speed.flops))
@@ -68,10 +72,12 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
   const std::uint64_t most = INT64_MAX - plan.starts.size();  // leaves room for raise_to_order()
   for (std::uint64_t& priority : plan.priorities) priority = std::min(priority, most);
   raise_to_order(plan, job.tasks);
+
   std::vector<Duration> urgencies;
   urgencies.reserve(plan.priorities.size());
   for (const std::uint64_t priority : plan.priorities) urgencies.emplace_back(static_cast<std::int64_t>(priority));
   const TaskLedger& ledger = jobs_.begin(job.job, true_time(view), std::move(urgencies));
+
   std::uint64_t first_arrival = offer.arrival;  // an older job may still wait for its owner's answer
   for (const Offer* other : jobs_.waiting()) first_arrival = std::min(first_arrival, other->arrival);
   timetable_->add(ledger, has_priorities, offer.arrival, first_arrival);

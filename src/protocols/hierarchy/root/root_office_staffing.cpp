@@ -4,7 +4,9 @@
 // One forecast covers all open jobs. It assigns each task once it is ready, so the ready tasks of later jobs delay the
 // further stages of earlier ones. In a run, they do that only as far as they fill the workers' windows.
 //
-// No member is ever released, so a deadline that even all members would miss is *hopeless*, and hires nobody.
+// No member is ever released, so a deadline that even all members would miss is *hopeless*, and adds no member. There
+// are three exceptions: the first design has no other job, such a job arrives while another one is open, or more than
+// kHopelessJobsMax are open. The staff then becomes the fewest members that end the open work about as early as all.
 
 #include <algorithm>
 #include <cstddef>
@@ -49,6 +51,7 @@ class SpareOrder {
           static_cast<double>(task.flops) + 1;
     }
     for (const auto& [needs, each] : by_needs) classes_.push_back(each);
+
     std::multimap<Duration, AgentId> by_distance;
     for (const auto& [member, profile] : profiles) by_distance.emplace(network.latency(staff.front(), member), member);
     for (const auto& [latency, member] : by_distance) spares_.push_back(member);
@@ -63,7 +66,7 @@ class SpareOrder {
     return order_[position];
   }
 
-  /// Operations per second of a fully able member on this one's host.
+  /// Returns the operations per second of a fully able member on this member's host.
   double host_power(AgentId member) const {
     const Machine& machine = profiles_.at(member).machine;
     return static_cast<double>(machine.speed > 0 ? machine.speed : default_speed_.flops) * cores_of(machine);
@@ -78,7 +81,7 @@ class SpareOrder {
 
   std::uint32_t cores_of(const Machine& machine) const { return rules_.all_cores ? std::max(1U, machine.cores) : 1; }
 
-  /// Zero if the member cannot do such tasks.
+  /// Returns zero if the member cannot do such tasks.
   double power_for(const TaskClass& tasks, AgentId member) const {
     const Profile& profile = profiles_.at(member);
     const std::uint32_t kind = tasks.example->kind;
@@ -93,7 +96,7 @@ class SpareOrder {
     return one.flops * other.power < other.flops * one.power;
   }
 
-  /// Among those that the member can do; null if there is none.
+  /// Returns the class with the most work per power among those that the member can do, or null if there is none.
   TaskClass* neediest_class(AgentId member) {
     TaskClass* neediest = nullptr;
     for (TaskClass& each : classes_)
@@ -156,10 +159,12 @@ class StaffForecast final : public Staff::Forecast {
     const auto deadline_of = [](const auto& job) { return job.second.job->deadline.value_or(kNever); };
     const auto last = std::ranges::max_element(context.jobs.open(), {}, deadline_of);
     last_job_ = last->first;
+
     // The root handles the present input and the last result, and then its report travels.
     const Duration margin = 2 * context.facts.limits.handling + context.facts.latency;
     const auto time_until = [&](Time due) { return due == kNever ? Duration() : due - true_time(view) - margin; };
     time_left_ = time_until(deadline_of(*last));
+
     const JobTable::TaskProgress progress = team.progress(view.now);
     for (const auto& job : context.jobs.open()) {
       const JobTable::Entry& offer = job.second;
@@ -187,6 +192,7 @@ class StaffForecast final : public Staff::Forecast {
     const std::vector<AgentId> plan = plan_in(nodes, in_teams);
     const auto forecast = [&] { return context_.forecaster.expect({}, work_, nodes, plan, urgencies, queue).makespan; };
     const Duration makespan = forecast();
+
     queue.tails = tails_;
     for (std::size_t task = 0; task < tasks_.size(); task++)
       if (!has_deadline(task)) queue.tails[task] = -kLongestDuration;
@@ -208,6 +214,7 @@ class StaffForecast final : public Staff::Forecast {
     find_hopeless(begun_jobs_, tolerated, hopeless);
     const bool is_overload = hopeless.size() > tolerated;
     ignored_jobs_ = std::move(hopeless);
+
     if (!is_overload && (has_staff || ignored_jobs_.size() < context_.jobs.size())) return;
     ignored_jobs_.clear();
     std::ranges::fill(tails_, Duration());
@@ -220,11 +227,13 @@ class StaffForecast final : public Staff::Forecast {
     for (std::size_t task = 0; task < tasks_.size(); task++)
       if (has_deadline(task) && details_of(tasks_[task]).follows_speed())
         due[time_left_ - tails_[task]] += static_cast<double>(work_.tasks[task].flops);
+
     double needed = 0, flops = 0;
     for (const auto& [time, own] : due) {
       flops += own;
       needed = std::max(needed, flops / seconds(std::max(time, Duration(1))));
     }
+
     std::size_t size = 1;
     for (double power = order_.host_power(root_); power < needed && size < context_.profiles.size(); size++)
       power += order_.host_power(order_.at(size));
@@ -252,7 +261,7 @@ class StaffForecast final : public Staff::Forecast {
   /// whether all tasks fall to members of the reserve.
   using Shortfall = std::tuple<std::pair<std::uint32_t, std::uint32_t>, std::size_t, bool>;
 
-  /// More jobs than these are an overload.
+  /// More hopeless jobs than this are an overload.
   static constexpr std::size_t kHopelessJobsMax = 8;
 
   bool has_deadline(std::size_t task) const { return !ignored_jobs_.contains(arrivals_[task]); }
@@ -349,6 +358,7 @@ bool RootOffice::choose_staff(const View& view, const std::vector<OrgNode>& node
   for (std::size_t i = 1; i < nodes.size(); i++) present.push_back(nodes[i].holder);
   staff_.reset(present);
   if (jobs_.empty() || nodes.size() >= profiles_.size()) return false;
+
   const JobOrder order = timetable_->order(false);
   StaffForecast forecast(
       {rules_, facts_, profiles_, incumbency_, jobs_, coverage_, *forecaster_, staff_.reserve(), order}, view, present,
@@ -362,11 +372,13 @@ bool RootOffice::choose_staff(const View& view, const std::vector<OrgNode>& node
     if (is_enough) return false;
     trial.makespan = staff_.grow(forecast, nodes.size() + 1).makespan;
   }
+
   const std::size_t placed = choose_plan(view.self, {}).nodes.size();
   if (placed <= nodes.size()) {  // no role is open to the spares
     staff_.reset(present);
     return false;
   }
+
   out.emit(StaffChosen{.job = forecast.last_job(),
                        .members = static_cast<std::uint32_t>(placed),
                        .available = static_cast<std::uint32_t>(profiles_.size()),

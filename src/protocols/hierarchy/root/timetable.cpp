@@ -50,6 +50,7 @@ void Timetable::add(const TaskLedger& ledger, bool has_priorities, std::uint64_t
   }
   for (auto& [id, other] : jobs_)
     if (other.optional) drop_schedule(other);
+
   Job& job = jobs_[ledger.job().job];
   if (order_ || has_priorities) job.stated_order = StatedOrder::of_jobs;
   switch (order(has_priorities)) {
@@ -78,8 +79,8 @@ void Timetable::forget(std::uint64_t job) {
   }
 }
 
-/// A turn counts thousands of operations, divided by the owner's weight. A created task has its creator's, because its
-/// work is not known in advance.
+/// A turn counts thousands of operations, divided by the owner's weight. A created task has its creator's turn, because
+/// its work is not known in advance.
 std::vector<std::uint64_t> Timetable::fair_turns(const TaskLedger& ledger) {
   const std::vector<JobTask>& tasks = ledger.job().tasks;
   const std::size_t written = ledger.offered()->tasks.size();
@@ -87,6 +88,7 @@ std::vector<std::uint64_t> Timetable::fair_turns(const TaskLedger& ledger) {
     return ledger.urgency_of(a) > ledger.urgency_of(b);
   };
   std::vector<std::uint64_t> turns(tasks.size());
+
   const std::uint64_t weight = std::max<std::uint64_t>(ledger.offered()->weight.value_or(Factor::kOne), 1);
   std::uint64_t& next = owner_turns_[ledger.owner()];
   next = std::max(next, served_);
@@ -95,6 +97,7 @@ std::vector<std::uint64_t> Timetable::fair_turns(const TaskLedger& ledger) {
     const Wide later = next + Wide{tasks[task].flops / 1000} * Factor::kOne / weight + 1;
     turns[task] = std::exchange(next, static_cast<std::uint64_t>(std::min<Wide>(later, UINT64_MAX)));
   }
+
   for (std::size_t task = written; task < tasks.size(); task++)
     if (const std::uint32_t creator = details_of(tasks[task]).creator; creator < task) turns[task] = turns[creator];
   return turns;
@@ -152,6 +155,7 @@ std::vector<std::uint32_t> Timetable::take_ready(TaskLedger& ledger) {
     const bool behind = task < job.follows.size() && job.follows[task] != kNoTask && !job.passed[job.follows[task]];
     behind ? void(job.held.insert(task)) : job.freed.push_back(task);
   }
+
   std::vector<std::uint32_t> ready;
   while (!job.freed.empty())
     for (const std::uint32_t task : std::exchange(job.freed, {})) {

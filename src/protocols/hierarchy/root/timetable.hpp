@@ -19,7 +19,8 @@
 
 namespace conclave {
 
-/// By task: the task of the same priority that starts before it on its worker, or kNoTask. Empty without start times.
+/// Returns for each task the task of the same priority that starts before it on its worker, or kNoTask. The list is
+/// empty without start times.
 std::vector<std::uint32_t> worker_order(const JobSchedule& schedule, const std::vector<JobTask>& tasks);
 
 /// Raises the priority of each task above that of the task that follows it, so that managers keep the workers' order.
@@ -48,9 +49,9 @@ class Timetable {
   /// Makes the priorities of the job's scheduler binding among its own tasks too.
   void bind_task_order(std::uint64_t job) { jobs_.at(job).stated_order = StatedOrder::of_tasks; }
   StatedOrder stated_order(std::uint64_t job) const { return jobs_.at(job).stated_order; }
-  /// kNobody if the task is assigned online.
+  /// Returns kNobody if the task is assigned online.
   AgentId worker(TaskName name) const;
-  /// True if its static schedule ends when another job begins.
+  /// True if the job's static schedule ends when another job begins.
   bool is_optional(std::uint64_t job) const { return jobs_.at(job).optional; }
   std::uint32_t follows(TaskName name) const;
   void note_settled(TaskName name);

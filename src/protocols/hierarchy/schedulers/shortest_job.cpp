@@ -14,9 +14,11 @@ class ShortestJobScheduler final : public Scheduler {
   JobSchedule plan(const SchedulingProblem& problem) override {
     constexpr unsigned kRankBits = 20;
     constexpr std::uint64_t kWorkMost = (std::uint64_t{1} << (62 - kRankBits)) - 1, kFlopsPerUnit = 1'000'000;
+
     double flops = 0;
     for (const SchedulingTask& task : problem.tasks) flops += static_cast<double>(task.flops);
     const auto work = static_cast<std::uint64_t>(std::min(flops / kFlopsPerUnit, static_cast<double>(kWorkMost)));
+
     const std::vector<Duration> ranks = upward_ranks(problem);
     const std::int64_t step = (std::ranges::max(ranks).count() >> kRankBits) + 1;
     JobSchedule schedule{.orders_only_jobs = true};

@@ -24,6 +24,7 @@ TaskLedger& JobTable::begin(std::uint64_t job, Time now, std::vector<Duration> u
 void JobTable::close(const ReportPtr& report) {
   if (ledger(report->job)) begun_--;
   open_.erase(report->job);
+
   if (reports_.insert_or_assign(report->job, report).second) closing_order_.push_back(report->job);
   if (reports_.size() > capacity_) {
     reports_.erase(closing_order_.front());
@@ -140,6 +141,7 @@ std::uint64_t JobTable::result_bytes(const TaskLedger& ledger, std::uint32_t tas
   const std::vector<JobTask>& tasks = ledger.job().tasks;
   if (!travels_directly(tasks[task].bytes, direct_data_) || ledger.successors_of(task).empty())
     return tasks[task].bytes;
+
   std::uint64_t forwarded = 0;
   for (const std::uint32_t later : ledger.successors_of(task))
     for (std::size_t i = 0; i < tasks[later].takes.size(); i++)

@@ -75,10 +75,10 @@ class JobTable {
   std::vector<const Entry*> waiting() const;
   /// The ledgers of the begun jobs, in the order of their numbers.
   std::vector<const TaskLedger*> ledgers() const;
-  /// Null unless the job has begun.
+  /// Returns null unless the job has begun.
   TaskLedger* ledger(std::uint64_t job);
   const TaskLedger* ledger(std::uint64_t job) const;
-  /// Null unless the job is among the latest closed ones.
+  /// Returns null unless the job is among the latest closed ones.
   const HierarchyReport* report(std::uint64_t job) const;
   /// Requires an open job.
   bool has_failed(TaskName name) const { return open_.at(name.job).failures.contains(name.task); }

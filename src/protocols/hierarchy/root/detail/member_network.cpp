@@ -15,6 +15,7 @@ MemberNetwork::MemberNetwork(const NetworkEstimate& estimate, AgentRange members
   slowest_ = path.receivers.bandwidth;
   if (slowest_ < path.receivers.download) download_ = path.receivers.download;
   if (path.bandwidth < slowest_) core_ = path.bandwidth;
+
   if (worst_ - typical_ <= worst_ / kLatencyResolution) return;
   estimate_ = &estimate;
   Duration farthest{};

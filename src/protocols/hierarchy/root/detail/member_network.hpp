@@ -31,7 +31,7 @@ class MemberNetwork {
   bool is_even(const std::vector<OrgNode>& nodes) const;
   /// The link of a member that has declared this machine. `assumed` applies if it has declared no bandwidth.
   Link link_of(const Machine& machine, Bandwidth assumed) const;
-  /// One way between members on different hosts.
+  /// Returns the one-way latency between members on different hosts.
   Duration latency(AgentId from, AgentId to) const;
   /// The limit on each transfer between two hosts that are this far apart, besides their own links. 0 means none.
   Bandwidth core_limit(const Machine& from, const Machine& to, Duration latency) const;

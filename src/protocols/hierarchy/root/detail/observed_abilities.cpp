@@ -22,6 +22,7 @@ void ObservedAbilities::note_result(const HierarchyResult& result, const JobTask
   const WorkerAndKind key(result.worker, task.kind);
   std::uint32_t& ability = profile.abilities[task.kind + 1];
   Evidence& evidence = evidence_[key];
+
   // The task's estimate may be wrong, and its result shows by how much.
   const double most = std::max(static_cast<double>(task.flops) * (1 + task.uncertainty / 1000.0),
                                static_cast<double>(task.actual_flops));
@@ -29,6 +30,7 @@ void ObservedAbilities::note_result(const HierarchyResult& result, const JobTask
   evidence.needed_flops += static_cast<double>(result.flops);
   evidence.tasks++;
   if (!evidence.disproves_ability()) return;
+
   CONCLAVE_ASSERT(evidence.explained_flops <= evidence.needed_flops);
   const double share = evidence.explained_flops / evidence.needed_flops;
   const auto seen = static_cast<std::uint32_t>(static_cast<double>(std::min(ability, role.needs)) * share);

@@ -40,6 +40,7 @@ bool ResultDirectory::locate(const TaskLedger& ledger, const Profiles& members, 
   const std::vector<JobTask>& tasks = ledger.job().tasks;
   CONCLAVE_ASSERT(wanted.name.task < tasks.size());  // any other number counts as settled, and is never repeated
   const std::vector<std::uint32_t>& after = tasks[wanted.name.task].after;
+
   std::vector<std::pair<AgentId, HierarchyFetch>> fetches;
   bool lost = false;
   for (const std::uint32_t input : wanted.inputs) {
@@ -53,6 +54,7 @@ bool ResultDirectory::locate(const TaskLedger& ledger, const Profiles& members, 
     // A result that is on its way is sent again only if the worker asks a second time.
     if (holder != kNobody && pushed_.erase({fetch.name, worker}) == 0) fetches.emplace_back(holder, std::move(fetch));
   }
+
   if (lost) {
     parked_.insert(wanted.name);
     return true;
@@ -68,6 +70,7 @@ void ResultDirectory::push(const TaskLedger& ledger, const Profiles& members, co
   const auto input = static_cast<std::size_t>(std::ranges::find(after, result.name.task) - after.begin());
   const std::uint64_t bytes = bytes_taken(tasks, successor, input);
   if (bytes <= kBulkBytes || !pushed_.emplace(result.name, worker).second) return;
+
   HierarchyFetch fetch;
   fetch.name = result.name;
   fetch.to = worker;

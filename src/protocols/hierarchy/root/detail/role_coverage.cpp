@@ -29,15 +29,17 @@ std::uint32_t RoleCoverage::skills_for(AgentId agent, std::uint32_t full) const 
   const Profile& profile = profiles_.at(agent);
   std::vector<std::uint32_t> left = profile.capacity;
   std::uint32_t skills = 0, roles = 0;
-  // Between jobs anything may be wanted next, and with `switch_roles` a later job does not lead to a new design.
+  // Between jobs any role may be needed next, and with `switch_roles` a later job does not lead to a new design.
   const std::uint32_t needed = needed_ == 0 || rules_.switch_roles ? ~0u : needed_;
-  // What nobody works at comes first, then what it did before, so that the designed mix of roles returns with it.
+
+  // Vacant roles come first, then the member's earlier roles, so that the designed mix of roles returns with it.
   const auto before = incumbency_.skills.find(agent);
   for (const std::uint32_t preferred : {vacant_, before == incumbency_.skills.end() ? 0 : before->second, ~0u})
     for (std::uint32_t kind = 0; kind < rules_.roles.size() && roles < profile.roles_max; kind++) {
       const RoleSection& role = rules_.roles[kind];
       const bool wanted = (preferred & needed & ~full & ~skills) >> kind & 1;
       if (!wanted || profile.abilities[kind + 1] < role.least || (excluded_by(rules_.roles, kind) & skills)) continue;
+
       bool fits = true;
       for (std::size_t k = 0; k < role.demand.size(); k++) fits = fits && left[k] >= role.demand[k];
       if (!fits) continue;
@@ -64,6 +66,7 @@ std::pair<std::uint32_t, std::uint32_t> RoleCoverage::vacancies(std::vector<OrgN
   if (rules_.switch_roles) permit_roles(nodes, profiles_, rules_.roles);
   std::uint32_t covered = 0;
   for (const OrgNode& node : nodes) covered |= node.skills;
+
   const std::vector<std::uint32_t> holders = holders_by_role(nodes, rules_);
   std::pair<std::uint32_t, std::uint32_t> vacant;
   for (std::size_t kind = 0; kind < holders.size(); kind++) {

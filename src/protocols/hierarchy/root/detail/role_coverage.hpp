@@ -27,7 +27,7 @@ class RoleCoverage {
   std::uint32_t skills_for(AgentId agent, std::uint32_t full = 0) const;
   /// Takes the roles from the nodes that have subordinates, and gives roles to the other nodes that have none.
   void put_to_work(std::vector<OrgNode>& nodes) const;
-  /// Among the roles in `needed`: the number without a holder, and the holders that are missing to reach `fewest`.
+  /// Returns for the roles in `needed` how many have no holder, and how many holders are missing to reach `fewest`.
   std::pair<std::uint32_t, std::uint32_t> vacancies(std::vector<OrgNode> nodes, std::uint32_t needed) const;
 
  private:

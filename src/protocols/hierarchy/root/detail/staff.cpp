@@ -33,6 +33,7 @@ std::pair<std::size_t, Staff::Trial> Staff::find_size(Forecast& forecast, std::s
     missed = std::exchange(size, std::min(all, size + step));
     found = forecast.try_size(size);
   }
+
   while (found.meets_deadlines && size - missed > 1) {
     const std::size_t middle = missed + (size - missed) / 2;
     const Trial trial = forecast.try_size(middle);
