@@ -200,10 +200,14 @@ class UpperBound {
       double rival_work = 0;
       for (const auto& [other, more] : work_) {
         const auto both = [&, a = kind, b = other](const OrgNode& node) { return may_do(node, a) && may_do(node, b); };
-        if (std::ranges::any_of(nodes_, both)) rivals.insert(other), rival_work += more;
+        if (!std::ranges::any_of(nodes_, both)) continue;
+        rivals.insert(other);
+        rival_work += more;
       }
       const double speed = weakest_pool(kind, rivals);
-      by_kind += rival_work / speed, all += work, weakest = std::min(weakest, speed);
+      by_kind += rival_work / speed;
+      all += work;
+      weakest = std::min(weakest, speed);
     }
     return std::min(by_kind, all / weakest);
   }
@@ -249,7 +253,8 @@ Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<b
     if (!counted(task)) continue;
     if (!details_of(tasks[task]).times.empty()) {
       const auto [time, flops] = least_by_table(tasks[task], profiles, facts);
-      times[task] = time, work[kNoSkill] += flops;
+      times[task] = time;
+      work[kNoSkill] += flops;
       continue;
     }
 

@@ -88,7 +88,8 @@ void Elector::start(const View& view, bool late, Outbox& out) {
   // Without a lease it would depose a successor that knows the organisation, so it listens for one first.
   const bool listens =
       succession_.kind() != ElectionKind::lease && succession_.electors().size() > 1 && oversight_.on();
-  listens ? out.set_timer({.name = MemberTimer::kRootSearch}, 2 * options_.timeout) : call_election(view, out);
+  if (!listens) return call_election(view, out);
+  out.set_timer({.name = MemberTimer::kRootSearch}, 2 * options_.timeout);
 }
 
 void Elector::restart_timers(const View& view, Outbox& out) {
@@ -113,7 +114,9 @@ void Elector::on_timer(const View& view, TimerKey key, Outbox& out) {
     case MemberTimer::kRegister: return reorganiser_.on_registration_timer(view, out);
     case MemberTimer::kLease: return on_lease_timer(view, out);
     case MemberTimer::kRemoval: return reorganiser_.apply_removals(view, out);
-    case MemberTimer::kRootSearch: return leadership_.root() == kNobody ? call_election(view, out) : void();
+    case MemberTimer::kRootSearch:
+      if (leadership_.root() == kNobody) call_election(view, out);
+      return;
     default:
       if (const auto won = succession_.on_timer(view, key, leadership_.known(), out)) take_over(view, *won, out);
   }

@@ -102,7 +102,8 @@ void Reorganiser::register_member(AgentId member, Profile profile, Outbox& out) 
 
 void Reorganiser::on_registration_timer(const View& view, Outbox& out) {
   staffing_.close_registration();
-  is_root() ? place_newcomers(view, out) : design_if_due(view, out);
+  if (!is_root()) return design_if_due(view, out);
+  place_newcomers(view, out);
 }
 
 /// Designs the first organisation of a term, or redesigns it for newcomers that found no room.
@@ -229,7 +230,12 @@ void Reorganiser::on_new_job(const View& view, Outbox& out) {
   staffing_.note_job();
   if (!is_root()) return design_if_due(view, out);
   if (!place_.ready()) return;
-  staffing_.waiting().empty() ? redesign_for_new_job(view, out) : design_if_due(view, out);
+
+  if (staffing_.waiting().empty()) {
+    redesign_for_new_job(view, out);
+  } else {
+    design_if_due(view, out);
+  }
   if (place_.ready()) refill_roles(view, out);
 }
 
@@ -285,7 +291,8 @@ void Reorganiser::refill_roles(const View& view, Outbox& out) {
 void Reorganiser::review_roles(const View& view, Outbox& out) {
   if (!staffing_.review_due() || !is_root() || !place_.ready() || !calm_has_passed(view)) return;
   const auto change = office_.better_division(view.self, place_.nodes(), options_.hysteresis);
-  change ? divide_roles(view, *change, out) : staffing_.note_review(false);
+  if (!change) return staffing_.note_review(false);
+  divide_roles(view, *change, out);
 }
 
 void Reorganiser::divide_roles(const View& view, const RootOffice::Change& change, Outbox& out) {

@@ -80,12 +80,16 @@ RoleSplit split_greedily(const std::vector<RoleLoad>& roles, const std::vector<R
         const auto own = static_cast<double>(candidates[i].power[role]);
         if (own == 0 || (split.held[i] >> role & 1) || split.holders[role] >= roles[role].most) continue;
         const std::pair<bool, double> need = need_of(split, role, own, later);
-        if (!best || need > most) best = role, most = need;
+        if (!best || need > most) {
+          best = role;
+          most = need;
+        }
       }
       if (!best) break;
 
       split.held[i] |= 1u << *best;
-      split.power[*best] += candidates[i].power[*best], split.holders[*best]++;
+      split.power[*best] += candidates[i].power[*best];
+      split.holders[*best]++;
       split.strongest[*best] = std::max(split.strongest[*best], candidates[i].power[*best]);
     }
   }

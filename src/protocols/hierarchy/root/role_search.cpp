@@ -109,7 +109,8 @@ class SplitSearch {
         if (const std::size_t cores = std::min(counts[role][i] * classes_[i].cores, tasks_.size()); cores > 0)
           pools.push_back({role, static_cast<double>(classes_[i].power[role]) / classes_[i].cores,
                            decltype(Pool::free_at)(std::greater<>(), std::vector<double>(cores))});
-    splits_++, comparisons_ += tasks_.size() * pools.size();
+    splits_++;
+    comparisons_ += tasks_.size() * pools.size();
 
     std::vector<double> ends(roles_.size()), done(tasks_.size(), kNeverEnds);
     for (const std::size_t number : order_) {
@@ -121,7 +122,10 @@ class SplitSearch {
       for (Pool& pool : pools) {
         if (task.kind != kNoSkill && task.kind != roles_[pool.role].kind) continue;
         const double end = std::max(ready, pool.free_at.top()) + static_cast<double>(task.flops) / pool.speed;
-        if (end < done[number]) chosen = &pool, done[number] = end;
+        if (end < done[number]) {
+          chosen = &pool;
+          done[number] = end;
+        }
       }
       if (!chosen) return {std::move(counts), {kNeverEnds}};
       chosen->free_at.pop();

@@ -63,7 +63,10 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
   if (!problem.workers.empty()) plan = scheduler_ ? scheduler_->plan(problem) : tentative_heft(problem, kPlannedMost);
   check_schedule(plan, problem, view.roster);
   // A static schedule ignores who holds which role, so workers would change theirs for most tasks.
-  if (rules_.switch_roles && plan.only_if_faster) plan.workers.clear(), plan.starts.clear();
+  if (rules_.switch_roles && plan.only_if_faster) {
+    plan.workers.clear();
+    plan.starts.clear();
+  }
 
   const bool has_priorities = !plan.priorities.empty();
   if (!has_priorities)

@@ -171,10 +171,12 @@ class StaffForecast final : public Staff::Forecast {
       context.jobs.append_remaining(offer, progress, work_.tasks);
       arrivals_.resize(work_.tasks.size(), static_cast<std::int64_t>(offer.arrival));
       tails_.resize(work_.tasks.size(), time_left_ - time_until(deadline_of(job)));
-      (offer.ledger ? begun_jobs_ : new_jobs_).push_back(static_cast<std::int64_t>(offer.arrival));
+      std::vector<std::int64_t>& jobs = offer.ledger ? begun_jobs_ : new_jobs_;
+      jobs.push_back(static_cast<std::int64_t>(offer.arrival));
     }
     if (work_.tasks.empty()) work_.tasks = tasks_;  // without open tasks, the latest job stands in
-    arrivals_.resize(tasks_.size()), tails_.resize(tasks_.size());
+    arrivals_.resize(tasks_.size());
+    tails_.resize(tasks_.size());
   }
 
   std::uint64_t last_job() const { return last_job_; }
@@ -272,7 +274,11 @@ class StaffForecast final : public Staff::Forecast {
     ignored_jobs_ = {arrivals_.begin(), arrivals_.end()};
     for (const std::int64_t job : jobs) ignored_jobs_.erase(job);
     if (try_size(available()).meets_deadlines) return;
-    if (jobs.size() == 1) return void(hopeless.insert(jobs.front()));
+    if (jobs.size() == 1) {
+      hopeless.insert(jobs.front());
+      return;
+    }
+
     find_hopeless(jobs.first(jobs.size() / 2), most, hopeless);
     find_hopeless(jobs.subspan(jobs.size() / 2), most, hopeless);
   }

@@ -153,7 +153,11 @@ std::vector<std::uint32_t> Timetable::take_ready(TaskLedger& ledger) {
   Job& job = jobs_.at(ledger.job().job);
   for (const std::uint32_t task : ledger.take_ready()) {
     const bool behind = task < job.follows.size() && job.follows[task] != kNoTask && !job.passed[job.follows[task]];
-    behind ? void(job.held.insert(task)) : job.freed.push_back(task);
+    if (behind) {
+      job.held.insert(task);
+    } else {
+      job.freed.push_back(task);
+    }
   }
 
   std::vector<std::uint32_t> ready;

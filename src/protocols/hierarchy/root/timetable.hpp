@@ -42,7 +42,10 @@ class Timetable {
   /// The tasks of all jobs are assigned online from now on. take_ready() returns those that were held back.
   void drop_schedules();
   void forget(std::uint64_t job);
-  void clear() { jobs_.clear(), classes_.clear(); }
+  void clear() {
+    jobs_.clear();
+    classes_.clear();
+  }
 
   // These require that the job has been added.
   std::uint64_t turn(TaskName name) const;

@@ -44,7 +44,8 @@ std::uint32_t RoleCoverage::skills_for(AgentId agent, std::uint32_t full) const 
       for (std::size_t k = 0; k < role.demand.size(); k++) fits = fits && left[k] >= role.demand[k];
       if (!fits) continue;
       for (std::size_t k = 0; k < role.demand.size(); k++) left[k] -= role.demand[k];
-      skills |= 1u << kind, roles++;
+      skills |= 1u << kind;
+      roles++;
     }
   return skills;
 }

@@ -37,8 +37,12 @@ std::pair<std::size_t, Staff::Trial> Staff::find_size(Forecast& forecast, std::s
   while (found.meets_deadlines && size - missed > 1) {
     const std::size_t middle = missed + (size - missed) / 2;
     const Trial trial = forecast.try_size(middle);
-    (trial.meets_deadlines ? size : missed) = middle;
-    if (trial.meets_deadlines) found = trial;
+    if (trial.meets_deadlines) {
+      size = middle;
+      found = trial;
+    } else {
+      missed = middle;
+    }
   }
   return {size, found};
 }
