@@ -53,12 +53,4 @@ TEST_CASE("worker loads: after a reorganisation, a single core is expected to be
   CHECK(worker.choice().free == Time(5s));
 }
 
-TEST_CASE("worker loads: a speed is corrected once the sums of the times differ by more than a factor of 1.5") {
-  BookedWorker worker(1);
-  CHECK_FALSE(worker.loads.correct_speed(worker.workforce, agent(1), 2s, 3s));
-  CHECK(worker.loads.correct_speed(worker.workforce, agent(1), 2s, 5s));
-  CHECK(worker.workforce.kind(agent(1)).speed == 501);
-  CHECK_FALSE(worker.loads.correct_speed(worker.workforce, agent(1), 2s, 2s));
-}
-
 }  // namespace conclave

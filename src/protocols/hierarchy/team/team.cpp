@@ -30,7 +30,10 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
   for (const AgentId head : heads_of_branches(nodes)) reports_[head].agent = head;
   const std::size_t workers_before = std::exchange(workers_, 0);
   plans_outdated_ = !queue_.empty() || given_ > 0;
-  workforce_.clear(), loads_.clear(), queued_.clear();
+  workforce_.clear();
+  loads_.clear();
+  speeds_.clear();
+  queued_.clear();
   const bool has_routes = rules_.network && !reports_.empty();
   sender_.note_reorganisation(has_routes ? MemberNetwork(*rules_.network, view.peers, view.self) : MemberNetwork(),
                               nodes);

@@ -18,6 +18,8 @@
 //   TaskQueue            the waiting tasks and their order
 //   BranchAssignments    the tasks of one subordinate, and the cores that they need
 //   WorkerLoads          the tasks that each worker is expected to have
+//   SpeedEstimates       the corrections of the workers' declared speeds
+//   PlanningBudget       how far a pass of dispatching plans ahead
 //   DeadlineModel        the estimates from which deadlines follow
 //   OrderSender          when orders leave, and which data go with them
 //   RunningTasks         which of its tasks a worker is running
@@ -50,7 +52,9 @@
 #include "protocols/hierarchy/team/detail/branch_assignments.hpp"
 #include "protocols/hierarchy/team/detail/deadline_model.hpp"
 #include "protocols/hierarchy/team/detail/order_sender.hpp"
+#include "protocols/hierarchy/team/detail/planning_budget.hpp"
 #include "protocols/hierarchy/team/detail/running_tasks.hpp"
+#include "protocols/hierarchy/team/detail/speed_estimates.hpp"
 #include "protocols/hierarchy/team/detail/task_assignment.hpp"
 #include "protocols/hierarchy/team/detail/task_queue.hpp"
 #include "protocols/hierarchy/team/detail/worker_loads.hpp"
@@ -220,7 +224,8 @@ class Team {
   static bool can_lend(const HierarchyDelegate& order, std::uint32_t skills);
   /// At most `most` of the least urgent tasks in the queue; they are gone from here.
   std::vector<OrderPtr> take_waiting(const OrderFilter& wanted, std::size_t most);
-  /// At each heartbeat: reclaims waiting tasks for the workers that were idle at the last one too.
+  /// At each heartbeat: lets corrected speeds expire, and reclaims waiting tasks for the workers that were idle at the
+  /// last one too.
   void balance(const View& view, Epoch epoch, Outbox& out);
   /// Passes a superior's request on to the reports. Returns for how many tasks it has asked.
   std::uint32_t forward_reclaim(const HierarchyReclaim& request, std::uint32_t most, Outbox& out);
@@ -270,14 +275,14 @@ class Team {
   struct Report : SubordinateRecord, BranchHistory {
     // Every heartbeat reads these, so they are adjacent.
     AgentId agent = kNobody;
-    bool several_roles = false;              ///< of one of its workers
-    std::uint32_t members = 0;               ///< below it and itself, as planned
-    std::uint32_t workers = 0;               ///< likewise
-    std::uint32_t idle_beats = 0;            ///< heartbeats in a row at which it had an idle worker
-    std::uint32_t load_age = 0;              ///< heartbeats since it has stated its load
-    double speed_ratio = 1;                  ///< of its fastest worker to its slowest
-    std::vector<TaskName> borrowed;          ///< that it has, although this manager has given them to another report
-    std::int64_t hidden_cores = 0;  ///< by which its load exceeds what it was given (load.hpp)
+    bool several_roles = false;      ///< of one of its workers
+    std::uint32_t members = 0;       ///< below it and itself, as planned
+    std::uint32_t workers = 0;       ///< likewise
+    std::uint32_t idle_beats = 0;    ///< heartbeats in a row at which it had an idle worker
+    std::uint32_t load_age = 0;      ///< heartbeats since it has stated its load
+    double speed_ratio = 1;          ///< of its fastest worker to its slowest
+    std::vector<TaskName> borrowed;  ///< that it has, although this manager has given them to another report
+    std::int64_t hidden_cores = 0;   ///< by which its load exceeds what it was given (load.hpp)
     std::vector<std::int64_t> hidden_by_kind;
     std::vector<std::uint32_t> by_kind;  ///< workers for each kind of task
 
@@ -297,22 +302,6 @@ class Team {
     }
     bool accepts_tasks() const { return joined && overdue.size() < std::max(1u, workers); }
     bool accepts(TaskName name) const { return accepts_tasks() && !missed.contains(name); }
-  };
-  /// Bounds the provisional bookings with which dispatch() finds out whether a slow worker should get a task. A pass
-  /// may book kRounds tasks for each worker. Deeper passes use up credit, of which every pass earns a little.
-  class PlanningBudget {
-   public:
-    static constexpr std::int64_t kRounds = 8;
-    bool has_credit() const { return credit_ > 0; }
-    static bool is_deep(std::size_t bookings, std::size_t workers) { return bookings > std::size_t{kRounds} * workers; }
-    void end_pass(std::size_t bookings, std::size_t workers) {
-      const bool pays = has_credit() && is_deep(bookings, workers);
-      credit_ = std::min(kCreditMax, credit_ + kCreditPerPass - (pays ? static_cast<std::int64_t>(bookings) : 0));
-    }
-
-   private:
-    static constexpr std::int64_t kCreditMax = 20'000, kCreditPerPass = 4;
-    std::int64_t credit_ = kCreditMax;
   };
 
   static constexpr std::uint32_t kKinds = 32;
@@ -357,7 +346,7 @@ class Team {
   TaskAssignments::iterator take(const View& view, Report& report, TaskAssignments::iterator given);
   /// It waits for another, unless somebody has done it or is at it.
   void wait_again(const TaskAssignment& given);
-  void learn(AgentId worker, const HierarchyDelegate& order, Duration taken);
+  void learn(Time now, AgentId worker, const HierarchyDelegate& order, Duration taken, bool is_measured);
   void call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox& out);
   bool waits_at_worker(const Report& report, const TaskAssignment& given) const;
   bool forgive(TaskName name);
@@ -395,13 +384,13 @@ class Team {
   std::shared_ptr<ExpectedRoles> expected_roles_;  ///< null unless a worker may switch roles
   AgentId last_with_room_ = kNobody;               ///< the report that anybody_has_room() asks first
   WorkerLoads loads_;
-  std::set<AgentId> misjudged_;  ///< workers who are not as fast as was said: what is planned for them is void
+  SpeedEstimates speeds_;
   TaskQueue queue_;
   PlanningBudget budget_;
-  std::set<TaskName> held_;                    ///< waiting or given out, and not done
-  std::set<TaskName> doubled_;                 ///< of them, those that two reports have
-  std::set<TaskName> kept_from_electors_;      ///< See keep_from_electors().
-  std::map<AgentId, Time> finished_;           ///< by worker: when it was last heard to have done a task
+  std::set<TaskName> held_;                ///< waiting or given out, and not done
+  std::set<TaskName> doubled_;             ///< of them, those that two reports have
+  std::set<TaskName> kept_from_electors_;  ///< See keep_from_electors().
+  std::map<AgentId, Time> finished_;       ///< by worker: when it was last heard to have done a task
   std::map<AgentId, std::uint32_t> queued_;
   std::map<TaskName, AgentId> brought_;                  ///< by a report when it joined, and not enqueued yet
   std::vector<std::pair<AgentId, OrderPtr>> adoptable_;  ///< of those, the ones that have been enqueued since
@@ -410,9 +399,9 @@ class Team {
   std::uint32_t lowest_priority_ = UINT32_MAX;  ///< of all that has ever been given out
   std::uint32_t highest_priority_ = 0;          ///< likewise
   bool stranded_ = false;
-  bool plans_outdated_ = false;             ///< the team has changed since tasks in the queue were planned
-  bool reclaimed_ = false;                  ///< at the last heartbeat
-  Time balanced_at_;                        ///< the last heartbeat
+  bool plans_outdated_ = false;  ///< the team has changed since tasks in the queue were planned
+  bool reclaimed_ = false;       ///< at the last heartbeat
+  Time balanced_at_;             ///< the last heartbeat
   std::size_t given_ = 0;
   std::size_t workers_ = 0;
 };

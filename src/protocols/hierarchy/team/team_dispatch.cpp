@@ -59,12 +59,12 @@ Workforce::Work Team::work_of(const HierarchyDelegate& order) const {
           .avoided = order.avoids_electors ? rules_.electors : AgentRange()};
 }
 
-/// True if the order names a worker that can execute it. With `rebalance`, a plan is ignored once that worker's
-/// estimated speed has been corrected, but a further attempt still goes to the author of the previous one.
+/// True if the order names a worker that can execute it. With `rebalance`, a plan is ignored while that worker's
+/// estimated speed is corrected, but a further attempt still goes to the author of the previous one.
 bool Team::follows_plan(const HierarchyDelegate& order) const {
   if (order.only == kNobody || !workforce_.can(order.only, work_of(order))) return false;
   if (order.binding_plan && !rules_.rebalance) return true;
-  return !misjudged_.contains(order.only) || details_of(order.task).previous != kNoTask;
+  return !speeds_.is_corrected(order.only) || details_of(order.task).previous != kNoTask;
 }
 
 Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order, AgentId but, bool now) {
@@ -198,10 +198,9 @@ bool Team::plans_further(const View& view, const HierarchyDelegate& order, const
                          std::size_t bookings) {
   if (!anybody_has_room(order) || (bookings >= workers_ && !anybody_accepts(order))) return false;
   if (budget_.has_credit()) return true;
-  if (PlanningBudget::is_deep(bookings, workers_)) return false;
+  if (budget_.is_deep(workers_)) return false;
   if (follows_plan(order)) return true;
-  const Workforce::Choice with_room = soonest(view, order, kNobody, true);
-  return with_room.worker != kNobody && (with_room.done - best.done) / PlanningBudget::kRounds <= best.takes;
+  return budget_.is_within_reach(soonest(view, order, kNobody, true), best, view.now);
 }
 
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
@@ -237,10 +236,12 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     const AgentId to = agent(choice.branch);
     Report& report = reports_.at(to);
     if (!has_room(report, *order)) {
-      if (!plans_further(view, *order, choice, reserved.size())) pass.skip_class();
+      const bool goes_on = plans_further(view, *order, choice, reserved.size());
+      if (!goes_on) pass.skip_class();
       if (rules_.window == 1 && details_of(order->task).cores > 1)
         blocking.try_emplace(order->task.kind, order->name.job);
       reserved.push_back(choice);
+      budget_.note_booking(choice.done, goes_on && !follows_plan(*order));
       workforce_.book(choice.worker, choice.done, choice.slots);
       pass.leave();
       continue;
@@ -249,8 +250,9 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
       keep();
       continue;
     }
+    budget_.note_assignment();
     if (give_in_role(view, pass.position(), choice.worker)) continue;
-    if (order->binding_plan && misjudged_.contains(order->only) && choice.worker != order->only)
+    if (order->binding_plan && speeds_.is_corrected(order->only) && choice.worker != order->only)
       note_task_move(order->name.job, order->name.task, out);
     pass.take();
     give(view, to, order, choice);
@@ -258,7 +260,7 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
   pass.finish();
   send_waiting(view, epoch, out);
   cancel_provisional_bookings(workforce_, view.now, reserved);
-  budget_.end_pass(reserved.size(), workers_);
+  budget_.end_pass(workers_);
   return own;
 }
 

@@ -44,7 +44,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   const bool over = given->second.redundant;
   if (result.completed) {
     deadlines_.note_completed(given->second, result.elapsed);
-    learn(result.worker, *given->second.order, result.elapsed);
+    learn(view.now, result.worker, *given->second.order, result.elapsed, true);
   }
   const auto last = finished_.find(result.worker);
   // Workers that wait for a provider look idle, so with model calls a queue is no evidence of favouritism.
@@ -75,7 +75,7 @@ void Team::call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox&
     const bool underestimated = late.order->task.actual_flops > late.order->task.flops;
     const bool overtaken = priority_of(*late.order) < highest_priority_;
     if (works && late.due < view.now && !underestimated && !overtaken)
-      learn(other, *late.order, late.takes + (view.now - late.due));
+      learn(view.now, other, *late.order, late.takes + (view.now - late.due), false);
     same->second.redundant = true;
     if (!rules_.recalls) continue;
     take(view, theirs, same);
@@ -156,12 +156,12 @@ void Team::wait_again(const TaskAssignment& given) {
 
 /// Corrects a worker's estimated speed from the time `taken` on a task, which it may not have finished. Some copy has a
 /// result by now, so the task's actual work is used: a wrong estimate of the task says nothing about the worker.
-void Team::learn(AgentId worker, const HierarchyDelegate& order, Duration taken) {
+void Team::learn(Time now, AgentId worker, const HierarchyDelegate& order, Duration taken, bool is_measured) {
   const TaskDetails& details = details_of(order.task);
   if (order.kind != OrderKind::by_role || !workforce_.has(worker) || !details.follows_speed()) return;
   const std::uint64_t speed = workforce_.kind(worker).speed_at(order.task.kind);
   const Duration expected = work_time(order.task.actual_flops, speed) / std::max(1u, details.cores);
-  if (loads_.correct_speed(workforce_, worker, expected, taken)) misjudged_.insert(worker);
+  speeds_.note_task(workforce_, now, worker, {expected, taken, is_measured});
 }
 
 }  // namespace conclave

@@ -53,20 +53,6 @@ bool WorkerLoads::postpone_if_late(Workforce& workforce, Time now, const Workfor
   return true;
 }
 
-bool WorkerLoads::correct_speed(Workforce& workforce, AgentId worker, Duration expected, Duration taken) {
-  Load& load = loads_[worker];
-  load.expected += expected;
-  load.taken += taken;
-  const auto far_exceeds = [](Duration time, Duration other) { return time * 2 > other * 3; };
-  const bool is_wrong = far_exceeds(load.taken, load.expected) || far_exceeds(load.expected, load.taken);
-  if (!is_wrong || load.taken == Duration()) return false;
-  const double share = static_cast<double>(load.expected.count()) / static_cast<double>(load.taken.count());
-  const auto speed = static_cast<double>(workforce.kind(worker).speed);
-  workforce.set_speed(worker, static_cast<std::uint64_t>(speed * share) + 1);
-  load.expected = load.taken = {};
-  return true;
-}
-
 std::uint32_t WorkerLoads::tasks(AgentId worker) const {
   const auto load = loads_.find(worker);
   return load == loads_.end() ? 0 : load->second.tasks;

@@ -43,9 +43,6 @@ class WorkerLoads {
   /// If the chosen worker should be free by now but is not, assumes that it needs as long again as it is late. Returns
   /// true in that case, and the caller must choose again.
   bool postpone_if_late(Workforce& workforce, Time now, const Workforce::Choice& choice);
-  /// Adds a task's expected and actual time. If their sums differ by more than a factor of 1.5, it corrects the
-  /// worker's speed, begins new sums and returns true. Requires a worker of the workforce.
-  bool correct_speed(Workforce& workforce, AgentId worker, Duration expected, Duration taken);
 
   std::uint32_t tasks(AgentId worker) const;
   /// The number of workers that have had a task, or were idle when they were chosen.
@@ -58,9 +55,6 @@ class WorkerLoads {
     Duration backlog{};
     /// When the worker should have a free core.
     Time due{};
-    /// The sums of correct_speed().
-    Duration expected{};
-    Duration taken{};
   };
 
   Load& add(const Booking& booking);
