@@ -250,7 +250,9 @@ PredictionLimits prediction_limits(const MemberOptions& options, const Deploymen
           .handling = path.receivers.handling,
           .heartbeat = options.heartbeat,
           .sign = path.receivers.sign,
-          .verify = path.receivers.verify};
+          .verify = path.receivers.verify,
+          .rebalance = options.rebalance.value_or(true),
+          .message_is_handling = options.message_cost == path.receivers.handling};
 }
 
 void derive_timers(MemberOptions& options, const Deployment& deployment, Derivation& derivation) {

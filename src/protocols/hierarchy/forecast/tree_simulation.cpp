@@ -100,7 +100,9 @@ class TreeSimulation {
     for (auto& [member, manager] : managers_) {
       const bool has_teams = problem_.queue.at_team_leaders;
       manager.team.set_window(has_teams && has_managers[member] ? 0 : facts.limits.window);
-      if (has_teams && !has_managers[member]) leaders_.push_back(member), borrowers_.insert(member);
+      if (!has_teams || has_managers[member] || !facts.limits.rebalance) continue;
+      leaders_.push_back(member);
+      borrowers_.insert(member);
     }
   }
 
@@ -341,7 +343,10 @@ class TreeSimulation {
     if (own.team.idle_cores() > 0) borrowers_.insert(leader);
   }
 
+  /// A leader's peers are the leaders below its own manager, as in HierarchyMember::send_charter().
   void ask_for_loans(std::uint32_t borrower, std::uint32_t lender) {
+    if (nodes_[borrower].parent != nodes_[lender].parent) return;
+
     Manager& manager = managers_.at(borrower);
     if (manager.seeks_loans || manager.team.idle_cores() <= 0 || !managers_.at(lender).team.can_lend_to(manager.team))
       return;

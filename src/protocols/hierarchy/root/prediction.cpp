@@ -19,6 +19,11 @@ namespace conclave {
 
 namespace {
 
+/// The root's time for the messages of one task: it sends the order, and takes in the result.
+Duration root_time_per_task(const PredictionFacts& facts) {
+  return facts.limits.message_is_handling ? facts.message : facts.message * 2;
+}
+
 /// The tasks that a worker has been given. Each keeps its place in the window until its result has reached the queue.
 class WorkerWindow {
  public:
@@ -142,9 +147,8 @@ class Forecast {
     if (working_root_.can(root_, work_of(task, true))) return begin_at_root(task, at);
     const bool alone = depths_.begin()->second == 0;
     for (std::uint32_t given = kNoTask; given != task;) {
-      // The root sends one message, and takes in one.
       if (given_++ == facts_.limits.window * cores_) root_free_ = std::max(root_free_, handling_.intake());
-      const Duration cost = std::max(facts_.message * 2, handling_.per_task());
+      const Duration cost = std::max(root_time_per_task(facts_), handling_.per_task());
       const Duration sent = alone ? at : root_free_ = std::max(root_free_, at) + cost;
       Workforce::Choice chosen = choose(task, sent);
       given = roles_ ? take_in_role(task, sent, chosen) : task;
@@ -439,8 +443,8 @@ PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<J
   if (wait > Duration() && wait > (predicted.upper - without_waits) / 2) predicted.upper = bound(true);
   // The planned cost of a message can cover the handling at the managers. At a worker, it counts beside short tasks.
   const Duration handling = facts.limits.handling;
-  if (handling > Duration() && (queue.has_deadline || handling > facts.message ||
-                                handling * (2 * kWindowResolution) > plain.shortest_task())) {
+  if (handling > Duration() &&
+      (queue.has_deadline || handling > facts.message || handling * (2 * kWindowResolution) > plain.shortest_task())) {
     PerformancePredicted handled = refined(keeps_roles, true, true);
     const Duration delay = handled.makespan - predicted.makespan;
     if (predicted.upper > Duration()) handled.upper = std::max(predicted.upper, handled.makespan + delay);
@@ -466,7 +470,7 @@ Duration time_behind(const TaskTotals& own, const TaskTotals& ahead, const std::
     return speed;
   };
   double longest = (own.bytes + ahead.bytes) * 8 / static_cast<double>(facts.bandwidth.bits_per_second);
-  longest = std::max(longest, seconds(facts.message) * 2 * static_cast<double>(own.tasks + ahead.tasks));
+  longest = std::max(longest, seconds(root_time_per_task(facts)) * static_cast<double>(own.tasks + ahead.tasks));
   std::map<std::uint32_t, double> flops = own.flops;
   double all = 0;
   for (const TaskTotals* totals : {&own, &ahead})

@@ -26,6 +26,10 @@ struct PredictionLimits {
   Duration heartbeat{};     ///< 0 if members send none
   Duration sign{};
   Duration verify{};
+  /// False if team leaders lend each other no tasks.
+  bool rebalance = true;
+  /// True if the planned cost of a message is the time to handle it, which only its receiver spends.
+  bool message_is_handling = false;
 };
 
 struct PredictionFacts {
