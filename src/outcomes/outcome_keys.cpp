@@ -101,7 +101,7 @@ std::vector<ResultKeys> bundles_result_keys() {
 std::vector<ResultKeys> hierarchy_result_keys() {
   const std::string event = "name epoch{term revision}";
   return {
-      {"jobs[]{job completed failed turnaround_ns latency_ns accepted{" + event + " job completed failed sound}}",
+      {"jobs[]{job owner completed failed turnaround_ns latency_ns accepted{" + event + " job completed failed sound}}",
        "each job"},
       {"jobs[]{complexity{name job tasks edges work_flops span_flops width cut_bytes failure_cost uncertainty}}",
        "a job's task graph"},

@@ -345,6 +345,7 @@ class HierarchyOutcome final : public Outcome,
     bool sold = false;  ///< contractors do its tasks, which the prediction ignores
     const Value* root_options = nullptr;
     RecordPtr accepted;
+    AgentId owner = kNobody;
     std::optional<Time> submitted;
     std::optional<Time> began;           ///< for the first root that began it
     std::optional<Duration> turnaround;  ///< from its owner's wish to its end for the owner
@@ -435,7 +436,7 @@ class HierarchyOutcome final : public Outcome,
                            [&](const Escalated&) { escalations_++; },
                            [&](const StructureReady&) { on_ready(event); },
                            [&](const PlaceLeft&) { on_left(event); },
-                           [&](const JobSubmitted& job) { jobs_[job.job].submitted = event.time; },
+                           [&](const JobSubmitted& job) { on_submitted(event, jobs_[job.job]); },
                            [&](const FaultInjected&) { on_fault(event); },
                        });
   }
@@ -517,6 +518,11 @@ class HierarchyOutcome final : public Outcome,
     const Group& group = roster_.group_of(event.agent);
     job.sold = sells_work(estimate_, group);
     job.root_options = estimate_.options(group.name, group.protocol);
+  }
+
+  static void on_submitted(const Event& event, Job& job) {
+    job.owner = event.agent;
+    job.submitted = event.time;
   }
 
   void on_started(const Event& event, const JobStarted& started) {
@@ -681,6 +687,7 @@ class HierarchyOutcome final : public Outcome,
 
   OrderedJson value_of_job(std::uint64_t id, const Job& job, const std::map<AgentId, Duration>& busy) const {
     OrderedJson out{{"job", id},
+                    {"owner", job.owner == kNobody ? OrderedJson() : OrderedJson(roster_.name(job.owner))},
                     {"complexity", value_of(job.analysed)},
                     {"completed", job.completed},
                     {"failed", job.failed},
