@@ -3,6 +3,9 @@
 
 #include <fmt/format.h>
 
+#include <limits>
+#include <utility>
+
 #include "bench/bench.hpp"
 #include "bench/process.hpp"
 
@@ -30,6 +33,20 @@ Row replicas_row(std::string_view name, int agents = 1000) {
   return protocol_row(name, "consensus", "replica", {fmt::format("agents.replica.stack=[{}]", name)}, agents);
 }
 
+/// Some seeds cost many times as much as others, so the row has further cases, whose work differs from the first's.
+Row replicas_row_with_seeds(std::string_view name) {
+  constexpr int kSeeds = 8;
+  Row row = replicas_row(name);
+  row.alike = std::numeric_limits<double>::infinity();
+  for (int seed = 2; seed <= kSeeds; seed++) {
+    const std::vector settings{fmt::format("agents.replica.stack=[{}]", name), fmt::format("seed={}", seed)};
+    Case further = protocol_row(name, "consensus", "replica", settings).cases.front();
+    further.name = fmt::format("seed {}", seed);
+    row.cases.push_back(std::move(further));
+  }
+  return row;
+}
+
 Row mechanism_row(std::string_view name, std::string_view further_options = "") {
   return protocol_row(name, "auction", "bidder",
                       {fmt::format("agents.auctioneer.auctioneer={{ mechanism: {}{} }}", name, further_options)});
@@ -45,7 +62,9 @@ std::vector<Row> attacked_rows() {
   std::vector<Row> rows{
       attacked_row("primaries/equivocating: the first 10 of 100 PBFT replicas", "equivocating_primaries", {}, 1750),
       attacked_row("primaries/silent: the first 20 of 200 PBFT replicas", "silent_primaries", {}, 3000)};
-  for (const char* name : {"pbft", "hotstuff", "tendermint", "simplex"}) rows.push_back(replicas_row(name));
+  rows.push_back(replicas_row("pbft"));
+  rows.push_back(replicas_row_with_seeds("hotstuff"));
+  for (const char* name : {"tendermint", "simplex"}) rows.push_back(replicas_row(name));
   rows.push_back(replicas_row("mysticeti", 200));
   for (const char* name : {"raft", "bracha"}) rows.push_back(protocol_row(name, name, "replica"));
 

@@ -42,6 +42,12 @@ class Table:
     def rate(self, row: str, case: str = "conclave") -> float:
         return self.figure(row, "amount", case) / self.figure(row, "seconds", case)
 
+    def range(self, title: str, quantity: str, text: Callable[[float], str]) -> str:
+        """The least and the greatest figure among the cases of a row, or one figure if they read the same."""
+        figures = [self.figure(title, quantity, case) for case in self.rows[title]["cases"]]
+        least, most = text(min(figures)), text(max(figures))
+        return least if least == most else f"{least} to {most}"
+
     def add(self, label: str, *cells: str) -> None:
         self.lines.append("| " + " | ".join((label, *cells)) + " |")
         self.line_releases.append(", ".join(sorted(self.releases, key=version_numbers)))
@@ -106,7 +112,8 @@ def attacked(rows: Rows) -> str:
         if found := re.fullmatch(r"attacked/(\w+): (\d+) agents", title):
             name, agents = found.groups()
             table.add(f"`{name}`" + ("" if agents == "1000" else f", **only {agents} agents**"),
-                      number(table.figure(title, "amount")), table.time(title), table.memory(title))
+                      table.range(title, "amount", number), f"{table.range(title, 'seconds', number)} s",
+                      f"{table.range(title, 'mib', '{:,.0f}'.format)} MiB")
     return table.text()
 
 
