@@ -29,8 +29,8 @@ constexpr std::uint64_t kHeartbeatHeadroom = 4;
 
 /// The jobs of one group of owners.
 struct OwnerLoad {
-  JobSize job;                ///< the largest
-  const OfferedLoad* offers;  ///< null without a workload
+  JobSize job;                ///< The group's largest job.
+  const OfferedLoad* offers;  ///< It is null without a workload.
 };
 
 std::vector<OwnerLoad> owner_loads(const Deployment& deployment) {
@@ -61,7 +61,7 @@ Duration cost_per_message(const PathEstimate& path) {
   return std::max(path.broadcast(kSmallMessage, 2), path.fan_in(kSmallMessage, 2)) - path.message(kSmallMessage);
 }
 
-/// The longest heartbeat that derive_heartbeat() can choose; 0 if nothing limits it.
+/// Returns the longest heartbeat that suitable_heartbeat() can choose, or 0 if nothing limits it.
 Duration longest_heartbeat(const MemberOptions& options, const Derivation& derivation) {
   if (derivation.given("heartbeat")) return options.heartbeat;
   Duration longest = kLongestDuration;
@@ -88,7 +88,8 @@ bool may_lack_window(const MemberOptions& options) {
   return has_teams(options.structure) || options.structure == StructureKind::best;
 }
 
-/// The longest time that a message waits at the root's link: behind a job, a new organisation and the first orders.
+/// The longest time that a message waits at the root's link: behind a job, a new organisation and the first orders. The
+/// timers allow for it, because a member must not be suspected while its heartbeat waits in a queue.
 Duration burst_time(const MemberOptions& options, const PathEstimate& path, const JobSize& job) {
   const std::uint64_t members = path.receivers.count;
   const std::uint64_t copies = std::min<std::uint64_t>(options.electors, members);
@@ -101,7 +102,7 @@ Duration burst_time(const MemberOptions& options, const PathEstimate& path, cons
 
 /// The tasks of the root's longest busy period, if it begins after `start` and needs `each` for a result.
 std::uint64_t tasks_in_busy_period(const std::vector<OwnerLoad>& owners, Duration start, Duration each) {
-  constexpr std::uint64_t kOpenJobsMost = 1000;  // that a root holds, so the iteration ends
+  constexpr std::uint64_t kOpenJobsMost = 1000;  // a root holds no more, so the iteration ends
   for (std::uint64_t tasks = 0;;) {
     std::uint64_t offered = 0;
     for (const auto& [job, offers] : owners)
@@ -117,10 +118,12 @@ Duration result_queue_time(const MemberOptions& options, const AgentsEstimate& m
                            const std::vector<OwnerLoad>& owners) {
   const Duration each = members.handling + members.verify;
   if (each == Duration() || owners.empty()) return {};
+
   const std::uint64_t cores = std::uint64_t{members.count} * (options.all_cores ? std::max(1U, members.host_cores) : 1);
   std::uint64_t orders = tasks_in_busy_period(owners, 2 * options.register_for, each);
   if (!may_lack_window(options)) orders = std::min(orders, cores * options.window);
   if (orders <= cores) return repeated(each, orders);
+
   const Duration task = work_time(largest_job(owners).least_flops, std::max(members.speed.flops, options.speed.flops));
   return repeated(each, cores) + repeated(each - task / static_cast<std::int64_t>(cores), orders - cores);
 }
@@ -130,6 +133,7 @@ void derive_planning(MemberOptions& options, const PathEstimate& path, Derivatio
   const Duration cost = cost_per_message(path);
   if (repeated(cost, kHeartbeatHeadroom * (path.senders.count - 1)) > MemberOptions().heartbeat)
     derivation.at_least("message_cost", options.message_cost, cost);
+
   // Late members are admitted afterwards, so a short time is no error, and the root may rely on a given latency.
   const Duration queueing = path.fan_in(kSmallMessage) - path.worst;  // with the hold of the layers
   const Duration delay = derivation.given("latency") ? options.latency : 2 * path.worst;
@@ -143,6 +147,7 @@ Duration suitable_heartbeat(MemberOptions options, const PathEstimate& path, std
   Duration wanted = std::max(path.worst, repeated(assumed, kHeartbeatHeadroom * span));
   if (derivation.given("timeout")) wanted = std::min(wanted, options.timeout / 4);
   if (derivation.given("lease")) wanted = std::min(wanted, options.lease / 4);
+
   if (!derivation.given("heartbeat")) {  // the default would be too slow for a short timer that the user set
     if (derivation.given("timeout") && options.timeout <= options.heartbeat)
       options.heartbeat = std::max(options.timeout / 4, Duration(1));
@@ -163,8 +168,9 @@ Duration wanted_lease(Duration beat, Duration round_trip, Duration burst, Durati
   return std::max(beat * 4, beat * 2 + 2 * (round_trip + burst) + stall);
 }
 
-/// The queue of results with the heartbeats' share, or zero if it cannot outlast the lease. A renewal waits in it
-/// twice: as the root's timer, and as the electors' answer.
+/// Returns the queue of results with the heartbeats' share, or zero if it cannot outlast the lease. A renewal waits in
+/// it twice: as the root's timer, and as the electors' answer. Unless the timers allow for such a queue, the root steps
+/// down, and each successor meets the same queue.
 Duration critical_result_queue(Duration queue, Duration beat, Duration lease) {
   if (2 * (beat + queue) <= std::max(lease, MemberOptions().lease)) return {};
   return queue + queue / static_cast<std::int64_t>(kHeartbeatHeadroom - 1);
@@ -222,6 +228,7 @@ Duration serial_time(const HierarchyJob& job, const PathEstimate& path) {
   const auto script_task = [&](std::size_t number) -> const JobTask& {
     return number < job.tasks.size() ? job.tasks[number] : job.later[number - job.tasks.size()];
   };
+
   const std::size_t tasks = job.tasks.size() + job.later.size();
   double flops = 0, bytes = 0;
   for (std::size_t number = 0; number < tasks; number++) {
@@ -230,6 +237,7 @@ Duration serial_time(const HierarchyJob& job, const PathEstimate& path) {
     bytes += static_cast<double>(task.bytes);
     for (const std::uint32_t before : task.after) bytes += static_cast<double>(script_task(before).bytes);
   }
+
   const ComputeSpeed speed = path.receivers.speed.flops > 0 ? path.receivers.speed : PredictionFacts().speed;
   const Duration work = work_time(static_cast<std::uint64_t>(std::min(flops, kAmountMax)), speed.flops);
   const Duration data = path.message({.bytes = static_cast<std::uint64_t>(std::min(bytes, kAmountMax))});
@@ -258,6 +266,7 @@ PredictionLimits prediction_limits(const MemberOptions& options, const Deploymen
 void derive_timers(MemberOptions& options, const Deployment& deployment, Derivation& derivation) {
   const AgentRange group = deployment.group.agents;
   if (group.count < 2) return;
+
   const PathEstimate path = deployment.estimate.between(group, group);
   derive_planning(options, path, derivation);
   const Shape shape = expected_shape(options, group.count, derivation);
@@ -265,6 +274,7 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
   const std::vector<OwnerLoad> owners = owner_loads(deployment);
   Duration burst = burst_time(options, path, largest_job(owners));
   const Duration placing = round_trip + commit_delay(deployment, HierarchyCharter::kName);
+
   if (options.heartbeat > Duration()) {
     const auto heartbeat_for = [&, plain = options.heartbeat](MemberOptions changed) {
       changed.heartbeat = plain;
@@ -281,6 +291,7 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
     burst = std::max(burst, queue);
     derive_failure_detection(options, placing, burst, heartbeat_stall(path), heartbeat_for, derivation);
   }
+
   derivation.at_least("answer_within", options.answer_within, 2 * round_trip,
                       options.electors > 1 ? round_trip : Duration(), "an elector's answer may take that long");
   // Distant sites add one level.

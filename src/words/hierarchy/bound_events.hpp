@@ -1,4 +1,4 @@
-// What a root knows about a job's makespan once the job is over.
+// The lower bound on a job's makespan, which a root reports once the job is over.
 #pragma once
 
 #include <cstdint>

@@ -22,6 +22,7 @@ std::optional<Choice> read_component_choice(const Value& value, std::string_view
     params_detail::wrong_type(value, expected, diagnostics);
     return std::nullopt;
   }
+
   const std::string& wanted = with_options ? value.entries[0].key : value.text;
   const Location at = with_options ? value.entries[0].at : value.at;
   if (!Catalog<Kind>::has(wanted)) {
@@ -30,6 +31,7 @@ std::optional<Choice> read_component_choice(const Value& value, std::string_view
                       names.empty() ? "expected one that a file in `python` declares" : suggestion(wanted, names));
     return std::nullopt;
   }
+
   const Value options = with_options ? value.entries[0].value : Value::map(at);
   return Choice{Catalog<Kind>::configure(wanted, options, diagnostics)};
 }

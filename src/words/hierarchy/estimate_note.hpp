@@ -1,4 +1,4 @@
-// What a worker tells the outcome about a task's estimate, outside the events (core/hosting/work_control.hpp).
+// A worker's note to the outcome about a task's estimate. It is not an event (core/hosting/work_control.hpp).
 #pragma once
 
 #include <cstdint>

@@ -56,17 +56,20 @@ class HandlingCosts {
                 std::size_t queued, bool with_margin)
       : limits_(limits), heartbeat_load_most_(with_margin ? 0.9 : 0.4) {
     if (with_margin) limits_.handling += limits.handling / 4;
+
     std::vector<std::uint32_t> subordinates(nodes.size());
-    std::vector<double> power(nodes.size());  // of the workers in a node's branch
+    std::vector<double> power(nodes.size());  // the power of the workers in each node's branch
     for (std::size_t i = nodes.size() - 1; i > 0; i--) {
       if (nodes[i].skills != 0) power[i] += static_cast<double>(nodes[i].speed + 1) * nodes[i].cores;
       power[nodes[i].parent] += power[i];
       subordinates[nodes[i].parent]++;
     }
-    Duration busiest{};  // manager, for one message of each task in its branch
+
+    Duration busiest{};  // the busiest manager's time for one message of each task in its branch
     for (std::size_t i = 1; i < nodes.size(); i++)
       if (subordinates[i] > 0 && power[i] > 0)
         busiest = std::max(busiest, scaled_time(input(subordinates[i]), power[i] / power[0]));
+
     // The root takes in each result. A manager takes in the order too.
     const double inputs = 2 - static_cast<double>(queued) / static_cast<double>(std::max<std::size_t>(1, tasks));
     per_task_ = std::max(input(subordinates[0]), scaled_time(busiest, inputs));
@@ -77,9 +80,9 @@ class HandlingCosts {
   bool caps_heartbeats() const { return caps_heartbeats_; }
   /// The time for which the queued orders keep team leaders from their first results.
   Duration intake() const { return intake_; }
-  /// For an idle member.
+  /// The time for one input at an idle member.
   Duration per_input() const { return limits_.handling; }
-  /// For a member that also handles the heartbeats of so many subordinates.
+  /// The time for one input at a member that also handles the heartbeats of so many subordinates.
   Duration input(std::uint32_t subordinates) const {
     if (limits_.heartbeat == Duration()) return limits_.handling;
     return scaled_time(limits_.handling, 1 / (1 - std::min(heartbeat_load(subordinates), heartbeat_load_most_)));
@@ -87,8 +90,8 @@ class HandlingCosts {
   /// The least time between two tasks that leave the root.
   Duration per_task() const { return per_task_; }
 
-  /// For how long a core idles because of a task. The worker handles the end of each piece of the computation. That
-  /// end can find it busy with an order, and all its cores share one queue of inputs.
+  /// Returns for how long a core idles because of a task. The worker handles the end of each piece of the computation.
+  /// That end can find it busy with an order, and all its cores share one queue of inputs.
   Duration pause(Duration task, std::uint32_t cores, bool gets_orders) const {
     constexpr std::int64_t kTaskPiecesMost = 16;
     if (limits_.handling == Duration()) return {};
@@ -107,7 +110,7 @@ class HandlingCosts {
   static Duration scaled_time(Duration time, double by) { return std::chrono::duration_cast<Duration>(time * by); }
 
   PredictionLimits limits_;
-  double heartbeat_load_most_ = 0;  ///< as a share of a member's time
+  double heartbeat_load_most_ = 0;  ///< The largest share of a member's time that heartbeats are assumed to take.
   bool caps_heartbeats_ = false;
   Duration per_task_{};
   Duration intake_{};

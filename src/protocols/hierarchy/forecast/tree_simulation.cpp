@@ -56,16 +56,16 @@ class TreeSimulation {
     /// For a review, the task's details with the author.
     std::optional<TaskDetails> review;
     std::vector<std::uint32_t> successors;
-    /// The planned successors to which its result travels directly, with their bytes.
+    /// The planned successors to which the task's result travels directly, with their bytes.
     std::vector<std::pair<std::uint32_t, std::uint64_t>> planned_readers;
     /// True if a successor takes some of its result.
     bool has_reader = false;
     /// The next task of its planned worker.
     std::uint32_t follower = kNoTask;
-    /// The results that it waits for and the task that it follows; at its worker, the inputs that it waits for.
+    /// The results that the task waits for, and the task that it follows. At its worker, the inputs that it waits for.
     std::size_t missing = 0;
     bool is_released = false;
-    /// Its result takes these hops back.
+    /// The task's result takes these hops back.
     std::vector<Hop> hops;
     std::uint32_t worker = 0;
   };
@@ -76,7 +76,7 @@ class TreeSimulation {
   };
   struct Manager {
     SimulatedManager team;
-    /// By the task that has made the result, and by subordinate.
+    /// The copies of each result, keyed by the task that has made it and then by the subordinate.
     std::map<std::uint32_t, std::map<std::uint32_t, Copy>> copies;
     /// The orders that wait for the manager's link, with the bytes of their inputs.
     std::deque<std::pair<std::uint32_t, std::uint64_t>> unsent;
@@ -97,6 +97,7 @@ class TreeSimulation {
       if (member > 0 && reports[member] > 0) has_managers[node.parent] = true;
       if (node.skills != 0) add_worker(member);
     }
+
     for (auto& [member, manager] : managers_) {
       const bool has_teams = problem_.queue.at_team_leaders;
       manager.team.set_window(has_teams && has_managers[member] ? 0 : facts.limits.window);
@@ -137,6 +138,7 @@ class TreeSimulation {
       states_[task].order = {
           task, urgencies[task], {own.flops, own.kind, true, &details_of(own)}, planned_worker(task)};
       states_[task].missing += own.after.size();
+
       for (std::size_t i = 0; i < own.after.size(); i++) {
         TaskState& before = states_[own.after[i]];
         const std::uint64_t bytes = bytes_taken(tasks_, task, i);
@@ -144,6 +146,7 @@ class TreeSimulation {
         before.has_reader = before.has_reader || bytes > 0;
         if (is_direct(bytes) && planned_worker(task) != kNobody) before.planned_readers.emplace_back(task, bytes);
       }
+
       const std::vector<std::uint32_t>& follows = problem_.queue.follows;
       if (follows.empty() || follows[task] == kNoTask) continue;
       states_[follows[task]].follower = task;
@@ -171,6 +174,7 @@ class TreeSimulation {
   void enqueue_at_root(std::uint32_t task) {
     TaskState& state = states_[task];
     state.is_released = true;
+
     const TaskDetails& details = details_of(tasks_[task]);
     if (details.origin == TaskOrigin::review && details.creator != kNoTask) {
       state.review.emplace(details).author = nodes_[states_[details.creator].worker].holder;
@@ -178,6 +182,7 @@ class TreeSimulation {
     } else if (details.origin != TaskOrigin::review && details.previous != kNoTask) {
       state.order.only = nodes_[states_[details.previous].worker].holder;
     }
+
     if (workers_.can(nodes_[0].holder, state.order.work)) return take_at_worker(0, task);
     SimulatedManager& team = managers_.at(0).team;
     state.order.work.by_role = team.can_assign(state.order.work);
@@ -188,6 +193,7 @@ class TreeSimulation {
     const std::vector<Duration>& tails = problem_.queue.tails;
     makespan_ = std::max(makespan_, network_.now() - Time() + (tails.empty() ? Duration() : tails[task]));
     settled_++;
+
     for (const auto& [reader, bytes] : states_[task].planned_readers)
       if (const AgentId worker = planned_worker(reader); workers_.has(worker))
         fetch(task, workers_.kind(worker).branch, bytes);
@@ -226,12 +232,14 @@ class TreeSimulation {
     const auto traffic = [ahead = manager.unsent_bytes, result = result_bytes(task)](std::uint64_t input) {
       return BranchRoutes::Bytes{input > kBulkBytes ? ahead : 0, input, result};
     };
+
     const std::uint64_t all = lacking(manager, task, member, true);
-    std::map<std::uint32_t, std::uint64_t> held;  // bytes, by branch
+    std::map<std::uint32_t, std::uint64_t> held;  // the bytes that each branch has
     for (std::size_t i = 0; all > kBulkBytes && i < tasks_[task].after.size(); i++)
       if (const auto copies = manager.copies.find(tasks_[task].after[i]); copies != manager.copies.end())
         for (const auto& [branch, copy] : copies->second)
           if (copy.has_arrived) held[branch] += bytes_taken(tasks_, task, i);
+
     SimulatedManager::Arrivals arrivals{{}, network_.now() + routes.least_delay(traffic(all))};
     for (const auto& [branch, bytes] : held) arrivals.near.push_back(branch);
     arrivals.in = [this, &routes, traffic, all, held = std::move(held)](std::uint32_t branch) {
@@ -258,6 +266,7 @@ class TreeSimulation {
       if (const auto copy = copies.find(hop.choice.branch); copy != copies.end() && !copy->second.has_arrived)
         return copy->second.waiting_tasks.push_back(task);
     }
+
     const std::uint64_t bytes = lacking(manager, task, hop.choice.branch, false);
     if (bytes <= kBulkBytes || has_free_link(hop.from)) return send_order(hop.from, hop.choice.branch, task, bytes);
     manager.unsent.emplace_back(task, bytes);
@@ -281,6 +290,7 @@ class TreeSimulation {
       const auto [copy, is_new] = manager.copies[tasks_[task].after[i]].try_emplace(to, Copy{bytes <= kBulkBytes, {}});
       if (is_new) carried.push_back(&copy->second);
     }
+
     if (bytes <= kBulkBytes) return network_.send(from, to, bytes, [this, to, task] { take_order(to, task); });
     const std::uint64_t share = link_share(from, to, bytes);
     manager.busy_bits_per_second += share;
@@ -296,6 +306,7 @@ class TreeSimulation {
     for (Copy* copy : carried) copy->has_arrived = true;
     for (Copy* copy : carried)
       for (const std::uint32_t task : std::exchange(copy->waiting_tasks, {})) try_to_send(task);
+
     while (!manager.unsent.empty() && has_free_link(member)) {
       const auto [task, bytes] = manager.unsent.front();
       manager.unsent.pop_front();
@@ -334,6 +345,7 @@ class TreeSimulation {
     const Manager& own = managers_.at(leader);
     lenders_.erase(leader);
     borrowers_.erase(leader);
+
     for (auto peer = lenders_.begin(); peer != lenders_.end() && own.team.idle_cores() > 0 && !own.seeks_loans; ++peer)
       ask_for_loans(leader, *peer);
     if (own.team.waiting() > 0) {
@@ -362,6 +374,7 @@ class TreeSimulation {
         managers_.at(borrower).seeks_loans = false;
         exchange_work(borrower);
       });
+
     for (const std::uint32_t task : loans) {
       states_[task].hops.push_back({lender, {}});
       states_[task].order.loans++;
@@ -395,6 +408,7 @@ class TreeSimulation {
   void fetch(std::uint32_t input, std::uint32_t worker, std::uint64_t bytes) {
     const std::uint32_t maker = states_[input].worker;
     if (maker == worker || !fetched_.emplace(input, worker).second) return;
+
     const auto receive = [this, input, worker] {
       Copy& copy = direct_copies_[{input, worker}];
       copy.has_arrived = true;
@@ -411,6 +425,7 @@ class TreeSimulation {
     const Time done =
         std::min(kFarFuture, choice.done + handling_.pause(choice.takes, nodes_[worker].cores, worker != 0));
     workers_.book(agent, done, choice.slots);
+
     network_.at(done, [this, worker, task] {
       report(worker, task);
       if (worker == 0) dispatch(0);

@@ -9,7 +9,8 @@ namespace conclave {
 
 namespace {
 
-/// Covers all that a message says of the node. It has the parent's position, because a removal shifts the indices.
+/// The hash covers all that a message says of the node. It has the parent's position, because a removal shifts the
+/// indices.
 std::uint64_t hash_of_node(const std::vector<OrgNode>& nodes, const OrgNode& node) {
   std::uint64_t hash = 0;
   const auto add = [&](auto... words) { ((hash = mix(hash + words + 1)), ...); };
@@ -31,7 +32,8 @@ std::uint64_t hash_of_nodes(const std::vector<OrgNode>& nodes) {
 
 std::optional<HierarchyAmendment> extract_amendment(const std::vector<OrgNode>& base, std::vector<OrgNode>& nodes) {
   if (nodes.size() < kAmendedNodesMin || base.empty()) return std::nullopt;
-  std::map<std::uint64_t, std::uint32_t> known;  // by hash: the index in `base`
+
+  std::map<std::uint64_t, std::uint32_t> known;  // the index in `base` of each hash
   for (std::uint32_t i = 0; i < base.size(); i++) known.emplace(hash_of_node(base, base[i]), i);
   std::vector<NodeSplice> splices(1);
   std::vector<OrgNode> added;
@@ -46,6 +48,7 @@ std::optional<HierarchyAmendment> extract_amendment(const std::vector<OrgNode>& 
       splices.push_back({.first = same->second, .kept = 1});
     }
   }
+
   if (added.size() * 2 > nodes.size()) return std::nullopt;
   nodes = std::move(added);
   HierarchyAmendment amendment;
@@ -63,12 +66,14 @@ RecordPtr with_amendment(std::optional<HierarchyAmendment> amendment, RecordPtr 
 std::vector<OrgNode> apply_amendment(const HierarchyAmendment& amendment, const std::vector<OrgNode>& base,
                                      const std::vector<OrgNode>& added) {
   if (amendment.base != hash_of_nodes(base)) return {};
+
   std::vector<OrgNode> nodes;
-  std::map<std::uint32_t, std::uint32_t> indices;  // by position
+  std::map<std::uint32_t, std::uint32_t> indices;  // the index of each position
   const auto append = [&](const OrgNode& node) {
     indices.emplace(node.position, static_cast<std::uint32_t>(nodes.size()));
     nodes.push_back(node);
   };
+
   std::size_t next_added = 0;
   for (const NodeSplice& splice : amendment.splices) {
     const std::size_t end = std::size_t{splice.first} + splice.kept;

@@ -42,7 +42,7 @@ struct HierarchyAmendment : RecordOf<HierarchyAmendment> {
   }
 };
 
-/// Elector to root: I lack the version that you have amended, so send the whole organisation.
+/// An elector lacks the version that the root has amended, and asks for the whole organisation.
 struct HierarchyCopyRequest : RecordOf<HierarchyCopyRequest> {
   static constexpr std::string_view kName = "hierarchy_copy_request";
   Epoch epoch;
@@ -53,10 +53,10 @@ struct HierarchyCopyRequest : RecordOf<HierarchyCopyRequest> {
 /// nothing, and leaves `nodes` whole, if they are few or mostly new.
 std::optional<HierarchyAmendment> extract_amendment(const std::vector<OrgNode>& base, std::vector<OrgNode>& nodes);
 
-/// `body`, inside the envelope if there is one.
+/// Returns `body`, inside the envelope if there is one.
 RecordPtr with_amendment(std::optional<HierarchyAmendment> amendment, RecordPtr body);
 
-/// The inverse of extract_amendment(). Empty if the amendment is malformed, or is for another base.
+/// The inverse of extract_amendment(). The result is empty if the amendment is malformed, or is for another base.
 std::vector<OrgNode> apply_amendment(const HierarchyAmendment& amendment, const std::vector<OrgNode>& base,
                                      const std::vector<OrgNode>& added);
 

@@ -13,7 +13,7 @@
 
 namespace conclave {
 
-/// What has happened since a subordinate's last answer.
+/// The evidence since a subordinate's last answer.
 class BranchSilence {
  public:
   /// The subordinate has had this task since the last call, for which its data may need `transfer`.
@@ -29,7 +29,7 @@ class BranchSilence {
   /// True if tasks have repeatedly ended without an answer, over more than `allowed`. Every task that may have delayed
   /// them must have ended too, at least `grace` ago.
   bool loses_tasks(Time now, Duration allowed, Duration grace);
-  /// True if it has had tasks without a break or an excuse for more than `allowed`.
+  /// True if the subordinate has had tasks without a break or an excuse for more than `allowed`.
   bool keeps_tasks(Time until, Duration allowed) const;
   TaskName task() const { return task_; }
 

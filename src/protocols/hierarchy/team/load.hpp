@@ -14,7 +14,7 @@
 
 namespace conclave {
 
-/// Report to manager: my tasks need this many cores in my branch.
+/// A subordinate tells its manager how many cores the tasks in its branch need.
 struct HierarchyLoad : RecordOf<HierarchyLoad> {
   static constexpr std::string_view kName = "hierarchy_load";
   Epoch epoch;

@@ -18,7 +18,7 @@ class PendingOrders {
  public:
   enum class Status { gone, waits_for_link, waits_for_input };
 
-  /// `bytes` is the size of the data that will go with it.
+  /// `bytes` is the size of the data that will go with the order.
   void add(AgentId to, const OrderPtr& order, std::uint64_t bytes) {
     entries_.emplace_hint(entries_.end(), ++last_, Entry{to, order, bytes});
     changed_.insert(changed_.end(), last_);

@@ -11,7 +11,7 @@
 // waiting task if it has more. A task stays if the idle worker would end it later, because it is slow or lacks the
 // data. A branch whose load differs from what it was given says so (load.hpp).
 //
-// Moves would flatter a bad scheduler, so a static schedule pins its tasks, and `rebalance: false` pins all.
+// Moves would hide the faults of a bad scheduler, so a static schedule pins its tasks, and `rebalance: false` pins all.
 
 #include <algorithm>
 #include <chrono>
@@ -61,6 +61,7 @@ bool Team::note_load(AgentId from, const HierarchyLoad& load) {
   const auto known = reports_.find(from);
   if (known == reports_.end()) return false;
   Report& report = known->second;
+
   HierarchyLoad counted;
   report.borrowed.clear();
   for (const TaskName name : load.names) {
@@ -70,6 +71,7 @@ bool Team::note_load(AgentId from, const HierarchyLoad& load) {
       report.borrowed.push_back(name);
     }
   }
+
   std::vector<std::int64_t> by_kind(kKinds);
   for (std::uint32_t kind = 0; kind < kKinds; kind++)
     by_kind[kind] = std::int64_t{count_at(load.by_kind, kind)} - count_at(counted.by_kind, kind);
@@ -78,6 +80,7 @@ bool Team::note_load(AgentId from, const HierarchyLoad& load) {
   const auto is_listed = [&](TaskName name) { return std::ranges::binary_search(load.names, name); };
   const bool misleads_above = load.cores < load.names.size() && std::ranges::any_of(report.inherited, is_listed);
   while (!misleads_above && !by_kind.empty() && by_kind.back() == 0) by_kind.pop_back();
+
   const std::int64_t cores = static_cast<std::int64_t>(std::min<std::uint64_t>(load.cores, UINT32_MAX)) -
                              static_cast<std::int64_t>(counted.cores);
   const bool changed = cores != report.hidden_cores || by_kind != report.hidden_by_kind;
@@ -162,6 +165,7 @@ Workforce::Choice Team::or_idle(const View& view, const HierarchyDelegate& order
   if (best.worker == kNobody || order.kind == OrderKind::by_manager || follows_plan(order)) return best;
   const Report& report = reports_.at(agent(best.branch));
   if ((report.members == 1 && !report.hides_load()) || free_cores(report, order) > 0) return best;
+
   const AgentId worker = opening_for(view, order, 0).worker;
   if (worker == kNobody) return best;
   const Time arrival = sender_.arrival_time(view.now, order, agent(workforce_.kind(worker).branch));
@@ -200,6 +204,7 @@ std::uint32_t Team::reclaim(AgentId claimant, const AssignmentFilter& wanted, co
     if (!report.joined || !has_excess(report)) continue;
     if (const auto most = static_cast<std::uint32_t>(report.inherited.size()); most > 0 && report.hides_load())
       out.send(agent, share(HierarchyReclaim{.epoch = epoch, .names = report.inherited, .most = most}));
+
     std::map<TaskQueue::PlacementClass, std::pair<HierarchyReclaim, std::vector<TaskAssignment*>>> requests;
     for (TaskAssignment* task : tasks_in(report)) {
       const TaskAssignment& given = *task;
@@ -214,6 +219,7 @@ std::uint32_t Team::reclaim(AgentId claimant, const AssignmentFilter& wanted, co
       tasks.push_back(task);
       if (std::int64_t{request.most} * details.cores < waiting && take_place(given)) request.most++;
     }
+
     for (auto& [what, entry] : requests) {
       auto& [request, tasks] = entry;
       if (request.most == 0) continue;
@@ -236,9 +242,11 @@ void Team::balance(const View& view, Epoch epoch, Outbox& out) {
     report.idle_beats = report.joined && has_idle_worker(report) ? report.idle_beats + 1 : 0;
     idle = idle || report.idle_beats >= kIdleBeatsUntilReclaim;
   }
+
   if (given_ == 0 && queue_.empty()) plans_outdated_ = false;
   if (std::exchange(reclaimed_, false) || !idle) return;  // reclaimed tasks need time to return
   if (std::exchange(plans_outdated_, false)) queue_.drop_plans();
+
   std::map<TaskQueue::PlacementClass, Opening> openings;
   const auto opening_of = [&](const HierarchyDelegate& order) -> Opening& {
     const auto [entry, first] = openings.try_emplace(TaskQueue::placement_class(order));
@@ -295,6 +303,7 @@ Team::Returned Team::note_returned(const View& view, AgentId from, TaskName name
   if (entry == report->second.given.end()) return {.handled = held_.contains(name)};  // it has moved already
   const TaskAssignment given = entry->second;
   if (given.claimant == kNobody || given.redundant || doubled_.contains(name)) return {};
+
   take(view, report->second, entry);
   report->second.returned.insert(name);
   const OrderPtr order = TaskQueue::without_plan(given.order);
@@ -302,6 +311,7 @@ Team::Returned Team::note_returned(const View& view, AgentId from, TaskName name
     held_.erase(name);
     return {true, order, given.claimant};
   }
+
   // Choose by free cores, because the estimates could name a branch without an idle worker. The branches for which the
   // task was reclaimed come first; otherwise those that became idle later could take every task.
   for (const std::uint32_t idle_beats : {kIdleBeatsUntilReclaim, 0U}) {
@@ -314,6 +324,7 @@ Team::Returned Team::note_returned(const View& view, AgentId from, TaskName name
       return {.handled = true};
     }
   }
+
   queue_.add(order);
   return {.handled = true};
 }

@@ -65,6 +65,7 @@ std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Durati
   const auto known = reports_.find(agent);
   if (known == reports_.end() || !known->second.joined) return names;
   Report& report = known->second;
+
   for (auto given = report.given.begin(); given != report.given.end();) {
     const TaskAssignment& late = given->second;
     const Duration allowed =
@@ -73,6 +74,7 @@ std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Durati
       ++given;
       continue;
     }
+
     names.push_back(given->first);
     report.missed.insert(given->first);
     report.overdue.emplace(given->first, late);
@@ -84,8 +86,8 @@ std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Durati
   return names;
 }
 
-/// When the earliest task of still unknown size was assigned, or now if there is none. Such a task can explain any
-/// later delay.
+/// Returns when the earliest task of still unknown size was assigned, or now if there is none. Such a task can explain
+/// any later delay.
 Time Team::sizes_known_until(const View& view) const {
   Time until = view.now;
   for (const auto& [agent, report] : reports_) {
@@ -102,6 +104,7 @@ std::vector<TaskName> Team::take_offences(const View& view, AgentId agent, Durat
   const auto known = reports_.find(agent);
   if (known == reports_.end() || !known->second.joined || known->second.overdue.empty()) return {};
   Report& report = known->second;
+
   const Time until = sizes_known_until(view);
   HierarchyRecall recall;
   recall.epoch = epoch;
@@ -110,6 +113,7 @@ std::vector<TaskName> Team::take_offences(const View& view, AgentId agent, Durat
     const Time excused_until = std::max({late.since, report.other_work_seen, deadlines_.calls_excuse_until()});
     if (until - excused_until > allowed && !details_of(late.order->task).calls) recall.names.push_back(name);
   }
+
   std::vector<TaskName> names = recall.names;
   for (const TaskName name : names) {
     report.overdue.erase(name);
@@ -131,6 +135,7 @@ std::optional<TaskName> Team::check_silence(const View& view, AgentId agent, Dur
   checks_silence_ = true;
   Report& report = known->second;
   BranchSilence& silence = *silence_of(report);
+
   bool busy = false;
   for (const TaskAssignments* tasks : {&report.given.tasks(), &std::as_const(report.overdue)})
     for (const auto& [name, given] : *tasks) {
@@ -140,6 +145,7 @@ std::optional<TaskName> Team::check_silence(const View& view, AgentId agent, Dur
     }
   if (!busy) silence.note_idle(view.now);
   silence.excuse(std::max(report.other_work_seen, deadlines_.calls_excuse_until()));
+
   const DeadlineModel::SilenceLimits limits = deadlines_.silence_limits(report.branch(), levels, most);
   const bool keeps = levels > 1 && silence.keeps_tasks(view.now, limits.keeping_tasks) &&
                      silence.keeps_tasks(sizes_known_until(view), limits.keeping_tasks);
@@ -163,12 +169,14 @@ void Team::note_backlog(const View& view, AgentId agent, const std::vector<TaskN
   if (!report.overdue.empty()) workforce_.unmark(index(agent));
   std::erase_if(report.overdue, [&](const auto& each) { return !std::ranges::binary_search(held, each.first); });
   std::erase_if(report.recalled, [&](TaskName name) { return !std::ranges::binary_search(held, name); });
+
   const auto is_given = [&](TaskName name) { return report.given.contains(name); };
   if (checks_silence_) silence_of(report)->note_heartbeat(view.now, held, std::ranges::any_of(held, is_given));
   const auto other_work = [&](TaskName name) {
     return !report.given.contains(name) && !report.overdue.contains(name) && !report.recalled.contains(name);
   };
   if (std::ranges::any_of(held, other_work)) report.other_work_seen = view.now;
+
   const auto calls = [](const auto& each) { return details_of(each.second.order->task).calls.has_value(); };
   if (deadlines_.has_seen_calls() &&
       (std::ranges::any_of(report.given, calls) || std::ranges::any_of(report.overdue, calls)))

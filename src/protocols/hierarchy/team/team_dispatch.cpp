@@ -15,9 +15,9 @@ namespace {
 
 /// The work at one worker that would delay a new task.
 struct WorkAhead {
-  Duration equal_or_higher{};  ///< core time of the tasks that it cannot overtake
+  Duration equal_or_higher{};  ///< The core time of the tasks that the new one cannot overtake.
   std::uint32_t lower_slots = 0;
-  Duration lower_yields = kLongestDuration;  ///< time until the first running task of lower priority yields
+  Duration lower_yields = kLongestDuration;  ///< The time until the first running task of a lower priority yields.
 };
 
 }  // namespace
@@ -76,12 +76,14 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
     });
   std::sort(near.begin(), near.end());
   near.erase(std::unique(near.begin(), near.end()), near.end());
+
   const BranchRoutes::Bytes traffic = sender_.traffic_of(order, all);
   const Time there = view.now + sender_.routes().least_delay(traffic);
   Workforce::Work work = work_of(order);
   // Without a priority or several cores, has_room() depends only on the role that a task needs.
   if (now && priority_of(order) == 0 && details_of(order.task).cores == 1) work.room = work.by_role ? work.kind + 2 : 1;
   work.skips_closed = true;
+
   std::vector<std::pair<std::uint32_t, std::uint32_t>> found_full;  // each branch with its mark
   const auto arrival = [&](std::uint32_t branch) {
     const AgentId agent = conclave::agent(branch);
@@ -95,6 +97,7 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
     return std::binary_search(near.begin(), near.end(), branch) ? sender_.arrival_time(view.now, order, agent)
                                                                 : view.now + sender_.routes().delay(agent, traffic);
   };
+
   if (but == kNobody && !now && follows_plan(order))
     if (const Time at = arrival(workforce_.kind(order.only).branch); at != kFarFuture)
       return workforce_.of(order.only, work, at);
@@ -121,6 +124,7 @@ Workforce::Choice Team::soonest_overtaking(const View& view, const HierarchyDele
       if (given.due - given.takes <= view.now + sender_.routes().delay(agent, {}))
         work.lower_yields = std::min(work.lower_yields, slice > Duration() ? std::min(slice, left) : left);
     }
+
   Workforce::Choice best{.done = kFarFuture};
   const Workforce::Work work = work_of(order);
   for (const AgentId worker : workforce_.able_workers(work)) {
@@ -174,6 +178,7 @@ Workforce::Choice Team::ask_scheduler(const View& view, const HierarchyDelegate&
     candidates.push_back({worker, loads_.tasks(worker), choice.done - choice.takes, choice.done});
   }
   if (candidates.empty()) return {};
+
   const ReadyTask task{order.name.job, order.name.task, order.task.flops, order.task.kind, order.urgency, view.now};
   const std::size_t chosen = rules_.scheduler->choose(task, candidates);
   if (chosen >= choices.size())
@@ -189,11 +194,13 @@ Workforce::Choice Team::choose(const View& view, const HierarchyDelegate& order)
   // Without a window a team holds whole jobs, and its leader decides what goes first.
   if (priority_of(order) > lowest_priority_ && rules_.window < kTasksMax && !follows_plan(order))
     if (const Workforce::Choice chosen = soonest_overtaking(view, order); chosen.worker != kNobody) return chosen;
+
   const Workforce::Choice best = or_idle(view, order, soonest(view, order, kNobody, false));
   return or_holder(view, order, has_room_for(best, order) ? best : or_now(view, order, best));
 }
 
-/// Called when the task waits for `best`. False if no later task of its class should be considered in this pass.
+/// Called when the task waits for `best`. Returns false if no later task of its class should be considered in this
+/// pass.
 bool Team::plans_further(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best,
                          std::size_t bookings) {
   if (!anybody_has_room(order) || (bookings >= workers_ && !anybody_accepts(order))) return false;
@@ -212,16 +219,19 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     own.push_back(pass.order());
     pass.take();
   };
+
   std::vector<Workforce::Choice> reserved;          // provisional bookings for waiting tasks; undone below
-  std::map<std::uint32_t, std::uint64_t> blocking;  // by kind: the job whose task waits for several free cores
+  std::map<std::uint32_t, std::uint64_t> blocking;  // for each kind, the job whose task waits for several free cores
   const auto is_blocked = [&](const HierarchyDelegate& order) {
     const auto first = blocking.find(order.task.kind);
     return first != blocking.end() && first->second != order.name.job;
   };
+
   while (pass.has_task() && (!full() || priority_of(*pass.order()) > 0)) {
     const OrderPtr order = pass.order();
     if (!pass.examine(is_blocked(*order))) continue;
     const Workforce::Choice choice = choose(view, *order);
+
     if (choice.worker == kNobody) {
       if (forgive(order->name)) continue;
       if (details_of(order->task).constrained() && !has_worker_for(*order) && manager_fits(view.self, *order)) {
@@ -233,6 +243,7 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
       pass.leave();
       continue;
     }
+
     const AgentId to = agent(choice.branch);
     Report& report = reports_.at(to);
     if (!has_room(report, *order)) {
@@ -246,6 +257,7 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
       pass.leave();
       continue;
     }
+
     if (order->kind == OrderKind::by_manager && report.members == 1) {
       keep();
       continue;
@@ -257,6 +269,7 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     pass.take();
     give(view, to, order, choice);
   }
+
   pass.finish();
   send_waiting(view, epoch, out);
   cancel_provisional_bookings(workforce_, view.now, reserved);
@@ -283,6 +296,7 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
     return (view.now - given.due - std::chrono::seconds(1)) / 3 > deadlines_.longest_task() && given.is_delivered() &&
            is_pinned(*given.order);
   };
+
   std::vector<std::tuple<Duration, TaskName, AgentId>> late;  // expected remaining time, task and holder
   for (const auto& [agent, report] : reports_)
     for (const auto& [name, given] : report.given) {
@@ -297,14 +311,18 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
       late.emplace_back(given.due < view.now ? view.now - given.due : given.due - view.now, name, agent);
     }
   if (has_backlog && late.empty()) return;
+
   std::sort(late.rbegin(), late.rend());
   for (const auto& [left, name, holder] : late) {
     const TaskAssignment& given = reports_.at(holder).given.at(name);
     const OrderPtr order = given.order;
     const Workforce::Choice choice = soonest(view, *order, holder, false);
+
+    // A copy must be expected to save at least 20% of the remaining time.
     if (choice.worker == kNobody || (choice.done - view.now) * 5 > left * 4) continue;
     const bool under_way = given.due - given.takes <= view.now;  // a running task is copied only to an idle core
     if (under_way && loads_.tasks(choice.worker) >= workforce_.cores(choice.worker)) continue;
+
     const AgentId to = agent(choice.branch);
     if (!has_room(reports_.at(to), *order) || reports_.at(to).given.contains(name)) continue;
     if (reports_.at(to).hides_load() && free_cores(reports_.at(to), *order) <= 0) continue;
@@ -325,10 +343,12 @@ void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Wo
                             .slots = choice.slots};
   deadlines_.note_assigned(assignment);
   report.given.assign(std::move(assignment));
+
   lowest_priority_ = std::min(lowest_priority_, priority_of(*order));
   highest_priority_ = std::max(highest_priority_, priority_of(*order));
   given_++;
   sender_.add(agent, order);
+
   if (choice.worker == kNobody) return;
   if (expected_roles_) expected_roles_->note_task(choice.worker, role_bit(*order), choice.done);
   // A task that overtakes others ends early, and delays them.

@@ -26,12 +26,14 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return true;
   Report& report = known->second;
+
   if (!report.overdue.empty()) workforce_.unmark(index(agent));
   if (const auto late = report.overdue.extract(result.name); late && result.completed)
     deadlines_.note_completed(late.mapped(), result.elapsed);
   if (result.completed) deadlines_.note_result(result.name, result.elapsed);
   std::erase(report.inherited, result.name);
   sender_.note_result(agent, result);
+
   const auto given = report.given.find(result.name);
   if (given == report.given.end()) {  // the task was assigned before a partition, or by another manager
     if (result.completed) withdraw(result.name);
@@ -41,11 +43,13 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
     }
     return true;
   }
+
   const bool over = given->second.redundant;
   if (result.completed) {
     deadlines_.note_completed(given->second, result.elapsed);
     learn(view.now, result.worker, *given->second.order, result.elapsed, true);
   }
+
   const auto last = finished_.find(result.worker);
   // Workers that wait for a provider look idle, so with model calls a queue is no evidence of favouritism.
   if (!deadlines_.has_seen_calls() && last != finished_.end() && given->second.since < last->second &&
@@ -54,6 +58,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
     queued_[result.worker]++;
   finished_[result.worker] = view.now;
   report.newest_settled = std::max(report.newest_settled, given->second.since);
+
   take(view, report, given);
   if (over) return false;
   const bool another = doubled_.erase(result.name) > 0;
@@ -70,12 +75,14 @@ void Team::call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox&
     if (same == theirs.given.end()) continue;
     const TaskAssignment& late = same->second;
     deadlines_.note_actual_work(late);
+
     const bool works = theirs.members == 1 && late.is_delivered() && !late.finished;
     // This copy has not finished, so its time so far can only show that the worker is slower than estimated.
     const bool underestimated = late.order->task.actual_flops > late.order->task.flops;
     const bool overtaken = priority_of(*late.order) < highest_priority_;
     if (works && late.due < view.now && !underestimated && !overtaken)
       learn(view.now, other, *late.order, late.takes + (view.now - late.due), false);
+
     same->second.redundant = true;
     if (!rules_.recalls) continue;
     take(view, theirs, same);
@@ -93,6 +100,7 @@ void Team::recall(const View& view, TaskName name, Outbox& out, Epoch epoch) {
     const bool inherited = std::erase(report.inherited, name) > 0;
     // A redundant copy stays assigned, so that its deadline still applies.
     if (given == report.given.end() ? !inherited : given->second.redundant) continue;
+
     HierarchyRecall recall;
     recall.epoch = given == report.given.end() ? epoch : given->second.order->epoch;
     recall.names = {name};
@@ -112,6 +120,7 @@ void Team::recall_job(const View& view, std::uint64_t job, Epoch epoch, Outbox& 
       for (auto each = tasks->lower_bound({job, 0}); each != tasks->end() && each->first.job == job; ++each)
         recall.names.push_back(each->first);
     if (recall.names.empty()) continue;
+
     if (checks_silence_) silence_of(report)->note_recall(view.now);
     report.overdue.erase(report.overdue.lower_bound({job, 0}), report.overdue.lower_bound({job + 1, 0}));
     workforce_.unmark(index(agent));
@@ -125,6 +134,7 @@ void Team::recall_obsolete(AgentId agent, const std::function<bool(TaskName)>& o
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return;
   Report& report = known->second;
+
   const std::map<TaskName, std::uint32_t> before = std::exchange(report.obsolete, {});
   HierarchyRecall recall;
   recall.epoch = epoch;
@@ -134,6 +144,7 @@ void Team::recall_obsolete(AgentId agent, const std::function<bool(TaskName)>& o
     const std::uint32_t beats = listed == before.end() ? 1 : listed->second + 1;
     beats < kBeatsUntilRecall ? void(report.obsolete[name] = beats) : recall.names.push_back(name);
   }
+
   if (!rules_.recalls) report.recalled.insert(recall.names.begin(), recall.names.end());
   if (!recall.names.empty()) out.send(agent, share(std::move(recall)));
 }

@@ -29,17 +29,20 @@ Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& ord
   const std::uint32_t role = expected_roles_ ? role_bit(order) : 0;
   if (role == 0 || best.worker == kNobody || follows_plan(order) || expected_roles_->holds(best.worker, role))
     return best;
+
   const Workforce::Work work = work_of(order);
   const auto is_idle = [&](const Workforce::Choice& choice) {
     return loads_.tasks(choice.worker) < workforce_.cores(choice.worker) &&
            free_cores(reports_.at(agent(choice.branch)), order) > 0;
   };
+
   // A worker with several cores must end its tasks before it can change, so `best` may be later than it seems.
   const bool drains = workforce_.cores(best.worker) > 1 && loads_.tasks(best.worker) > 0;
   const bool at_once = !drains && free_cores(reports_.at(agent(best.branch)), order) > 0;
   const bool keeps_turn = !queue_.empty() && is_stated_before(order, queue_.last());
   const bool has_backlog = !at_once && !keeps_turn && 2 * (given_ + queue_.size()) > 3 * workers_;
   const bool may_wait = drains || (has_backlog && queue_.size() <= kShortQueueMax);
+
   Workforce::Choice holder{.done = kFarFuture};
   Workforce::Choice other = drains ? holder : best;
   for (const auto& [worker, expected] : expected_roles_->workers()) {
@@ -53,6 +56,7 @@ Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& ord
     if (!at_once || is_idle(choice)) Workforce::keep_better(holds ? holder : other, choice);
     if (holder.done <= best.done) return holder;
   }
+
   if (holder.worker == kNobody || other.worker == kNobody) return other.worker == kNobody ? best : other;
   const Duration slack = other.takes / 8;
   if (holder.done <= other.done + slack) return holder;
@@ -68,6 +72,7 @@ bool Team::give_in_role(const View& view, TaskQueue::Position next, AgentId work
   const std::uint32_t role = expected_roles_ ? role_bit(passed) : 0;
   if (role == 0 || rules_.scheduler || follows_plan(passed) || is_restricted(passed)) return false;
   if (expected_roles_->holds(worker, role) || !expected_roles_->has_holder(role)) return false;
+
   const Report& report = reports_.at(agent(workforce_.kind(worker).branch));
   for (std::size_t ahead = 1; ++next != queue_.end() && ahead < kRoleLookahead; ahead++) {
     const OrderPtr order = next->second;
@@ -75,6 +80,7 @@ bool Team::give_in_role(const View& view, TaskQueue::Position next, AgentId work
     if (!expected_roles_->holds(worker, role_bit(*order)) || follows_plan(*order)) continue;
     if (is_restricted(*order) || queue_.is_paused(order->name)) continue;
     if (!report.accepts(order->name) || !has_room(report, *order)) continue;
+
     const Workforce::Choice choice =
         workforce_.of(worker, work_of(*order), sender_.arrival_time(view.now, *order, report.agent));
     const Workforce::Choice best = soonest(view, *order, kNobody, false);

@@ -53,12 +53,14 @@ void Workforce::Heaps::settle(Place hole, Slot slot) {
     heap[hole.at] = heap[at];
     places_[heap[at].position].at = std::exchange(hole.at, at);
   };
+
   while (hole.at > 0 && slot < heap[(hole.at - 1) / 2]) fill_from((hole.at - 1) / 2);
   for (std::uint32_t child = 2 * hole.at + 1; child < heap.size(); child = 2 * child + 1) {
     if (child + 1 < heap.size()) child += heap[child + 1] < heap[child];
     if (slot < heap[child]) break;
     fill_from(child);
   }
+
   heap[hole.at] = slot;
   if (slot.position >= places_.size()) places_.resize(slot.position + 1);
   places_[slot.position] = hole;

@@ -114,6 +114,7 @@ class Workforce {
           work.avoided.contains(best.worker) || (work.details && best.worker == work.details->author);
       if (best.worker == kNobody || !is_last_resort) return best;
     }
+
     Choice best{.done = kFarFuture};
     for (const Worker& worker : workers_) {
       const std::uint32_t branch = worker.kind.branch;
@@ -193,6 +194,7 @@ class Workforce {
            at != kFarFuture && group != groups_.kinds().end() && group->first.branch == branch; ++group)
         if (able(group->first, work)) better(best, groups_[group->second].front(), at, time_of(group->first, work));
     }
+
     if (there == kFarFuture) return best;
     for (const auto& [kind, heap] : alike_.kinds()) {
       if (!able(kind, work) || (work.room != 0 && kind.branch == work.room)) continue;
@@ -211,6 +213,7 @@ class Workforce {
     const Slot& slot = heap[node];
     // The slots below this one are free no earlier, so they cannot win either.
     if (!search.can_match(slot, best) || (search.first && *search.first < slot)) return;
+
     const Time at = arrival(workers_[slot.position].kind.branch);
     if (at <= search.there) {
       search.first = &slot, search.arrival = at;

@@ -56,6 +56,7 @@ void BranchAssignments::count(const JobTask& task, Change change) {
     CONCLAVE_ASSERT(change == Change::add || total >= details.cores);
     total = change == Change::add ? total + details.cores : total - details.cores;
   };
+
   apply(cores_);
   if (details.priority > 0) apply(by_priority_[{details.priority, task.kind}]);
   if (task.kind >= kKindsWithRoles) return;

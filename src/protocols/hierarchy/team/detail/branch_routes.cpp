@@ -30,6 +30,7 @@ BranchRoutes::Route BranchRoutes::hop(const MemberNetwork& network, const OrgNod
 void BranchRoutes::reset(const MemberNetwork& network, const std::vector<OrgNode>& nodes) {
   routes_.clear();
   if (network.is_even(nodes)) return;
+
   std::vector<Route> to_node(nodes.size());
   std::vector<std::uint32_t> head(nodes.size()), workers(nodes.size());
   for (std::uint32_t i = 1; i < nodes.size(); i++) {
@@ -39,6 +40,7 @@ void BranchRoutes::reset(const MemberNetwork& network, const std::vector<OrgNode
     head[i] = parent == 0 ? i : head[parent];
     if (nodes[i].skills != 0) workers[head[i]]++;
   }
+
   for (std::uint32_t i = 1; i < nodes.size(); i++)
     if (nodes[i].skills != 0) routes_[nodes[head[i]].holder].add(to_node[i], 1.0 / workers[head[i]]);
   if (!routes_.empty()) least_ = routes_.begin()->second;

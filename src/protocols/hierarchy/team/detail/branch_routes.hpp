@@ -4,7 +4,7 @@
 // On an even network all branches are alike, so only the order's first hop counts. On an uneven one, the order's way to
 // the worker and the result's way back both count. A task's expected end is then the arrival of its result, so a
 // distant worker neither seems as good as a near one, nor late. A branch of several workers has the mean of their
-// routes.
+// routes. In a platform file, the slower direction of a link counts for both.
 #pragma once
 
 #include <cstdint>

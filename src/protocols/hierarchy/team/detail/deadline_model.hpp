@@ -40,7 +40,7 @@ class DeadlineModel {
   /// True if the task is at most twice as large as its estimate.
   static bool has_bounded_work(const JobTask& task);
 
-  // What the manager observes.
+  // These functions record the manager's observations.
 
   /// The manager holds the first of these nodes, and the others are below it.
   void note_organisation(const std::vector<OrgNode>& nodes);
@@ -58,7 +58,7 @@ class DeadlineModel {
   void note_open_calls(Time now) { calls_open_at_ = now; }
   void forget_job(std::uint64_t job);
 
-  // What it has learned.
+  // These functions return what the model has learned.
 
   /// The longest time that a task was expected to take, or has taken.
   Duration longest_task() const { return longest_task_; }

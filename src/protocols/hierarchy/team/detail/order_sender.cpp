@@ -60,6 +60,7 @@ PendingOrders::Status OrderSender::try_to_send(Time now, Epoch epoch, const Subo
   if (!to.assignments) return Status::gone;
   const auto assignment = to.assignments->find(name);
   if (assignment == to.assignments->end() || !assignment->second.unsent) return Status::gone;
+
   const HierarchyDelegate& order = *assignment->second.order;
   if (is_input_in_transit(order, to.agent)) return Status::waits_for_input;
   const auto before = to.assignments->find(order.follows());
@@ -78,11 +79,13 @@ void OrderSender::send(Time now, Epoch epoch, const Subordinate& to, TaskAssignm
     copy.input = std::move(input);
     assignment.order = share(std::move(copy));
   }
+
   const OrderPtr& order = assignment.order;
   assignment.since = now;
   assignment.delivery = ++last_delivery_;
   assignment.unsent = assignment.finished = false;
   pending_.invalidate(to.agent, order->name);
+
   const WorkKey key{.name = rules_.transfer_name, .id = last_transfer_number_ + 1};
   const bool is_transfer = send_data(to.agent, order, bytes, key, out);
   for (const std::uint32_t before : order->task.after) {
@@ -91,6 +94,7 @@ void OrderSender::send(Time now, Epoch epoch, const Subordinate& to, TaskAssignm
     (is_transfer ? result.receivers : result.holders).insert(to.agent);
     pending_.invalidate(to.agent, {order->name.job, before});
   }
+
   if (!is_transfer) return;
   assignment.transfer = ++last_transfer_number_;
   const std::uint64_t whole = rules_.bandwidth.bits_per_second;
@@ -105,6 +109,7 @@ void OrderSender::end_transfer(Time now, const WorkFinished& end, const Subordin
   const TaskName name = transfer.order->name;
   busy_bits_per_second_ -= transfer.link_share;
   CONCLAVE_ASSERT(!transfers_.empty() || busy_bits_per_second_ == 0);
+
   pending_.invalidate(transfer.to, name);
   for (const std::uint32_t before : transfer.order->task.after) {
     const auto result = results_.find({name.job, before});
@@ -112,6 +117,7 @@ void OrderSender::end_transfer(Time now, const WorkFinished& end, const Subordin
     if (end.completed) result->second.holders.insert(transfer.to);
     pending_.invalidate(transfer.to, result->first);
   }
+
   if (!to.assignments) return;
   const auto assignment = to.assignments->find(name);
   if (assignment == to.assignments->end() || assignment->second.transfer != end.key.id) return;

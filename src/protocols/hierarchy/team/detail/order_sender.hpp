@@ -1,9 +1,9 @@
 // Sends a manager's orders with their input data. It owns the orders that have not left, the transfers that are under
 // way with their shares of the manager's link, and the record of which subordinate has which result.
 //
-// A subordinate that has computed or received a result is not sent it again. Large
-// data leave one after the other, as far as one subordinate's link fills the manager's: if they shared it, all would be
-// late. An order also waits for an input that travels with another order, and for the order that it follows.
+// A subordinate that has computed or received a result is not sent it again. Large data leave one after the other, as
+// far as one subordinate's link fills the manager's: if they shared it, all would be late. An order also waits for an
+// input that travels with another order, and for the order that it follows.
 //
 // The assignments belong to Team. The sender changes their `order`, `since`, `unsent`, `finished` and `transfer`.
 #pragma once

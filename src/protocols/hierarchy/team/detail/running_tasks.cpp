@@ -13,6 +13,7 @@ std::vector<TaskName> first_delivered_tasks(const TaskAssignments& given, std::i
     if (task.is_delivered() && !task.finished) open.push_back(&task);
   std::ranges::sort(open, {},
                     [](const TaskAssignment* task) { return std::tie(task->delivery, task->due, task->order->name); });
+
   std::vector<TaskName> names;
   for (const TaskAssignment* task : open) {
     cores -= details_of(task->order->task).cores;

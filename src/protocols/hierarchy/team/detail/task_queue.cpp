@@ -80,6 +80,7 @@ bool TaskQueue::Pass::examine(bool skips_class) {
     CONCLAVE_ASSERT(indexed != queue_.first_ranks_.end() && indexed->second <= position_->first);
     indexed->second = position_->first;
   }
+
   if (skips_class) skip_class();
   const bool skips = skipped_.contains(examined_class_) || queue_.is_paused(order()->name);
   if (skips) position_ = skipping_ ? std::next(position_) : next_of_other_class();

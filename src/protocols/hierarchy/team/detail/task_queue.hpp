@@ -101,8 +101,8 @@ class TaskQueue::Pass {
  public:
   explicit Pass(TaskQueue& queue) : queue_(queue), position_(queue.begin()) {}
 
-  /// False at the end of the queue, and once all classes are skipped. The methods below, except finish(), require a
-  /// current task.
+  /// Returns false at the end of the queue, and once all classes are skipped. The methods below, except finish(),
+  /// require a current task.
   bool has_task() const { return position_ != queue_.end() && skipped_.size() < queue_.first_ranks_.size(); }
   Position position() const { return position_; }
   const OrderPtr& order() const { return position_->second; }
