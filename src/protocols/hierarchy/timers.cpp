@@ -38,8 +38,7 @@ std::vector<OwnerLoad> owner_loads(const Deployment& deployment) {
   for (const Group& group : deployment.roster.groups()) {
     const Value* owner = deployment.estimate.options(group.name, ProtocolCatalog::built_in_name("job_owner"));
     if (!owner || owner->find("members")->text != deployment.group.name) continue;
-    Diagnostics none;  // the owner has read it already
-    const std::optional<JobSection> section = ParamType<JobSection>::read(*owner->find("job"), none);
+    const std::optional<JobSection> section = option_in<JobSection>(owner, "job");
     const ReplayedJobs log(deployment.estimate, deployment.roster, group);
     if (section)
       owners.push_back(

@@ -29,7 +29,8 @@ class SharedLink {
   }
   std::uint32_t pop() {
     const Duration end = ends_.begin()->first;
-    now_ = next(), served_ = end;
+    now_ = next();
+    served_ = end;
     return ends_.extract(ends_.begin()).value().second;
   }
 

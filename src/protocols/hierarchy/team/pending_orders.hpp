@@ -44,7 +44,12 @@ class PendingOrders {
       Entry& entry = entries_.at(id);
       const Status status = try_send(entry.to, entry.order->name);
       changed_.erase(id);
-      status == Status::waits_for_link ? void(for_link_.insert(id)) : void(for_link_.erase(id));
+      if (status == Status::waits_for_link) {
+        for_link_.insert(id);
+      } else {
+        for_link_.erase(id);
+      }
+
       if (entry.indexed == (status == Status::gone)) toggle_index(id, entry);
       if (status != Status::gone) continue;
       bytes_ -= entry.bytes;
@@ -74,7 +79,11 @@ class PendingOrders {
     entry.indexed = !entry.indexed;
     const auto apply = [&](std::uint32_t task) {
       const std::tuple key(entry.to, TaskName{entry.order->name.job, task}, id);
-      entry.indexed ? void(dependants_.insert(key)) : void(dependants_.erase(key));
+      if (entry.indexed) {
+        dependants_.insert(key);
+      } else {
+        dependants_.erase(key);
+      }
     };
     apply(entry.order->name.task);
     if (const std::uint32_t before = entry.order->follows().task; before != kNoTask) apply(before);

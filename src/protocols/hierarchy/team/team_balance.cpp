@@ -84,7 +84,9 @@ bool Team::note_load(AgentId from, const HierarchyLoad& load) {
   const std::int64_t cores = static_cast<std::int64_t>(std::min<std::uint64_t>(load.cores, UINT32_MAX)) -
                              static_cast<std::int64_t>(counted.cores);
   const bool changed = cores != report.hidden_cores || by_kind != report.hidden_by_kind;
-  report.hidden_cores = cores, report.hidden_by_kind = std::move(by_kind), report.load_age = 0;
+  report.hidden_cores = cores;
+  report.hidden_by_kind = std::move(by_kind);
+  report.load_age = 0;
   return changed;
 }
 
@@ -238,7 +240,11 @@ void Team::balance(const View& view, Epoch epoch, Outbox& out) {
   const Time last_beat = std::exchange(balanced_at_, view.now);
   bool idle = false;
   for (auto& [agent, report] : reports_) {
-    if (++report.load_age > kLoadBeatsMax) report.hidden_cores = 0, report.hidden_by_kind = {}, report.borrowed = {};
+    if (++report.load_age > kLoadBeatsMax) {
+      report.hidden_cores = 0;
+      report.hidden_by_kind = {};
+      report.borrowed = {};
+    }
     report.idle_beats = report.joined && has_idle_worker(report) ? report.idle_beats + 1 : 0;
     idle = idle || report.idle_beats >= kIdleBeatsUntilReclaim;
   }

@@ -109,7 +109,9 @@ void Team::recall(const View& view, TaskName name, Outbox& out, Epoch epoch) {
     if (!rules_.recalls) report.recalled.insert(name);
     out.send(agent, share(std::move(recall)));
   }
-  held_.erase(name), doubled_.erase(name);
+
+  held_.erase(name);
+  doubled_.erase(name);
 }
 
 void Team::recall_job(const View& view, std::uint64_t job, Epoch epoch, Outbox& out) {
@@ -142,7 +144,11 @@ void Team::recall_obsolete(AgentId agent, const std::function<bool(TaskName)>& o
     if (report.given.contains(name) || report.overdue.contains(name) || !obsolete(name)) continue;
     const auto listed = before.find(name);
     const std::uint32_t beats = listed == before.end() ? 1 : listed->second + 1;
-    beats < kBeatsUntilRecall ? void(report.obsolete[name] = beats) : recall.names.push_back(name);
+    if (beats < kBeatsUntilRecall) {
+      report.obsolete[name] = beats;
+    } else {
+      recall.names.push_back(name);
+    }
   }
 
   if (!rules_.recalls) report.recalled.insert(recall.names.begin(), recall.names.end());

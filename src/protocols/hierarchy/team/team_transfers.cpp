@@ -26,7 +26,10 @@ void Team::restart(const View& view) {
   sender_.note_restart();
   for (auto& [agent, report] : reports_) {
     report.other_work_seen = view.now;
-    for (auto& [name, given] : report.given) given.transfer = 0, given.since = view.now;  // time for all begins anew
+    for (auto& [name, given] : report.given) {  // all deadlines begin anew
+      given.transfer = 0;
+      given.since = view.now;
+    }
   }
 }
 

@@ -29,7 +29,12 @@ std::optional<Workforce::Slot> Workforce::Heaps::first(const Kind& kind) const {
 
 void Workforce::Heaps::insert(const Kind& kind, Slot slot) {
   const auto [known, fresh] = kinds_.try_emplace(kind, unused_.empty() ? heaps_.size() : unused_.back());
-  if (fresh) unused_.empty() ? void(heaps_.emplace_back()) : unused_.pop_back();
+  if (fresh && unused_.empty()) {
+    heaps_.emplace_back();
+  } else if (fresh) {
+    unused_.pop_back();
+  }
+
   Heap& heap = heaps_[known->second];
   heap.push_back(slot);
   settle({known->second, static_cast<std::uint32_t>(heap.size() - 1)}, slot);
@@ -111,7 +116,8 @@ void Workforce::take(std::uint32_t position) {
   groups_.erase(kind, position);
   if (!was_first) return;
   const std::optional<Slot> next = groups_.first(kind);
-  next ? alike_.replace(position, *next) : alike_.erase(with_mark(kind, mark_of(kind.branch)), position);
+  if (next) return alike_.replace(position, *next);
+  alike_.erase(with_mark(kind, mark_of(kind.branch)), position);
 }
 
 void Workforce::move_free(std::uint32_t position, Time free) {

@@ -216,7 +216,8 @@ class Workforce {
 
     const Time at = arrival(workers_[slot.position].kind.branch);
     if (at <= search.there) {
-      search.first = &slot, search.arrival = at;
+      search.first = &slot;
+      search.arrival = at;
       return;
     }
     if (at != kFarFuture) better(best, slot, at, search.takes);

@@ -68,7 +68,8 @@ void DeadlineModel::note_actual_work(const TaskAssignment& assignment) {
   if (estimate == 0 || details_of(task).calls) return;
   largest_overrun_ = std::max(largest_overrun_, actual / estimate);
   longest_task_ = std::max(longest_task_, stretched(assignment.takes, actual / estimate));
-  actual_flops_ += actual, estimated_flops_ += estimate;
+  actual_flops_ += actual;
+  estimated_flops_ += estimate;
 }
 
 /// If calls take longer than expected, as under a rate limit, tasks become overdue later.

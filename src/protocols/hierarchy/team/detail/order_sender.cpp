@@ -91,7 +91,8 @@ void OrderSender::send(Time now, Epoch epoch, const Subordinate& to, TaskAssignm
   for (const std::uint32_t before : order->task.after) {
     ResultCopies& result = results_[{order->name.job, before}];
     if (result.holders.contains(to.agent)) continue;
-    (is_transfer ? result.receivers : result.holders).insert(to.agent);
+    std::set<AgentId>& destinations = is_transfer ? result.receivers : result.holders;
+    destinations.insert(to.agent);
     pending_.invalidate(to.agent, {order->name.job, before});
   }
 
