@@ -16,6 +16,7 @@ bool CallTime::reads_record(const RecordType& kind) {
 void CallTime::observe(const Event& event) {
   total_ = total(event.time);
   last_ = event.time;
+
   const bool loses_state = loses_state_in(event, roster_, StateOwner::protocol);
   if (loses_state || event.kind == EventKind::stopped || fault_effect(event) == FaultEffect::paused) {
     if (const auto known = open_.find(event.agent); known != open_.end()) {
@@ -23,6 +24,7 @@ void CallTime::observe(const Event& event) {
       if (loses_state) open_.erase(known);
     }
   }
+
   if (event.kind == EventKind::emitted) on_record(event);
 }
 
@@ -95,6 +97,7 @@ void CallTime::close(AgentId member, ConversationKey conversation) {
   if (own == open_.end()) return;
   const auto ended = own->second.jobs.extract(conversation);
   if (!ended) return;
+
   JobTimes& job = jobs_.at(ended.mapped());
   job.last_activity = last_;
   mark(job.submitted);

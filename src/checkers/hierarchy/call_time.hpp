@@ -23,12 +23,12 @@ class CallTime {
   static bool reads_record(const RecordType& kind);
   void observe(const Event& event);
 
-  /// For how long at least one live member has had a conversation. `now` is not before the latest event.
+  /// Returns for how long at least one live member has had a conversation. `now` is not before the latest event.
   Duration total(Time now) const;
-  /// What total() was when a member last had a conversation for any job that was submitted by `latest`. Later jobs
-  /// cannot increase it for ever.
+  /// Returns the value of total() when a member last had a conversation for any job that was submitted by `latest`. So
+  /// later jobs cannot increase it for ever.
   Duration total_until_jobs_end(Time latest, Time now) const;
-  /// When the job's latest conversation ended. Before that, when the job was submitted.
+  /// Returns when the job's latest conversation ended or, before that, when the job was submitted.
   Time last_activity(std::uint64_t job) const;
 
  private:
@@ -40,11 +40,12 @@ class CallTime {
   };
   struct OpenConversations {
     std::map<ConversationKey, std::uint64_t> jobs;
-    std::set<std::pair<Time, ConversationKey>> by_submission;  ///< of their jobs
+    /// The conversations, ordered by the submission of their jobs.
+    std::set<std::pair<Time, ConversationKey>> by_submission;
   };
   struct Mark {
-    Time submitted;  ///< of a job
-    Duration total;  ///< when one of its conversations ended
+    Time submitted;  ///< When a job was submitted.
+    Duration total;  ///< The total when one of that job's conversations ended.
   };
 
   void on_record(const Event& event);
@@ -61,9 +62,9 @@ class CallTime {
   std::map<AgentId, std::uint64_t> started_;  ///< the job of each member's latest task
   std::map<AgentId, OpenConversations> open_;
   /// A Byzantine member may only pretend to call, so its conversation counts once a provider has received a call.
-  std::map<std::pair<AgentId, ConversationKey>, std::uint64_t> unconfirmed_;  ///< their jobs
+  std::map<std::pair<AgentId, ConversationKey>, std::uint64_t> unconfirmed_;  ///< The values are the jobs.
   std::map<std::pair<AgentId, CallId>, ConversationKey> unconfirmed_calls_;
-  std::vector<Mark> marks_;  ///< ascending in both fields
+  std::vector<Mark> marks_;  ///< The marks ascend in both fields.
   Time last_;
   Duration total_{};
 };

@@ -27,8 +27,8 @@ class RoleChangeAudit {
  private:
   using Task = std::pair<std::uint64_t, std::uint32_t>;
   struct Worker {
-    std::optional<Task> announced;          ///< it must start this task next
-    std::map<std::string, Task> taken_for;  ///< by role: the task, while it runs
+    std::optional<Task> announced;          ///< The task that the worker must start next.
+    std::map<std::string, Task> taken_for;  ///< The task for which each role was taken, while it runs.
   };
 
   std::string on_change(AgentId agent, const RoleChanged& change);
@@ -37,7 +37,7 @@ class RoleChangeAudit {
   const Roster& roster_;
   const NetworkEstimate& estimate_;
   std::map<AgentId, RecordPtr> profiles_;
-  std::map<AgentId, Worker> workers_;  ///< those that have changed their role
+  std::map<AgentId, Worker> workers_;  ///< The workers that have changed their role.
 };
 
 }  // namespace conclave

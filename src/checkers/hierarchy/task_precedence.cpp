@@ -51,14 +51,14 @@ class GraphProgress {
       }
   }
 
-  /// Null if the job has no such task.
+  /// Returns null if the job has no such task.
   Task* find(std::uint32_t task) { return task < tasks_.size() ? &tasks_[task] : nullptr; }
   void note_root() { roots_++; }
   bool has_dependency(std::uint32_t task) const {
     return graph_->tasks[task].creator || !graph_->tasks[task].after.empty();
   }
 
-  /// A task that is not complete, although this one must wait for it.
+  /// Returns a task that is not complete, although this one must wait for it.
   std::optional<std::uint32_t> missing_before(std::uint32_t task) {
     std::optional<std::uint32_t> creator = graph_->tasks[task].creator;
     while (creator && !is_needed(*creator)) creator = graph_->tasks[*creator].creator;
@@ -77,7 +77,7 @@ class GraphProgress {
     return tasks_[task].is_completed || (tasks_[task].is_finished && !tasks_[task].is_failed);
   }
 
-  /// An incomplete task among this one and its descendants.
+  /// Returns an incomplete task among this one and its descendants.
   std::optional<std::uint32_t> missing_within(std::uint32_t first) {
     if (tasks_[first].is_closed) return std::nullopt;
     for (std::vector<std::uint32_t> open{first}; !open.empty();) {
@@ -107,6 +107,7 @@ class TaskPrecedence final : public Checker {
 
   void observe(const Event& event) override {
     if (!starts_.empty() && event.time > starts_.front().place.time) judge_starts();
+
     const bool is_honest = roster_.truthful(event.agent);
     const auto on_submitted = [&](const JobSubmitted& job) {
       if (is_honest && job.graph) jobs_.try_emplace(job.job, job.graph);
@@ -120,6 +121,7 @@ class TaskPrecedence final : public Checker {
       if (joined.reports > 0) note_manager(event.agent);
     };
     dispatch<JobSubmitted, JobStarted, MemberJoined>(*event.record, Overload{on_submitted, on_begun, on_joined});
+
     dispatch<TaskCreated, TaskStarted, TaskFinished, TaskSettled>(*event.record, [&](const auto& record) {
       const auto job = jobs_.find(record.job);
       if (GraphProgress::Task* task = job == jobs_.end() ? nullptr : job->second.find(record.task))

@@ -16,9 +16,9 @@ namespace conclave {
 
 struct Electorate {
   AgentRange agents;
-  std::uint32_t needed;  ///< to elect a root: a majority for a lease, and otherwise one
+  std::uint32_t needed;  ///< The number that can elect a root: a majority for a lease, and otherwise one.
 
-  /// Nothing if the group's protocol has no option `electors`.
+  /// Returns nothing if the group's protocol has no option `electors`.
   static std::optional<Electorate> of(const Group& group, const NetworkEstimate& estimate) {
     const Value* options = estimate.options(group.name, group.protocol);
     const Value* count = options ? options->find("electors") : nullptr;
@@ -30,7 +30,7 @@ struct Electorate {
     return Electorate{{group.agents.first, electors}, !election || election->text == "lease" ? electors / 2 + 1 : 1};
   }
 
-  /// From when enough electors are up, if each is from `up_from(elector)` on.
+  /// Returns the time from which enough electors are up, if each is up from `up_from(elector)` on.
   Time enough_from(const auto& up_from) const {
     std::vector<Time> times;
     times.reserve(agents.count);
@@ -41,7 +41,7 @@ struct Electorate {
 
   /// The longest period before `end` in which too few electors were up; empty if there is none.
   TimeWindow longest_shortage(const FaultTimeline& faults, Time end) const {
-    std::map<Time, std::int64_t> changes;  // of the number of electors that are down
+    std::map<Time, std::int64_t> changes;  // the changes of the number of electors that are down
     for (const AgentId elector : agents) {
       Time counted_until = kStartOfRun;  // its downtimes can overlap
       for (const Downtime& downtime : faults.downtimes(elector)) {
@@ -52,6 +52,7 @@ struct Electorate {
         counted_until = rest.until;
       }
     }
+
     TimeWindow longest{kStartOfRun, kStartOfRun};
     std::optional<Time> since;
     std::int64_t down = 0;

@@ -40,6 +40,7 @@ void HierarchyWaste::observe(const Event& event) {
   if (!faults_ && shows_fault(event)) faults_ = true, void_bounds(kAfterFault);
   if (event.kind != EventKind::emitted) return;
   follow_profiles(event);
+
   const auto on_started = [&](const TaskStarted& task) { repeated_ += !started_.emplace(task.job, task.task).second; };
   const auto on_job_finished = [&](const JobFinished& finished) {
     if (open_.erase(finished.job) == 0) return;
@@ -51,6 +52,7 @@ void HierarchyWaste::observe(const Event& event) {
     if (job.jobs_begun != jobs_.size())
       job.interference = job.jobs_begun == 1 ? JobInterference::unforeseen_jobs : JobInterference::other_jobs;
   };
+
   if (const auto* stopped = event.record->as<JobStopped>()) {
     open_.erase(stopped->job);
     bounded_.erase(stopped->job);
@@ -58,6 +60,7 @@ void HierarchyWaste::observe(const Event& event) {
   if (event.record->as<RoleChanged>()) void_bounds("a worker changed its role during the job");
   if (const auto* said = event.record->as<PerformancePredicted>()) ignores_fallback_ = said->ignores_fallback;
   if (event.record->as<FallbackExecuted>() && ignores_fallback_) void_bounds("managers did the tasks of a vacant role");
+
   const auto on_bounded = [&](const MakespanBounded& bound) {
     const auto job = jobs_.find(bound.job);
     // The bound covers only the completed tasks, while the makespan includes those that ran and failed.
@@ -97,10 +100,12 @@ void HierarchyWaste::follow_profiles(const Event& event) {
 void HierarchyWaste::on_predicted(const Event& event, std::uint64_t id, bool bounded) {
   const auto [job, first] = jobs_.try_emplace(id, Job{event.time});
   if (!first) return;
+
   const bool alone = open_.empty();
   if (alone) job->second.jobs_begun = jobs_.size();
   void_bounds(kSharedWorkers);
   open_.insert(id), bounded_.insert(id);
+
   if (has_layer(event.agent, kAuctionedWork)) void_bounds("contractors do the work");
   if (has_layer(event.agent, kRequestsWork)) void_bounds("messages wait for consensus");
   if (!alone) void_bounds(kSharedWorkers);
@@ -164,6 +169,7 @@ void HierarchyWaste::add_figures(SummaryFigures& figures, std::uint64_t unplaced
   // With several jobs, the ratio would mostly show that a small one had to queue.
   if (const std::optional<Comparison> only = jobs_.size() == 1 ? least_efficient() : std::nullopt)
     figures.add_key(fmt::format("the job took {:.2f} times its minimum of {}", only->ratio(), rounded(only->lower)));
+
   std::vector<std::string> losses;
   const auto add = [&](std::uint64_t count, std::string_view noun, std::string_view more = {}) {
     if (count > 0) losses.push_back(counted(count, noun).append(more));

@@ -1,4 +1,5 @@
-// What a hierarchy has lost beyond the work of its jobs, and the bounds that their makespans are compared with.
+// The effort that a hierarchy has spent beyond the work of its jobs, and the bounds with which their makespans are
+// compared.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +28,7 @@ class HierarchyWaste {
   /// Takes the events that are emitted, delivered or dropped, and those of hosts.
   void observe(const Event& event);
 
-  /// Why the upper bound that the root has predicted does not apply to this job; empty if it does.
+  /// Returns why the upper bound that the root has predicted does not apply to this job, or an empty string if it does.
   std::string_view why_unbounded(std::uint64_t job) const;
   std::optional<Duration> lower_bound(std::uint64_t job) const;
   /// Says what has interfered with a job that has ended.
@@ -42,7 +43,7 @@ class HierarchyWaste {
     Time began;
     std::optional<Duration> makespan{};
     std::optional<Duration> lower{};
-    std::string_view unbounded{};  ///< the first reason that came up
+    std::string_view unbounded{};  ///< The first reason why the upper bound does not apply.
     /// The number of jobs that had begun with it. It is 0 if another job was open then.
     std::size_t jobs_begun = 0;
     JobInterference interference = JobInterference::fault;
@@ -57,7 +58,7 @@ class HierarchyWaste {
 
   void follow_profiles(const Event& event);
   void on_predicted(const Event& event, std::uint64_t id, bool bounded);
-  /// The bound holds for no job that is open now.
+  /// Records that the upper bound holds for no job that is open now.
   void void_bounds(std::string_view reason);
   bool has_layer(AgentId member, std::string_view serving) const;
   /// The finished job whose makespan is the largest multiple of its lower bound.
@@ -67,9 +68,9 @@ class HierarchyWaste {
   const NetworkEstimate& estimate_;
   std::map<std::uint64_t, Job> jobs_;
   std::set<std::uint64_t> open_;
-  std::set<std::uint64_t> bounded_;  ///< open, and no reason against the upper bound has come up
+  std::set<std::uint64_t> bounded_;  ///< The open jobs whose upper bound still applies.
   bool faults_ = false;
-  bool ignores_fallback_ = false;   ///< of the last prediction
+  bool ignores_fallback_ = false;   ///< The latest prediction has ignored `fallback`.
   std::set<AgentId> falsifiers_;    ///< Byzantine members whose fault has acted on their profile
   bool has_false_profile_ = false;  ///< a root has registered one of them, so its lower bounds are unreliable
   std::set<std::pair<std::uint64_t, std::uint32_t>> started_;  ///< jobs and tasks

@@ -22,7 +22,7 @@ class JobChanges {
   static bool reads_record(const RecordType& kind) {
     return is_kind_among<TaskCreated, AttemptFailed, TaskPreempted>(kind);
   }
-  /// Takes the records that honest members emit. What a new root or a second execution repeats counts once.
+  /// Takes the records that honest members emit. An event that a new root or a second execution repeats counts once.
   void observe(const Record& record) {
     if (const auto* task = record.as<TaskCreated>(); task && created_.emplace(task->job, task->task).second) {
       children_ += task->cause == "created";
@@ -42,7 +42,7 @@ class JobChanges {
                           {"rejections", rejections_}, {"preemptions", preemptions_}, {"stopped_by_limit", refused_}};
   }
 
-  /// For the console; empty if nothing has changed.
+  /// Returns the text for the console, which is empty if nothing has changed.
   std::string summary() const {
     std::vector<std::string> parts;
     const auto add = [&](std::uint64_t count, std::string_view noun, std::string_view rest = {}) {

@@ -56,6 +56,7 @@ void JobProgress::on_submitted(const JobSubmitted& submitted) {
 void JobProgress::on_created(const Event& event, const TaskCreated& created) {
   const auto known = jobs_.find(created.job);
   if (known == jobs_.end() || known->second.accepted || find_task(created.job, created.task)) return;
+
   Job& job = known->second;
   Task* task = find_task(created.job, created.first);
   if (!task) task = &job.tasks.emplace_back(Task{.number = created.task, .created = event.time});
@@ -71,6 +72,7 @@ void JobProgress::on_settled(const Event& event, const TaskSettled& settled) {
   last_result_ = event.time;
   unplaceable_.erase({settled.job, settled.task});
   if (settled.task != task->latest) return;  // a new root goes through the earlier attempts again
+
   if (!settled.completed && task->state != WorkState::failed) failures_[settled.reason]++;
   const WorkState state = settled.completed ? WorkState::completed : WorkState::failed;
   if (std::exchange(task->state, state) != state) {
@@ -87,6 +89,7 @@ void JobProgress::apply_report(Job& job, Time at) {
   for (const WorkState state : {WorkState::failed, WorkState::open, WorkState::completed})
     for (Task& task : job.tasks)
       if (task.state == state) order.push_back(&task);
+
   for (std::size_t i = 0; i < order.size(); i++) {
     const WorkState state = i < job.failed ? WorkState::failed : WorkState::completed;
     if (std::exchange(order[i]->state, state) != state) order[i]->settled = at;
@@ -98,6 +101,7 @@ void JobProgress::on_stopped(const Event& event, std::uint64_t id) {
   const auto known = jobs_.find(id);
   if (known == jobs_.end() || std::exchange(known->second.accepted, true)) return;
   if (!std::exchange(known->second.finished, true) && known->second.began) open_jobs_--;
+
   const auto began_in_turn = [](const Task& task) {
     return task.state == WorkState::open && task.started != kNever && !task.overtaken;
   };
@@ -105,6 +109,7 @@ void JobProgress::on_stopped(const Event& event, std::uint64_t id) {
   passed_over_ += work_->job(id).state == WorkState::expired && work_->job(id).offered < newest_completed_ &&
                   std::ranges::count(tasks, WorkState::open, &Task::state) > 0 &&
                   std::ranges::none_of(tasks, began_in_turn);
+
   for (Task& task : known->second.tasks) {
     if (task.state != WorkState::open) continue;
     task.state = work_->job(id).state;
@@ -121,6 +126,7 @@ JobProgress::Deadlines JobProgress::deadlines(Time end, TimeWindow period) const
     const Time due = unit.offered + *job.deadline;
     if (unit.state == WorkState::open && due > end && !lost_by_owner(unit, timeline(), end)) continue;
     if (unit.state == WorkState::cancelled && unit.ended <= due) continue;
+
     all.jobs++;
     const bool is_late = unit.state == WorkState::expired || std::min(unit.ended, end) > due;
     all.late_beside_spares += is_late && job.began_after_withholding;
@@ -128,6 +134,7 @@ JobProgress::Deadlines JobProgress::deadlines(Time end, TimeWindow period) const
     all.met++;
     all.met_in_period += period.from <= unit.ended && unit.ended <= period.until;
   }
+
   // A job that was never submitted misses the deadline that it would have got, once it is lost or overdue.
   work_->each_unsubmitted(end, [&](const WorkUnit& unit) {
     const Group& owners = roster_.group_of(unit.owner);
@@ -144,6 +151,7 @@ void JobProgress::add_ends(OrderedJson& out, Time warm_up_end, Time end) const {
   out["job_ends"] = {{"offered", count.offered},     {"completed", count.completed}, {"failed", count.failed},
                      {"cancelled", count.cancelled}, {"expired", count.expired},     {"refused", count.refused},
                      {"open", count.open()}};
+
   const TimeWindow period = jobs().period(end, warm_up_end);
   const Deadlines due = deadlines(end, period);
   if (due.jobs == 0) return;
@@ -258,6 +266,7 @@ void JobProgress::list_tasks(Time end, const WorkAccount::Visit& visit) const {
              .ended = task.settled,
              .state = task.state});
   }
+
   work_->each_unsubmitted(end, [&](WorkUnit tasks) {
     const Group& owners = roster_.group_of(tasks.owner);
     const ReplayedJobs log(estimate_, roster_, owners);
@@ -295,6 +304,7 @@ std::vector<Advisory> JobProgress::notes(Time end) const {
                      "(`enforce_deadlines`, `task_timeout`, `timeout`)",
                      passed_over_),
          {{"jobs", passed_over_}}});
+
   if (const std::uint64_t late = deadlines(end).late_beside_spares; late > 0)
     notes.push_back({"late_despite_spares",
                      fmt::format("{} missed the deadline after the root had kept spares back. `staffing: fewest` "
@@ -397,6 +407,7 @@ void JobProgress::explain_organisation(const RunEnd& end, RunCauses& causes) con
     causes.push_back({fmt::format("no root has been elected since {} (`electors`, `election`)",
                                   rounded(*electing_since_ - kStartOfRun)),
                       RunCause::symptom});
+
   for (const Group& group : roster_.groups()) {
     const std::optional<Electorate> electors = Electorate::of(group, estimate_);
     // An owner has the option `electors` too, but it counts the members that get its jobs.
@@ -410,6 +421,7 @@ void JobProgress::explain_organisation(const RunEnd& end, RunCauses& causes) con
                        electors->agents.count),
            RunCause::assumption});
   }
+
   if (live_suspects_ > 0)
     causes.push_back(
         {fmt::format("{} of {} concerned members that were up", live_suspects_, counted(suspicions_, "suspicion")),

@@ -32,11 +32,11 @@ class JobProgress {
   const WorkAccount& jobs() const { return work_->account(); }
   const PolicyEffects& policies() const { return policies_; }
   const WorkAccount& tasks() const { return task_account_; }
-  /// From the workload's request until the owner has the result.
+  /// Returns the time from the workload's request until the owner has the result.
   std::optional<Duration> latency(std::uint64_t job) const;
   /// Adds `job_ends` to the outcome, and `deadlines` if a job had one.
   void add_ends(OrderedJson& out, Time warm_up_end, Time end) const;
-  /// Empty if no job had a deadline.
+  /// The text is empty if no job had a deadline.
   std::string deadline_summary(Time end) const;
   std::uint64_t results_lost() const { return results_lost_; }
   RunCauses causes(const RunEnd& end) const;
@@ -48,25 +48,26 @@ class JobProgress {
     Time settled = kNever;  ///< when it got its present state
     AgentId worker = kNobody;
     WorkState state = WorkState::open;
-    std::uint32_t number = 0;  ///< of its first attempt
+    std::uint32_t number = 0;  ///< The number of the task's first attempt.
     std::uint32_t latest = 0;  ///< the number of its latest attempt
-    Time created = kNever;     ///< if its owner has not written it
+    Time created = kNever;     ///< When the task was created, unless its owner has written it.
     bool overtaken = false;    ///< a later job had completed before it started
   };
   struct Job {
     std::vector<Task> tasks{};
     std::size_t written = 0;
-    std::map<std::uint32_t, std::size_t> positions{};  ///< in `tasks`, by the number of a created task or attempt
+    /// The position in `tasks` for the number of each created task or attempt.
+    std::map<std::uint32_t, std::size_t> positions{};
     std::optional<Time> began{};
     Duration predicted{};
-    bool finished = false;                 ///< at a root
-    bool accepted = false;                 ///< or stopped by its owner
+    bool finished = false;                 ///< A root has finished the job.
+    bool accepted = false;                 ///< The owner has accepted or stopped the job.
     bool began_after_withholding = false;  ///< It can inherit a backlog from the time when spares were kept back.
     std::optional<Duration> deadline{};
-    std::uint64_t failed = 0;  ///< tasks, in the accepted report
+    std::uint64_t failed = 0;  ///< The number of failed tasks in the accepted report.
   };
 
-  /// Of the jobs with a deadline, without those that were cancelled before it or are not due yet.
+  /// Counts the jobs with a deadline, without those that were cancelled before it or are not due yet.
   struct Deadlines {
     std::uint64_t jobs = 0;
     std::uint64_t met = 0;
@@ -93,25 +94,26 @@ class JobProgress {
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
-  const Connectivity* connectivity_;  ///< may be null
+  const Connectivity* connectivity_;  ///< It may be null.
   WorkView<JobWork> work_;
   PolicyEffects policies_;
   std::map<std::uint64_t, Job> jobs_;
-  std::map<std::string, std::uint64_t> failures_;  ///< by reason
-  std::map<std::string, std::string> vacancies_;   ///< by role that has had no holder: the reason
-  std::map<AgentId, bool> placed_;                 ///< by member
-  std::map<std::pair<std::uint64_t, std::uint32_t>, TaskUnplaceable> unplaceable_;  ///< and not started since
+  std::map<std::string, std::uint64_t> failures_;  ///< The number of failed tasks for each reason.
+  std::map<std::string, std::string> vacancies_;   ///< The reason for each role that has had no holder.
+  std::map<AgentId, bool> placed_;                 ///< Whether each member has a place.
+  /// The tasks that fitted no worker, and have not started since.
+  std::map<std::pair<std::uint64_t, std::uint32_t>, TaskUnplaceable> unplaceable_;
   std::uint64_t suspicions_ = 0;
   std::uint64_t live_suspects_ = 0;
   std::uint64_t results_lost_ = 0;
-  std::uint64_t open_jobs_ = 0;  ///< that a root has begun and not finished
+  std::uint64_t open_jobs_ = 0;  ///< The jobs that a root has begun and not finished.
   std::uint64_t open_jobs_most_ = 0;
   bool has_withheld_spares_ = false;
   std::uint64_t passed_over_ = 0;  ///< expired jobs whose open tasks were all overtaken
   Time newest_completed_;          ///< the latest offer of a job that has completed
   bool designed_ = false;
   AgentId root_ = kNobody;
-  AgentId byzantine_root_ = kNobody;  ///< the latest one
+  AgentId byzantine_root_ = kNobody;  ///< The latest root that was Byzantine.
   std::optional<Time> electing_since_;
   Time last_result_;
   WorkAccount task_account_;

@@ -89,6 +89,7 @@ void PolicyEffects::add_figures(SummaryFigures& figures, std::uint64_t offered_j
       figures.add_key(fmt::format("later up to {}{}", counted(members_most_, "member"),
                                   is_unmet_later ? ", when no size met a deadline" : ""));
   }
+
   if (abandoned_.empty()) return;
   const double share =
       static_cast<double>(abandoned_.size()) / static_cast<double>(std::max<std::uint64_t>(1, offered_jobs));

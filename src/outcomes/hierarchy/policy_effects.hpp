@@ -1,4 +1,4 @@
-// What `staffing`, `on_failure` and `worker_loss_limit` have done in a run.
+// The effects of `staffing`, `on_failure` and `worker_loss_limit` in a run.
 #pragma once
 
 #include <cstdint>
@@ -32,7 +32,7 @@ class PolicyEffects {
   /// True if the root keeps spares because it expects to meet the deadlines without them.
   bool withholds_spares() const { return is_staff_sufficient_ && !spares_.empty(); }
   bool is_abandoned(std::uint64_t job) const { return abandoned_.contains(job); }
-  /// For the tasks that have reached `worker_loss_limit`: how many of their lost workers were up.
+  /// Says how many of the lost workers were up, for the tasks that have reached `worker_loss_limit`.
   std::string lost_workers_text() const;
 
   void add_to(OrderedJson& outcome) const;

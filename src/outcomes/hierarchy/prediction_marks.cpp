@@ -109,6 +109,7 @@ std::vector<PredictionMark> PredictionMarks::of(const PredictedJob& job) const {
 std::vector<PredictionMark> PredictionMarks::broken_assumptions(const PredictedJob& job) const {
   const auto known = deviations_.find(job.predicted.job);
   const Deviations seen = known == deviations_.end() ? Deviations() : known->second;
+
   std::vector<PredictionMark> marks;
   if (seen.has_inexact_estimates || job.has_overestimated_tasks)
     marks.push_back({"for exact estimates", "each task takes its estimated work"});
@@ -121,6 +122,7 @@ std::vector<PredictionMark> PredictionMarks::broken_assumptions(const PredictedJ
     marks.push_back({"without failed tasks", "no task fails for good, which would cancel its successors"});
   if (seen.has_copies || job.has_moved_tasks)
     marks.push_back({"without copied or moved tasks", "managers neither copy late tasks nor move waiting ones"});
+
   if (marks.empty() && seen.has_further_attempts)
     marks.push_back({"for one placement of the attempts",
                      "the tasks that need further attempts go to the same workers as in the forecast"});

@@ -19,9 +19,9 @@
 namespace conclave {
 
 struct PredictionMark {
-  /// It follows the word "predicted" in the summary.
+  /// This text follows the word "predicted" in the summary.
   std::string summary;
-  /// It is a part of `predicted.assumes`.
+  /// This text is a part of `predicted.assumes`.
   std::string assumption;
 };
 
@@ -37,7 +37,7 @@ class PredictionMarks {
     bool is_sold = false;
     bool has_moved_tasks = false;
     bool has_overestimated_tasks = false;
-    /// Empty if the job has not ended.
+    /// The makespan is empty if the job has not ended.
     std::optional<Duration> makespan{};
     JobInterference interference = JobInterference::none;
     Time began{};

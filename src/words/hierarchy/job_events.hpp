@@ -21,9 +21,10 @@ struct JobSubmitted : RecordOf<JobSubmitted> {
   static constexpr std::string_view kName = "job_submitted";
   std::uint64_t job = 0;
   std::uint64_t tasks = 0;
-  /// Null if no task depends on another, or the owner does not state it. Not encoded.
+  /// The graph is null if no task depends on another, or the owner does not state it. It is not encoded.
   std::shared_ptr<const JobGraph> graph{};
-  /// The time for all its tasks in turn on the slowest member, with their messages and data; 0 if unknown. Not encoded.
+  /// The time for all the job's tasks in turn on the slowest member, with their messages and data, or 0 if that is
+  /// unknown. It is not encoded.
   Duration serial_time{};
   static void fields(auto& self, auto& field) {
     field("job", self.job);

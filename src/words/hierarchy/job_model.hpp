@@ -18,7 +18,7 @@ namespace conclave {
 
 struct TaskAttempt {
   std::uint64_t job = 0;
-  std::uint32_t task = 0;  ///< the number of its first attempt
+  std::uint32_t task = 0;  ///< The number of the task's first attempt.
   std::string name;
   /// The task's entry in the job's `types`, or an empty string if it has none.
   std::string type;
@@ -40,7 +40,7 @@ struct CreatedTask {
   std::vector<std::uint32_t> after{};  ///< positions of earlier tasks in the same list
 };
 
-/// What is left empty is sampled from the job's options.
+/// A field that is left empty is sampled from the job's options.
 struct AttemptResult {
   std::optional<std::uint64_t> actual_flops{};
   std::optional<bool> failed{};

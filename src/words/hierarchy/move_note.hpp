@@ -1,4 +1,4 @@
-// What a member tells the outcome about a task that moves, outside the events (core/hosting/work_control.hpp).
+// A member's note to the outcome about a task that moves. It is not an event (core/hosting/work_control.hpp).
 #pragma once
 
 #include <cstdint>

@@ -12,6 +12,7 @@ ReplayedJobs::ReplayedJobs(const NetworkEstimate& estimate, const Roster& roster
   if (const auto* offered = dynamic_cast<const OfferedJobs*>(offered_load(estimate, owners.agents)))
     jobs_ = offered->jobs();
   if (jobs_.empty()) return;
+
   const auto option = [&](const Group& group, std::string_view key) {
     const Value* options = estimate.options(group.name, group.protocol);
     const Value* value = options ? options->find(key) : nullptr;

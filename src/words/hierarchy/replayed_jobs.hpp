@@ -16,9 +16,9 @@ class ReplayedJobs {
   /// Borrows from the estimate.
   ReplayedJobs(const NetworkEstimate& estimate, const Roster& roster, const Group& owners);
 
-  /// Empty unless the owners replay a job log.
+  /// The list is empty unless the owners replay a job log.
   std::span<const RecordedJob> all() const { return jobs_; }
-  /// The recorded job of an owner's request, which is numbered from 1. Null if there is none.
+  /// Returns the recorded job of an owner's request, which is numbered from 1, or null if there is none.
   const RecordedJob* find(AgentId owner, std::uint64_t number) const;
 
   std::uint32_t worker_cores() const { return worker_cores_; }

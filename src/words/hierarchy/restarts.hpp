@@ -1,4 +1,4 @@
-// How many incidents a manager bears unless a scenario says it.
+// The number of incidents that a manager tolerates, unless the scenario sets `restarts`.
 #pragma once
 
 #include <algorithm>
@@ -7,7 +7,8 @@
 
 namespace conclave {
 
-/// Three, or half of its reports if they are more: who loses so many at once is likely to be the one that is cut off.
+/// Returns 3, or half of the subordinates if that is more. A manager that loses so many at once is probably the one
+/// that is cut off.
 constexpr std::uint32_t restarts_borne(std::size_t reports) {
   return static_cast<std::uint32_t>(std::max<std::size_t>(3, reports / 2));
 }

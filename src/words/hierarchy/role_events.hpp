@@ -1,4 +1,4 @@
-// What a worker emits when it changes its role on its own, under the option `switch_roles`.
+// The event of a worker that changes its role on its own, under the option `switch_roles`.
 #pragma once
 
 #include <cstdint>

@@ -17,6 +17,7 @@ bool SchedulingProblem::qualified(std::size_t task, std::size_t worker) const {
 Duration SchedulingProblem::duration(std::size_t task, std::size_t worker) const {
   if (const auto& times = tasks[task].times; !times.empty() && times[worker]) return *times[worker];
   if (const auto& time = tasks[task].call_time) return *time;
+
   const SchedulingWorker& own = workers[worker];
   const std::uint32_t kind = tasks[task].kind;
   const std::uint64_t pace = kind < own.paces.size() ? own.paces[kind] : 1000;

@@ -40,9 +40,10 @@ struct SchedulingTask {
   std::uint32_t cores = 1;
   /// The memory that the task needs, in bytes.
   std::uint64_t memory = 0;
-  /// By worker: its time from the job's table, or nothing if that worker has no column. Empty without a table.
+  /// The task's time on each worker from the job's table, or nothing if that worker has no column. The list is empty
+  /// without a table.
   std::vector<std::optional<Duration>> times{};
-  bool varies = false;  ///< `uncertainty` is no bound on its actual work
+  bool varies = false;  ///< True if `uncertainty` does not bound the task's actual work.
   /// The expected time on any worker, if the task is a sequence of model calls.
   std::optional<Duration> call_time{};
 };
@@ -98,16 +99,17 @@ struct Choices<JobOrder> {
 };
 
 struct JobSchedule {
-  /// By task: ready tasks with a higher priority go first, also across jobs unless the scenario sets a `job_order`.
-  /// If empty, older jobs go first, and the priorities are the upward ranks in nanoseconds.
+  /// The priority of each task. Ready tasks with a higher priority go first, also across jobs unless the scenario sets
+  /// a `job_order`. If the list is empty, older jobs go first, and the priorities are the upward ranks in nanoseconds.
   std::vector<std::uint64_t> priorities{};
-  /// By task: its worker, or kNobody to decide online. If empty, all are decided online. A task is also decided online
-  /// if its worker fails, lacks the role, or turns out much slower or faster than declared.
+  /// The worker of each task, or kNobody to decide online. If the list is empty, all are decided online. A task is also
+  /// decided online if its worker fails, lacks the role, or turns out much slower or faster than declared.
   std::vector<AgentId> workers{};
   /// Use `workers` only if the root predicts an earlier end with them than without, and until another job begins.
   bool only_if_faster = false;
-  /// By task: its planned start, which is not before those of its predecessors. Each worker starts the job's tasks in
-  /// this order, as early as it can. Requires `workers`. If empty, it starts them as they become ready.
+  /// The planned start of each task, which is not before those of its predecessors. Each worker starts the job's tasks
+  /// in this order, as early as it can. Requires `workers`. If the list is empty, a worker starts them as they become
+  /// ready.
   std::vector<Duration> starts{};
   /// The priorities bind only across jobs. Within the job, a worker may then prefer the tasks of its present role.
   bool orders_only_jobs = false;

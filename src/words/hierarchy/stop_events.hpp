@@ -1,4 +1,4 @@
-// What hierarchies emit of jobs that end without a result on purpose, and of the executions that stop early.
+// The events of jobs that end without a result on purpose, and of the executions that stop early.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// What hierarchies emit of jobs that change while they run. Each further attempt, each review and each created task has
-// its own task number, which follows those of the written tasks.
+// The events of jobs that change while they run. Each further attempt, each review and each created task has its own
+// task number, which follows those of the written tasks.
 #pragma once
 
 #include <cstdint>
