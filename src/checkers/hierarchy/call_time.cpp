@@ -46,29 +46,27 @@ Time CallTime::last_activity(std::uint64_t job) const {
 
 void CallTime::on_record(const Event& event) {
   const AgentId self = event.agent;
-  dispatch<JobSubmitted, TaskStarted, ConversationBegan, ConversationEnded, CallSent, CallEnded, CallAdmitted,
-           CallRefused>(*event.record, Overload{
-                                           [&](const JobSubmitted& job) {
-                                             jobs_.try_emplace(job.job, JobTimes{event.time, event.time});
-                                           },
-                                           [&](const TaskStarted& task) { started_[self] = task.job; },
-                                           [&](const ConversationBegan& began) {
-                                             on_began(self, {began.session, began.conversation});
-                                           },
-                                           [&](const ConversationEnded& ended) {
-                                             close(self, {ended.session, ended.conversation});
-                                           },
-                                           [&](const CallSent& call) {
-                                             const ConversationKey conversation{call.id.session, call.conversation};
-                                             if (unconfirmed_.contains({self, conversation}))
-                                               unconfirmed_calls_[{self, call.id}] = conversation;
-                                           },
-                                           [&](const CallEnded& call) {
-                                             unconfirmed_calls_.erase({self, call.id});
-                                           },
-                                           [&](const CallAdmitted& call) { on_call_received(call.caller, call.id); },
-                                           [&](const CallRefused& call) { on_call_received(call.caller, call.id); },
-                                       });
+  dispatch_to(
+      *event.record,
+      [&](const JobSubmitted& job) {
+        jobs_.try_emplace(job.job, JobTimes{event.time, event.time});
+      },
+      [&](const TaskStarted& task) { started_[self] = task.job; },
+      [&](const ConversationBegan& began) {
+        on_began(self, {began.session, began.conversation});
+      },
+      [&](const ConversationEnded& ended) {
+        close(self, {ended.session, ended.conversation});
+      },
+      [&](const CallSent& call) {
+        const ConversationKey conversation{call.id.session, call.conversation};
+        if (unconfirmed_.contains({self, conversation})) unconfirmed_calls_[{self, call.id}] = conversation;
+      },
+      [&](const CallEnded& call) {
+        unconfirmed_calls_.erase({self, call.id});
+      },
+      [&](const CallAdmitted& call) { on_call_received(call.caller, call.id); },
+      [&](const CallRefused& call) { on_call_received(call.caller, call.id); });
 }
 
 /// A worker begins the conversation of a task in the step in which it starts the task.

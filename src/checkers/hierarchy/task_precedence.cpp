@@ -120,7 +120,7 @@ class TaskPrecedence final : public Checker {
       note_manager(joined.manager);
       if (joined.reports > 0) note_manager(event.agent);
     };
-    dispatch<JobSubmitted, JobStarted, MemberJoined>(*event.record, Overload{on_submitted, on_begun, on_joined});
+    dispatch_to(*event.record, on_submitted, on_begun, on_joined);
 
     dispatch<TaskCreated, TaskStarted, TaskFinished, TaskSettled>(*event.record, [&](const auto& record) {
       const auto job = jobs_.find(record.job);
@@ -162,7 +162,8 @@ class TaskPrecedence final : public Checker {
   }
   /// A result also shows a start, so a protocol that emits no TaskStarted is still checked.
   void on_task(const Event& event, const TaskSettled& settled, GraphProgress::Task& task) {
-    (settled.completed ? task.is_completed : task.is_failed) = true;
+    bool& is_settled = settled.completed ? task.is_completed : task.is_failed;
+    is_settled = true;
     const AgentId worker = index(settled.worker) < roster_.size() ? settled.worker : event.agent;
     if (settled.completed) note_start({settled.job, settled.task, worker, event}, task);
   }
@@ -178,7 +179,11 @@ class TaskPrecedence final : public Checker {
       const std::optional<std::uint32_t> missing = jobs_.at(start.job).missing_before(start.task);
       if (!missing || byzantine_manager_since_ <= start.place.time ||
           roster_.byzantine_since(owner_of_job(start.job)) <= start.place.time) {
-        (missing ? cases_.excused : cases_.held)++;
+        if (missing) {
+          cases_.excused++;
+        } else {
+          cases_.held++;
+        }
         continue;
       }
       violation_.note(fmt::format("{} had started task {} of {} at {:.6f} s, before task {} was complete",

@@ -21,12 +21,11 @@ struct Electorate {
   /// Returns nothing if the group's protocol has no option `electors`.
   static std::optional<Electorate> of(const Group& group, const NetworkEstimate& estimate) {
     const Value* options = estimate.options(group.name, group.protocol);
-    const Value* count = options ? options->find("electors") : nullptr;
-    if (!count) return std::nullopt;
+    if (!options || !options->find("electors")) return std::nullopt;
+
     const Value* election = options->find("election");
-    Diagnostics already_checked;
     const std::uint32_t electors =
-        std::min(group.agents.count, ParamType<std::uint32_t>::read(*count, already_checked).value_or(3));
+        std::min(group.agents.count, option_in<std::uint32_t>(options, "electors").value_or(3));
     return Electorate{{group.agents.first, electors}, !election || election->text == "lease" ? electors / 2 + 1 : 1};
   }
 

@@ -37,7 +37,10 @@ bool HierarchyWaste::reads_record(const RecordType& kind) {
 }
 
 void HierarchyWaste::observe(const Event& event) {
-  if (!faults_ && shows_fault(event)) faults_ = true, void_bounds(kAfterFault);
+  if (!faults_ && shows_fault(event)) {
+    faults_ = true;
+    void_bounds(kAfterFault);
+  }
   if (event.kind != EventKind::emitted) return;
   follow_profiles(event);
 
@@ -68,33 +71,28 @@ void HierarchyWaste::observe(const Event& event) {
     if (!job->second.lower && !has_false_profile_ && !has_layer(event.agent, kAuctionedWork))
       job->second.lower = bound.lower;
   };
-  dispatch<TaskStarted, PerformancePredicted, JobFinished, MakespanBounded, MemberAccused, FallbackExecuted,
-           Reorganised>(
-      *event.record,
-      Overload{
-          on_started,
-          on_job_finished,
-          on_bounded,
-          [&](const PerformancePredicted& said) { on_predicted(event, said.job, said.upper > Duration()); },
-          [&](const MemberAccused& said) { accusations_++, false_accusations_ += !roster_.is_attacker(said.accused); },
-          [&](const FallbackExecuted&) { fallbacks_++; },
-          [&](const Reorganised&) { void_bounds("the organisation changed during the job"); },
-      });
+  dispatch_to(
+      *event.record, on_started,
+      [&](const PerformancePredicted& said) { on_predicted(event, said.job, said.upper > Duration()); },
+      on_job_finished, on_bounded,
+      [&](const MemberAccused& said) {
+        accusations_++;
+        false_accusations_ += !roster_.is_attacker(said.accused);
+      },
+      [&](const FallbackExecuted&) { fallbacks_++; },
+      [&](const Reorganised&) { void_bounds("the organisation changed during the job"); });
 }
 
 void HierarchyWaste::follow_profiles(const Event& event) {
   const auto on_registered = [&](AgentId member) { has_false_profile_ |= falsifiers_.contains(member); };
-  dispatch<FaultInjected, AssignmentCertified, RoleAssigned, MemberDeclined>(
+  dispatch_to(
       *event.record,
-      Overload{
-          [&](const FaultInjected& fault) {
-            if (fault.message == "hierarchy_profile" && roster_.is_attacker(event.agent))
-              falsifiers_.insert(event.agent);
-          },
-          [&](const AssignmentCertified& problem) { std::ranges::for_each(problem.agents, on_registered); },
-          [&](const RoleAssigned& role) { on_registered(role.holder); },
-          [&](const MemberDeclined& declined) { on_registered(declined.member); },
-      });
+      [&](const FaultInjected& fault) {
+        if (fault.message == "hierarchy_profile" && roster_.is_attacker(event.agent)) falsifiers_.insert(event.agent);
+      },
+      [&](const AssignmentCertified& problem) { std::ranges::for_each(problem.agents, on_registered); },
+      [&](const RoleAssigned& role) { on_registered(role.holder); },
+      [&](const MemberDeclined& declined) { on_registered(declined.member); });
 }
 
 void HierarchyWaste::on_predicted(const Event& event, std::uint64_t id, bool bounded) {
@@ -104,7 +102,8 @@ void HierarchyWaste::on_predicted(const Event& event, std::uint64_t id, bool bou
   const bool alone = open_.empty();
   if (alone) job->second.jobs_begun = jobs_.size();
   void_bounds(kSharedWorkers);
-  open_.insert(id), bounded_.insert(id);
+  open_.insert(id);
+  bounded_.insert(id);
 
   if (has_layer(event.agent, kAuctionedWork)) void_bounds("contractors do the work");
   if (has_layer(event.agent, kRequestsWork)) void_bounds("messages wait for consensus");

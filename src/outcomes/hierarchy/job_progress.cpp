@@ -197,7 +197,8 @@ void JobProgress::note_job_event(const Event& event) {
     const auto job = jobs_.find(predicted->job);
     if (job == jobs_.end()) return;
     if (!job->second.began && !job->second.finished) open_jobs_most_ = std::max(open_jobs_most_, ++open_jobs_);
-    job->second.began = event.time, job->second.predicted = predicted->makespan;
+    job->second.began = event.time;
+    job->second.predicted = predicted->makespan;
     has_withheld_spares_ |= policies_.withholds_spares();
     job->second.began_after_withholding = has_withheld_spares_;
   } else if (const auto* finished = record.as<JobFinished>()) {
@@ -225,7 +226,10 @@ void JobProgress::note_organisation_event(const Event& event) {
     placed_[event.agent] = false;
   } else if (const auto* joined = record.as<MemberJoined>()) {
     placed_[event.agent] = designed_ = true;
-    if (joined->manager == kNobody) root_ = event.agent, electing_since_.reset();
+    if (joined->manager == kNobody) {
+      root_ = event.agent;
+      electing_since_.reset();
+    }
     if (joined->manager == kNobody && roster_.is_attacker(root_)) byzantine_root_ = root_;
   } else if (const auto* suspected = record.as<Suspected>()) {
     suspicions_++;
@@ -248,9 +252,7 @@ std::uint64_t JobProgress::job_size(const Group& group) const {
   const Value* job = options ? options->find("job") : nullptr;
   if (!job || !job->is_map()) return 0;
   if (const Value* graph = job->find("graph"); graph && !graph->items.empty()) return graph->items.size();
-  Diagnostics already_checked;
-  const Value* tasks = job->find("tasks");
-  return tasks ? ParamType<std::uint32_t>::read(*tasks, already_checked).value_or(0) : 0;
+  return option_in<std::uint32_t>(job, "tasks").value_or(0);
 }
 
 void JobProgress::list_tasks(Time end, const WorkAccount::Visit& visit) const {
@@ -352,7 +354,8 @@ void JobProgress::explain_unplaceable(RunCauses& causes) const {
 void JobProgress::explain_open_jobs(const RunEnd& end, RunCauses& causes) const {
   std::uint64_t owner_down = 0, unreported = 0, waiting = 0, running = 0, overdue = 0, started = 0, queued = 0;
   work_->each_unsubmitted(end.at, [&](const WorkUnit& unit) {
-    (lost_by_owner(unit, timeline(), end.at) ? owner_down : queued) += unit.count;
+    std::uint64_t& count = lost_by_owner(unit, timeline(), end.at) ? owner_down : queued;
+    count += unit.count;
   });
   for (const auto& [id, job] : jobs_) {
     if (job.accepted) continue;

@@ -48,7 +48,11 @@ void PolicyEffects::follow_losses(const Event& event) {
   const Record& record = *event.record;
   if (const auto* suspected = record.as<Suspected>()) {
     const bool was_down = faults_.was_down(suspected->suspect, {event.time - suspected->silence, event.time});
-    was_down ? void(live_suspects_.erase(suspected->suspect)) : void(live_suspects_.insert(suspected->suspect));
+    if (was_down) {
+      live_suspects_.erase(suspected->suspect);
+    } else {
+      live_suspects_.insert(suspected->suspect);
+    }
   } else if (const auto* lost = record.as<TaskLostWorker>()) {
     LostWorkers& own = losses_[{lost->job, lost->task}];
     own.all++;
