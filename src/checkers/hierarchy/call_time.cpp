@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "core/dispatch_to.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {

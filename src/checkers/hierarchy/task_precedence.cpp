@@ -20,6 +20,7 @@
 #include "core/assert.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/dispatch_to.hpp"
 #include "core/text/wording.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/job_graph.hpp"

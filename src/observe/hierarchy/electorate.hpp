@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/estimate.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/params.hpp"
 #include "core/roster.hpp"
 #include "observe/fault_timeline.hpp"

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/dispatch_to.hpp"
 #include "core/faults/fault_events.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"

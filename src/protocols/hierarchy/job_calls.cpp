@@ -184,8 +184,7 @@ void report_unused_caller(const MemberOptions& options, const Deployment& deploy
   for (const Group& group : deployment.roster.groups()) {
     const Value* owner = deployment.estimate.options(group.name, ProtocolCatalog::built_in_name("job_owner"));
     if (!owner || owner->find("members")->text != deployment.group.name) continue;
-    Diagnostics none;  // the owner has read it already
-    const std::optional<JobSection> job = ParamType<JobSection>::read(*owner->find("job"), none);
+    const std::optional<JobSection> job = option_in<JobSection>(owner, "job");
     if (!job || calls_models(*job)) return;
   }
   derivation.no_effect("caller", "has no effect, because no job has a task with `calls`");

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
 #include "core/roster.hpp"
 #include "protocols/hierarchy/job_replay.hpp"
