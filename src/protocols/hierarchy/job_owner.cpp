@@ -7,6 +7,9 @@
 //
 // Every request of the workload is one job. The result of a job with model calls consists of the answers to all its
 // tasks. The owner cannot tell whether they are right.
+//
+// The owner watches the deadline, because roots can be replaced during a job. A root refuses a job with the message
+// that reports a result, so a refusal reaches the electors as a result does, and that of a deposed root is ignored.
 
 #include <fmt/format.h>
 
@@ -332,9 +335,9 @@ class JobOwner final : public Protocol {
   std::map<std::uint64_t, HierarchyJobPtr> open_;
   std::map<std::uint64_t, PlannedStop> stops_;  ///< of open jobs
   std::set<std::uint64_t> cancelling_;          ///< stopped jobs that no root has confirmed
-  std::uint64_t latest_ = 0;  ///< the last job that it has submitted
+  std::uint64_t latest_ = 0;                    ///< the last job that it has submitted
   Epoch known_;
-  BudgetKeeper budgets_;           ///< of its jobs, if their calls go to several providers
+  BudgetKeeper budgets_;          ///< of its jobs, if their calls go to several providers
   Time refusing_since_ = kNever;  ///< earlier terms, without a message from the root of the known one
 };
 

@@ -6,6 +6,16 @@
 //
 // The end of an attempt with model calls is not known in advance. The script then has every attempt and review that the
 // task may need, and the ledger skips those that the results make unnecessary.
+//
+// Workers could instead decide an attempt's end and report new tasks in their results. But a task may be executed
+// twice, so two executions could disagree, and the roots would need consensus on the numbers of tasks. If the root
+// numbered attempts as they arise, a new root could not match earlier results to tasks. The price of a script is that,
+// without calls, the end of an attempt cannot depend on its worker or on the time. A script costs no bytes in an offer,
+// because it stands for what executions bring about.
+//
+// Two executions with calls can disagree, but any choice of results is a valid path through the script. The report
+// lists the skipped tasks, so the owner can still verify the sum. Nobody learns what a lost execution has cost, so the
+// root cannot keep a job's budget or divide it among the orders. Every call names the job's account and limit instead.
 #pragma once
 
 #include <cstdint>

@@ -3,6 +3,12 @@
 // The work that is queued ahead is only a part of it. While a job waits for predecessors, tasks of later jobs fill the
 // workers' windows, and each of its stages then queues behind them. So the root simulates its own dispatching, with the
 // open jobs and with those that it expects to arrive meanwhile. It expects the recent jobs again, at their recent rate.
+//
+// It simulates twice, with the job alone and with the others, and adds the difference to the forecast for the job
+// alone, which models the levels and the data. The last jobs of a stream are predicted to meet successors that never
+// come. A factor learned from past errors would be right only for the median job, and would carry the delays of a fault
+// into later predictions. Letting older jobs overtake at the workers would not help, because a running task would still
+// block.
 #pragma once
 
 #include <cstdint>

@@ -12,6 +12,10 @@
 // whoever hears of both obeys the later one, but until then each has its own. A lease does not allow that.
 //
 // The terms of an elector are those whose number modulo the electors is its rank, so no two ever have the same one.
+//
+// After granting a term, an elector supports no rival for (L + `answer_within`) (1 + rho), unless it hears from the
+// winner. A candidate may renew its grants, so one that reaches only a minority can bind those electors until the
+// partition ends. An elector that restarts without its state derives its next term from the clock.
 #pragma once
 
 #include <algorithm>

@@ -1,5 +1,8 @@
 // An elector may have missed the end of a job, and an offer may arrive after it. So an elected root begins an owner's
 // jobs only after that owner has told it which are open (owner_messages.hpp). The first root needs no such check.
+//
+// The query also fences off earlier roots, so the answer stays true. The previous root could instead retransmit the end
+// of each job to the electors, but it may crash first. The price is that the jobs of an owner that is down wait for it.
 #pragma once
 
 #include <cstdint>

@@ -6,6 +6,11 @@
 //
 // Within a job, a static schedule gives a task its worker. If it has start times, the task also *follows* the one that
 // starts before it on that worker, and is held back until that one has gone to the team.
+//
+// All jobs share one schedule, because jobs that are planned alone overload the same worker. An order carries its turn
+// and the task that it follows, so managers need no copy of the plan. Workers do not wait for planned start times,
+// because estimates are inexact and clocks differ. Once a worker holds a task, a task of an older job cannot overtake
+// it.
 #pragma once
 
 #include <cstdint>

@@ -12,6 +12,11 @@
 // data. A branch whose load differs from what it was given says so (load.hpp).
 //
 // Moves would hide the faults of a bad scheduler, so a static schedule pins its tasks, and `rebalance: false` pins all.
+//
+// Assigning tasks only to free workers would avoid moves, but cost a round trip through all levels for each task.
+// Speculative copies also reach idle workers, but can execute a task twice. Counts of idle and waiting tasks in the
+// heartbeats would be exact for workers with several roles, but would enlarge every heartbeat. So a worker can be idle
+// for a few heartbeats before a task reaches it, and without heartbeats only teams move tasks.
 
 #include <algorithm>
 #include <chrono>

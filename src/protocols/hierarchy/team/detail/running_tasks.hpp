@@ -3,6 +3,9 @@
 // A worker normally starts its tasks in the order of their arrival, as long as it has cores for the next. Priorities,
 // memory, roles and missing inputs can change that order. For as long as they do, the worker lists its running tasks in
 // its heartbeats, and sends a heartbeat at each change.
+//
+// A task that is sent to an idle worker within one heartbeat of its crash can be blamed although it never started. A
+// lost or reordered message can also misplace the blame.
 #pragma once
 
 #include <cstdint>
