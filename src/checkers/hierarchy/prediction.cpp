@@ -208,7 +208,8 @@ const bool registered = CheckerCatalog::add<Prediction>(
     {.name = "prediction",
      .family = "hierarchy",
      .summary = "a job's makespan is predicted before it starts",
-     .about = "A case is a job that has ended.",
+     .about = "A case is a job that has ended. One that `on_failure` has stopped is no evidence. The default bound "
+              "allows for all work of a dynamic job, and for other jobs.",
      .traits = {.checker = {.property = PropertyKind::liveness, .searched = false}, .idle_when_silent = true}});
 
 }  // namespace

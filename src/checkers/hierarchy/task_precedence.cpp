@@ -30,7 +30,7 @@
 namespace conclave {
 namespace {
 
-/// What the events have shown about the tasks of one job.
+/// The state of one job's tasks, as the events have shown it.
 class GraphProgress {
  public:
   struct Task {
@@ -207,7 +207,8 @@ const bool registered = CheckerCatalog::add<TaskPrecedence>(
      .family = "hierarchy",
      .summary = "no task starts before its predecessors are complete",
      .about = "A case is the first start of a task that has a predecessor or a creator, by an honest worker. The "
-              "graph comes from `job_owner`.",
+              "graph comes from `job_owner`. Completions come from `task_finished` or `task_settled`. Early starts are "
+              "excused once a Byzantine member has managed others.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
