@@ -448,7 +448,7 @@ class TreeSimulation {
   Workforce workers_;
   /// The results that travel directly, by the task that has made them and the worker that needs them.
   std::map<std::pair<std::uint32_t, std::uint32_t>, Copy> direct_copies_;
-  /// Those of them that the root has requested from their makers.
+  /// The direct results that the root has requested from their makers.
   std::set<std::pair<std::uint32_t, std::uint32_t>> fetched_;
   std::size_t settled_ = 0;
   Duration makespan_{};

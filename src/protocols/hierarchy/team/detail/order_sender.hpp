@@ -39,7 +39,7 @@ class OrderSender {
     AgentId agent = kNobody;
     /// The bandwidth of its link in bits per second, or 0 if that is unknown.
     std::uint64_t link = 0;
-    /// Its assignments, which are borrowed. Null if the agent is no subordinate any more.
+    /// The assignments are borrowed. The pointer is null if the agent is no subordinate any more.
     BranchAssignments* assignments = nullptr;
   };
 
@@ -110,7 +110,7 @@ class OrderSender {
   struct OrderTransfer {
     AgentId to;
     OrderPtr order;
-    /// Its share of the manager's link, in bits per second.
+    /// The transfer's share of the manager's link, in bits per second.
     std::uint64_t link_share = 0;
   };
   /// The subordinates that have one result, or will have it.
