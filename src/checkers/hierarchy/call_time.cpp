@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "core/dispatch_to.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
@@ -16,6 +17,7 @@ bool CallTime::reads_record(const RecordType& kind) {
 void CallTime::observe(const Event& event) {
   total_ = total(event.time);
   last_ = event.time;
+
   const bool loses_state = loses_state_in(event, roster_, StateOwner::protocol);
   if (loses_state || event.kind == EventKind::stopped || fault_effect(event) == FaultEffect::paused) {
     if (const auto known = open_.find(event.agent); known != open_.end()) {
@@ -23,6 +25,7 @@ void CallTime::observe(const Event& event) {
       if (loses_state) open_.erase(known);
     }
   }
+
   if (event.kind == EventKind::emitted) on_record(event);
 }
 
@@ -44,29 +47,27 @@ Time CallTime::last_activity(std::uint64_t job) const {
 
 void CallTime::on_record(const Event& event) {
   const AgentId self = event.agent;
-  dispatch<JobSubmitted, TaskStarted, ConversationBegan, ConversationEnded, CallSent, CallEnded, CallAdmitted,
-           CallRefused>(*event.record, Overload{
-                                           [&](const JobSubmitted& job) {
-                                             jobs_.try_emplace(job.job, JobTimes{event.time, event.time});
-                                           },
-                                           [&](const TaskStarted& task) { started_[self] = task.job; },
-                                           [&](const ConversationBegan& began) {
-                                             on_began(self, {began.session, began.conversation});
-                                           },
-                                           [&](const ConversationEnded& ended) {
-                                             close(self, {ended.session, ended.conversation});
-                                           },
-                                           [&](const CallSent& call) {
-                                             const ConversationKey conversation{call.id.session, call.conversation};
-                                             if (unconfirmed_.contains({self, conversation}))
-                                               unconfirmed_calls_[{self, call.id}] = conversation;
-                                           },
-                                           [&](const CallEnded& call) {
-                                             unconfirmed_calls_.erase({self, call.id});
-                                           },
-                                           [&](const CallAdmitted& call) { on_call_received(call.caller, call.id); },
-                                           [&](const CallRefused& call) { on_call_received(call.caller, call.id); },
-                                       });
+  dispatch_to(
+      *event.record,
+      [&](const JobSubmitted& job) {
+        jobs_.try_emplace(job.job, JobTimes{event.time, event.time});
+      },
+      [&](const TaskStarted& task) { started_[self] = task.job; },
+      [&](const ConversationBegan& began) {
+        on_began(self, {began.session, began.conversation});
+      },
+      [&](const ConversationEnded& ended) {
+        close(self, {ended.session, ended.conversation});
+      },
+      [&](const CallSent& call) {
+        const ConversationKey conversation{call.id.session, call.conversation};
+        if (unconfirmed_.contains({self, conversation})) unconfirmed_calls_[{self, call.id}] = conversation;
+      },
+      [&](const CallEnded& call) {
+        unconfirmed_calls_.erase({self, call.id});
+      },
+      [&](const CallAdmitted& call) { on_call_received(call.caller, call.id); },
+      [&](const CallRefused& call) { on_call_received(call.caller, call.id); });
 }
 
 /// A worker begins the conversation of a task in the step in which it starts the task.
@@ -95,6 +96,7 @@ void CallTime::close(AgentId member, ConversationKey conversation) {
   if (own == open_.end()) return;
   const auto ended = own->second.jobs.extract(conversation);
   if (!ended) return;
+
   JobTimes& job = jobs_.at(ended.mapped());
   job.last_activity = last_;
   mark(job.submitted);

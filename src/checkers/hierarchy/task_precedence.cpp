@@ -20,6 +20,7 @@
 #include "core/assert.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/dispatch_to.hpp"
 #include "core/text/wording.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/job_graph.hpp"
@@ -29,7 +30,7 @@
 namespace conclave {
 namespace {
 
-/// What the events have shown about the tasks of one job.
+/// The state of one job's tasks, as the events have shown it.
 class GraphProgress {
  public:
   struct Task {
@@ -51,14 +52,14 @@ class GraphProgress {
       }
   }
 
-  /// Null if the job has no such task.
+  /// Returns null if the job has no such task.
   Task* find(std::uint32_t task) { return task < tasks_.size() ? &tasks_[task] : nullptr; }
   void note_root() { roots_++; }
   bool has_dependency(std::uint32_t task) const {
     return graph_->tasks[task].creator || !graph_->tasks[task].after.empty();
   }
 
-  /// A task that is not complete, although this one must wait for it.
+  /// Returns a task that is not complete, although this one must wait for it.
   std::optional<std::uint32_t> missing_before(std::uint32_t task) {
     std::optional<std::uint32_t> creator = graph_->tasks[task].creator;
     while (creator && !is_needed(*creator)) creator = graph_->tasks[*creator].creator;
@@ -77,7 +78,7 @@ class GraphProgress {
     return tasks_[task].is_completed || (tasks_[task].is_finished && !tasks_[task].is_failed);
   }
 
-  /// An incomplete task among this one and its descendants.
+  /// Returns an incomplete task among this one and its descendants.
   std::optional<std::uint32_t> missing_within(std::uint32_t first) {
     if (tasks_[first].is_closed) return std::nullopt;
     for (std::vector<std::uint32_t> open{first}; !open.empty();) {
@@ -107,6 +108,7 @@ class TaskPrecedence final : public Checker {
 
   void observe(const Event& event) override {
     if (!starts_.empty() && event.time > starts_.front().place.time) judge_starts();
+
     const bool is_honest = roster_.truthful(event.agent);
     const auto on_submitted = [&](const JobSubmitted& job) {
       if (is_honest && job.graph) jobs_.try_emplace(job.job, job.graph);
@@ -119,7 +121,8 @@ class TaskPrecedence final : public Checker {
       note_manager(joined.manager);
       if (joined.reports > 0) note_manager(event.agent);
     };
-    dispatch<JobSubmitted, JobStarted, MemberJoined>(*event.record, Overload{on_submitted, on_begun, on_joined});
+    dispatch_to(*event.record, on_submitted, on_begun, on_joined);
+
     dispatch<TaskCreated, TaskStarted, TaskFinished, TaskSettled>(*event.record, [&](const auto& record) {
       const auto job = jobs_.find(record.job);
       if (GraphProgress::Task* task = job == jobs_.end() ? nullptr : job->second.find(record.task))
@@ -160,7 +163,8 @@ class TaskPrecedence final : public Checker {
   }
   /// A result also shows a start, so a protocol that emits no TaskStarted is still checked.
   void on_task(const Event& event, const TaskSettled& settled, GraphProgress::Task& task) {
-    (settled.completed ? task.is_completed : task.is_failed) = true;
+    bool& is_settled = settled.completed ? task.is_completed : task.is_failed;
+    is_settled = true;
     const AgentId worker = index(settled.worker) < roster_.size() ? settled.worker : event.agent;
     if (settled.completed) note_start({settled.job, settled.task, worker, event}, task);
   }
@@ -176,7 +180,11 @@ class TaskPrecedence final : public Checker {
       const std::optional<std::uint32_t> missing = jobs_.at(start.job).missing_before(start.task);
       if (!missing || byzantine_manager_since_ <= start.place.time ||
           roster_.byzantine_since(owner_of_job(start.job)) <= start.place.time) {
-        (missing ? cases_.excused : cases_.held)++;
+        if (missing) {
+          cases_.excused++;
+        } else {
+          cases_.held++;
+        }
         continue;
       }
       violation_.note(fmt::format("{} had started task {} of {} at {:.6f} s, before task {} was complete",
@@ -199,7 +207,8 @@ const bool registered = CheckerCatalog::add<TaskPrecedence>(
      .family = "hierarchy",
      .summary = "no task starts before its predecessors are complete",
      .about = "A case is the first start of a task that has a predecessor or a creator, by an honest worker. The "
-              "graph comes from `job_owner`.",
+              "graph comes from `job_owner`. Completions come from `task_finished` or `task_settled`. Early starts are "
+              "excused once a Byzantine member has managed others.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -6,6 +6,16 @@
 //
 // The end of an attempt with model calls is not known in advance. The script then has every attempt and review that the
 // task may need, and the ledger skips those that the results make unnecessary.
+//
+// Workers could instead decide an attempt's end and report new tasks in their results. But a task may be executed
+// twice, so two executions could disagree, and the roots would need consensus on the numbers of tasks. If the root
+// numbered attempts as they arise, a new root could not match earlier results to tasks. The price of a script is that,
+// without calls, the end of an attempt cannot depend on its worker or on the time. A script costs no bytes in an offer,
+// because it stands for what executions bring about.
+//
+// Two executions with calls can disagree, but any choice of results is a valid path through the script. The report
+// lists the skipped tasks, so the owner can still verify the sum. Nobody learns what a lost execution has cost, so the
+// root cannot keep a job's budget or divide it among the orders. Every call names the job's account and limit instead.
 #pragma once
 
 #include <cstdint>
@@ -40,13 +50,13 @@ HierarchyJob script_job(std::uint64_t id, const JobSection& section, const Strea
 /// True if any task of the script calls a model.
 bool has_calls(const HierarchyJob& job);
 
-/// Null if no task of the script depends on another.
+/// Returns null if no task of the script depends on another.
 std::shared_ptr<const JobGraph> graph_of_job(const HierarchyJob& job);
 
 /// True if the job has tasks with calls, and the reviewer's model judges each of them.
 bool models_review_all(const HierarchyJob& job);
 
-/// What the report of a job amounts to. A task counts once, however many attempts it has had.
+/// The totals that the report of a job should have. A task counts once, however many attempts it has had.
 struct JobTally {
   std::uint64_t tasks = 0;
   /// The sum of the true results of all attempts that have been executed and have not failed.

@@ -1,6 +1,7 @@
 // Large results that go from worker to worker (data_messages.hpp). A worker asks for the inputs of a task as soon as it
 // has the order, and again with the other periodic retransmissions. Meanwhile it computes its other tasks.
 
+#include "core/dispatch_to.hpp"
 #include "protocols/hierarchy/member/detail/task_flow.hpp"
 
 namespace conclave {
@@ -18,15 +19,13 @@ void TaskFlow::request_missing_inputs(Outbox& out) const {
   for (const OrderPtr& order : labour_.queued()) request_inputs(*order, out);
 }
 
-/// False if the message is of another kind.
+/// Returns false if the message is of another kind.
 bool TaskFlow::on_data_message(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   if (options_.data != DataPath::direct || !view.peers.contains(from)) return false;
-  return dispatch<HierarchyFetch, HierarchyData>(
-      *message.body, Overload{
-                         [&](const HierarchyFetch& fetch) { on_fetch(view, from, fetch, out); },
-                         [&](const HierarchyData& data) { labour_.receive(view, data.name, out); },
-                     });
+  return dispatch_to(
+      *message.body, [&](const HierarchyFetch& fetch) { on_fetch(view, from, fetch, out); },
+      [&](const HierarchyData& data) { labour_.receive(view, data.name, out); });
 }
 
 void TaskFlow::on_fetch(const View& view, AgentId from, const HierarchyFetch& fetch, Outbox& out) {
@@ -36,6 +35,7 @@ void TaskFlow::on_fetch(const View& view, AgentId from, const HierarchyFetch& fe
     lost.name = fetch.name;
     return out.send(from, share(std::move(lost)));
   }
+
   if (outgoing_.has_input(fetch.to, fetch.name)) return;
   HierarchyData data;
   data.name = fetch.name;

@@ -1,5 +1,8 @@
 // An elector may have missed the end of a job, and an offer may arrive after it. So an elected root begins an owner's
 // jobs only after that owner has told it which are open (owner_messages.hpp). The first root needs no such check.
+//
+// The query also fences off earlier roots, so the answer stays true. The previous root could instead retransmit the end
+// of each job to the electors, but it may crash first. The price is that the jobs of an owner that is down wait for it.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +21,7 @@ class OwnerCheck {
  public:
   /// The member has been elected. `patience` is the time before the first repetition of a query.
   void begin(Duration patience);
-  /// True if the owner's jobs may begin. Only those for which owns_jobs() holds are asked.
+  /// True if the owner's jobs may begin. Only an agent for which owns_jobs() holds is asked.
   bool passed(const Roster& roster, AgentId owner) const;
   /// True if the job's owner has said that it has ended.
   bool ended(std::uint64_t job) const;
@@ -27,7 +30,7 @@ class OwnerCheck {
   void ask(const View& view, Epoch epoch, AgentId owner, std::uint64_t latest, Outbox& out);
   /// The owner is alive, so the interval starts anew.
   void note_offer(AgentId owner);
-  /// False if the owner has not been asked, or has answered already.
+  /// Returns false if the owner has not been asked, or has answered already.
   bool note_answer(AgentId owner, const HierarchyOpenJobs& answer);
 
  private:

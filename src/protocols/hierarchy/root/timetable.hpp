@@ -6,6 +6,11 @@
 //
 // Within a job, a static schedule gives a task its worker. If it has start times, the task also *follows* the one that
 // starts before it on that worker, and is held back until that one has gone to the team.
+//
+// All jobs share one schedule, because jobs that are planned alone overload the same worker. An order carries its turn
+// and the task that it follows, so managers need no copy of the plan. Workers do not wait for planned start times,
+// because estimates are inexact and clocks differ. Once a worker holds a task, a task of an older job cannot overtake
+// it.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +24,8 @@
 
 namespace conclave {
 
-/// By task: the task of the same priority that starts before it on its worker, or kNoTask. Empty without start times.
+/// Returns for each task the task of the same priority that starts before it on its worker, or kNoTask. The list is
+/// empty without start times.
 std::vector<std::uint32_t> worker_order(const JobSchedule& schedule, const std::vector<JobTask>& tasks);
 
 /// Raises the priority of each task above that of the task that follows it, so that managers keep the workers' order.
@@ -41,16 +47,19 @@ class Timetable {
   /// The tasks of all jobs are assigned online from now on. take_ready() returns those that were held back.
   void drop_schedules();
   void forget(std::uint64_t job);
-  void clear() { jobs_.clear(), classes_.clear(); }
+  void clear() {
+    jobs_.clear();
+    classes_.clear();
+  }
 
   // These require that the job has been added.
   std::uint64_t turn(TaskName name) const;
   /// Makes the priorities of the job's scheduler binding among its own tasks too.
   void bind_task_order(std::uint64_t job) { jobs_.at(job).stated_order = StatedOrder::of_tasks; }
   StatedOrder stated_order(std::uint64_t job) const { return jobs_.at(job).stated_order; }
-  /// kNobody if the task is assigned online.
+  /// Returns kNobody if the task is assigned online.
   AgentId worker(TaskName name) const;
-  /// True if its static schedule ends when another job begins.
+  /// True if the job's static schedule ends when another job begins.
   bool is_optional(std::uint64_t job) const { return jobs_.at(job).optional; }
   std::uint32_t follows(TaskName name) const;
   void note_settled(TaskName name);

@@ -29,7 +29,12 @@ std::optional<Workforce::Slot> Workforce::Heaps::first(const Kind& kind) const {
 
 void Workforce::Heaps::insert(const Kind& kind, Slot slot) {
   const auto [known, fresh] = kinds_.try_emplace(kind, unused_.empty() ? heaps_.size() : unused_.back());
-  if (fresh) unused_.empty() ? void(heaps_.emplace_back()) : unused_.pop_back();
+  if (fresh && unused_.empty()) {
+    heaps_.emplace_back();
+  } else if (fresh) {
+    unused_.pop_back();
+  }
+
   Heap& heap = heaps_[known->second];
   heap.push_back(slot);
   settle({known->second, static_cast<std::uint32_t>(heap.size() - 1)}, slot);
@@ -53,12 +58,14 @@ void Workforce::Heaps::settle(Place hole, Slot slot) {
     heap[hole.at] = heap[at];
     places_[heap[at].position].at = std::exchange(hole.at, at);
   };
+
   while (hole.at > 0 && slot < heap[(hole.at - 1) / 2]) fill_from((hole.at - 1) / 2);
   for (std::uint32_t child = 2 * hole.at + 1; child < heap.size(); child = 2 * child + 1) {
     if (child + 1 < heap.size()) child += heap[child + 1] < heap[child];
     if (slot < heap[child]) break;
     fill_from(child);
   }
+
   heap[hole.at] = slot;
   if (slot.position >= places_.size()) places_.resize(slot.position + 1);
   places_[slot.position] = hole;
@@ -109,7 +116,8 @@ void Workforce::take(std::uint32_t position) {
   groups_.erase(kind, position);
   if (!was_first) return;
   const std::optional<Slot> next = groups_.first(kind);
-  next ? alike_.replace(position, *next) : alike_.erase(with_mark(kind, mark_of(kind.branch)), position);
+  if (next) return alike_.replace(position, *next);
+  alike_.erase(with_mark(kind, mark_of(kind.branch)), position);
 }
 
 void Workforce::move_free(std::uint32_t position, Time free) {

@@ -1,9 +1,9 @@
 // Sends a manager's orders with their input data. It owns the orders that have not left, the transfers that are under
 // way with their shares of the manager's link, and the record of which subordinate has which result.
 //
-// A subordinate that has computed or received a result is not sent it again. Large
-// data leave one after the other, as far as one subordinate's link fills the manager's: if they shared it, all would be
-// late. An order also waits for an input that travels with another order, and for the order that it follows.
+// A subordinate that has computed or received a result is not sent it again. Large data leave one after the other, as
+// far as one subordinate's link fills the manager's: if they shared it, all would be late. An order also waits for an
+// input that travels with another order, and for the order that it follows.
 //
 // The assignments belong to Team. The sender changes their `order`, `since`, `unsent`, `finished` and `transfer`.
 #pragma once
@@ -39,7 +39,7 @@ class OrderSender {
     AgentId agent = kNobody;
     /// The bandwidth of its link in bits per second, or 0 if that is unknown.
     std::uint64_t link = 0;
-    /// Its assignments, which are borrowed. Null if the agent is no subordinate any more.
+    /// The assignments are borrowed. The pointer is null if the agent is no subordinate any more.
     BranchAssignments* assignments = nullptr;
   };
 
@@ -110,7 +110,7 @@ class OrderSender {
   struct OrderTransfer {
     AgentId to;
     OrderPtr order;
-    /// Its share of the manager's link, in bits per second.
+    /// The transfer's share of the manager's link, in bits per second.
     std::uint64_t link_share = 0;
   };
   /// The subordinates that have one result, or will have it.
