@@ -130,7 +130,9 @@ const bool registered = CheckerCatalog::add<AuctionEpsilon>(
      .family = "auction",
      .summary = "at the final prices no bidder could gain more than epsilon with another task",
      .about = "A case is an honest bidder at the final prices of an auction. It leaves out the rejected offers, and "
-              "the other tasks of a bidder that misses a criterion other than quality and performance.",
+              "the other tasks of a bidder that misses a criterion other than quality and performance. "
+              "An agent is excused if it was down, delayed by `slow` or working off waiting inputs while a mechanism "
+              "with rounds took bids.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -172,7 +172,9 @@ const bool registered = CheckerCatalog::add<AuctionOptimum>(
      .family = "auction",
      .summary = "assignments of several tasks are as near to the best as their mechanism claims; VCG payments",
      .about = "A case is an assignment by `vcg` or `bertsekas` of up to 12 tasks. In `bertsekas`, it leaves out the "
-              "same offers as `auction_epsilon`.",
+              "same offers as `auction_epsilon`. "
+              "An agent is excused if it was down, delayed by `slow` or working off waiting inputs while a mechanism "
+              "with rounds took bids.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -216,7 +216,9 @@ const bool registered = CheckerCatalog::add<CbbaBundles>(
               "workload or `reallocate`, the bounds on rounds and worth do not apply. It then fails if two agents win "
               "the same attempt at a task. Without `quorum`, that is allowed if the first winner was down in between, "
               "because its claim may have reached nobody. It also fails if an idle agent wants a free task for longer "
-              "than 3 times `silence` plus 16 quiet periods after the last fault.",
+              "than 3 times `silence` plus 16 quiet periods after the last fault. "
+              "The bounds do not apply to an agent that was down during the bidding. The deadline starts again if a "
+              "fault interrupts continuous allocation.",
      .traits = {.checker = {.property = PropertyKind::safety},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::group}}});

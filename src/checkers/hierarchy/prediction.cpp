@@ -209,7 +209,8 @@ const bool registered = CheckerCatalog::add<Prediction>(
      .family = "hierarchy",
      .summary = "a job's makespan is predicted before it starts",
      .about = "A case is a job that has ended. One that `on_failure` has stopped is no evidence. The default bound "
-              "allows for all work of a dynamic job, and for other jobs.",
+              "allows for all work of a dynamic job, and for other jobs. "
+              "The time in which the root that made the prediction was down does not count.",
      .traits = {.checker = {.property = PropertyKind::liveness, .searched = false}, .idle_when_silent = true}});
 
 }  // namespace
