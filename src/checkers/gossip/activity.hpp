@@ -88,7 +88,7 @@ class GossipActivity {
   }
 
   std::map<GossipId, Message> messages_;
-  std::vector<std::vector<SentEnvelope>> envelopes_;  ///< by sender, in ascending order
+  std::vector<std::vector<SentEnvelope>> envelopes_;  ///< Each sender's envelopes, in ascending order.
   std::vector<Time> acquired_;                        ///< the latest time at which each agent acquired a message
   bool has_control_ = false;
   bool sends_later_ = false;

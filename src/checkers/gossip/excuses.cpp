@@ -72,7 +72,7 @@ class FaultHorizon {
   }
 
   const CutTimeline& cuts_;
-  std::vector<Time> earliest_;  ///< by agent
+  std::vector<Time> earliest_;  ///< The index is the agent's number.
   std::priority_queue<Arrival, std::vector<Arrival>, std::greater<>> pending_;
 };
 

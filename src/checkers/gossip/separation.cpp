@@ -54,7 +54,7 @@ class UnfoundAgents {
   const LinkCuts* cuts_;
   Time instant_;
   std::vector<AgentId> anywhere_;  ///< the agents to which no range applies
-  std::vector<AgentId> located_;   ///< by their numbers in the grid
+  std::vector<AgentId> located_;   ///< The index is the agent's number in the grid.
   std::optional<PlaneGrid> grid_;
 };
 
@@ -134,7 +134,7 @@ class PathSearch {
   const Overlay* overlay_;
   const GossipFaults* faults_;
   bool through_byzantine_;
-  std::vector<bool> found_;  ///< by agent
+  std::vector<bool> found_;  ///< The index is the agent's number.
   // Without an overlay, all agents are neighbours. One agent of each side is enough, which avoids quadratic time.
   std::optional<UnfoundAgents> remaining_;
   std::set<std::uint32_t> searched_sides_;

@@ -27,7 +27,7 @@ struct HistoryOperation {
   Time begun;
   Time ended = kNever;  ///< kNever if it is unknown whether the operation took effect
   bool final = false;
-  std::vector<EventPlace> events{};  ///< its beginning and its end, as far as there is one
+  std::vector<EventPlace> events{};  ///< The events that began and ended the operation, as far as they exist.
   AgentId client{};
   bool excused = false;  ///< it did not succeed, and its node or client was down or Byzantine
 
@@ -94,7 +94,7 @@ class HistoryChecker : public Checker {
 
   std::optional<OperationFaults> faults_;
   std::vector<HistoryOperation> operations_;
-  std::map<std::pair<AgentId, std::uint64_t>, std::size_t> open_;  ///< by client and process
+  std::map<std::pair<AgentId, std::uint64_t>, std::size_t> open_;  ///< The key is the client and its process.
   /// An operation follows those that its client has ended, also within one instant.
   std::map<AgentId, Time> next_begin_;
 };

@@ -16,8 +16,8 @@ class Logs final : public HistoryChecker {
 
  protected:
   struct Log {
-    std::map<std::int64_t, std::string> messages{};  ///< by offset
-    std::map<std::string, std::int64_t> offsets{};   ///< by message
+    std::map<std::int64_t, std::string> messages{};  ///< The key is the message's offset.
+    std::map<std::string, std::int64_t> offsets{};   ///< The key is the message.
     std::map<std::string, const HistoryOperation*> sends{};
     std::map<std::string, const HistoryOperation*> reads{};  ///< the first read of each message
     std::int64_t furthest = -1;                              ///< the highest offset that was read

@@ -44,7 +44,7 @@ struct TransactionKey {
     bool last = true;  ///< whether it is that transaction's last write of the key
     std::size_t step = 0;
   };
-  std::map<std::string, Write> writes{};  ///< by value
+  std::map<std::string, Write> writes{};  ///< The key is the written value.
   std::vector<std::string> order{};       ///< for a list, the longest value that was read
   std::uint32_t order_read_by = kNobodyWrote;
 };

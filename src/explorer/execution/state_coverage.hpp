@@ -82,7 +82,7 @@ class StateCoverage final : public Observer {
     std::uint64_t previous = 0;  ///< the kind of the last different step
     std::uint64_t view = 0;      ///< the highest view in the agent's sent messages
     std::vector<std::uint64_t> notable;
-    std::vector<Sent> sent;  ///< by the number of the message, because a delivery has no body
+    std::vector<Sent> sent;  ///< The index is the message's number, because a delivery has no body.
   };
   struct EventContent {
     std::uint64_t hash;
@@ -118,8 +118,9 @@ class StateCoverage final : public Observer {
   std::vector<std::uint64_t> next_numbers_;  ///< by receiver and sender: one more than the highest message delivered
   /// The first distinct events of each kind, by the instance and the tag of the event.
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::vector<EventContent>> contents_;
-  std::map<std::pair<std::uint32_t, std::uint64_t>, std::vector<Rival>> slots_;  ///< by the instance and the slot
-  std::map<std::uint32_t, Senders> senders_;                                     ///< by the tag of the message
+  /// The key is the instance and the slot.
+  std::map<std::pair<std::uint32_t, std::uint64_t>, std::vector<Rival>> slots_;
+  std::map<std::uint32_t, Senders> senders_;  ///< The key is the message's tag.
   ReachedStates reached_;
 };
 

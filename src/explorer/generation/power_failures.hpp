@@ -42,7 +42,7 @@ class CrashPoints {
 
   const AgentSet with_disk_;
   std::vector<CrashPoint> points_;
-  std::vector<Latest> latest_;  ///< by agent
+  std::vector<Latest> latest_;  ///< The index is the agent's number.
 };
 
 /// Lists these failures at each point before `heal_at`: a short and a long power failure of its agent for each prefix

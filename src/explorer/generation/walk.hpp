@@ -43,7 +43,8 @@ class Walks {
   std::uint64_t left_ = 0;  ///< the schedules that remain in this walk
   bool held_ = false;
   Schedule parent_;
-  std::optional<Execution> execution_;  ///< that of `parent_`; empty at the start of a walk, which uses the baseline
+  /// The execution of `parent_`. It is empty at the start of a walk, which uses the baseline.
+  std::optional<Execution> execution_;
   /// The kinds of messages that have no role and appear only under faults, such as fetches and retransmissions.
   std::vector<const RecordType*> repairs_;
   std::vector<const RecordType*> forged_;  ///< the rare kinds whose forgeries have been planned

@@ -65,7 +65,7 @@ struct FailingScenario {
   std::string detail;
   std::string reworded;            ///< see Verdict
   bool complete = true;            ///< no limit ended the shrinking
-  std::vector<FaultStory> causes;  ///< by fault, if they were explained
+  std::vector<FaultStory> causes;  ///< Each fault has one, if the faults were explained.
   Robustness held;
   bool repeats = true;    ///< false if the same execution has also passed
   StatusCounts trials{};  ///< the statuses of the timed runs that `shrink` has tried

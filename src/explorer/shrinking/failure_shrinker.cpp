@@ -212,7 +212,7 @@ class FailureShrinker {
   const ShrinkOptions& options_;
   const SearchControl& control_;
   StatusCounts trials_;
-  std::map<std::string, RunVerdict> verdicts_;  ///< by the text of each candidate that has run
+  std::map<std::string, RunVerdict> verdicts_;  ///< The key is the text of a candidate that has run.
   bool any_subject_ = false;                    ///< a candidate need only fail the same check
   CheckVerdict failure_;  ///< the last accepted candidate's failure; empty until the original scenario has failed
 };

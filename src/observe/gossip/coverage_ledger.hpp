@@ -33,10 +33,10 @@ class CoverageLedger {
     Time last_duplicate = kStartOfRun;
   };
   struct Coverage {
-    std::vector<Receipt> reached;              ///< the first receipts of live receivers, in the order of time
-    std::vector<AgentId> missed;               ///< the other live receivers, in ascending order
-    std::uint32_t down = 0;                    ///< receivers that are not live
-    std::uint32_t caught_up = 0;               ///< those of `down` that received it all the same
+    std::vector<Receipt> reached;  ///< the first receipts of live receivers, in the order of time
+    std::vector<AgentId> missed;   ///< the other live receivers, in ascending order
+    std::uint32_t down = 0;        ///< receivers that are not live
+    std::uint32_t caught_up = 0;   ///< The number of agents in `down` that received the message nevertheless.
     std::vector<AgentId> missed_while_down{};  ///< the others of `down`, in ascending order
 
     std::size_t live() const { return reached.size() + missed.size(); }

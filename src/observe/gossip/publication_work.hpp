@@ -43,7 +43,7 @@ class PublicationWork final : public Observer {
   const NetworkEstimate& estimate_;
   CoverageLedger receipts_;
   OfferLog offers_;
-  std::vector<bool> has_plan_;  ///< by agent
+  std::vector<bool> has_plan_;  ///< The index is the agent's number.
 };
 
 }  // namespace conclave

@@ -267,7 +267,7 @@ class CodedOutcome final : public Outcome, public CauseSource {
   std::vector<std::uint64_t> uploads_;  ///< bytes, by agent
   FragmentTraffic dispersal_, relay_, repair_, requests_;
   std::uint64_t byzantine_ = 0;   ///< broadcasts
-  std::uint64_t deliveries_ = 0;  ///< by all members and of all origins; likewise the next two
+  std::uint64_t deliveries_ = 0;  ///< This count and the next two cover all members and all origins.
   std::uint64_t repaired_ = 0;
   std::uint64_t rejections_ = 0;
   std::map<std::string, std::uint64_t> useless_{{std::string(CodedDiscarded::kSurplus), 0},

@@ -53,7 +53,7 @@ class CodedReach {
 
   const Roster& roster_;
   std::deque<BroadcastReach> broadcasts_;
-  std::map<Digest, BroadcastReach*> spreading_;  ///< by root
+  std::map<Digest, BroadcastReach*> spreading_;  ///< The key is the broadcast's root.
   /// Deliveries of the current instant whose dispersal has not been observed yet. That is possible if messages take no
   /// time.
   std::multimap<Digest, AgentId> early_;

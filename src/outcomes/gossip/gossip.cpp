@@ -273,7 +273,7 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
   WorkView<PublicationWork> source_;
   GossipWork work_;
   GossipTraffic traffic_;
-  std::uint64_t receipts_ = 0;  ///< by all agents and of all origins; likewise the next three
+  std::uint64_t receipts_ = 0;  ///< This count and the next three cover all agents and all origins.
   std::uint64_t duplicates_ = 0;
   std::uint64_t rejected_ = 0;
   std::uint64_t evicted_ = 0;

@@ -43,8 +43,8 @@ class Assembly {
   CodedRootPtr root_;
   CodedLayout layout_;
   std::vector<FragmentData> fragments_;
-  std::vector<std::uint32_t> counts_;  ///< of `fragments_`, by slice
-  VoteSet held_;                       ///< their positions
+  std::vector<std::uint32_t> counts_;  ///< The number of `fragments_` in each slice.
+  VoteSet held_;                       ///< The positions of `fragments_`.
   VoteSet relayed_;
   std::uint32_t short_slices_;
   bool open_ = true;

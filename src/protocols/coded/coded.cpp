@@ -354,8 +354,9 @@ class Coded final : public Layer {
   const CodingPlan plan_;
   const AgentRange members_;
   CodedBuffer buffer_;
-  std::map<std::uint64_t, CodedKey> repair_timers_;  ///< of open broadcasts in the buffer, by the timer's id
-  std::uint64_t repairing_bytes_ = 0;                ///< the sum of their payloads
+  /// The open broadcast in the buffer to which each timer's id belongs.
+  std::map<std::uint64_t, CodedKey> repair_timers_;
+  std::uint64_t repairing_bytes_ = 0;  ///< the sum of their payloads
   std::uint64_t last_timer_ = 0;
   std::uint64_t next_sequence_ = 0;
   Random random_;

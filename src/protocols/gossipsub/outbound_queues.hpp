@@ -52,7 +52,7 @@ class GossipSubOutboundQueues {
 
    private:
     struct Copy {
-      std::uint64_t offset;  ///< of its first byte in the stream
+      std::uint64_t offset;  ///< The position of the first byte in the stream.
       Time leaves_link;      ///< predicted, if only the link delays it
     };
     /// The first copy that does not fit into a stream buffer that begins with this one.

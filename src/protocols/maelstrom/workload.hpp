@@ -29,7 +29,7 @@ struct WorkloadOptions {
 struct WorkloadPlace {
   std::uint32_t client = 0;
   std::uint32_t clients = 1;
-  std::vector<std::string> nodes;  ///< by name
+  std::vector<std::string> nodes;  ///< The names of the nodes.
   double rate = 1;                 ///< operations per second, of all clients together
   WorkloadOptions options;
   Json overlay{};  ///< with `topology: overlay`, the names of each node's neighbours

@@ -44,7 +44,8 @@ class ConsensusClients {
 
   const Value& options_;
   const Deployment deployment_;
-  std::map<AgentId, std::unique_ptr<Protocol>> clients_;  ///< by the first replica of their groups
+  /// The key is the first replica of the client's group of replicas.
+  std::map<AgentId, std::unique_ptr<Protocol>> clients_;
   std::uint64_t requests_ = 0;
   std::optional<Time> offered_;  ///< the time of the offer, if this step's input is a request of the workload
   std::deque<RequestCompleted> results_;

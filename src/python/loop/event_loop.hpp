@@ -148,7 +148,7 @@ class EventLoop {
 
   std::uint64_t last_number_ = 0, objects_ = 0, adopted_ = 0;
   std::map<Py, std::pair<std::uint64_t, Object>> tasks_;  ///< each with its position in the order of adoption
-  std::array<Object, 3> done_callbacks_;                  ///< by role
+  std::array<Object, 3> done_callbacks_;                  ///< The index is the role.
 
   double latest_deadline_seconds_ = 0;
   std::int64_t instant_ns_ = 0;

@@ -63,7 +63,7 @@ class CausalTrace {
   bool has_fault_classes_ = false, names_sources_ = false;
   CausalEvents events_;
   std::map<std::string, std::string> phrases_;
-  std::map<std::string, std::string> protocols_;  ///< by group
+  std::map<std::string, std::string> protocols_;  ///< The protocol of each group.
 };
 
 }  // namespace conclave

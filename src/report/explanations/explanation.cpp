@@ -209,7 +209,7 @@ class Telling {
   const CausalTrace& trace_;
   const CausalRows& rows_;
   const std::vector<std::size_t> evidence_;
-  std::vector<Relevance> relevance_;  ///< by row
+  std::vector<Relevance> relevance_;  ///< The relevance of each row.
   std::vector<std::size_t> way_;      ///< arrivals that led to the evidence
   std::set<std::size_t> arrows_;      ///< arrivals that the picture shows
   std::set<std::size_t> told_;

@@ -357,8 +357,8 @@ class Drawing {
   std::set<std::tuple<long, long, double, double, std::uint32_t, bool>> drawn_;  ///< the arrows drawn so far
   std::vector<LegendKey> legend_;
   std::size_t legend_rows_ = 0;
-  std::map<std::uint32_t, double> lanes_;  ///< by agent: the height of its line
-  std::map<std::uint32_t, double> taken_;  ///< by agent: the first free position for a number
+  std::map<std::uint32_t, double> lanes_;  ///< The height of each agent's line.
+  std::map<std::uint32_t, double> taken_;  ///< The first free position for a number on each agent's line.
   double axis_ = 0;                        ///< the height of the time labels
   std::string out_;
 };

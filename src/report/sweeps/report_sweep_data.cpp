@@ -441,7 +441,7 @@ class SweepPages {
   std::set<std::string> step_times_;  ///< the metrics that are the starts of the steps of a time series
   bool has_default_metrics_ = false;  ///< the named metrics are the main figures, because a sweep lists none
   ValueKeys value_keys_;
-  std::map<std::pair<std::string, std::string>, std::string> spellings_;  ///< by path and key
+  std::map<std::pair<std::string, std::string>, std::string> spellings_;  ///< Its keys are pairs of a path and a key.
 };
 
 }  // namespace

@@ -316,11 +316,11 @@ class SettingRanker {
   const RankingJson presentation_, section_;
   const std::string metric_;
   std::size_t planned_, done_ = 0;
-  double origin_ = 0;  ///< that of the ranked metric; see PairedMetric
+  double origin_ = 0;  ///< The origin of the ranked metric; see PairedMetric.
   double confidence_ = 0;
   PointStatistics statistics_;
   ChangeRuns unchanged_;
-  std::map<std::string, std::vector<ChangeRuns>> changes_;  ///< by path
+  std::map<std::string, std::vector<ChangeRuns>> changes_;  ///< The key is the setting's path.
 };
 
 }  // namespace

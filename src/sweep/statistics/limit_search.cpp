@@ -90,7 +90,7 @@ class LimitBisection {
   Limit& limit_;
   const std::vector<std::size_t>& points_;
   const MetRuns& met_;
-  std::map<std::size_t, std::size_t> successes_;  ///< by position
+  std::map<std::size_t, std::size_t> successes_;  ///< The successes at each position.
   bool is_waiting_ = false;                       ///< a needed point still lacks runs
 };
 

@@ -22,8 +22,8 @@ class PairingCheck {
   const std::string& note() const { return note_; }
 
  private:
-  std::map<std::string, std::uint64_t> keys_;           ///< by group: the random key of its first agent
-  std::map<std::string, std::set<std::string>> sizes_;  ///< by path
+  std::map<std::string, std::uint64_t> keys_;           ///< The random key of each group's first agent.
+  std::map<std::string, std::set<std::string>> sizes_;  ///< The key is a path.
   std::string note_;
 };
 

@@ -41,7 +41,8 @@ class MetricSamples {
   /// The value that stands for 100%, if it is a share.
   std::optional<double> whole() const;
 
-  std::map<std::size_t, std::vector<std::pair<std::uint64_t, double>>> samples_;  ///< by point: seeds and values
+  /// The seeds and values of each point.
+  std::map<std::size_t, std::vector<std::pair<std::uint64_t, double>>> samples_;
 };
 
 /// Counts of the runs whose values need a caveat.
@@ -76,7 +77,7 @@ class PointStatistics {
 
  private:
   std::vector<MetricSamples> declared_;                                   ///< without values
-  std::map<std::pair<std::string, std::string>, MetricSamples> metrics_;  ///< by name and unit
+  std::map<std::pair<std::string, std::string>, MetricSamples> metrics_;  ///< The key is the metric's name and unit.
   std::map<std::string, std::string> labels_;
   EntryNames entry_names_;
   std::vector<PointCaveats> caveats_;

@@ -45,7 +45,7 @@ class KnownRuns {
   RunInputs inputs_;
   std::map<std::string, std::size_t> numbers_;  ///< the points' numbers, by Point::key(); filled on demand
   std::map<std::pair<std::size_t, std::uint64_t>, RunRecord> runs_;
-  std::map<std::string, RunRecord> of_other_designs_;  ///< by RunRecord::resolved
+  std::map<std::string, RunRecord> of_other_designs_;  ///< The key is RunRecord::resolved.
   bool plan_is_current_ = false;
   bool journals_have_more_ = false;
 };

@@ -15,7 +15,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-using PointNumbers = std::map<std::string, std::size_t>;  ///< by Point::key()
+using PointNumbers = std::map<std::string, std::size_t>;  ///< The key is Point::key().
 
 PointNumbers numbered(const std::vector<Point>& points) {
   PointNumbers numbers;

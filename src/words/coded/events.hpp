@@ -15,7 +15,7 @@ struct CodedDispersed : RecordOf<CodedDispersed> {
   GossipId id;
   Digest root;
   Digest payload;
-  std::string kind;  ///< of the broadcast message
+  std::string kind;  ///< The kind of the broadcast message.
   std::uint64_t payload_bytes = 0;
   std::uint32_t slices = 0;
   static void fields(auto& self, auto& field) {

@@ -22,7 +22,7 @@ struct CodedRoot : RecordOf<CodedRoot> {
   GossipId id;
   std::uint64_t payload_bytes = 0;
   Digest root;
-  Signature signature;                       ///< by `id.origin`
+  Signature signature;                       ///< `id.origin` has made it.
   std::shared_ptr<const Codeword> codeword;  ///< not a field
   static void fields(auto& self, auto& field) {
     field("id", self.id);

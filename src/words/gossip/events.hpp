@@ -14,7 +14,7 @@ struct GossipPublished : RecordOf<GossipPublished> {
   static constexpr std::string_view kName = "gossip_published";
   GossipId id;
   GossipAudience audience;
-  std::string kind;  ///< of the broadcast message
+  std::string kind;  ///< The kind of the broadcast message.
   static void fields(auto& self, auto& field) {
     field("id", self.id);
     field("audience", self.audience);

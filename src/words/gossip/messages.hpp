@@ -41,7 +41,7 @@ struct GossipPublication : RecordOf<GossipPublication> {
   GossipId id;
   GossipAudience audience;
   RecordPtr body;
-  Signature signature;               ///< by `id.origin`; blank if the layer does not sign
+  Signature signature;               ///< `id.origin` has made it. It is blank if the layer does not sign.
   Memo<std::uint64_t> wire_bytes{};  ///< not a field: the encoded size, which all relays share
   static void fields(auto& self, auto& field) {
     field("id", self.id);

@@ -75,7 +75,7 @@ struct ProgramLog : RecordOf<ProgramLog> {
 struct ProgramFault : RecordOf<ProgramFault> {
   static constexpr std::string_view kName = "program_fault";
   std::string problem;
-  LogText last_lines;  ///< of its output and its log
+  LogText last_lines;  ///< The last lines of the program's output and its log.
   static void fields(auto& self, auto& field) {
     field("problem", self.problem);
     field("last_lines", self.last_lines);

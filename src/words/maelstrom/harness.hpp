@@ -63,7 +63,7 @@ class Harness {
   bool started_ = false;
   bool aborted_ = false;
   std::map<AgentId, Time> holds_;
-  std::map<AgentId, AgentRange> tested_;  ///< by the first client of a group
+  std::map<AgentId, AgentRange> tested_;  ///< The key is the first client of a group.
   std::set<AgentId> unfinished_;
   SharedObjects objects_;
 };

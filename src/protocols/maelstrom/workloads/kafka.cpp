@@ -180,7 +180,7 @@ class LogWorkload final : public Workload {
   const std::shared_ptr<SharedObjects> shared_;
   ActiveKeys& keys_;
   KnownOffsets& known_;
-  LogOffsets positions_;  ///< of the assigned logs
+  LogOffsets positions_;  ///< The client's position in each assigned log.
   Json read_;             ///< the messages of the poll that is being committed
   std::optional<Time> crash_at_;
   std::optional<Time> final_until_;
