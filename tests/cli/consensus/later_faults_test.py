@@ -106,7 +106,7 @@ class Clients(ConsensusTest):
                 ["1ms", "40ms", "60ms"], ["40ms", "1ms", "30ms"], ["60ms", "30ms", "1ms"]]}}
             content["agents"][0] |= {"count": 3, "hosts": ["a-0", "b-0", "c-0"]}
             content["agents"][1] |= {"hosts": ["b-1"], "consensus_client": {"ask": "nearest"}}
-            return self.simulate(content)["over_time"]["requests"]["steps"][28]["latency_ns"]["mean"]
+            return self.simulate(content)["over_time"]["requests"]["steps"][28]["latency_ns"]
 
         cut = {"link": "partition", "agents": "replica[1]", "from": "2s", "until": "4s"}
         self.assertAlmostEqual(late_latency(), late_latency(cut), delta=1e6)
