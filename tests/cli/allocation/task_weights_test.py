@@ -9,10 +9,10 @@ COSTS, QUALITIES, SPEEDS = (10, 30, 60), (0.4, 0.8, 0.9), (500, 2000, 1000)
 TRUST = 0.9  # the default of `newcomer_trust`
 
 LOTS = """\
-import conclave
+from conclave import auction
 
-@conclave.mechanism("greedy", by_score=True, many_tasks=True)
-class Greedy(conclave.Mechanism):
+@auction.mechanism("greedy", by_score=True, many_tasks=True)
+class Greedy(auction.Mechanism):
     def settle(self, tasks, bids):
         return []
 """
