@@ -241,6 +241,8 @@ PredictionLimits prediction_limits(const MemberOptions& options, const Deploymen
   const PathEstimate path = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const MessageEstimate result{.bytes = 2 * kOrderBytes, .signatures = 1};
   const Duration each = std::max(path.broadcast(result, 2), path.fan_in(result, 2)) - path.message(result);
+  // The default cost of a message is a nominal one for both directions, whatever the handling is.
+  const bool is_raised = options.message_cost > MemberOptions().message_cost;
   return {.hop = path.message(result),
           .message = each,
           .bandwidth = path.bandwidth,
@@ -252,7 +254,7 @@ PredictionLimits prediction_limits(const MemberOptions& options, const Deploymen
           .sign = path.receivers.sign,
           .verify = path.receivers.verify,
           .rebalance = options.rebalance.value_or(true),
-          .message_is_handling = options.message_cost == path.receivers.handling};
+          .message_is_handling = is_raised && options.message_cost == path.receivers.handling};
 }
 
 void derive_timers(MemberOptions& options, const Deployment& deployment, Derivation& derivation) {
