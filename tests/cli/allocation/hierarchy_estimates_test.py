@@ -60,8 +60,9 @@ class Forecast(EstimatesTest):
                                               platform=self.REGIONS))
 
     def test_leaders_lend_no_tasks_without_rebalance(self):
-        self.assert_predicted(short_hierarchy(20, {"structure": "teams", "rebalance": False}, {"tasks": 160, "layers": 2},
-                                              ONE_JOB, platform=self.REGIONS))
+        options = {"structure": "teams", "rebalance": False, "scheduler": "earliest_finish"}
+        job = {"tasks": 40, "layers": 2, "work": "1Gf", "spread": "90%", "review": {}, "bytes": "20MB"}
+        self.assert_predicted(short_hierarchy(10, options, job, ONE_JOB))
 
     def test_a_busy_root_handles_one_message_for_each_task(self):
         document = short_hierarchy(21, {"structure": "flat"}, {"tasks": 500}, ONE_JOB)
