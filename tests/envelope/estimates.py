@@ -8,7 +8,8 @@ laws compare ten seconds, two minutes after the fault, with the same time of a r
     throughput   At least 80% as much work completes, and its median latency is at most 1.25 times as long.
     shares       Each of the equal workers computes at least half as long.
 
-The exceptions that are a protocol's own choice are in docs/reference/fault-rules.md, and are not generated.
+"After a fault has ended" in docs/reference/fault-rules.md lists the effects that are a protocol's own choice. They are avoided here:
+auctions choose by price, no root narrows its span, and the load resumes early enough for TCP's windows to grow back.
 """
 
 import argparse
@@ -27,7 +28,7 @@ from program import parse_with_program
 FAULT = {"from": "3s", "until": "8s"}
 OBSERVED_FROM_S = 130
 OBSERVED_UNTIL_S = 140
-PAUSED_LOAD = [{"for": "10s"}, {"for": "115s", "factor": 0}, {"for": "1h"}]
+PAUSED_LOAD = [{"for": "10s"}, {"for": "70s", "factor": 0}, {"for": "1h"}]
 
 
 @dataclasses.dataclass
@@ -55,15 +56,15 @@ def stream(*layers):
 
 
 def hierarchy(structure):
-    agents = [group("node", 13, "hierarchy_member", hierarchy_member={"structure": structure}),
+    agents = [group("node", 13, "hierarchy_member", hierarchy_member={"structure": structure, "overload": "0s"}),
               group("owner", 1, "job_owner", job_owner={"job": {"tasks": 48}})]
     return System(agents, {"every": "2s"}, "jobs", workers=range(13))
 
 
-def auction(**options):
+def auction(mechanism):
     """The tasks keep 80% of the bidders busy, so each is needed."""
-    agents = [group("node", 5, "bidder", bidder={"cost_least": 10, "cost_most": 10}),
-              group("auctioneer", 1, "auctioneer", auctioneer={"tasks": [{"name": "task", "operations": "500Mf"}], **options})]
+    auctioneer = {"mechanism": mechanism, "tasks": [{"name": "task", "operations": "500Mf"}]}
+    agents = [group("node", 5, "bidder"), group("auctioneer", 1, "auctioneer", auctioneer=auctioneer)]
     return System(agents, {"rate": "8/s"}, "auctioned_tasks", workers=range(5))
 
 
@@ -74,8 +75,8 @@ SYSTEMS = {
     "flat": hierarchy("flat"),
     "tree": hierarchy("tree"),
     "teams": hierarchy("teams"),
-    "auction": auction(),
-    "second price": auction(mechanism="second_price"),
+    "first price": auction("first_price"),
+    "second price": auction("second_price"),
 }
 
 
