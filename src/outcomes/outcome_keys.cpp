@@ -74,7 +74,7 @@ std::vector<ResultKeys> auction_result_keys() {
       {"time_to_award_median_ns", "median time to an award"},
       {"auctions[]{auction_id auctioneer mechanism scoring opened_at_ns deadline_ns asked bids_taken bids_late cost "
        "kept~ welfare~ optimum optimum_of_bids shortfall gap weights" +
-           criteria + "}",
+           criteria + " worths" + criteria + "}",
        "each auction"},
       {"auctions[]{tasks[]{task name requirements{operations input_bytes result_bytes reserve quality_least within_ns} "
        "awards winner score~ payment reason risk risk_factors{failure% quality_shortfall~ performance_shortfall~} "

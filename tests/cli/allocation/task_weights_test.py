@@ -74,6 +74,7 @@ agents:
 
                 audit = result["outcome"]["auction"]["auctions"][1]
                 self.assertEqual([200 * 0.8 - 30] * 2, [audit["welfare"], audit["optimum"]])
+                self.assertEqual(200, audit["worths"]["quality"])
 
     def test_weights_without_an_effect_are_noted_and_change_nothing(self):
         for audit, options in (("{ quality: 1 }", "mechanism: second_price"), ("{ quality: 1 }", "mechanism: vcg, lot: 2"),
