@@ -14,6 +14,13 @@ namespace {
 
 using namespace std::chrono_literals;
 
+struct GigabitLinks final : NetworkEstimate {
+  AgentsEstimate of(AgentRange agents) const override { return {.count = agents.count, .bandwidth = {1'000'000'000}}; }
+  PathEstimate between(AgentRange senders, AgentRange receivers) const override {
+    return {.senders = of(senders), .receivers = of(receivers), .bandwidth = of(senders).bandwidth};
+  }
+};
+
 /// The first of four replicas, with batches of 1 MB and a link whose rate the test sets.
 struct AdaptingReplica final : LinkQueueView {
   explicit AdaptingReplica(bool adapts) : adaptation(ByteCount{1'000'000}, adapts, 12s, deployment) {}
@@ -60,7 +67,8 @@ struct AdaptingReplica final : LinkQueueView {
 
   std::uint64_t bits_per_second = 0;
   Roster roster = with_clients();
-  Deployment deployment{roster, roster.groups()[0], agent(0)};
+  GigabitLinks links;
+  Deployment deployment{.roster = roster, .group = roster.groups()[0], .self = agent(0), .estimate = links};
   Random random{Stream(1, "adaptation")};
   KeyRing keys{SignatureScheme::modelled, 1, 6};
   Crypto crypto{keys, agent(0), {}};
