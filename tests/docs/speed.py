@@ -3,6 +3,45 @@
 
     tests/docs/speed.py print peers              one block of a page
     tests/docs/speed.py record build             take the rows that are in build/bench.json, and rewrite the pages
+
+Renewing the record
+
+    make bench ROWS="--seconds 3"
+
+The record keeps the rows that were not measured. It has each row's release and number of turns, and a table shows the releases
+only if one is older than the current one. Measure these rows with `--repeats 5` instead: peers/, same_work/, sweep/, the
+delivery layers, the traces, the decisions of 1,000 replicas, and the rounds on links that never queue.
+
+The benchmark and the record have more rows than the manual shows. Without ROWS, `make bench` also runs
+tests/bench/python/compare.py, which compares agents in Python with SimPy and with C++. There SimPy models only a delay: no link
+queues, encoding or fingerprint.
+
+Aims and guards
+
+A line of the benchmark's output can have one of two kinds of limit. Neither affects the exit code.
+
+- An aim is a speed or size that we want to reach, such as a report in twice the time of its run. It is `met` or `not met`.
+- A guard lies just beyond the recorded value, and says `regressed` if that value becomes worse.
+
+Guards do not depend on the machine's speed. They limit memory, compare two cases of one turn, or count the instructions of a
+short run with Valgrind. That count may exceed the recorded one by 5%. It holds for the record's compiler, and excludes the
+dynamic loader.
+
+Comparing two programs
+
+    make bench ROWS="--beside /usr/bin/conclave --seconds 1"
+
+Both programs run each case at once on one core, so the machine's drift affects both CPU times alike. A case is `slower` if the
+median of at least three turns exceeds the other program's time by 5%. Rows that time the event loop become whole commands, so
+start-up dominates the smallest. Rows with synthetic protocols or a bare solver are `library only`. A case is `failed` if either
+program rejects it, and only that changes the exit code. The row waits/cpp_edit needs a program that is installed with its
+library.
+
+Profiling
+
+    valgrind --tool=callgrind build/tests/conclave_bench --measure 'TITLE' 'CASE'
+
+Instruction counts are stable where times are not. Read them with `callgrind_annotate`, or use `perf record` for sampling.
 """
 
 import argparse

@@ -1,7 +1,14 @@
 """The record of speed measurements that the manual quotes.
 
 Its keys are the titles of the rows of conclave_bench. A row has the release that was measured, the number of runs, and the
-medians of its cases. docs/reference/benchmarks.md explains `calibrated`, `events` and `instructions`.
+medians of its cases. Besides time, memory and work, a case has two values for comparing records:
+
+- `calibrated` is its time divided by that of a fixed loop, which runs before and after the row. This removes most of the
+  machine's drift, but not differences between caches.
+- `events` counts the arrivals, losses, timers, requests and computations of its simulation. Baselines, sweeps and the search have
+  none.
+
+A row's `instructions` is the count with which its guard compares later runs.
 """
 
 import json

@@ -57,14 +57,6 @@ class Table:
 PHASES, WRITES = "peers/three phases", "peers/quorum writes"
 PROCESSES = "SimPy's processes"
 THOUSANDS = ("hierarchy", "hotstuff", "auction", "delivery", "tendermint", "pbft", "simplex")
-FAMILIES_ROW = "loaded/families"
-# The cases of that row, each with its agents and its load.
-LOADED = {"raft": ("1,000 Raft replicas", "20 requests per second"),
-          "hotstuff": ("1,000 HotStuff replicas", "20 requests per second"),
-          "contract_net": ("a contract net of 1,000 bidders", "10 tasks per second"),
-          "hierarchy": ("a hierarchy of 1,000 members", "200 tasks per second"),
-          "fifo": ("1,000 peers with exactly-once FIFO delivery", "10,000 messages per second"),
-          "pipeline": ("all four families in a pipeline of 1,005 agents", "5 tasks per second")}
 
 
 def readme(rows: Rows) -> str:
@@ -118,25 +110,6 @@ def primaries(rows: Rows) -> str:
     return table.text()
 
 
-def loaded(rows: Rows) -> str:
-    table = Table(rows, "agents | load | messages | CPU time | per message, against Raft", "---|---|--:|--:|--:")
-    for case, (agents, load) in LOADED.items():
-        table.add(agents, load, number(table.figure(FAMILIES_ROW, "amount", case)), table.time(FAMILIES_ROW, case),
-                  f"{number(table.rate(FAMILIES_ROW, 'raft') / table.rate(FAMILIES_ROW, case))} ×")
-    return table.text()
-
-
-def comparisons(rows: Rows) -> str:
-    table = Table(rows, "comparison | ratio of CPU time", "---|--:")
-    sizes = "loaded/hierarchy_size"
-    table.add("a hierarchy of 3,000 members against 100, per message",
-              f"{number(table.rate(sizes, '100 members') / table.rate(sizes, '3000 members'))} ×")
-    table.add("the pipeline with `causal` against `fifo`", table.ratio("loaded/pipeline_causal", "conclave", "fifo"))
-    table.add("`atomic_broadcast` among 300 members against Raft under `exactly_once`",
-              table.ratio("loaded/atomic_broadcast", "conclave", "raft"))
-    return table.text()
-
-
 def large(rows: Rows) -> str:
     table = Table(rows, "run | work | CPU time | memory", "---|---|--:|--:")
     for label, work, row, case in (
@@ -164,14 +137,6 @@ def steady(rows: Rows) -> str:
                        ("auction", "100 bidders compete for 1,000 tasks"),
                        ("delivery", "100 peers send 100,000 messages with `exactly_once, fifo` and 1% loss")):
         table.add(f"`{name}`", work, f"{number(1e6 / table.rate(f'steady/{name}:'))} µs")
-    return table.text()
-
-
-def allocation(rows: Rows) -> str:
-    table = Table(rows, "workload | size | event loop | memory", "---|---|--:|--:")
-    for label, size, row in (("one hierarchy", "10,000 members, one job of 10,000 tasks", "10 000 members"),
-                             ("concurrent auctions", "1,000 auctions, 100 bidders each", "1 000 auctions")):
-        table.add(label, size, table.time(row), table.memory(row))
     return table.text()
 
 
@@ -217,25 +182,6 @@ def coroutines(rows: Rows) -> str:
     return table.text()
 
 
-def reports(rows: Rows) -> str:
-    table = Table(rows, "row | time relative to the run | memory", "---|--:|--:")
-    for name in ("hotstuff", "hierarchy", "auction", "delivery", "gossipsub", "python"):
-        table.add(f"`{name}`", *(table.ratio(f"report/{name}", "conclave", "the run", each) for each in ("seconds", "mib")))
-    return table.text()
-
-
-def waits(rows: Rows) -> str:
-    table = Table(rows, "row | command | CPU time", "---|---|--:")
-    for name, command in (("cpp_edit", "`cmake --build` of a generated consensus project in C++, after an edit"),
-                          ("python_seeds", "`conclave test --seeds 10` of one scenario of that project in Python"),
-                          ("python_project", "`conclave test` of all its scenarios, with their searches"),
-                          ("python_sweep", "a sweep of 100 short runs in Python"),
-                          ("platform_sweep", "a sweep of 100 short runs on a platform file"),
-                          ("auction_report", "`conclave report` for a run of `docs/examples/thousands/auction.yaml`")):
-        table.add(f"`{name}`", command, table.time(f"waits/{name}"))
-    return table.text()
-
-
 def decisions(rows: Rows) -> str:
     table = Table(rows, "one decision of 1,000 replicas | event loop", "---|--:")
     for name in ("Raft", "HotStuff", "PBFT", "Tendermint", "Bracha", "Simplex"):
@@ -267,6 +213,5 @@ def baselines(rows: Rows) -> str:
 
 
 BLOCKS: dict[str, Callable[[Rows], str]] = {
-    block.__name__: block for block in (readme, peers, thousands, loaded, comparisons, large, search, steady, allocation, tcp,
-                                        tcp_voting, sweep, short_runs, coroutines, reports, waits, decisions, layers, baselines,
-                                        attacked, primaries)}
+    block.__name__: block for block in (readme, peers, thousands, large, search, steady, tcp, tcp_voting, sweep, short_runs,
+                                        coroutines, decisions, layers, baselines, attacked, primaries)}
