@@ -97,7 +97,7 @@ tools: packages ## install what check, matrix and fuzz need as well
 
 build: packages ## configure and build (TYPE=Release, BUILD=build)
 	@mkdir -p $(BUILD); flock $(BUILD) cmake -S . -B $(BUILD) -G Ninja -DCMAKE_BUILD_TYPE=$(TYPE) -DCONCLAVE_BUILD_MUTANTS=$(MUTANTS) $(CMAKE_FLAGS) >$(BUILD)/configure.log 2>&1 || { cat $(BUILD)/configure.log; exit 1; }
-	@[ -e $(BUILD)/conclave ] || echo "The first build of the program takes 11 to 30 minutes of CPU time, which up to $(JOBS) cores share."
+	@[ -e $(BUILD)/conclave ] || echo "The first build of the program takes 6 to 20 minutes on two cores. This build uses up to $(JOBS)."
 	@flock $(BUILD) cmake --build $(BUILD) -j $(JOBS) $(TARGET)
 
 run: TARGET := --target conclave
