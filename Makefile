@@ -97,7 +97,7 @@ tools: packages ## install what check, matrix and fuzz need as well
 
 build: packages ## configure and build (TYPE=Release, BUILD=build)
 	@mkdir -p $(BUILD); flock $(BUILD) cmake -S . -B $(BUILD) -G Ninja -DCMAKE_BUILD_TYPE=$(TYPE) -DCONCLAVE_BUILD_MUTANTS=$(MUTANTS) $(CMAKE_FLAGS) >$(BUILD)/configure.log 2>&1 || { cat $(BUILD)/configure.log; exit 1; }
-	@[ -e $(BUILD)/conclave ] || echo "The first build of the program takes 11 to 30 minutes of CPU time, which up to $(JOBS) cores share."
+	@[ -e $(BUILD)/conclave ] || echo "The first build of the program takes 6 to 20 minutes on two cores. This build uses up to $(JOBS)."
 	@flock $(BUILD) cmake --build $(BUILD) -j $(JOBS) $(TARGET)
 
 run: TARGET := --target conclave
@@ -320,7 +320,7 @@ large-units:
 
 # Files that are new since the first release; moved and copied ones are not.
 RELEASED := fdddf99
-NEWEST_RELEASE := 4d5b46ee
+NEWEST_RELEASE := d728c291
 NEW := /usr/bin/python3 tests/new_files.py $(if $(CHANGED),--changed-since $(NEWEST_RELEASE)) $(RELEASED)
 lint: tools ## clang-format, clang-tidy, flake8 and mypy on files that are new since the first release (CHANGED=1: and changed since the newest)
 	@git cat-file -e '$(RELEASED)^{commit}' || { echo "lint: this clone does not go back to $(RELEASED), so new files cannot be identified: git fetch --unshallow"; exit 1; }
