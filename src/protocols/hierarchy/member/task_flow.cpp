@@ -33,7 +33,9 @@ std::uint32_t usable_cores(const MemberOptions& options, const Profile& profile)
 Team::Rules team_rules(const MemberOptions& options, const Profile& profile, Scheduler& scheduler, AgentRange electors,
                        const Deployment& deployment) {
   // A manager's estimates leave out auctions, so it would queue sold tasks at near workers to save a far shorter route.
-  const bool weighs_routes = !sells_work(deployment.estimate, deployment.group);
+  // A member's declared speed says nothing about a sold task either, so a measured speed must not return to it.
+  const bool works_itself = !sells_work(deployment.estimate, deployment.group);
+
   // With a task timeout, redundant copies are not recalled, so the timeout exposes a member that only claims to work.
   return {.window = options.window,
           .latency = options.latency,
@@ -46,7 +48,8 @@ Team::Rules team_rules(const MemberOptions& options, const Profile& profile, Sch
           .rebalance = options.rebalance.value_or(true),
           .speculate_after = options.speculate_after,
           .electors = electors,
-          .network = weighs_routes ? &deployment.estimate : nullptr};
+          .network = works_itself ? &deployment.estimate : nullptr,
+          .restores_speeds = works_itself};
 }
 
 }  // namespace

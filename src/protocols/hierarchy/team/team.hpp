@@ -83,6 +83,7 @@ class Team {
     std::optional<Duration> speculate_after{};
     AgentRange electors{};
     const NetworkEstimate* network = nullptr;  ///< It is borrowed. Without it, all latencies are equal.
+    bool restores_speeds = true;  ///< A corrected speed returns to the declared one after some time.
   };
   /// `transfer` names the transfers of its orders.
   Team(const Rules& rules, std::uint32_t transfer)
