@@ -104,7 +104,7 @@ OWN: dict[str, dict[str, Setting]] = {
     "models": {"limit": put(("agents.0.model_provider.limits", {"concurrency": 5}))},
 }
 
-# docs/reference/benchmarks.md states each of these.
+# The settings that are expensive by their nature, each with its cause.
 KNOWN: dict[str, str] = {
     **{f"voting/with_{name}": "Each vote takes a step, instead of being counted in a batch."
        for name in ("disk", "clock_drift", "shared_processors")},

@@ -108,6 +108,7 @@ def benchmark(run, tasks, welfare):
 def auctions(run):
     awards = last(run.events("task_awarded"), "by", "auction", "task")
     bids = grouped(run.events("bid_scored"), "by", "auction")
+    placed = last(run.events("bid_placed"), "auctioneer", "auction", "task", "by")
     assessed = {(each.by, each.auction, each.bidder, each.get("task_name")): each for each in run.events("capability_assessed")}
     ends = last(run.events("task_put_off", "task_closed"), "by", "auction", "task")
     refused = grouped(run.events("bid_refused"), "by", "auction")  # `why` also counts late bids
@@ -128,6 +129,8 @@ def auctions(run):
 
     def bid_entry(call, bid):
         entry = {"task": bid.task, "bidder": run.names[bid.bidder], "price": bid.price / MILLION}
+        if (own := placed.get((call.by, call.auction, bid.task, bid.bidder))) and bid.bidder not in run.byzantine:
+            entry.update(promised_quality=own.quality / MILLION, promised_performance=own.performance / MILLION)
         if not bid.infeasible:
             entry.update(score=bid.score / MILLION, scores=tuple(part / MILLION for part in bid.parts))
         if known := assessment(call, bid.bidder, bid.task):

@@ -228,7 +228,8 @@ class Figures(SlowLinks):
 
     def test_a_stall_is_attributed_to_the_link_that_a_limit_has_filled(self):
         for transport in "none", "tcp":
-            result = self.simulate(sender(burst=3), RECEIVER, platform=SLOW_STAR, network=f"{{ transport: {transport} }}",
+            unicasts = sender(burst=3).replace("pattern: all", "pattern: random")
+            result = self.simulate(unicasts, RECEIVER, platform=SLOW_STAR, network=f"{{ transport: {transport} }}",
                                    faults=limit("800kbps, agents: b, at: 500ms, until: 5500ms"))
             (note,) = self.advisories(result, "stall_on_full_link")
             self.assertRegex(note["text"], r"the downlink of b\[0\] for about (9\d|100)%")

@@ -11,7 +11,7 @@ from support import PROJECT
 INCLUDE = re.compile(r"^\s*#\s*include\s*<([^>]+)>", re.MULTILINE)
 # Headers of the peer in the benchmark: only `make peer` installs it, and the build does without.
 # The same holds for those of the plugin that `make lint` compiles.
-OPTIONAL = ("ns3/", "clang/")
+OPTIONAL = ("ns3/", "clang/", "clang-tidy/")
 
 
 def run(*command, **options):

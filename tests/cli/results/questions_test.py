@@ -57,7 +57,7 @@ faults: [{ link: loss, probability: 30% }]
 TERMS = {
     "consensus.md": ["consensus reached", "decision", "proposal refused", "participating agents", "Byzantine agents detected",
                      "confidence"],
-    "auctions.md": ["winner", "winning bid", "evaluation scores", "risk assessment", "welfare"],
+    "auctions.md": ["winner", "winning bid", "promise", "evaluation scores", "risk assessment", "welfare"],
     "hierarchies.md": ["structure", "role assignments", "unassigned agents", "coordination protocols", "expected performance",
                        "assignment efficiency", "load distribution"],
     "delivery.md": ["delivery tokens", "acknowledgements", "retry schedule", "ordering violations"],

@@ -38,9 +38,10 @@ class Source(unittest.TestCase):
         bare = re.compile(r"diagnostics_?\.(warn|note)\(\s*(fmt::|std::|\"[^\"]* )"
                           r"|(report|result|scenario)\.(warnings|notes)\.(push|emplace)_back\(\s*(fmt::|\"[^\"]* )"
                           r"|std::vector<std::string> (warnings|notes)\([^)]*\) const override(?! \{ return \{\}; \})")
+        # DataFiles gives a kind to the texts in the report of a file that has been read.
         found = [f"{file.relative_to(PROJECT)}: {match[0]}" for file in sorted((PROJECT / "src").rglob("*.[ch]pp"))
                  for match in bare.finditer(file.read_text(encoding="utf-8"))
-                 if match[3] != "report" or "scenario" not in file.relative_to(PROJECT).parts]  # DataFiles gives those a kind
+                 if match[3] != "report" or file.relative_to(PROJECT).parts[1] not in ("scenario", "import")]
         self.assertEqual([], found, "give each a kind, and list it in src/cli/explain/advisory_kinds.cpp")
 
 
