@@ -111,5 +111,9 @@ class RunsOf4d5b46ee(RunsOfEb8a0b53):
     commit, version = "4d5b46ee", "0.11.0"
 
 
+class RunsOfD728c291(RunsOfEb8a0b53):
+    commit, version = "d728c291", "0.12.0"
+
+
 if __name__ == "__main__":
     unittest.main()

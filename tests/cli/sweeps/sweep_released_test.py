@@ -160,5 +160,31 @@ class HalfDoneBy4d5b46ee(ReleasedHalfDone):
     commit = "4d5b46ee"
 
 
+class HalfDoneByD728c291(ReleasedHalfDone):
+    """This release also stores settings. `settings.csv` is its `export --settings` after it has merged the journal."""
+    commit = "d728c291"
+
+    def assert_has_settings_of(self, points):
+        with open(self.folder / "settings.csv", newline="") as file:
+            released = [row for row in csv.DictReader(file) if row["point"] in points]
+        self.assertEqual({"stated", "derived", "default"}, {row["origin"] for row in released})
+
+        for source in ("loss.yaml", "results/loss.sqlite"):
+            self.assertEqual(released, list(csv.DictReader(io.StringIO(self.export(source, "--settings")))))
+
+        frame = conclave.load_sweep(self.folder / "results/loss.sqlite", settings=True)
+        self.assertEqual([(row["setting"], row["value"], row["origin"]) for row in released],
+                         list(zip(frame["setting"], frame["text"], frame["origin"])))
+
+    def test_settings_open_whole_and_unchanged(self):
+        before = (self.folder / "results/loss.sqlite").read_bytes()
+        self.assert_has_settings_of(points={"1"})
+        self.assertEqual(before, (self.folder / "results/loss.sqlite").read_bytes())
+
+    def test_settings_of_its_journal_are_merged_whole(self):
+        self.expect(OK, self.conclave("sweep", "merge", "results/loss.sqlite", "loss.shard-1-of-2.journal"))
+        self.assert_has_settings_of(points={"0", "1"})
+
+
 if __name__ == "__main__":
     unittest.main()
