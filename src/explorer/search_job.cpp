@@ -213,7 +213,8 @@ class JobRun {
   Execution try_out(Generated& generated) {
     Schedule& schedule = generated.schedule;
     const Adversary* target = target_of(schedule);
-    (target ? *target : adversary_).confine(schedule, runner_.hop());
+    const Adversary& adversary = target ? *target : adversary_;
+    adversary.confine(schedule, runner_.hop());
 
     running_.set(schedule);
     Execution execution = runner_.run(schedule);
