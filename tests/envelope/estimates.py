@@ -8,8 +8,8 @@ laws compare ten seconds, two minutes after the fault, with the same time of a r
     throughput   At least 80% as much work completes, and its median latency is at most 1.25 times as long.
     shares       Each of the equal workers computes at least half as long.
 
-"After a fault has ended" in docs/reference/fault-rules.md lists the effects that are a protocol's own choice. They are avoided here:
-auctions choose by price, no root narrows its span, and the load resumes early enough for TCP's windows to grow back.
+"After a fault has ended" in docs/reference/fault-rules.md lists the effects that are a protocol's own choice. They are avoided
+here: auctions choose by price, no root narrows its span, and the load resumes early enough for TCP's windows to grow back.
 """
 
 import argparse
