@@ -111,9 +111,11 @@ TEST_CASE("a replica on a reduced link answers a retry with a hint, but only to 
   replica.bits_per_second = kRateForTenthOfBatch;
   const AgentId client = agent(4), stranger = agent(5);
 
+  CHECK_FALSE(replica.answers_request_with_hint(stranger));
+  CHECK_FALSE(replica.answers_request_with_hint(stranger));
+
   CHECK_FALSE(replica.answers_request_with_hint(client));
   CHECK(replica.answers_request_with_hint(client));
-  CHECK_FALSE(replica.answers_request_with_hint(stranger));
 }
 
 }  // namespace conclave
