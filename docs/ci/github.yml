@@ -6,7 +6,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: e45bb44d681bcc044fd455c5ecf689c98dc220d3
+  CONCLAVE_VERSION: ce2c794a798db8e127506b6cd3c1d28c521ba30d
 jobs:
   test:
     runs-on: ubuntu-latest

@@ -36,7 +36,7 @@ constexpr std::string_view kSearchTemplates = "searches";
 constexpr std::string_view kFindInstalled = "find_package(Conclave REQUIRED)\n";
 constexpr std::string_view kWorkflowSource = "${{ vars.CONCLAVE_REPOSITORY }}";
 /// The commit that the templates' workflows name. A new project gets the commit of this build instead.
-constexpr std::string_view kTemplateCommit = "e45bb44d681bcc044fd455c5ecf689c98dc220d3";
+constexpr std::string_view kTemplateCommit = "ce2c794a798db8e127506b6cd3c1d28c521ba30d";
 /// Python's `sys.stdlib_module_names`, from 3.10 on, each between spaces. Creating a project needs no interpreter.
 constexpr std::string_view kStandardPythonModules =
     " abc aifc annotationlib antigravity argparse array ast asynchat asyncio asyncore atexit audioop base64 bdb "
