@@ -2,6 +2,9 @@
 
 The first frame of a traceback is the one that has caught the exception. It is examined when the thread next waits, because a
 library may log an exception and then pass it on to the user's code.
+
+A fault explains an exception that comes as a peer ends a connection, if the fault has acted during that connection. It also
+explains one that a timeout has caused after any fault, or that a refusal has caused after a fault of that peer or of a link.
 """
 
 import asyncio

@@ -5,6 +5,9 @@ code can read. Before Python code uses a path, resolve() replaces the stubs alon
 copy. The folders above the modules are sparse, which means that they get a stub only when its name is looked up. An overlay mount
 would be simpler, but needs namespaces, which many machines forbid.
 
+The first SMALL_FILES_MAX entries, up to SMALL_BYTES_MAX in total, are copied at the start. Any other file is copied when Python
+code opens it, and one above SMALL_BYTES_MAX only if it is opened for writing.
+
 Every method that touches files requires _open_files.copying().
 """
 
