@@ -66,7 +66,11 @@ class Expectation:
 
 
 class Run(_TrueIfPassed):
-    """One finished run. `json` is all that `conclave run --json` prints."""
+    """One finished run. `json` is all that `conclave run --json` prints.
+
+    Its main parts are also the attributes `checks`, `expectations`, `performance`, `fingerprint`, `metrics`, `outcome`, `warnings`,
+    `notes` and `advisories`. frame(), work() and table() return pandas DataFrames.
+    """
 
     def __init__(self, printed: dict[str, Any], folder: pathlib.Path, command: str, passed: bool, messages: str) -> None:
         self.json, self.folder, self.command, self.passed = printed, folder, command, passed
@@ -224,7 +228,10 @@ class Counterexample:
 
 
 class Exploration(_TrueIfPassed):
-    """A finished search. `json` is all that `conclave explore --json` prints."""
+    """A finished search. `json` is all that `conclave explore --json` prints.
+
+    Its main parts are also the attributes `schedules`, `warnings`, `advisories`, `reached` and `counterexample`.
+    """
 
     def __init__(self, printed: dict[str, Any], passed: bool = True) -> None:
         self.json = printed

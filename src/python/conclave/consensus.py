@@ -144,7 +144,7 @@ class Service:
 
 
 class Result(NamedTuple):
-    """The answer of a group of replicas."""
+    """The answer of a group of replicas: the number of the request, and the digest of the group's history up to it."""
     request: int  # the client's number for the request, as in events
     state: Digest  # the digest of the group's history up to this request
 
@@ -189,7 +189,11 @@ def context(name: str) -> Callable[[ClassT], ClassT]:
 
 
 class ClientProposal(NamedTuple):
-    """A request as a context sees it. That of a client without `proposals` has no name and no facts."""
+    """A request as a context sees it. That of a client without `proposals` has no name and no facts.
+
+    A request that a fault has altered can lack them too. In the facts, durations are in seconds, sizes are in bytes, and
+    percentages are shares of 1.
+    """
     name: str | None
     facts: dict[str, Any]  # Each is a bool, an int, a float or a str. Durations are in seconds, and sizes in bytes.
     client: int

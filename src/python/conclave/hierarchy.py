@@ -154,6 +154,7 @@ def job_model(name: str) -> Callable[[ClassT], ClassT]:
 
 
 class Attempt(NamedTuple):
+    """The argument of JobModel.execute(). Its `flops` is the estimate, and that of an AttemptResult is the actual work."""
     job: int
     task: int  # the number of the task's first attempt
     name: str
@@ -164,7 +165,10 @@ class Attempt(NamedTuple):
 
 
 class NewTask(NamedTuple):
-    """Its `type`, an entry of the job's `types`, supplies all that is not given here. Without one, its creator does."""
+    """Its `type`, an entry of the job's `types`, supplies all that is not given here. Without one, its creator does.
+
+    `after` holds the positions or names of earlier tasks in the same list.
+    """
     name: str | None = None
     flops: float | None = None  # the estimate
     result_bytes: int | None = None

@@ -86,7 +86,17 @@ class Account(NamedTuple):
 
 
 class ModelError(Exception):
-    """A call has failed after all its retries and fallbacks. `reason` is that of the last attempt, as in traces."""
+    """A call has failed after all its retries and fallbacks. `reason` is that of the last attempt, as in traces.
+
+    It also has `cost`, `calls` and the provider's `retry_after`. These are the subclasses, with their reasons:
+
+    RateLimited: `requests`, `tokens`, `input_tokens`, `output_tokens` and `concurrency`.
+    ProviderError: `error` and `invalid`.
+    CallTimeout: `timeout`, which is that of the option `caller`.
+    CallTooLarge: `too_large`.
+    BudgetExceeded: `budget` and `spending_limit`.
+    UnknownReplayKey: `unknown_key`.
+    """
 
     def __init__(self, text: str, reason: str = "", cost: float = 0, calls: int = 0, retry_after: float | None = None) -> None:
         super().__init__(text)
@@ -271,8 +281,13 @@ class ModelAgent(Agent):
     def begin_task(self, request: int) -> int:
         """Begins the work for a request, and returns its task. It is open until accept(), complete() or abandon().
 
-        The task's cost includes the calls for its parts, and the calls that this coroutine or thread makes or starts. The task
-        follows each ask(), remote call and write to a stream, so it also pays for the calls of the code that handles them.
+        The task's cost includes these calls:
+
+        - Calls and reviews that name its key, also those of other agents.
+        - This agent's calls with the key of one of its parts.
+        - Calls of this coroutine or thread, and of those that it starts. If such a call names another task, that task pays instead.
+        - Calls of the code that handles its questions and requests, because it follows each ask(), remote call and write to a
+          stream.
         """
         task, calls, earlier = self.task_of(request), self._conclave_calls, begun_task.get()
         if loop := self._conclave_loop:

@@ -134,7 +134,10 @@ class Agent(Participant):
     def proxy(self, server: int, name: str = "", *, timeout: float | None = None, blocking: bool = False) -> Any:
         """Represents the object that an agent serves. Its methods are awaited, or with `blocking` they block.
 
-        A call raises the exception of the method, asyncio.TimeoutError after `timeout` seconds, and RemoteError.
+        A call raises a copy of the method's exception, whose `__cause__` has the remote traceback. A failed assertion fails the run
+        instead. It raises asyncio.TimeoutError if no answer has come within `timeout` seconds, which does not cancel the method. It
+        raises RemoteError if there is no such object or method, if the exception cannot be copied, or if a Byzantine agent has made
+        a value invalid.
         """
         native.name(server)  # raises an error if there is no such agent
         return Proxy(self, server, name, timeout, blocking)

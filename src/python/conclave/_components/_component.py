@@ -243,7 +243,10 @@ class Participant(Component, Mobile):
         self._conclave_key_of(name, number)
 
     def end_run(self) -> None:
-        """Ends the run before `stop_at`. Agents continue for the platform's smallest latency, and for 10 ms at most."""
+        """Ends the run before `stop_at`. Agents continue for the platform's smallest latency, and for 10 ms at most.
+
+        That delay lets both executors give the same result.
+        """
         native.end_run()
 
     def _conclave_number_of(self, key: Hashable, use: str) -> tuple[int, int]:

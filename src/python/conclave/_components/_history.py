@@ -66,7 +66,18 @@ class Operation:
 
 
 class History:
-    """Each method begins an operation of the agent. Keys and values are those of JSON."""
+    """Each method begins an operation of the agent. Keys and values are those of JSON.
+
+    Each checker has its own operations, which are listed here with their results:
+
+    linearizable: read() with the value or None, write() and compare_and_set().
+    set_full: add(), and read_set() with the elements.
+    counter: add(), and read_counter() with the sum, which is checked if the read is final.
+    unique_ids: generate() with the identifier.
+    echoes: echo() with the value.
+    transactions: transaction() with the steps and the values that were read.
+    logs: send() with the offset, and poll() with a dict from logs to pairs of an offset and a message.
+    """
 
     def __init__(self, agent: Participant) -> None:
         self._agent = agent

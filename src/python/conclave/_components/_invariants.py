@@ -29,6 +29,14 @@ def invariant(component: type, /, *attributes: str, **selectors: Callable[[Any],
     A name can have dots, as in "core.term". A keyword names a function that selects a value from the agent.
     The method gets a dict from each agent that has started to an object with the attributes. The dict stays up to date, so the
     checker can keep it for conclude().
+
+    A container that only grows by immutable entries is not copied, but is compared after each step. Other values are copied at each
+    change, so select only the part that you need.
+
+    An agent leaves the dict when it becomes Byzantine. If a checker that consists of invariants then fails, further instances of it
+    test the cause: one keeps the agent's last honest state, and one has never seen the agent. The failure is overruled only if both
+    hold, and that invariant must then keep holding in both. A checker that declares `covers` has one instance, and an attacker that
+    is chosen during the run leaves all instances.
     """
     if not (isinstance(component, type) and issubclass(component, Participant) and (attributes or selectors)
             and all(isinstance(each, str) for each in attributes) and all(map(callable, selectors.values()))):

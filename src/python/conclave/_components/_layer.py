@@ -60,6 +60,13 @@ class Behaviour(Layer):
     """A layer that makes its agent Byzantine. The options `from`, `until`, `kinds`, `when` and `probability` select messages.
 
     It sees messages without the envelopes of ask() and of layers, and can alter them, drop them, or keep them and send them later.
+
+    A behaviour that attacks a layer, for example by changing its sequence numbers, needs that layer's envelope. It gets the
+    envelope if it has a `family`, if its option `kinds` lists the envelope, or if its code names the envelope's class, its kind or
+    its field `body`.
+
+    An altered HTTP message is encoded again from its fields. It gets a new `Content-Length`, and because `headers` is a dict, it
+    has only the last value of a repeated header. A compressed body stays compressed.
     """
 
     def on_http_request(self, receiver: int, request: HttpRequest) -> HttpRequest | None:

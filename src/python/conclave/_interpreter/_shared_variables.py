@@ -5,6 +5,11 @@ and a change in another step has an unknown author. Installed packages are compa
 
 Only a search has several executions in one process. After the first, it compares only their beginnings with their ends, until a
 variable has changed. State in closures and in compiled objects is not seen.
+
+A life of an agent lasts until it restarts without its state. A variable of the user's modules or classes counts as shared if two
+agents or lives have changed it, or if one has while its protocol has others that could read it. That is a note. It is a warning for
+a container in the body of a protocol's class, such as `log = []`, that several agents change and that the code reaches only through
+`self`. A variable of an installed package counts if it has changed, and several processes of applications name that package.
 """
 
 import collections

@@ -4,6 +4,10 @@ A wait can be intended, as that of a worker for its queue, so it is only a note 
 receive() or serve_forever() merely wait for input, and are left out unless an `on_request` needs them. Agents that are down or
 Byzantine are left out too.
 
+A recognised deadlock is a cycle of `ask` calls, or an agent whose tasks all wait in `async with` for a lock or a semaphore. Two
+other waits are warnings too, unless a fault explains them: a `main` that waits in `ask`, directly or through tasks and gather(),
+and an `on_request` that waits for anything.
+
 A correct protocol can also wait for ever, if the answer depends on a message that a fault has lost. A fault therefore explains a
 waiting `ask` or `on_request` if a message was dropped, or if an agent has crashed, is still paused, or is Byzantine.
 """
