@@ -511,6 +511,7 @@ void ModelCaller::note_failure(const View& view, const Open& open, Outbox& out) 
   if (options_.pace.has_rate()) reroute_paced(view, open.provider, out);
 }
 
+// When a cooldown begins, the calls that wait for their pace go to the next agent or fallback at once.
 // The calls that stay take new times too, in their old order, so that the others leave no gaps.
 void ModelCaller::reroute_paced(const View& view, AgentId provider, Outbox& out) {
   std::vector<OpenMap::iterator> waiting;
