@@ -78,6 +78,8 @@ struct PairedMetric {
     }
     return is_unanimous || (sum > 0 && boost::math::erf(sum / std::sqrt(2 * squares), MathPolicy()) > confidence);
   }
+  /// A setting such as a failover timer acts on only some seeds. If some pairs are equal, the randomisation test of the
+  /// others therefore replaces the paired t-test. The means still include all seeds.
   bool is_significant(double confidence) const {
     if (differences.size() < 2) return false;
     if (unequal().size() < differences.size()) return has_consistent_signs(confidence);

@@ -202,6 +202,7 @@ std::string markdown_tables(const CaptionedTables& tables) {
   return out + "Table: " + markdown_text(caption_sentences(tables.caption)) + "\n";
 }
 
+/// Columns that are too wide for the page continue in a further tabular below, without the rows that are empty there.
 std::string latex_tables(const CaptionedTables& tables, const std::string& name) {
   const auto parts_of = [](const TextTable& table) {
     return split_columns(table.rows, kLatexWidth, kLatexNameWidth, kLatexGap);
