@@ -30,6 +30,8 @@ TimeWindow period_of_work(std::span<const WorkAccount* const> accounts, Time end
   return period.from < period.until ? period : whole;
 }
 
+/// If traffic goes on after the work, the use since the last sample before the period's end is interpolated. Given the
+/// spacing of the samples (engine/network/usage.cpp), that concerns about the last 17% of the period at most.
 void apply_measurement_period(std::span<const WorkAccount* const> accounts, RunResult& result) {
   Metrics& metrics = result.metrics;
   const TimeWindow whole = metrics.period;
