@@ -165,6 +165,7 @@ std::uint64_t varied(std::uint64_t flops, Probability share, std::uint64_t word)
   return varied_work(flops, thousandths_of(share), word);
 }
 
+/// Returns the work for which a task with `times` counts in the design of roles: its mean time at 1 Gf.
 std::uint64_t nominal_work(const std::vector<Duration>& times) {
   double total = 0;
   for (const Duration time : times) total += seconds(time);

@@ -25,6 +25,8 @@ Duration root_time_per_task(const PredictionFacts& facts) {
 }
 
 /// The tasks that a worker has been given. Each keeps its place in the window until its result has reached the queue.
+/// A worker therefore waits for orders if w - 1 tasks are shorter than the round trip r, for a window of w. On p
+/// workers, n tasks of length t then take (n / (p w)) (t + r) + (w - 1) t.
 class WorkerWindow {
  public:
   explicit WorkerWindow(std::size_t places = 1) : places_(places) {}

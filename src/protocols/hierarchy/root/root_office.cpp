@@ -450,6 +450,7 @@ void RootOffice::count_lost_worker(const View& view, Epoch epoch, std::pair<Agen
 }
 
 /// A task for which no holder of its role has the cores or the memory may go to any worker that has them.
+/// Before that, the design tries a member that would otherwise manage (planning.cpp). The root itself comes last.
 void RootOffice::enqueue(const View& view, Epoch epoch, const TaskLedger& ledger, std::uint32_t task, Team& team,
                          Outbox& out) const {
   OrderPtr order = order_of(epoch, ledger, task);
