@@ -208,7 +208,9 @@ const bool registered = CheckerCatalog::add<CausalOrder>(
     {.name = "causal_order",
      .family = "delivery",
      .summary = "no message is delivered after one that causally depends on it",
-     .about = "A case is the delivery of a message that depends on another one to the same receiver.",
+     .about = "A case is the delivery of a message that depends on another one to the same receiver. "
+              "Dependencies are transitive. The checker keeps up to 20 bytes for each pair of agents, and therefore "
+              "accepts at most 10,000 agents.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -376,7 +376,8 @@ const bool registered = CheckerCatalog::add<Conservation>(
               "arrive if its sender or receiver stays down, or if its sender loses its state while it could still "
               "send it. With a derived bound, that also applies if the two stay cut off while others can communicate. "
               "Nothing can retransmit a dropped message whose sender has no layers but `witness` and `at_most_once`, "
-              "so the check then fails without waiting for the deadline.",
+              "so the check then fails without waiting for the deadline. A copy that a durable sender lost before "
+              "accepting it is excused, but an accepted one is not.",
      .traits = {.links = LinkAssumption::reliable,
                 .checker = {.property = PropertyKind::liveness},
                 .idle_when_silent = true}});

@@ -222,7 +222,10 @@ const bool registered = CheckerCatalog::add<DeliveryRecovery>(
          "after an older one arrived. A later fault or downtime excuses only a message that was not yet overdue when "
          "it began. The check is untested if an earlier or excused message is missing, and its receiver gets nothing "
          "newer from its sender. That does not apply if one of the two stays down, or if this sender writes nothing "
-         "to this receiver after the fault and both have recovered with other agents.",
+         "to this receiver after the fault and both have recovered with other agents. Without a reliable layer, "
+         "`fifo` and `per_key` can fail the check with a small `buffer`, because they drop new messages that are more "
+         "than `buffer` behind a gap. After a long delay, an adaptive timer can keep such a buffer full for longer "
+         "than the default `recovery`.",
      .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 
 }  // namespace
