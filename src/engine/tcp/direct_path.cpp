@@ -1,5 +1,8 @@
 // Thin messages that bypass their connections; direct_sends.hpp gives the reason. Each condition here ensures that the
 // copy reaches its receiver when, and in the order in which, a burst would.
+//
+// A connection takes about 700 bytes while it has unacknowledged data, and permanently once a burst was not thin.
+// Avoiding that matters for all-to-all voting among thousands of agents.
 
 #include <algorithm>
 #include <utility>
