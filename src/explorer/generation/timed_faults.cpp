@@ -116,6 +116,7 @@ std::optional<Schedule> draw_race(const GeneratorInput& input) {
   return TimedFaults(input).draw_race();
 }
 
+/// It may also remove one of the parent's faults, or change its length.
 std::optional<Schedule> with_fault_at_step(const GeneratorInput& input) {
   return TimedFaults(input).extend(input.parent);
 }

@@ -281,6 +281,7 @@ std::optional<Schedule> draw_variation(const GeneratorInput& input) {
   return varied;
 }
 
+/// Adds a fault that loses, delays, duplicates or partitions the messages of one kind, view or slot.
 std::optional<Schedule> with_link_fault(const GeneratorInput& input) {
   Schedule schedule = input.parent;
   schedule.push_back(MessageFaults(input).draw_link_fault());
