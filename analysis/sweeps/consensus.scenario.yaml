@@ -1,10 +1,10 @@
 # What the sweeps of consensus start from: replicas around one switch, and clients that ask them all. Signatures are tokens
 # that cost what real ones do. Every agent has a host of its own; hosts beyond that stand idle.
-edition: 2
+edition: 4
 title: replicas that agree on the requests of clients
 seed: 1
 platform: { star: { hosts: 300, latency: 500us, bandwidth: 1Gbps } }
-crypto: { signatures: modelled, sign: 20us, verify: 50us }
+crypto: { sign: 20us, verify: 50us }
 agents:
   - { group: replica, count: 4, stack: [pbft], handling: 2us }
   - group: client

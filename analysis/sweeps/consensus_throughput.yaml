@@ -3,6 +3,7 @@ title: throughput of PBFT, HotStuff and Tendermint
 scenario: consensus.scenario.yaml
 set:
   agents.client.count: 200
+  agents.client.consensus_client.outstanding: 1
   agents.client.workload: { requests: 20, every: 1us, payload: 100B }
 designs:
   PBFT: { agents.replica.stack: [pbft] }

@@ -1,10 +1,10 @@
 # The base of the load study: 7 replicas in 5 regions, and one client with Poisson arrivals in each region.
 # No timer is set. The workload starts after Raft's first election, and its first 5 s are left out as warm-up.
-edition: 2
+edition: 4
 title: consensus on a WAN under Poisson load
 seed: 1
 platform: { file: ../../platforms/wan_5_regions.xml }
-crypto: { signatures: modelled, sign: 20us, verify: 50us }
+crypto: { sign: 20us, verify: 50us }
 agents:
   - group: replica
     count: 7

@@ -51,6 +51,10 @@ class Examples(PythonTest):
             self.assertTrue(files, pattern)
             for file in files:
                 self.assertEqual({edition}, set(re.findall(r'edition"?: (\d+)', file.read_text())), file)
+        for file in PROJECT.glob("analysis/sweeps/*.yaml"):
+            # A sweep of a shipped scenario sets the edition. Any other has that of a scenario in this folder.
+            has_local_base = re.search(r"^scenario: \w+\.scenario\.yaml$", file.read_text(), re.MULTILINE)
+            self.assertEqual(set() if has_local_base else {edition}, set(re.findall(r"edition: (\d+)", file.read_text())), file)
         for page in PROJECT.glob("docs/*.md"):
             self.assertLessEqual(set(re.findall(r'edition(?:"?: |=)(\d+)', page.read_text())), {edition}, page)
 
