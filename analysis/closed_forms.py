@@ -28,7 +28,8 @@ FAMILY_ERROR = 0.01
 def scenario(layer, options, traffic, faults, pairs, every, requests, stop, latency="500us", header="0B"):
     """`pairs` sources, each of which writes to the sink of its own rank, over its own links."""
     lines = "\n".join(f"  - {fault}" for fault in faults)
-    return f"""seed: SEED
+    return f"""edition: 4
+seed: SEED
 platform: {{ star: {{ hosts: {2 * pairs}, latency: {latency}, bandwidth: 1Tbps }} }}
 network: {{ header: {header} }}
 agents:
@@ -42,7 +43,7 @@ agents:
 faults:
 {lines}
 stop_at: {stop}
-checks: []
+promised_checks: false
 """
 
 
@@ -253,7 +254,8 @@ def multicast_repair(table, program, messages):
     for receivers in (10, 100, 1000):
         multicasts = max(200, math.ceil(messages / receivers))
         options = "{ timeout: 10ms, factor: 1, jitter: none, attempts: 1000 }"
-        text = f"""seed: SEED
+        text = f"""edition: 4
+seed: SEED
 platform: {{ star: {{ hosts: {receivers + 1}, latency: 500us, bandwidth: 1Tbps }} }}
 network: {{ header: 0B }}
 agents:
@@ -262,7 +264,7 @@ agents:
   - {{ group: sink, count: {receivers}, stack: [exactly_once, traffic], traffic: {{ to: source }} }}
 faults: [ {{ link: loss, probability: {100 * p:g}%, kinds: [delivery_envelope] }} ]
 stop_at: {multicasts + 20}s
-checks: []
+promised_checks: false
 """
         outcome, _ = run(program, text, 8)
         # P(more than k rounds) = 1 - (1 - p^k)^n.

@@ -32,6 +32,10 @@ SERIES = {"hotstuff_p1024": HOTSTUFF_P1024, "hotstuff_10ms": HOTSTUFF_10MS, "pbf
 REAL = {"hotstuff_p1024": {"agents.replica.handling": "8us", "platform.star.latency": "100us"},
         "hotstuff_10ms": {"agents.replica.handling": "2us"}}
 
+# The shipped scenarios are older than the edition that is measured. It derives the size of a block, which the study fixed.
+EDITION = {"edition": "4"}
+HOTSTUFF_BLOCKS = {"agents.replica.hotstuff.batch": "400"}
+
 
 def twice(quantity, factor=2):
     """A quantity with a unit, times a factor."""
@@ -104,7 +108,11 @@ def main():
                     continue
                 folder = "scenarios/published" if n == 4 else "analysis/published"
                 scenario = PROJECT / f"{folder}/{series}_{n}.yaml"
-                settings = REAL[series] if column == 1 else {}
+                settings = dict(EDITION)
+                if series.startswith("hotstuff"):
+                    settings.update(HOTSTUFF_BLOCKS)
+                if column == 1:
+                    settings.update(REAL[series])
                 throughput, latency = run(arguments.program, scenario, settings)
                 bound = binding(arguments.program, scenario, series, settings, throughput) if arguments.binding else ""
                 was, took = published[column]

@@ -6,7 +6,8 @@ CONCLAVE=build/conclave python3 tests/cli/voting_known_answers.py
 import dataclasses
 import math
 
-from voting_support import among_voters, answers, own_samples, polls, simulate
+import voting_support
+from voting_support import among_voters, answers, own_samples, polls
 
 STANDARD_ERRORS = 4
 TASKS = 5000
@@ -23,6 +24,10 @@ class Row:
 
     def holds(self):
         return abs(self.simulated - self.predicted) <= self.tolerance()
+
+
+def simulate(document):
+    return voting_support.simulate({"edition": 4, **document})
 
 
 def at_least(right, samples, accuracy, correlation):
