@@ -3,11 +3,11 @@ title: cost of delivery against loss
 scenario: delivery.scenario.yaml
 designs:
   at most once: { agents.peer.stack: [at_most_once, traffic] }
-  at least once: { agents.peer.stack: [at_least_once, traffic], agents.peer.at_least_once.timeout: 20ms }
-  exactly_once: { agents.peer.stack: [exactly_once, traffic], agents.peer.exactly_once.timeout: 20ms }
-  FIFO: { agents.peer.stack: [exactly_once, fifo, traffic], agents.peer.exactly_once.timeout: 20ms }
-  causal order: { agents.peer.stack: [exactly_once, causal, traffic], agents.peer.exactly_once.timeout: 20ms }
-  total order: { agents.peer.stack: [exactly_once, sequencer, traffic], agents.peer.exactly_once.timeout: 20ms }
+  at least once: { agents.peer.stack: [at_least_once, traffic] }
+  exactly_once: { agents.peer.stack: [exactly_once, traffic] }
+  FIFO: { agents.peer.stack: [exactly_once, fifo, traffic] }
+  causal order: { agents.peer.stack: [exactly_once, causal, traffic] }
+  total order: { agents.peer.stack: [exactly_once, sequencer, traffic] }
 parameters:
   - grid: { "faults[0].probability": [0%, 1%, 2%, 5%, 10%, 20%, 30%] }
 repetitions: 5
