@@ -49,6 +49,7 @@ BUGS = PROJECT / "tests/bugs"
 PARTS = ("published", "compiled", "python", "services", "applications", "public", "quorums", "mutants", "repaired", "robustness",
          "finders", "generators")
 SAFETY_CHECKS = ("agreement", "belief", "certificates", "durability", "integrity", "total_order", "validity")
+EDITION = 4
 SLOW_FACTOR = 100
 QUORUM_SCHEDULES = 600
 SEARCH_TITLES = ("schedules", "budget", "found by", "faults", "longest time")
@@ -104,7 +105,9 @@ class Case:
     options: tuple[str, ...] = ()
 
     def command(self, name: str, *more: str) -> list[str]:
-        changes = [f"--set={each}" for each in self.settings + more]
+        # A mutant keeps the edition of its card's scenario, in which it is known to fail.
+        edition = () if self.control else (f"edition={EDITION}",)
+        changes = [f"--set={each}" for each in edition + self.settings + more]
         return [str(self.program), name, str(self.file), "--json", "--jobs", "1", *changes, *self.options]
 
 
@@ -392,7 +395,12 @@ class Benchmark:
             cases += self.chosen(programs(build, folder, repaired=True))
         rows = list(self.each(self.repaired_row, cases))
         self.alarms += sum(int(row[-1]) for row in rows)
-        yield from table(["repaired protocol", "schedules", "alarms"], iter(rows))
+
+        alarmed = [row for row in rows if row[-1] != "0"]
+        yield f"The search reports a violation in {len(alarmed)} of the {len(rows)} repaired protocols."
+        if alarmed:
+            yield ""
+            yield from table(["repaired protocol", "schedules", "alarms"], iter(alarmed))
 
     def quick(self) -> list[Case]:
         build = self.options.build
@@ -452,7 +460,7 @@ class Benchmark:
         only = f" Only the names that match `{options.only}`." if options.only else ""
         version = subprocess.check_output([options.build / "conclave", "--version"], text=True).split()[1]
         limit = f"{options.schedules:,} schedules or {options.seconds} s"
-        lines = [f"Version: {version}. Seeds: {options.seeds}. Limit: {limit}.{only}", ""]
+        lines = [f"Version: {version}. Edition: {EDITION}. Seeds: {options.seeds}. Limit: {limit}.{only}", ""]
         for line in getattr(self, part)():
             print(line, flush=True)
             lines.append(line)
