@@ -91,8 +91,9 @@ std::string placement_text(const std::vector<GroupZones>& groups, bool full) {
   return join_text(parts, " · ");
 }
 
-/// The messages by their fate, then queueing delays and the busiest resource if that reaches kBusy.
-SummaryFigures network_figures(const Report& report, const Placement& placement) {
+/// The messages by their fate, then queueing delays and the busiest resource if that reaches kBusy. The row's
+/// text begins after `indent` columns.
+SummaryFigures network_figures(const Report& report, const Placement& placement, std::size_t indent) {
   const Metrics& metrics = report.result.metrics;
   const std::uint64_t copies = metrics.messages_sent + metrics.messages_duplicated;
   const std::uint64_t ended = metrics.messages_delivered + metrics.dropped();
@@ -109,10 +110,11 @@ SummaryFigures network_figures(const Report& report, const Placement& placement)
   figures.add_key(counts);
 
   // The short row omits the bytes if they would need a line of their own.
-  constexpr std::size_t kLabelAndBytesColumns = 28;
-  const bool is_crowded = counts.size() + kLabelAndBytesColumns > kConsoleColumns ||
+  constexpr std::size_t kSeparatorColumns = 3;
+  const std::string bytes = rounded_bytes(metrics.bytes_sent);
+  const bool is_crowded = indent + counts.size() + kSeparatorColumns + bytes.size() > kConsoleColumns ||
                           (metrics.messages_to_crashed > 0 && busiest_resource(metrics).utilisation >= kVeryBusy);
-  figures.add(rounded_bytes(metrics.bytes_sent), is_crowded ? "" : rounded_bytes(metrics.bytes_sent));
+  figures.add(bytes, is_crowded ? "" : bytes);
   figures.new_line();
   if (metrics.latency.count() > 0)
     figures.add(fmt::format("latency about {} median, about {} p99, {} worst", rounded(metrics.latency.percentile(50)),
@@ -451,7 +453,7 @@ class RunSummary {
       out += row("faults", injected_faults());
     if (full_) out += row("derived", join_text(report_.long_timers, " · "));
     out += row("placement", placement_text(report_.group_zones, full_));
-    out += row("network", network_figures(report_, placement_));
+    out += row("network", network_figures(report_, placement_, width_ + 6));
     const Metrics& metrics = report_.result.metrics;
     if (metrics.tcp) out += row("tcp", tcp_text(metrics));
     if (report_.disk) out += row("disk", disk_figures(*report_.disk, report_, placement_));
