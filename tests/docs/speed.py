@@ -10,7 +10,8 @@ Renewing the record
 
 The record keeps the rows that were not measured. It has each row's release and number of turns, and a table shows the releases
 only if one is older than the current one. Measure these rows with `--repeats 5` instead: peers/, same_work/, sweep/, the
-delivery layers, the traces, the decisions of 1,000 replicas, and the rounds on links that never queue.
+delivery layers, the traces, the decisions of 1,000 replicas, and the rounds on links that never queue. Give the sweep of small
+runs `--repeats 3`.
 
 The benchmark and the record have more rows than the manual shows. Without ROWS, `make bench` also runs
 tests/bench/python/compare.py, which compares agents in Python with SimPy and with C++. There SimPy models only a delay: no link
