@@ -47,7 +47,7 @@ class CostRows {
       : matrix_(matrix),
         messages_(messages),
         option_(option),
-        numbers_(separator, SheetNumbers::IfAmbiguous::reject, messages.report.warnings) {}
+        numbers_(separator, SheetNumbers::IfAmbiguous::reject, messages.report) {}
 
   Value read() {
     if (matrix_.rows.empty() || matrix_.columns.empty()) throw TableError("there are no rows of numbers");

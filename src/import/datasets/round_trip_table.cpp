@@ -32,7 +32,7 @@ std::string corner_time_unit(const std::string& title) {
 class RoundTripReader {
  public:
   explicit RoundTripReader(Sheet sheet)
-      : numbers_(sheet.separator, SheetNumbers::IfAmbiguous::assume_decimals, out_.report.warnings),
+      : numbers_(sheet.separator, SheetNumbers::IfAmbiguous::assume_decimals, out_.report),
         matrix_(read_matrix(std::move(sheet), {.square = true}, out_.report)) {}
 
   RoundTripTable read(const std::vector<std::string>& selected) {

@@ -188,7 +188,7 @@ bool StakeAmount::operator<(const StakeAmount& other) const {
 }
 
 std::vector<StakeAmount> read_stake_list(const Value& list, Diagnostics& diagnostics) {
-  std::vector<std::string> no_warnings;  // only numbers with commas cause any
+  FileReport no_warnings;  // only numbers with commas cause any
   SheetNumbers numbers(',', SheetNumbers::IfAmbiguous::reject, no_warnings);
   AmountReader reader;
   std::vector<StakeAmount> amounts;

@@ -139,7 +139,7 @@ void add_open_columns(std::vector<Column>& columns, const TableRows& rows, const
 class OpenCells {
  public:
   OpenCells(Table& table, std::size_t columns, const TableRows& rows, FileReport& report)
-      : numbers_(rows.separator, SheetNumbers::IfAmbiguous::reject, report.warnings), columns_(columns) {
+      : numbers_(rows.separator, SheetNumbers::IfAmbiguous::reject, report), columns_(columns) {
     if (!rows.is_sheet()) numbers_.learn("0.5", 0);  // JSON has decimal points.
     for (std::size_t row = 0; row < table.size(); row++)
       for (std::size_t column = 1; column < columns; column++) learn(table.cell(row, column), columns_[column]);

@@ -25,6 +25,12 @@ DecimalNumber magnitude_of(const WrittenNumber& number, char decimal_mark) {
   return {std::move(digits), exponent};
 }
 
+/// The decimal mark of the programs that write this separator. It is 0 for a tab, which is common with both marks.
+char usual_decimal_mark(char separator) {
+  if (separator == ';') return ',';
+  return separator == ',' || separator == ' ' || separator == '|' ? '.' : '\0';
+}
+
 bool is_totals_label(const std::string& cell) {
   std::string label = folded(cell);
   if (label.ends_with(':')) label.pop_back();
@@ -48,9 +54,21 @@ void SheetNumbers::learn(const std::string& cell, std::size_t line) {
 char SheetNumbers::decimal_mark(const WrittenNumber& number) const {
   if (number.mark != WrittenNumber::Mark::ambiguous) return number.mark == WrittenNumber::Mark::comma ? ',' : '.';
   if (with_point_.empty() != with_comma_.empty()) return with_point_.empty() ? ',' : '.';
-  // Programs that separate cells by commas, spaces or bars write decimal points.
   const bool has_point = number.mantissa.find('.') != std::string::npos;
-  return has_point && with_comma_.empty() && (separator_ == ',' || separator_ == ' ' || separator_ == '|') ? '.' : '\0';
+  return has_point && with_comma_.empty() && usual_decimal_mark(separator_) == '.' ? '.' : '\0';
+}
+
+/// The cell that shows the mark may be no number at all, such as the item `1.1` or the list `1,2`. That is plausible if
+/// it contradicts the separator. Some countries do write such tables, so this is not a warning.
+void SheetNumbers::note_unusual_mark(const WrittenNumber& number, const std::string& cell, std::size_t line) {
+  if (number.mark != WrittenNumber::Mark::ambiguous) return;
+  const char mark = decimal_mark(number), usual = usual_decimal_mark(separator_);
+  if (mark == 0 || usual == 0 || mark == usual) return;
+
+  note("unusual mark", line,
+       fmt::format("`{}` is read as {} and not as {}, because the table also has `{}`", cell,
+                   magnitude_of(number, mark).text(), magnitude_of(number, usual).text(),
+                   mark == '.' ? with_point_ : with_comma_));
 }
 
 char SheetNumbers::assumed_mark(const WrittenNumber& number, const std::string& cell, std::size_t line) {
@@ -88,6 +106,7 @@ std::string SheetNumbers::quantity(const std::string& cell, std::size_t line, Qu
   const bool plain = kind == QuantityKind::number || kind == QuantityKind::integer;
   if (!number || (plain && !number->suffix.empty())) return cell;
 
+  note_unusual_mark(*number, cell, line);
   const char mark = decimal_mark(*number);
   const DecimalNumber value = magnitude_of(*number, mark != 0 ? mark : assumed_mark(*number, cell, line));
   const std::string sign = number->negative && !value.is_zero() ? "-" : "";
@@ -152,7 +171,11 @@ void SheetNumbers::check_totals(std::span<const SheetRow> rows, std::span<const 
 }
 
 void SheetNumbers::warn(std::string_view topic, std::size_t line, const std::string& message) {
-  if (warned_.insert(topic).second) warnings_.push_back(fmt::format("line {}: {}", line, message));
+  if (reported_.insert(topic).second) report_.warnings.push_back(fmt::format("line {}: {}", line, message));
+}
+
+void SheetNumbers::note(std::string_view topic, std::size_t line, const std::string& message) {
+  if (reported_.insert(topic).second) report_.notes.push_back(fmt::format("line {}: {}", line, message));
 }
 
 }  // namespace conclave

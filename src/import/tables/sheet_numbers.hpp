@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "import/file_report.hpp"
 #include "import/tables/sheet.hpp"
 #include "import/tables/sheet_cell.hpp"
 #include "import/tables/sheet_units.hpp"
@@ -18,9 +19,9 @@ class SheetNumbers {
   /// The treatment of `1.234` if neither the separator nor another number shows the decimal mark.
   enum class IfAmbiguous { reject, assume_decimals };
 
-  /// Borrows `warnings`. Each kind of warning is added once.
-  SheetNumbers(char separator, IfAmbiguous policy, std::vector<std::string>& warnings)
-      : separator_(separator), policy_(policy), warnings_(warnings) {}
+  /// Borrows `report`. Each kind of warning or note is added once.
+  SheetNumbers(char separator, IfAmbiguous policy, FileReport& report)
+      : separator_(separator), policy_(policy), report_(report) {}
 
   /// Learns the decimal mark from a cell. Call it for all numeric cells before the first call of quantity().
   void learn(const std::string& cell, std::size_t line);
@@ -39,13 +40,15 @@ class SheetNumbers {
   /// Returns `.` or `,`, or 0 if the table does not show the decimal mark.
   char decimal_mark(const WrittenNumber& number) const;
   char assumed_mark(const WrittenNumber& number, const std::string& cell, std::size_t line);
+  void note_unusual_mark(const WrittenNumber& number, const std::string& cell, std::size_t line);
   double approximate(const std::string& cell) const;
   void warn(std::string_view topic, std::size_t line, const std::string& message);
+  void note(std::string_view topic, std::size_t line, const std::string& message);
 
   char separator_;
   IfAmbiguous policy_;
-  std::vector<std::string>& warnings_;
-  std::set<std::string_view> warned_;
+  FileReport& report_;
+  std::set<std::string_view> reported_;
   std::string with_point_, with_comma_;  ///< the first unambiguous number with each decimal mark
 };
 

@@ -136,7 +136,7 @@ Table::Table(const TableRows& rows, std::span<const Column> columns, FileReport&
       columns_(columns),
       report_(report),
       rules_(rules),
-      numbers_(rows.separator, rules.ambiguous, report.warnings),
+      numbers_(rows.separator, rules.ambiguous, report),
       sources_(columns.size()),
       fallback_units_(columns.size()) {
   bind_titles();

@@ -228,6 +228,17 @@ class Tables(BoardTest):
             with self.subTest(table):
                 self.assertEqual(expected, self.reasons(table, context))
 
+    def test_a_decimal_mark_that_contradicts_the_separator_is_noted(self) -> None:
+        def noted(table: str) -> str:
+            self.write("p.csv", table)
+            return str(notes(self.simulate(f"{CLIENT}.proposals=p.csv", f"{CONTEXT}={{facts: {{cost: '> 1'}}}}"), "input_file"))
+
+        self.assertIn("`12.000` is read as 12 and not as 12000, because the table also has `1.1`",
+                      noted("Item;Name;Cost\n1.1;a;12.000 €\n1.2;b;300 €\n"))
+        self.assertIn("`1.250` is read as 1250 and not as 1.25, because the table also has `1,2`",
+                      noted('Zones,Name,Cost\n"1,2",a,1.250\n3,b,7\n'))
+        self.assertNotIn("is read as", noted("Share;Name;Cost\n0,5;a;12.000 €\n0,7;b;300 €\n"))
+
     def mismatches(self, title: str, cells: str, condition: str, code: int) -> str:
         self.write("p.csv", f"name,{title}\n" + "".join(f"p{row},{cell}\n" for row, cell in enumerate(cells.split("|"))))
         result = self.simulate(f"{CLIENT}.proposals=p.csv", f"{CONTEXT}={{facts: {{x: '{condition}'}}}}", code=code)
