@@ -115,7 +115,8 @@ class CostRows {
 
     std::string problem;
     try {
-      std::string text = numbers_.quantity(cell, row.line, QuantityKind::number, "");
+      const std::string title_unit = split_title(matrix_.header.cell(column)).unit;
+      std::string text = numbers_.quantity(cell, row.line, QuantityKind::number, title_unit);
       Factor cost;
       const std::optional<UnitError> failed = parse(text, cost);
       if (!failed) return text;

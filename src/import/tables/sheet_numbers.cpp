@@ -102,7 +102,12 @@ std::string SheetNumbers::quantity(const std::string& cell, std::size_t line, Qu
   if (number && kind == QuantityKind::number && number->suffix == "%") {
     number->suffix.clear();
     number->exponent -= 2;
+  } else if (number && kind == QuantityKind::number && number->suffix.empty() && title_unit == "%") {
+    // Scenarios may count on a scale of 0 to 100 in all their tables and limits, so the value stays.
+    note("percent title", line,
+         fmt::format("`{0}` is not divided by 100, although its title has `%`; for that, write `{0}%`", cell));
   }
+
   const bool plain = kind == QuantityKind::number || kind == QuantityKind::integer;
   if (!number || (plain && !number->suffix.empty())) return cell;
 

@@ -1,6 +1,7 @@
 """Tables about the same bidders: their labels, empty rows, percentages, and qualities outside the criterion's range."""
 
 import json
+import re
 import unittest
 
 from support import USAGE, CliTest
@@ -74,6 +75,15 @@ class AgentTables(CliTest):
         for qualities, warnings in (QUALITIES, 0), (RANKED, 1):
             result = self.run_json(self.scenario(costs=relabelled(COSTS, *numbers), qualities=relabelled(qualities, *numbers)))
             self.assertEqual(warnings, str(result["warnings"]).count("`Supplier` has the same numbers in another order"))
+
+    def test_a_percent_sign_in_a_title_is_noted_as_not_applied(self) -> None:
+        for option, table, cell in (("qualities", "model,translate (%),summarise (%)\na,1,1\nb,0,1\nc,1,1\n", "1"),
+                                    ("members", "name,cost (%)\nsmall,15\nmedium,20\nlarge,25\n", "15")):
+            with self.subTest(option):
+                self.assertIn(f"`{cell}` is not divided by 100", str(self.run_json(self.scenario(**{option: table}))["notes"]))
+
+                as_advised = re.sub(r",(\d+)", r",\1%", table)
+                self.assertNotIn("divided by 100", str(self.run_json(self.scenario(**{option: as_advised}))["notes"]))
 
     def test_unrelated_labels_are_noted(self) -> None:
         result = self.run_json(self.scenario(costs=COSTS, qualities=relabelled(RANKED, "model", "a", "b", "c")), "--strict")
