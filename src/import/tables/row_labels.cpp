@@ -82,10 +82,21 @@ void RowLabels::set_first_column(const SheetRow& header, std::span<const SheetRo
   if (!std::ranges::all_of(first_cells_, is_whole_number)) first_cells_.clear();
 }
 
-std::string RowLabels::permuted_first_column(const RowLabels& reference) const {
-  if (first_cells_.size() != reference.first_cells_.size() || folded(first_title_) != folded(reference.first_title_))
-    return {};
-  return std::ranges::is_sorted(match_label_cells(first_cells_, reference.first_cells_).order) ? "" : first_title_;
+bool RowLabels::begins_with_identifiers() const {
+  return !counts_up(first_cells_) && std::ranges::find(columns_, first_cells_, &LabelColumn::cells) != columns_.end();
+}
+
+std::optional<PermutedColumn> RowLabels::permuted_first_column(const RowLabels& reference) const {
+  if (first_cells_.size() != reference.first_cells_.size()) return std::nullopt;
+  if (std::ranges::is_sorted(match_label_cells(first_cells_, reference.first_cells_).order)) return std::nullopt;
+
+  // If only this table's first column holds labels, the user has to rename that of the reference.
+  const bool has_identifiers = begins_with_identifiers();
+  const std::string& title = has_identifiers ? reference.first_title_ : first_title_;
+  if (title.empty()) return std::nullopt;
+
+  const bool has_same_title = folded(first_title_) == folded(reference.first_title_);
+  return PermutedColumn{title, has_same_title || has_identifiers || reference.begins_with_identifiers()};
 }
 
 RowMatch RowLabels::match(const RowLabels& reference) const {

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -27,6 +28,13 @@ struct RowMatch {
   std::vector<std::string> unused{};  ///< The labels of the reference that no row has.
 };
 
+/// A first column that has the integers of another table's first column in another order.
+struct PermutedColumn {
+  std::string title;
+  /// Whether the titles suggest that the integers are labels. Otherwise the two columns may agree by chance.
+  bool is_likely_label = false;
+};
+
 class RowLabels {
  public:
   /// Offers a column that holds no values. It is kept if it has texts, or numbers under a title such as `id`. Requires
@@ -37,9 +45,8 @@ class RowLabels {
 
   /// Notes the first column, whose integers can be labels or values.
   void set_first_column(const SheetRow& header, std::span<const SheetRow> rows);
-  /// Returns the title of the first column if the reference has that title and the same distinct integers in another
-  /// order, and otherwise an empty text.
-  std::string permuted_first_column(const RowLabels& reference) const;
+  /// Returns nothing unless the first column has the distinct integers of the reference's in another order.
+  std::optional<PermutedColumn> permuted_first_column(const RowLabels& reference) const;
 
   /// Matches the rows with those of the reference, which must be equally many. Letter case is ignored, and texts take
   /// precedence over numbers.
@@ -53,6 +60,9 @@ class RowLabels {
     bool is_text = false;
     bool is_titled = false;
   };
+
+  /// Whether the first column holds labels other than row numbers, whose permutation may well be a column of ranks.
+  bool begins_with_identifiers() const;
 
   std::vector<LabelColumn> columns_;  ///< Columns of text come first.
   std::string first_title_;

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -44,16 +45,18 @@ void apply_row_match(const RowMatch& match, LabelledTable& table, const std::str
   }
 }
 
-void warn_of_possible_labels(const LabelledTable& table, const LabelledTable& earlier, Diagnostics& diagnostics) {
-  const std::string title = table.labels.permuted_first_column(earlier.labels);
-  if (title.empty()) return;
-  diagnostics.warn(
-      "input_file",
-      fmt::format("{}: the rows are joined with those of {} by position, but the column `{}` has the same "
-                  "numbers in another order; if they are labels, call it `id` in both tables, and otherwise "
-                  "write them with decimals",
-                  table.file, earlier.file, title),
-      {{"file", table.file}});
+void report_possible_labels(const LabelledTable& table, const LabelledTable& earlier, Diagnostics& diagnostics) {
+  const std::optional<PermutedColumn> column = table.labels.permuted_first_column(earlier.labels);
+  if (!column) return;
+
+  const std::string text = fmt::format(
+      "{}: the rows are joined with those of {} by position, but the column `{}` has the same numbers in another "
+      "order; if they are labels, call it `id` in both tables, and otherwise write them with decimals",
+      table.file, earlier.file, column->title);
+  if (column->is_likely_label)
+    diagnostics.warn("input_file", text, {{"file", table.file}});
+  else
+    diagnostics.note("input_file", text, {{"file", table.file}});
 }
 
 }  // namespace
@@ -82,7 +85,7 @@ void join_agent_tables(std::span<LabelledTable> tables, std::string_view group, 
     }
 
     if (best.kind < RowMatch::Kind::conflict)
-      for (const LabelledTable* earlier : ordered) warn_of_possible_labels(*table, *earlier, diagnostics);
+      for (const LabelledTable* earlier : ordered) report_possible_labels(*table, *earlier, diagnostics);
     apply_row_match(best, *table, reference, diagnostics);
     ordered.push_back(table);
   }

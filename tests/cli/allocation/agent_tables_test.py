@@ -76,6 +76,16 @@ class AgentTables(CliTest):
             result = self.run_json(self.scenario(costs=relabelled(COSTS, *numbers), qualities=relabelled(qualities, *numbers)))
             self.assertEqual(warnings, str(result["warnings"]).count("`Supplier` has the same numbers in another order"))
 
+    def test_such_numbers_are_reported_under_different_titles_too(self) -> None:
+        identifiers, ranks = ("101", "205", "309"), ("1", "2", "3")
+        for first, second, numbers, kind in (("ID", "Supplier", identifiers, "warnings"),
+                                             ("Supplier", "ID", identifiers, "warnings"),
+                                             ("Firm", "Supplier", identifiers, "notes"),
+                                             ("ID", "Supplier", ranks, "notes")):
+            with self.subTest((first, second, numbers)):
+                scenario = self.scenario(costs=relabelled(COSTS, first, *numbers), qualities=relabelled(RANKED, second, *numbers))
+                self.assertIn("`Supplier` has the same numbers in another order", str(self.run_json(scenario)[kind]))
+
     def test_a_percent_sign_in_a_title_is_noted_as_not_applied(self) -> None:
         for option, table, cell in (("qualities", "model,translate (%),summarise (%)\na,1,1\nb,0,1\nc,1,1\n", "1"),
                                     ("members", "name,cost (%)\nsmall,15\nmedium,20\nlarge,25\n", "15")):
