@@ -61,7 +61,8 @@ void RowLabels::add_column(const std::string& title, std::vector<std::string> ce
   CONCLAVE_ASSERT(columns_.empty() || cells.size() == columns_.front().cells.size());
   const auto is_name = [](const std::string& cell) { return !cell.empty() && !is_number(cell); };
   const bool is_text = 2 * static_cast<std::size_t>(std::ranges::count_if(cells, is_name)) > cells.size();
-  const bool is_identifier = is_label_title(title) && std::ranges::all_of(cells, is_whole_number);
+  const bool is_identifier =
+      is_id_title(title) || (is_label_title(title) && std::ranges::all_of(cells, is_whole_number));
   if ((!is_text && !is_identifier) || columns_.size() == kLabelColumnsMax) return;
 
   const auto place = is_text ? std::ranges::find(columns_, false, &LabelColumn::is_text) : columns_.end();

@@ -16,9 +16,12 @@ namespace conclave {
 
 namespace {
 
+bool are_distinct(const std::vector<std::string>& cells) {
+  return std::set<std::string_view>(cells.begin(), cells.end()).size() == cells.size();
+}
+
 bool are_distinct_integers(const std::vector<std::string>& cells) {
-  return !cells.empty() && std::all_of(cells.begin(), cells.end(), is_whole_number) &&
-         std::set<std::string_view>(cells.begin(), cells.end()).size() == cells.size();
+  return !cells.empty() && std::all_of(cells.begin(), cells.end(), is_whole_number) && are_distinct(cells);
 }
 
 /// Whether a text that is no number was probably meant as one: `2O`, `$12`, `#N/A`.
@@ -316,7 +319,7 @@ class MatrixLayout {
       if (is_first && counts[i].filled == 0 && out_.has_header() && is_label_title(out_.header.cell(i))) continue;
       if (is_first && (labels_first_ || holds_labels(i, counts[i]))) {
         out_.label_column = i;
-      } else if (holds_remarks(i, counts[i])) {
+      } else if (holds_identifiers(i) || holds_remarks(i, counts[i])) {
         if (!out_.label_column) out_.label_column = i;
       } else {
         out_.columns.push_back(i);
@@ -356,6 +359,12 @@ class MatrixLayout {
                           "header that calls it `id`",
                           line));
     return out_.has_header();
+  }
+
+  /// In a square table, `id` can be the code of a region.
+  bool holds_identifiers(std::size_t column) const {
+    if (shape_.square || !is_id_title(out_.header.cell(column))) return false;
+    return are_distinct(column_of(column));
   }
 
   bool holds_remarks(std::size_t column, const ColumnCounts& counts) {
@@ -441,6 +450,10 @@ bool is_label_title(const std::string& title) {
   const bool plural = name.size() > 1 && name.ends_with('s') && kTitles.contains(name.substr(0, name.size() - 1));
   return kTitles.contains(name) || plural || name.ends_with("_id") || name.ends_with(" id") ||
          name.starts_with("unnamed:") || name.find('\\') != name.npos;
+}
+
+bool is_id_title(const std::string& title) {
+  return folded(title) == "id";
 }
 
 bool counts_up(const std::vector<std::string>& labels) {

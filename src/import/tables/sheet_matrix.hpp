@@ -34,6 +34,9 @@ SheetMatrix read_matrix(Sheet sheet, const MatrixShape& shape, FileReport& repor
 /// Whether a title announces identifiers rather than values.
 bool is_label_title(const std::string& title);
 
+/// Whether a title declares identifiers in any column and of any form. Other label titles can also name a task.
+bool is_id_title(const std::string& title);
+
 /// Whether the texts are 0, 1, 2, ... or 1, 2, 3, ..., as the default labels of pandas and R are.
 bool counts_up(const std::vector<std::string>& labels);
 

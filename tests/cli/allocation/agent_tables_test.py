@@ -32,6 +32,10 @@ def with_index(table: str) -> str:
     return "".join(f"{number},{line}\n" for number, line in zip(("", 0, 1, 2), table.splitlines()))
 
 
+def with_labels_last(table: str) -> str:
+    return re.sub(r"(?m)^(.*?),(.*)$", r"\2,\1", table)
+
+
 class AgentTables(CliTest):
     def scenario(self, **tables: str) -> str:
         for option, text in tables.items():
@@ -57,6 +61,14 @@ class AgentTables(CliTest):
                 (COSTS, "\ufeffScores;;\r\nModel;translate;summarise\r\nLarge ;90%;95,0 %\r\nSmall;30%;35%\r\nMedium;60%;65%\r\n")):
             with self.subTest(qualities):
                 self.assertEqual(expected, self.fingerprint(costs=costs, qualities=qualities))
+
+    def test_a_column_id_labels_the_rows_in_any_place_and_form(self) -> None:
+        expected = self.fingerprint(costs=COSTS, qualities=QUALITIES)
+        for ids in ("ID", "101", "205", "309"), ("id", "1.1", "1.2", "2.1"):
+            for arranged in str, with_index, with_labels_last:
+                costs, qualities = arranged(relabelled(COSTS, *ids)), arranged(relabelled(RANKED, *ids))
+                with self.subTest(costs):
+                    self.assertEqual(expected, self.fingerprint(costs=costs, qualities=qualities))
 
     def test_members_give_the_order(self) -> None:
         records = [{"name": "small", "cost": 15}, {"name": "medium", "cost": 20}, {"name": "large", "cost": 25}]
