@@ -150,7 +150,7 @@ Value read_cost_table(std::string_view text, std::size_t rows, const TableMessag
   const SheetMatrix matrix = read_matrix(std::move(sheet), {.rows = rows}, messages.report);
   Value list = CostRows(matrix, separator, messages, option).read();
 
-  if (labels) labels->set_first_column(matrix.header, matrix.rows);
+  if (labels) labels->set_possible_labels(matrix.header, matrix.rows);
   for (std::size_t column = 0; labels && column < std::max(matrix.header.width(), matrix.rows[0].width()); column++)
     if (!std::ranges::binary_search(matrix.columns, column)) labels->add_column(matrix.header, matrix.rows, column);
   return list;

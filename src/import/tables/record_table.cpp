@@ -132,7 +132,7 @@ void collect_row_labels(const TableRows& rows, std::span<const Column> keys, std
   std::vector<SheetRow> records;
   records.reserve(taken.size());
   for (const std::size_t row : taken) records.push_back(rows.rows.at(row));
-  labels.set_first_column(rows.header, records);
+  labels.set_possible_labels(rows.header, records);
   for (std::size_t column = 0; column < std::max(rows.header.width(), records.front().width()); column++)
     if (match_title(keys, rows.header.cell(column), column).empty()) labels.add_column(rows.header, records, column);
 }

@@ -23,6 +23,13 @@ std::string label_key(const std::string& cell) {
   return cell.substr(std::min(cell.find_first_not_of('0'), cell.size() - 1));
 }
 
+std::vector<std::string> cells_in_column(std::span<const SheetRow> rows, std::size_t column) {
+  std::vector<std::string> cells;
+  cells.reserve(rows.size());
+  for (const SheetRow& row : rows) cells.push_back(row.cell(column));
+  return cells;
+}
+
 RowMatch match_label_cells(const std::vector<std::string>& own, const std::vector<std::string>& reference) {
   CONCLAVE_ASSERT(own.size() == reference.size());
   std::map<std::string, std::size_t> positions;
@@ -66,38 +73,47 @@ void RowLabels::add_column(const std::string& title, std::vector<std::string> ce
   if ((!is_text && !is_identifier) || columns_.size() == kLabelColumnsMax) return;
 
   const auto place = is_text ? std::ranges::find(columns_, false, &LabelColumn::is_text) : columns_.end();
-  columns_.insert(place, {std::move(cells), is_text, !title.empty()});
+  columns_.insert(place, {title, std::move(cells), is_text});
 }
 
 void RowLabels::add_column(const SheetRow& header, std::span<const SheetRow> rows, std::size_t column) {
-  std::vector<std::string> cells;
-  cells.reserve(rows.size());
-  for (const SheetRow& row : rows) cells.push_back(row.cell(column));
-  add_column(header.cell(column), std::move(cells));
+  add_column(header.cell(column), cells_in_column(rows, column));
 }
 
-void RowLabels::set_first_column(const SheetRow& header, std::span<const SheetRow> rows) {
-  first_title_ = header.cell(0);
-  first_cells_.clear();
-  for (const SheetRow& row : rows) first_cells_.push_back(row.cell(0));
-  if (!std::ranges::all_of(first_cells_, is_whole_number)) first_cells_.clear();
+void RowLabels::set_possible_labels(const SheetRow& header, std::span<const SheetRow> rows) {
+  CONCLAVE_ASSERT(!rows.empty());
+  possible_labels_.clear();
+
+  for (std::size_t column = 0; column < rows.front().width() && possible_labels_.size() < kLabelColumnsMax; column++) {
+    const std::string& title = header.cell(column);
+    if (column > 0 && (title.empty() || !is_label_title(title))) continue;
+
+    std::vector<std::string> cells = cells_in_column(rows, column);
+    if (std::ranges::all_of(cells, is_whole_number)) possible_labels_.push_back({title, std::move(cells)});
+  }
 }
 
-bool RowLabels::begins_with_identifiers() const {
-  return !counts_up(first_cells_) && std::ranges::find(columns_, first_cells_, &LabelColumn::cells) != columns_.end();
+bool RowLabels::holds_identifiers(const LabelColumn& column) const {
+  return !counts_up(column.cells) && std::ranges::find(columns_, column.cells, &LabelColumn::cells) != columns_.end();
 }
 
-std::optional<PermutedColumn> RowLabels::permuted_first_column(const RowLabels& reference) const {
-  if (first_cells_.size() != reference.first_cells_.size()) return std::nullopt;
-  if (std::ranges::is_sorted(match_label_cells(first_cells_, reference.first_cells_).order)) return std::nullopt;
+std::optional<PermutedColumn> RowLabels::permuted_column(const RowLabels& reference) const {
+  std::optional<PermutedColumn> found;
+  for (const LabelColumn& own : possible_labels_) {
+    for (const LabelColumn& other : reference.possible_labels_) {
+      if (std::ranges::is_sorted(match_label_cells(own.cells, other.cells).order)) continue;
 
-  // If only this table's first column holds labels, the user has to rename that of the reference.
-  const bool has_identifiers = begins_with_identifiers();
-  const std::string& title = has_identifiers ? reference.first_title_ : first_title_;
-  if (title.empty()) return std::nullopt;
+      // If only this table's column holds labels, the user has to rename that of the reference.
+      const bool has_identifiers = holds_identifiers(own);
+      const std::string& title = has_identifiers ? other.title : own.title;
+      if (title.empty()) continue;
 
-  const bool has_same_title = folded(first_title_) == folded(reference.first_title_);
-  return PermutedColumn{title, has_same_title || has_identifiers || reference.begins_with_identifiers()};
+      if (folded(own.title) == folded(other.title) || has_identifiers || reference.holds_identifiers(other))
+        return PermutedColumn{title, true};
+      if (!found) found = PermutedColumn{title, false};
+    }
+  }
+  return found;
 }
 
 RowMatch RowLabels::match(const RowLabels& reference) const {
@@ -106,7 +122,7 @@ RowMatch RowLabels::match(const RowLabels& reference) const {
     for (const LabelColumn& other : reference.columns_) {
       if (own.is_text != other.is_text) continue;
       // Programs number the rows of any table, from 0 or from 1, so such numbers say nothing about the order.
-      const bool are_same_ids = own.is_titled && other.is_titled && own.cells == other.cells;
+      const bool are_same_ids = !own.title.empty() && !other.title.empty() && own.cells == other.cells;
       if (counts_up(own.cells) && counts_up(other.cells) && !are_same_ids) continue;
       RowMatch found = match_label_cells(own.cells, other.cells);
       if (found.kind > best.kind) best = std::move(found);
@@ -115,7 +131,7 @@ RowMatch RowLabels::match(const RowLabels& reference) const {
 }
 
 void RowLabels::reorder(std::span<const std::size_t> order) {
-  first_cells_.clear();
+  possible_labels_.clear();
   for (LabelColumn& column : columns_) {
     CONCLAVE_ASSERT(order.size() == column.cells.size());
     std::vector<std::string> cells;

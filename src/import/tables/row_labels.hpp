@@ -28,7 +28,7 @@ struct RowMatch {
   std::vector<std::string> unused{};  ///< The labels of the reference that no row has.
 };
 
-/// A first column that has the integers of another table's first column in another order.
+/// A column that has the integers of another table's column in another order.
 struct PermutedColumn {
   std::string title;
   /// Whether the titles suggest that the integers are labels. Otherwise the two columns may agree by chance.
@@ -43,10 +43,11 @@ class RowLabels {
   /// Offers a column of a sheet in the same way.
   void add_column(const SheetRow& header, std::span<const SheetRow> rows, std::size_t column);
 
-  /// Notes the first column, whose integers can be labels or values.
-  void set_first_column(const SheetRow& header, std::span<const SheetRow> rows);
-  /// Returns nothing unless the first column has the distinct integers of the reference's in another order.
-  std::optional<PermutedColumn> permuted_first_column(const RowLabels& reference) const;
+  /// Notes the columns whose integers can be labels or values: the first, and those with titles such as `Supplier ID`.
+  /// Requires at least one row.
+  void set_possible_labels(const SheetRow& header, std::span<const SheetRow> rows);
+  /// Returns nothing unless such a column has the distinct integers of one of the reference in another order.
+  std::optional<PermutedColumn> permuted_column(const RowLabels& reference) const;
 
   /// Matches the rows with those of the reference, which must be equally many. Letter case is ignored, and texts take
   /// precedence over numbers.
@@ -56,17 +57,17 @@ class RowLabels {
 
  private:
   struct LabelColumn {
+    std::string title;
     std::vector<std::string> cells;
     bool is_text = false;
-    bool is_titled = false;
   };
 
-  /// Whether the first column holds labels other than row numbers, whose permutation may well be a column of ranks.
-  bool begins_with_identifiers() const;
+  /// Whether the column is known to hold labels other than row numbers, whose permutation may well be a column of
+  /// ranks.
+  bool holds_identifiers(const LabelColumn& column) const;
 
-  std::vector<LabelColumn> columns_;  ///< Columns of text come first.
-  std::string first_title_;
-  std::vector<std::string> first_cells_;  ///< It is empty unless all cells are integers.
+  std::vector<LabelColumn> columns_;          ///< Columns of text come first.
+  std::vector<LabelColumn> possible_labels_;  ///< All their cells are integers.
 };
 
 }  // namespace conclave

@@ -46,7 +46,7 @@ void apply_row_match(const RowMatch& match, LabelledTable& table, const std::str
 }
 
 void report_possible_labels(const LabelledTable& table, const LabelledTable& earlier, Diagnostics& diagnostics) {
-  const std::optional<PermutedColumn> column = table.labels.permuted_first_column(earlier.labels);
+  const std::optional<PermutedColumn> column = table.labels.permuted_column(earlier.labels);
   if (!column) return;
 
   const std::string text = fmt::format(

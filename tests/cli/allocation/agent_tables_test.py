@@ -98,6 +98,15 @@ class AgentTables(CliTest):
                 scenario = self.scenario(costs=relabelled(COSTS, first, *numbers), qualities=relabelled(RANKED, second, *numbers))
                 self.assertIn("`Supplier` has the same numbers in another order", str(self.run_json(scenario)[kind]))
 
+    def test_such_numbers_are_reported_in_later_columns_too(self) -> None:
+        def tables(title: str) -> dict:
+            numbers = title, "101", "205", "309"
+            return {"costs": with_index(relabelled(COSTS, *numbers)), "qualities": with_labels_last(relabelled(RANKED, *numbers))}
+
+        warnings = self.run_json(self.scenario(**tables("Supplier ID")))["warnings"]
+        self.assertRegex(str(warnings), "`Supplier ID` has the same numbers in another order.*call it `id`")
+        self.assertEqual(self.fingerprint(costs=COSTS, qualities=QUALITIES), self.fingerprint(**tables("id")))
+
     def test_a_percent_sign_in_a_title_is_noted_as_not_applied(self) -> None:
         for option, table, cell in (("qualities", "model,translate (%),summarise (%)\na,1,1\nb,0,1\nc,1,1\n", "1"),
                                     ("members", "name,cost (%)\nsmall,15\nmedium,20\nlarge,25\n", "15")):
