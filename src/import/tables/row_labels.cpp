@@ -116,6 +116,28 @@ std::optional<PermutedColumn> RowLabels::permuted_column(const RowLabels& refere
   return found;
 }
 
+std::optional<std::pair<std::string, std::string>> RowLabels::disagreeing_columns(const RowLabels& reference) const {
+  std::string first_title;
+  std::vector<std::size_t> first_order;
+  for (const LabelColumn& own : columns_) {
+    const auto other = std::ranges::find_if(
+        reference.columns_, [&](const LabelColumn& column) { return folded(column.title) == folded(own.title); });
+    // Row numbers may have been assigned after sorting, so they contradict nothing.
+    if (own.title.empty() || other == reference.columns_.end() || counts_up(own.cells) || counts_up(other->cells))
+      continue;
+
+    RowMatch found = match_label_cells(own.cells, other->cells);
+    if (found.kind != RowMatch::Kind::matched) continue;
+    if (first_order.empty()) {
+      first_title = own.title;
+      first_order = std::move(found.order);
+    } else if (found.order != first_order) {
+      return std::pair(first_title, own.title);
+    }
+  }
+  return std::nullopt;
+}
+
 RowMatch RowLabels::match(const RowLabels& reference) const {
   RowMatch best;
   for (const LabelColumn& own : columns_)

@@ -6,6 +6,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "import/tables/sheet.hpp"
@@ -48,6 +49,10 @@ class RowLabels {
   void set_possible_labels(const SheetRow& header, std::span<const SheetRow> rows);
   /// Returns nothing unless such a column has the distinct integers of one of the reference in another order.
   std::optional<PermutedColumn> permuted_column(const RowLabels& reference) const;
+
+  /// Returns the titles of two columns that both tables have and that match the rows in different ways, if there are
+  /// any.
+  std::optional<std::pair<std::string, std::string>> disagreeing_columns(const RowLabels& reference) const;
 
   /// Matches the rows with those of the reference, which must be equally many. Letter case is ignored, and texts take
   /// precedence over numbers.

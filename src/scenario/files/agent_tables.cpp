@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "import/tables/sheet_matrix.hpp"
+
 namespace conclave {
 
 namespace {
@@ -59,6 +61,23 @@ void report_possible_labels(const LabelledTable& table, const LabelledTable& ear
     diagnostics.note("input_file", text, {{"file", table.file}});
 }
 
+void report_disagreeing_labels(const LabelledTable& table, const LabelledTable& earlier, Diagnostics& diagnostics) {
+  const auto titles = table.labels.disagreeing_columns(earlier.labels);
+  if (!titles) return;
+
+  const auto& [first, second] = *titles;
+  const std::string text = fmt::format(
+      "{}: the columns `{}` and `{}` join the rows with those of {} in different ways, and the former is used; remove "
+      "the one that does not identify the agents",
+      table.file, first, second, earlier.file);
+
+  // A later column such as `tier` may well differ between sound tables.
+  if (is_label_title(second) && !is_label_title(first))
+    diagnostics.warn("input_file", text, {{"file", table.file}});
+  else
+    diagnostics.note("input_file", text, {{"file", table.file}});
+}
+
 }  // namespace
 
 void join_agent_tables(std::span<LabelledTable> tables, std::string_view group, Diagnostics& diagnostics) {
@@ -84,8 +103,10 @@ void join_agent_tables(std::span<LabelledTable> tables, std::string_view group, 
       reference = earlier->file;
     }
 
-    if (best.kind < RowMatch::Kind::conflict)
-      for (const LabelledTable* earlier : ordered) report_possible_labels(*table, *earlier, diagnostics);
+    for (const LabelledTable* earlier : ordered) {
+      if (best.kind < RowMatch::Kind::conflict) report_possible_labels(*table, *earlier, diagnostics);
+      if (best.kind == RowMatch::Kind::matched) report_disagreeing_labels(*table, *earlier, diagnostics);
+    }
     apply_row_match(best, *table, reference, diagnostics);
     ordered.push_back(table);
   }

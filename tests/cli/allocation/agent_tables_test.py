@@ -28,8 +28,12 @@ def relabelled(table: str, *labels: str) -> str:
     return table
 
 
+def with_column(table: str, *cells: str) -> str:
+    return "".join(f"{cell},{line}\n" for cell, line in zip(cells, table.splitlines()))
+
+
 def with_index(table: str) -> str:
-    return "".join(f"{number},{line}\n" for number, line in zip(("", 0, 1, 2), table.splitlines()))
+    return with_column(table, "", "0", "1", "2")
 
 
 def with_labels_last(table: str) -> str:
@@ -81,6 +85,21 @@ class AgentTables(CliTest):
         self.assertRegex(self.error(costs=COSTS, qualities=RANKED.replace("medium", "medum")),
                          r"qualities.txt, line 4,.*order of costs.txt.*`medum`(?s:.*)did you mean `medium`")
         self.assertIn("`small` has no unique match", self.error(costs=COSTS, qualities=RANKED.replace("medium", "small")))
+
+    def test_two_columns_of_labels_must_agree(self) -> None:
+        shifts = "Shift", "early", "late", "night"
+        costs, ranked = with_column(relabelled(COSTS, "name"), *shifts), relabelled(RANKED, "name")
+        warnings = self.run_json(self.scenario(costs=costs, qualities=with_column(ranked, *shifts)))["warnings"]
+        self.assertIn("`Shift` and `name` join the rows with those of costs.txt in different ways", str(warnings))
+
+        expected = self.fingerprint(costs=COSTS, qualities=QUALITIES)
+        self.assertEqual(expected, self.fingerprint(costs=costs, qualities=ranked))
+
+        shifts_last = self.scenario(costs=with_labels_last(costs), qualities=with_labels_last(with_column(ranked, *shifts)))
+        self.assertIn("`name` and `Shift` join the rows", str(self.run_json(shifts_last, "--strict")["notes"]))
+
+        rows = "id", "1", "2", "3"
+        self.assertEqual(expected, self.fingerprint(costs=with_column(COSTS, *rows), qualities=with_column(RANKED, *rows)))
 
     def test_numbers_that_may_be_labels_are_not_joined_in_silence(self) -> None:
         numbers = "Supplier", "101", "205", "309"
