@@ -47,8 +47,11 @@ struct OpenAmount {
 /// The accounting format of spreadsheets writes a negative amount in parentheses, and zero as a dash.
 std::string without_accounting_format(const std::string& cell) {
   if (cell.starts_with('(') && cell.ends_with(')')) return "-" + cell.substr(1, cell.size() - 2);
-  const std::string currency = cell.ends_with('-') ? trimmed(cell.substr(0, cell.size() - 1)) : "";
-  return !currency.empty() && is_currency(currency) ? currency + "0" : cell;
+
+  std::string currency;
+  if (cell.ends_with('-')) currency = trimmed(cell.substr(0, cell.size() - 1));
+  if (cell.starts_with('-')) currency = trimmed(cell.substr(1));
+  return is_currency(currency) ? "0 " + currency : cell;
 }
 
 /// Returns nothing for a cell that is no number with an optional unit or currency, such as `3rd` or a date.

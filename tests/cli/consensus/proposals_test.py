@@ -228,6 +228,11 @@ class Tables(BoardTest):
             with self.subTest(table):
                 self.assertEqual(expected, self.reasons(table, context))
 
+    def test_an_accounting_zero_may_precede_its_currency(self) -> None:
+        context = f"{CONTEXT}={{facts: {{cost: '> 0'}}}}"
+        self.assertEqual(self.reasons("name;cost\na;1.280,00 €\nb;0,00 €\n", context),
+                         self.reasons("name;cost\na; 1.280,00 € \nb; -   € \n", context))
+
     def test_a_decimal_mark_that_contradicts_the_separator_is_noted(self) -> None:
         def noted(table: str) -> str:
             self.write("p.csv", table)
