@@ -337,7 +337,7 @@ class MatrixLayout {
       if (!announced && counts.numbers + counts.misspelt > 0)
         warnings_.push_back(
             fmt::format("line {}: the first column is read as row labels, although some of its cells "
-                        "look like numbers",
+                        "look like numbers; if they are labels, give it the title `name`",
                         line));
       return true;
     }

@@ -105,7 +105,9 @@ std::string SheetNumbers::quantity(const std::string& cell, std::size_t line, Qu
   } else if (number && kind == QuantityKind::number && number->suffix.empty() && title_unit == "%") {
     // Scenarios may count on a scale of 0 to 100 in all their tables and limits, so the value stays.
     note("percent title", line,
-         fmt::format("`{0}` is not divided by 100, although its title has `%`; for that, write `{0}%`", cell));
+         fmt::format("`{0}` is not divided by 100, although its title has `%`; write `{0}%` if that is meant, and "
+                     "otherwise remove `%` from the title",
+                     cell));
   }
 
   const bool plain = kind == QuantityKind::number || kind == QuantityKind::integer;

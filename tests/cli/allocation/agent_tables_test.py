@@ -132,8 +132,13 @@ class AgentTables(CliTest):
             with self.subTest(option):
                 self.assertIn(f"`{cell}` is not divided by 100", str(self.run_json(self.scenario(**{option: table}))["notes"]))
 
-                as_advised = re.sub(r",(\d+)", r",\1%", table)
-                self.assertNotIn("divided by 100", str(self.run_json(self.scenario(**{option: as_advised}))["notes"]))
+                for as_advised in re.sub(r",(\d+)", r",\1%", table), table.replace(" (%)", ""):
+                    self.assertNotIn("divided by 100", str(self.run_json(self.scenario(**{option: as_advised}))["notes"]))
+
+    def test_labels_that_begin_with_a_digit_need_a_title_for_labels(self) -> None:
+        warnings = self.run_json(self.scenario(costs=relabelled(COSTS, "Supplier", "3M")))["warnings"]
+        self.assertIn("give it the title `name`", str(warnings))
+        self.assertEqual(self.fingerprint(costs=COSTS), self.fingerprint(costs=relabelled(COSTS, "name", "3M")))
 
     def test_unrelated_labels_are_noted(self) -> None:
         result = self.run_json(self.scenario(costs=COSTS, qualities=relabelled(RANKED, "model", "a", "b", "c")), "--strict")
