@@ -17,10 +17,11 @@ namespace {
 /// All pairs of columns are compared, so only this many columns of a table can label its rows.
 constexpr std::size_t kLabelColumnsMax = 16;
 
-/// A spreadsheet drops the leading zeros of a number.
+/// A spreadsheet drops the leading zeros of an integer, and pandas can append `.0` to it.
 std::string label_key(const std::string& cell) {
-  if (cell.empty() || !is_whole_number(cell)) return folded(cell);
-  return cell.substr(std::min(cell.find_first_not_of('0'), cell.size() - 1));
+  const std::string digits = cell.ends_with(".0") ? cell.substr(0, cell.size() - 2) : cell;
+  if (!is_whole_number(digits)) return folded(cell);
+  return digits.substr(std::min(digits.find_first_not_of('0'), digits.size() - 1));
 }
 
 std::vector<std::string> cells_in_column(std::span<const SheetRow> rows, std::size_t column) {

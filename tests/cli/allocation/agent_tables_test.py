@@ -62,6 +62,7 @@ class AgentTables(CliTest):
                 (relabelled(COSTS, *ids), relabelled(QUALITIES, "", "0", "1", "2")),
                 (COSTS, relabelled(RANKED, *agents)),
                 (relabelled(COSTS, "id", "001", "002", "003"), relabelled(RANKED, *ids)),
+                (relabelled(COSTS, "id", "1.0", "2.0", "3.0"), relabelled(RANKED, *ids)),
                 (COSTS, "\ufeffScores;;\r\nModel;translate;summarise\r\nLarge ;90%;95,0 %\r\nSmall;30%;35%\r\nMedium;60%;65%\r\n")):
             with self.subTest(qualities):
                 self.assertEqual(expected, self.fingerprint(costs=costs, qualities=qualities))
