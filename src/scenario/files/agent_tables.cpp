@@ -28,6 +28,7 @@ void apply_row_match(const RowMatch& match, LabelledTable& table, const std::str
   const auto note = [&](const std::string& text) {
     diagnostics.note("input_file", fmt::format("{}: {}", table.file, text), {{"file", table.file}});
   };
+
   if (match.kind == RowMatch::Kind::conflict) {
     diagnostics.error(table.rows[match.row].at,
                       fmt::format("the rows are not in the order of {}, and the label `{}` has no unique match there",
@@ -43,6 +44,7 @@ void apply_row_match(const RowMatch& match, LabelledTable& table, const std::str
     for (const std::size_t row : match.order) rows.push_back(std::move(table.rows[row]));
     std::ranges::move(rows, table.rows.begin());
     table.labels.reorder(match.order);
+
     note(fmt::format("the rows are put into the order of {}, by their labels", reference));
   }
 }
