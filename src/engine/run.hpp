@@ -9,6 +9,7 @@
 
 #include "core/checker.hpp"
 #include "core/hash.hpp"
+#include "engine/agents/behaviour_changes.hpp"
 #include "engine/ending/end_rule.hpp"
 #include "engine/platform/platform.hpp"
 #include "scenario/scenario.hpp"
@@ -57,6 +58,8 @@ struct RunResult {
   bool end_moved = false;                         ///< by RunOptions::end_rule, so `end` is before `stop_at`
   /// By entry of the scenario's link faults; see LinkFaults::first_effects().
   std::vector<std::vector<Time>> first_link_effects{};
+  /// When a behaviour first changed what an agent does, or kNever. Benign behaviours are not listed.
+  std::map<FaultOfAgent, Time> first_changes{};
   std::map<std::string, LimitedTimes> limited_hosts{};  ///< Hosts without such a time are left out.
 };
 

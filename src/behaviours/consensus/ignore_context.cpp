@@ -1,16 +1,13 @@
 // Ignore context: an otherwise honest replica that ignores its group's validity predicate (the data context). As a
 // leader it proposes requests that the others must refuse, and as a backup it votes for such a proposal.
 //
-// The behaviour runs the protocol itself without its context, so it need not know how that protocol proposes. A fault
-// that lasts for the whole run creates the protocol without a context. A fault with a period suspends the context
-// during each step.
+// The behaviour overrules the context during each step, so it need not know how the protocol proposes.
 
 #include <optional>
 #include <utility>
 
 #include "core/behaviour.hpp"
-#include "words/consensus/data_context.hpp"
-#include "words/consensus/false_refusals.hpp"
+#include "words/consensus/context_override.hpp"
 
 namespace conclave {
 namespace {
@@ -32,14 +29,11 @@ class IgnoreContext final : public Behaviour {
   void on_input(const View& view, const Input& input, Outbox& out) override {
     if (!acts(view)) return forward(view, input, out);
 
-    const WithoutContext meanwhile;
-    const bool whole_run = window().from == kStartOfRun && window().until == kNever;
-    if (whole_run && !refuses_valid_ && std::holds_alternative<Start>(input)) replace_inner(another_inner());
     if (!std::exchange(begun_, true)) inject(out, "orders anything");
 
     const auto* message = refuses_valid_ ? std::get_if<Message>(&input) : nullptr;
-    std::optional<InvertedContext> inverted;
-    if (message && message->body->innermost().meaning().role == MessageRole::request) inverted.emplace();
+    const bool inverts = message && message->body->innermost().meaning().role == MessageRole::request;
+    const ContextOverride meanwhile(inverts ? ContextOverride::Answer::invert : ContextOverride::Answer::accept);
     forward(view, input, out);
   }
 

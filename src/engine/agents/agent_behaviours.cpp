@@ -18,14 +18,21 @@ AgentBehaviours::AgentBehaviours(Simulation& simulation)
   for (const BehaviourFault& fault : simulation.scenario.faults) {
     const LayerGate* gate = fault.leader_only ? &choose_leader(fault, simulation) : nullptr;
     faults_.push_back({fault.behaviour, fault.entry, gate});
-    faults_.back().behaviour.make = [make = fault.behaviour.make, entry = fault.entry,
-                                     gate](const Deployment& deployment) {
+    faults_.back().behaviour.make = [make = fault.behaviour.make, entry = fault.entry, gate,
+                                     &changes = simulation.behaviour_changes](const Deployment& deployment) {
       std::unique_ptr<Layer> layer = make(deployment);
       layer->set_fault(entry);
+      if (FirstChange* change = changes.find({entry, deployment.self})) layer->watch_for_change(*change);
       if (gate) layer->set_gate(*gate);
       return layer;
     };
-    for (const AgentId id : fault.agents) by_agent_[index(id)].push_back(&faults_.back());
+
+    // A benign fault acts on the process, the disk or the clock, which its layer does not contain.
+    const bool is_watched = fault_class_of(fault.behaviour.name) != FaultClass::benign;
+    for (const AgentId id : fault.agents) {
+      by_agent_[index(id)].push_back(&faults_.back());
+      if (is_watched) simulation.behaviour_changes.add({fault.entry, id});
+    }
   }
 
   rebooted_ = [&simulation](AgentId id, Time since, Time now) {

@@ -176,6 +176,17 @@ nlohmann::ordered_json FaultCoverage::counts_value() const {
   return all;
 }
 
+std::map<AgentId, Time> FaultCoverage::first_effects(const BehaviourFault& fault, const RunResult& result) const {
+  std::map<AgentId, Time> effects;
+  for (const auto& [agent, reported] : first_reports_.at(fault.entry)) {
+    const auto watched = result.first_changes.find({fault.entry, agent});
+    const Time changed = watched == result.first_changes.end() ? kStartOfRun : watched->second;
+    if (changed == kNever) continue;
+    effects.emplace(agent, std::max({reported - report_delay(fault.behaviour), changed, fault.behaviour.window.from}));
+  }
+  return effects;
+}
+
 std::vector<FaultOnset> FaultCoverage::onsets(const RunResult& result) const {
   std::vector<FaultOnset> all;
   const auto add = [&](Time time, AgentId agent, Time until) {
@@ -184,9 +195,7 @@ std::vector<FaultOnset> FaultCoverage::onsets(const RunResult& result) const {
 
   for (const BehaviourFault& fault : scenario_.faults) {
     const TimeWindow window = fault.behaviour.window;
-    const Duration delay = report_delay(fault.behaviour);
-    for (const auto& [agent, time] : first_reports_.at(fault.entry))
-      add(std::max(time - delay, window.from), agent, window.until);
+    for (const auto& [agent, time] : first_effects(fault, result)) add(time, agent, window.until);
     if (slows_beyond(fault.behaviour, result.end.at))
       for (const AgentId agent : fault.agents) add(window.from, agent, window.until);
   }
@@ -204,8 +213,8 @@ std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResu
   const auto has_triggered = [&](const ListedFault& fault, std::size_t i) -> bool {
     if (fault.type == ListedFault::Type::outage) return fault.window.from <= result.end.at;
     if (fault.type == ListedFault::Type::link) return !result.first_link_effects.at(i).empty();
-    // A behaviour that runs a second instance reports that only once, when the agent starts.
-    return !first_reports_.at(scenario_.faults[i].entry).empty() &&
+    // A second instance can be noticed before its period, because it sends messages to its own agent.
+    return !first_effects(scenario_.faults[i], result).empty() &&
            result.last_event >= scenario_.faults[i].behaviour.window.from;
   };
 
@@ -238,10 +247,10 @@ Time FaultCoverage::first_effect(const WholeFault& whole, const RunResult& resul
   if (whole.first.type == ListedFault::Type::link)
     return std::ranges::min(result.first_link_effects.at(whole.position));
 
-  const BehaviourFault& fault = scenario_.faults[whole.position];
-  Time reported = kNever;
-  for (const auto& [agent, time] : first_reports_.at(fault.entry)) reported = std::min(reported, time);
-  return std::max(reported - report_delay(fault.behaviour), fault.behaviour.window.from);
+  Time first = kNever;
+  for (const auto& [agent, time] : first_effects(scenario_.faults[whole.position], result))
+    first = std::min(first, time);
+  return first;
 }
 
 /// The loader gives this probability to a link fault that is switched off. A user's behaviour can state it.
@@ -262,6 +271,7 @@ Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult&
 
   std::string why = reason(kinds, result.metrics.sent_by_kind.by_name(),
                            no_failure_text(BehaviourKind::kName, fault.behaviour.name, unmet));
+  if (!first_reports_.at(fault.entry).empty()) why = "its agents did just what they would have done without it";
   const auto earlier = std::span(scenario_.faults).first(whole.position);
   if (fault.leader_only && !result.leaders_found.at(std::ranges::count_if(earlier, &BehaviourFault::leader_only)))
     why = "there was no leader at " + rounded(fault.behaviour.window.from - kStartOfRun);

@@ -4,7 +4,8 @@
 
 #include <mutex>
 
-#include "words/consensus/false_refusals.hpp"
+#include "core/faults/change_watch.hpp"
+#include "words/consensus/context_override.hpp"
 #include "words/consensus/proposing_clients.hpp"
 
 namespace conclave {
@@ -18,8 +19,14 @@ class DeployedContext final : public DataContext {
       : context_(std::move(context)), clients_(std::move(clients)) {}
 
   std::string refusal(const RequestFacts& request) const override {
-    if (InvertedContext::any()) return honest_refusal(request).empty() ? "an invented objection" : "";
-    return WithoutContext::any() ? std::string() : honest_refusal(request);
+    using Answer = ContextOverride::Answer;
+    std::string honest = honest_refusal(request);
+    const Answer answer = ContextOverride::current();
+    if (answer == Answer::honest && !WithoutContext::any()) return honest;
+
+    const bool refuses = answer == Answer::invert && honest.empty();
+    if (refuses || !honest.empty()) note_unseen_change();
+    return refuses ? "an invented objection" : "";
   }
   const ProposingClients& clients() const { return *clients_; }
 

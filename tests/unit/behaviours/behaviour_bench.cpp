@@ -52,6 +52,13 @@ BehaviourBench::BehaviourBench(const std::string& behaviour, const std::string& 
 
 BehaviourBench::~BehaviourBench() = default;
 
+const FirstChange& BehaviourBench::watch() {
+  auto& layer = dynamic_cast<Layer&>(*layer_);
+  layer.set_fault(0);
+  layer.watch_for_change(change_);
+  return change_;
+}
+
 void BehaviourBench::step(Duration now, const Input& input) {
   out_.clear();
   layer_->step({kSelf, Time(now), group(), roster_, random_, crypto_}, input, out_);

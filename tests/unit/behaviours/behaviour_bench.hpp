@@ -9,6 +9,7 @@
 
 #include "core/catalog.hpp"
 #include "core/faults/fault_events.hpp"
+#include "core/faults/first_change.hpp"
 
 namespace conclave {
 
@@ -47,6 +48,9 @@ class BehaviourBench {
   BehaviourBench(const std::string& behaviour, const std::string& options, Act act, std::uint64_t seed = 1);
   ~BehaviourBench();
 
+  /// Watches for the first change that the behaviour makes. Call it before the first step.
+  const FirstChange& watch();
+
   /// One step at `now`; what it wants done stays readable until the next.
   void step(Duration now, const Input& input);
   void receive(Duration now, AgentId from, const RecordPtr& body) { step(now, Message{from, body}); }
@@ -71,6 +75,7 @@ class BehaviourBench {
   KeyRing keys_{SignatureScheme::modelled, 1, kAgents};
   Random random_{Stream(1, "agent")};
   Crypto crypto_{keys_, kSelf, {}};
+  FirstChange change_;
   std::unique_ptr<Protocol> layer_;
   Outbox out_;
 };
