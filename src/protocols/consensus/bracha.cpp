@@ -117,10 +117,10 @@ class Bracha final : public Protocol {
 
   void broadcast(const View& view, const Request& wanted, Outbox& out) {
     if (view.peers.rank(view.self) >= origin_count_) return;
-    const BrachaValue value{.origin = view.self,
-                            .number = wanted.number,
-                            .content = Digest::of(fmt::format("value {} of {}", wanted.number, index(view.self))),
-                            .payload = {wanted.payload_bytes}};
+    const Digest content =
+        wanted.subject ? *wanted.subject : Digest::of(fmt::format("value {} of {}", wanted.number, index(view.self)));
+    const BrachaValue value{
+        .origin = view.self, .number = wanted.number, .content = content, .payload = {wanted.payload_bytes}};
     out.emit(BroadcastStarted{.number = value.number, .digest = value.content});
     BrachaInitial initial;
     initial.value = value;

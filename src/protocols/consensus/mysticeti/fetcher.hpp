@@ -9,7 +9,8 @@
 // holds all others back. Under TCP, a block is not fetched while its author's connection is working towards it.
 //
 // Only an equivocator is asked for the parents of the blocks that it has sent, unless a stalled validator needs them
-// for another block.
+// for another block. The same holds for a late peer (late_peers.hpp), and a query to it holds no other back, so the
+// peers that have built on a missing block are asked for it at once.
 #pragma once
 
 #include <cstdint>
@@ -19,6 +20,7 @@
 #include <vector>
 
 #include "protocols/consensus/mysticeti/dag.hpp"
+#include "protocols/consensus/mysticeti/late_peers.hpp"
 #include "protocols/consensus/mysticeti/messages.hpp"
 #include "protocols/consensus/mysticeti/options.hpp"
 #include "protocols/consensus/pacing.hpp"
@@ -106,7 +108,8 @@ class MysticetiFetcher {
   void wait_or_release(const MysticetiDag& dag, SuspendedBlocks::iterator entry);
   void evict_oldest(std::uint32_t author);
   SuspendedBlocks::iterator erase(SuspendedBlocks::iterator entry);
-  bool doubtful(const Suspended& child) const { return equivocators_.contains(child.source); }
+  bool distrusts(std::uint32_t peer) const { return equivocators_.contains(peer) || late_peers_.contains(peer); }
+  bool doubtful(const Suspended& child) const { return distrusts(child.source); }
   /// True if a block that is not doubtful waits for this one, directly or through others.
   bool has_trusted_descendant(const MysticetiRef& ref) const;
   void make_due(const MysticetiRef& ref);
@@ -114,6 +117,8 @@ class MysticetiFetcher {
   bool under_way(const View& view, const MysticetiRef& ref) const;
   bool requested(const View& view, const MysticetiRef& ref) const;
   Query new_query(const View& view, std::uint32_t peer) const;
+  bool has_other_builder(const MysticetiDag& dag, std::uint32_t peer) const;
+  bool abandon_late_queries(const View& view, const MysticetiDag& dag);
   std::uint32_t next_peer(const View& view);
   std::uint32_t next_peer_ahead(const View& view, const MysticetiDag& dag, std::uint32_t otherwise);
   void send(const View& view, const MysticetiDag& dag, std::uint32_t peer, MysticetiFetch fetch, Outbox& out) const;
@@ -164,6 +169,7 @@ class MysticetiFetcher {
   /// The peer that has sent a snapshot, until it has sent all blocks that follow the snapshot.
   std::optional<std::uint32_t> snapshot_source_;
   std::set<std::uint32_t> equivocators_;
+  MysticetiLatePeers late_peers_;
   Installed installed_;
   bool paused_ = false;
 
