@@ -5,6 +5,9 @@
 // of timers and work tells which instance owns them (kSecondTwin in ids.hpp).
 #pragma once
 
+#include <algorithm>
+#include <cstdint>
+#include <map>
 #include <memory>
 #include <string_view>
 #include <utility>
@@ -28,10 +31,7 @@ class TwoInstances : public Behaviour {
   virtual bool speaks(const View& view, Instance instance, AgentId to, const Record& message) = 0;
 
   void on_input(const View& view, const Input& input, Outbox& out) override {
-    if (!second_) {
-      second_ = another_inner();
-      inject(out, std::string(kTwinStarted));
-    }
+    start_second(out);
 
     if (const auto* message = std::get_if<Message>(&input)) {
       if (message->from == view.self || hears(view, Instance::first, *message)) give_first(view, input, out);
@@ -67,12 +67,29 @@ class TwoInstances : public Behaviour {
                             out.transfer(own_key(transfer.key), transfer.to, transfer.bytes, transfer.body);
                         },
                         [&](const SetTimer& timer) {
-                          out.put(SetTimer{own_key(timer.key), timer.after, timer.after_sent});
+                          out.put(SetTimer{own_timer(timer.key), timer.after, timer.after_sent});
                         },
-                        [&](const CancelTimer& timer) { out.cancel_timer(own_key(timer.key)); },
+                        [&](const CancelTimer& timer) { cancel(timer.key, out); },
                         [&](const Compute& compute) { out.compute(own_key(compute.key), compute.flops); },
                         [&](const Emit&) { out.put(wanted); }},
                wanted);
+  }
+
+  void on_timer(const View& view, TimerKey key, Outbox& out) override {
+    const auto nested = nested_timers_.find(key.id);
+    if (key.name != kNestedTimer || nested == nested_timers_.end()) return;
+
+    const auto [instance, inner] = nested->second;
+    nested_timers_.erase(nested);
+    if (instance == Instance::first) return give_first(view, TimerFired{inner}, out);
+    give_second(view, TimerFired{inner}, out);
+  }
+
+  /// Creates the second instance, unless it exists.
+  void start_second(Outbox& out) {
+    if (second_) return;
+    second_ = another_inner();
+    inject(out, std::string(kTwinStarted));
   }
 
   /// The instance whose effects on_effect() is getting.
@@ -116,6 +133,27 @@ class TwoInstances : public Behaviour {
     return key;
   }
 
+  /// Another such behaviour inside this one has used the bit of the key, so the timer becomes this layer's own.
+  TimerKey own_timer(TimerKey key) {
+    if (!of_second(key)) return own_key(key);
+
+    auto nested = find_nested(key);
+    if (nested == nested_timers_.end()) nested = nested_timers_.try_emplace(nested_count_++, stepping_, key).first;
+    return timer(kNestedTimer, nested->first);
+  }
+  void cancel(TimerKey key, Outbox& out) {
+    out.cancel_timer(own_timer(key));
+    if (of_second(key)) nested_timers_.erase(find_nested(key));
+  }
+
+  using NestedTimers = std::map<std::uint64_t, std::pair<Instance, TimerKey>>;
+  static constexpr std::uint32_t kNestedTimer = UINT32_MAX;
+  NestedTimers::iterator find_nested(TimerKey key) {
+    return std::ranges::find(nested_timers_, std::pair(stepping_, key), &NestedTimers::value_type::second);
+  }
+
+  NestedTimers nested_timers_;  ///< The pending timers of inner second instances, by the ids of this layer's timers.
+  std::uint64_t nested_count_ = 0;
   std::unique_ptr<Protocol> second_;
   Instance stepping_ = Instance::first;
 };

@@ -47,7 +47,8 @@ const bool registered = BehaviourCatalog::add<Shill>(
     {.name = "shill",
      .family = "auction",
      .summary = "bids the reserve with the minimum quality, only to change the scores of others",
-     .about = "The bid cannot win but is still considered. With a relative scoring rule it can change the winner. The "
+     .about = "It makes the worst bid that is still considered, which wins only if no better one is available. With a "
+              "relative scoring rule it can change the winner. The "
               "checker auction_deletion tests every losing bid for this.",
      .example = "- { behaviour: shill, agents: \"bidder[3]\" }",
      .traits = {.idle_when_silent = true}});

@@ -33,7 +33,7 @@ class Snipe final : public Behaviour {
   }
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
     const auto bid = sent_in<Bid>(wanted);
-    if (!bid || !strikes(view, *bid)) return out.put(wanted);
+    if (!bid || bid->round > 0 || !strikes(view, *bid)) return out.put(wanted);
     const auto deadline = deadlines_.find({bid->auctioneer, bid->auction});
     if (deadline == deadlines_.end() || deadline->second - before_ <= view.now) return out.put(wanted);
     if (held_.full()) {
@@ -59,7 +59,8 @@ const bool registered =
                                   .family = "auction",
                                   .summary = "bids just before the deadline",
                                   .about = "Its bids leave the time `before` ahead of the deadline. A bid that the "
-                                           "network delays for longer is late and must not count.",
+                                           "network delays for longer is late and must not count. An auction with "
+                                           "rounds has no single deadline, so its bids leave at once.",
                                   .example = "- { behaviour: snipe, agents: \"bidder[3]\", before: 2ms }",
                                   .traits = {.idle_when_silent = true}});
 

@@ -28,7 +28,7 @@ class WithdrawBids final : public Behaviour {
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
     out.put(wanted);
     const auto bid = sent_in<Bid>(wanted);
-    if (!bid || !strikes(view, *bid)) return;
+    if (!bid || bid->round > 0 || !strikes(view, *bid)) return;
     if (withdrawals_.full()) return inject(out, "kept its bid, too many are to be withdrawn", Bid::kName);
     out.set_timer(timer(0, withdrawals_.add({bid->auctioneer, bid->auction})), after_);
   }
@@ -55,7 +55,8 @@ const bool registered = BehaviourCatalog::add<WithdrawBids>(
      .family = "auction",
      .summary = "withdraws its bids",
      .about = "The bidder withdraws each bid after the time `after`. A withdrawal before the deadline removes the bid. "
-              "After the deadline the bid stands, and the bidder honours an award.",
+              "After the deadline the bid stands, and the bidder honours an award. A bid in an auction with "
+              "rounds cannot be withdrawn.",
      .example = "- { behaviour: withdraw_bids, agents: \"bidder[3]\" }",
      .traits = {.idle_when_silent = true, .edition_options = kWithdrawalEditionOptions}});
 

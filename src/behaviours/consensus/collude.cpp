@@ -46,10 +46,10 @@ class Collude final : public Selective {
   bool withholds(const View&, const Record& message, AgentId receiver) override {
     switch (deed()) {
       case Deed::silence: return true;
+      case Deed::lie:  // The true vote must not reach a victim inside another message.
       case Deed::withhold: return message.meaning().role == MessageRole::vote && is_victim(receiver);
       case Deed::starve: return is_victim(receiver);
-      case Deed::behave:
-      case Deed::lie: break;
+      case Deed::behave: break;
     }
     return false;
   }

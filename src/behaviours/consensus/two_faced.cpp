@@ -18,18 +18,15 @@
 // The faces differ only where two requests are under way at once: have two clients.
 
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <set>
 
-#include "behaviours/collusion.hpp"
-#include "core/behaviour.hpp"
-#include "core/faults/fault_events.hpp"
+#include "behaviours/paired_instances.hpp"
 
 namespace conclave {
 namespace {
 
-class TwoFaced final : public Behaviour {
+class TwoFaced final : public PairedInstances {
  public:
   struct Options {
     std::optional<std::uint32_t> first_part;
@@ -48,13 +45,11 @@ class TwoFaced final : public Behaviour {
   };
 
   TwoFaced(const Options& options, const Deployment& deployment)
-      : Behaviour("two_faced", deployment, options.window()),
-        group_(deployment.group.agents),
-        roster_(deployment.roster) {
+      : PairedInstances("two_faced", deployment, options.window()), group_(deployment.group.agents) {
     std::vector<std::pair<std::uint64_t, AgentId>> honest;  // the same at all accomplices
     const Stream plan(deployment.seed, "two_faced parts");
     for (const AgentId id : group_)
-      if (!is_two_faced(id)) honest.emplace_back(options.drawn ? plan.at(index(id)) : 0, id);
+      if (!std::ranges::binary_search(members(), id)) honest.emplace_back(options.drawn ? plan.at(index(id)) : 0, id);
     std::sort(honest.begin(), honest.end());
     const std::size_t half = (honest.size() + 1) / 2;
     const std::size_t first =
@@ -63,101 +58,51 @@ class TwoFaced final : public Behaviour {
   }
 
  protected:
-  void on_input(const View& view, const Input& input, Outbox& out) override {
-    if (!second_) {
-      second_ = another_inner();
-      inject(out, std::string(kTwinStarted));
-    }
-    if (const auto* message = std::get_if<Message>(&input)) return hear(view, *message, out);
-    if (const auto* fired = std::get_if<TimerFired>(&input)) {
-      const bool of_second = (fired->key.layer & kSecondTwin) != 0;
-      TimerKey key = fired->key;
-      key.layer &= ~kSecondTwin;
-      return give(of_second ? 1 : 0, view, TimerFired{key}, out);
-    }
-    give(0, view, input, out);
-    if (!view.disk || !std::holds_alternative<WorkFinished>(input)) give(1, view, input, out);
-  }
-
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
-    if (const auto* timer = std::get_if<SetTimer>(&wanted)) {
-      SetTimer own = *timer;
-      own.key = own_key(timer->key);
-      return out.put(own);
+    const auto* send = std::get_if<Send>(&wanted);
+    if (!send) return TwoInstances::on_effect(view, wanted, out);
+    if (!acts(view)) {
+      if (stepping() == Instance::first) out.put(wanted);
+      return;
     }
-    if (const auto* timer = std::get_if<CancelTimer>(&wanted)) return out.cancel_timer(own_key(timer->key));
-    const std::optional<Outgoing> message = outgoing(view, wanted);
-    if (!message) return out.put(wanted);
-    if (!acts(view)) return acting_ == 0 ? out.put(wanted) : void();
-    std::vector<AgentId> told, accomplices;
-    each_receiver(view, wanted, [&](AgentId to) {
-      if (is_accomplice(view, to)) {
-        accomplices.push_back(to);
-      } else if (!group_.contains(to) || face_for(to) == acting_) {
-        told.push_back(to);
-      }
-    });
-    if (!accomplices.empty()) {
-      Collusion wrapped;
-      wrapped.face = static_cast<std::uint8_t>(acting_);
-      wrapped.body = message->body;
-      out.multicast(std::move(accomplices), share(std::move(wrapped)));
-    }
-    if (!told.empty()) out.multicast(std::move(told), message->body);
+
+    std::vector<AgentId> told = tell_accomplices(*send, out);
+    std::erase_if(told, [&](AgentId to) { return !speaks(view, stepping(), to, *send->body); });
+    if (!told.empty()) out.multicast(std::move(told), send->body);
   }
 
  private:
-  bool is_two_faced(AgentId id) const {
-    return !roster_.truthful(id) &&
-           std::ranges::count(roster_.planned_faults(id), "two_faced", &PlannedFault::behaviour) > 0;
-  }
-  bool is_accomplice(const View& view, AgentId other) const {
-    return other != view.self && group_.contains(other) && is_two_faced(other);
-  }
   /// Which face an honest replica sees.
-  std::size_t face_for(AgentId replica) const { return first_part_.contains(replica) ? 0 : 1; }
+  Instance face_for(AgentId replica) const {
+    return first_part_.contains(replica) ? Instance::first : Instance::second;
+  }
 
-  void hear(const View& view, const Message& message, Outbox& out) {
-    if (const auto* wrapped = message.body->as<Collusion>()) {
-      if (is_accomplice(view, message.from) && wrapped->face < 2 && wrapped->body)
-        give(wrapped->face, view, Message{message.from, wrapped->body}, out);
-    } else if (acts(view) && !group_.contains(message.from)) {
-      give(0, view, message, out);
-      give_in_another_order(view, message, out);
-    } else if (!acts(view) || is_accomplice(view, message.from)) {  // an accomplice outside its window
-      give(0, view, message, out);
-      give(1, view, message, out);
-    } else {
-      give(face_for(message.from), view, message, out);
-    }
+  bool hears(const View& view, Instance face, const Message& message) override {
+    return !acts(view) || face_for(message.from) == face;
+  }
+  bool speaks(const View& view, Instance face, AgentId to, const Record&) override {
+    if (!acts(view) || is_accomplice(to)) return face == Instance::first;
+    return !group_.contains(to) || face_for(to) == face;
+  }
+
+  void hear_outsider(const View& view, const Input& input, Outbox& out) override {
+    const auto& message = std::get<Message>(input);
+    if (!acts(view) || group_.contains(message.from)) return TwoInstances::on_input(view, input, out);
+    give_first(view, input, out);
+    give_in_another_order(view, message, out);
   }
 
   /// The second face hears of two requests the later one first. One that comes again is not held back again.
   void give_in_another_order(const View& view, const Message& message, Outbox& out) {
     if (!held_) return void(held_.emplace(message.from, message.body));
     const auto [from, body] = *std::exchange(held_, std::nullopt);
-    if (from != message.from) give(1, view, message, out);
-    give(1, view, Message{from, body}, out);
-    if (from == message.from) give(1, view, message, out);
-  }
-
-  void give(std::size_t face, const View& view, const Input& input, Outbox& out) {
-    acting_ = face;
-    View without_disk = view;  // a disk outside this layer belongs to the first face
-    without_disk.disk = nullptr;
-    face == 0 ? forward(view, input, out) : forward(*second_, without_disk, input, out);
-  }
-
-  TimerKey own_key(TimerKey key) const {
-    if (acting_ == 1) key.layer |= kSecondTwin;
-    return key;
+    if (from != message.from) give_second(view, message, out);
+    give_second(view, Message{from, body}, out);
+    if (from == message.from) give_second(view, message, out);
   }
 
   const AgentRange group_;
-  const Roster& roster_;
   std::set<AgentId> first_part_;
-  std::unique_ptr<Protocol> second_;
-  std::size_t acting_ = 0;
   std::optional<std::pair<AgentId, RecordPtr>> held_;  ///< a request that the second face does not know yet
 };
 

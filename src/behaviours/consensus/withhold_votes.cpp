@@ -42,7 +42,8 @@ const bool registered = BehaviourCatalog::add<WithholdVotes>(
      .family = "consensus",
      .summary = "sends its votes to no replica, or only to some",
      .about =
-         "Its votes in all phases reach only the agents in `except`. Otherwise it is honest. With n >= 3f + 1, f such "
+         "Its votes in all phases reach only the agents in `except`, also if they travel inside other messages. "
+         "Otherwise it is honest, so a certificate that it makes still counts its own vote. With n >= 3f + 1, f such "
          "replicas affect neither safety nor liveness, but every quorum then needs the slowest honest replica.",
      .example = "- { behaviour: withhold_votes, agents: \"replica[3]\", except: [\"replica[1]\"] }",
      .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}});

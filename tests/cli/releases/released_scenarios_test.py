@@ -12,7 +12,7 @@ from sizes import count, in_both_sizes, sample
 from support import PROJECT, CliTest
 
 RELEASES = ("fdddf99", "860f04e", "c9df2c54", "c6498d4c", "0fb810b1", "3be71d5d", "27aaab5e", "7ec179f4", "b9649a94", "eb8a0b53",
-            "8fe675c0", "4d5b46ee", "d728c291")
+            "8fe675c0", "4d5b46ee", "d728c291", "85ef53e0")
 SKIPPED = 77
 
 

@@ -29,6 +29,12 @@ class ShippedSummaries(unittest.TestCase):
             self.assertEqual([], [line for line in lines if len(line) > 120 and not line.startswith("    results ")])
         self.check_each(check)
 
+    def test_every_fault_has_triggered(self):
+        def check(_, report):
+            idle = [each["text"] for each in report["advisories"] if each["kind"] in ("idle_behaviour", "idle_link_fault")]
+            self.assertEqual([], idle)
+        self.check_each(check)
+
     def test_nothing_that_needs_attention_is_left_out(self):
         def check(summary, report):
             failed = [each for each in report["checks"] if each["verdict"] == "fail"]

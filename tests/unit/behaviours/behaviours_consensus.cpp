@@ -147,12 +147,12 @@ TEST_CASE("silent_views: nothing is said in every third view") {
   BehaviourBench bench("silent_views", "{ every: 3, offset: 1 }",
                        [](const View& view, const Input& input, std::uint64_t steps, Outbox& out) {
                          ViewEntered entered;
-                         entered.view = steps - 1;
-                         if (steps > 1) out.emit(std::move(entered));
+                         entered.view = steps;
+                         out.emit(std::move(entered));
                          speak(view, input, steps, out);
                        });
-  for (std::uint64_t in_view = 0; in_view < 9; in_view++) {
-    bench.step(1s, Request{in_view + 1, 0});
+  for (std::uint64_t in_view = 1; in_view <= 9; in_view++) {
+    bench.step(1s, Request{in_view, 0});
     CHECK(bench.sends().size() == (in_view % 3 == 1 ? 0 : 3));
     CHECK(bench.faults().size() == (in_view % 3 == 1 ? 3 : 0));
   }
