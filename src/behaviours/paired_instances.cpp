@@ -28,7 +28,7 @@ bool PairedInstances::is_accomplice(AgentId other) const {
 }
 
 void PairedInstances::on_input(const View& view, const Input& input, Outbox& out) {
-  start_second(out);
+  start_second(view, out);
 
   if (const auto* message = std::get_if<Message>(&input)) {
     if (is_accomplice(message->from)) return hear_accomplice(view, *message, out);

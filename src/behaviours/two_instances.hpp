@@ -31,13 +31,13 @@ class TwoInstances : public Behaviour {
   virtual bool speaks(const View& view, Instance instance, AgentId to, const Record& message) = 0;
 
   void on_input(const View& view, const Input& input, Outbox& out) override {
-    start_second(out);
+    start_second(view, out);
 
     if (const auto* message = std::get_if<Message>(&input)) {
       if (message->from == view.self || hears(view, Instance::first, *message)) give_first(view, input, out);
       if (message->from == view.self || hears(view, Instance::second, *message)) give_second(view, input, out);
     } else if (const auto* fired = std::get_if<TimerFired>(&input)) {
-      if (of_second(fired->key)) {
+      if (of_second(fired->key) && !has_gate()) {
         give_second(view, TimerFired{first_key(fired->key)}, out);
       } else {
         give_first(view, input, out);
@@ -55,6 +55,10 @@ class TwoInstances : public Behaviour {
   }
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
+    // An agent that may yet remain honest shows nothing of its second instance.
+    const bool is_timer = std::holds_alternative<SetTimer>(wanted) || std::holds_alternative<CancelTimer>(wanted);
+    if (!has_reported_ && stepping_ == Instance::second && !is_timer) return;
+
     if (const auto* control = emitted_as<WorkControl>(wanted)) {
       WorkControl own = *control;
       own.twins = stepping_ == Instance::first ? WorkControl::kFirst : WorkControl::kSecond;
@@ -76,19 +80,22 @@ class TwoInstances : public Behaviour {
   }
 
   void on_timer(const View& view, TimerKey key, Outbox& out) override {
-    const auto nested = nested_timers_.find(key.id);
-    if (key.name != kNestedTimer || nested == nested_timers_.end()) return;
+    const auto numbered = numbered_timers_.find(key.id);
+    if (key.name != kNumberedTimer || numbered == numbered_timers_.end()) return;
 
-    const auto [instance, inner] = nested->second;
-    nested_timers_.erase(nested);
+    const auto [instance, inner] = numbered->second;
+    numbered_timers_.erase(numbered);
     if (instance == Instance::first) return give_first(view, TimerFired{inner}, out);
     give_second(view, TimerFired{inner}, out);
   }
 
-  /// Creates the second instance, unless it exists.
-  void start_second(Outbox& out) {
-    if (second_) return;
-    second_ = another_inner();
+  /// Creates the second instance, unless it exists. The report makes the agent Byzantine, so a fault for whoever will
+  /// lead waits with it until that is known.
+  void start_second(const View& view, Outbox& out) {
+    if (!second_) second_ = another_inner();
+    if (has_reported_ || (has_gate() && view.now < window().from)) return;
+
+    has_reported_ = true;
     inject(out, std::string(kTwinStarted));
   }
 
@@ -133,27 +140,32 @@ class TwoInstances : public Behaviour {
     return key;
   }
 
-  /// Another such behaviour inside this one has used the bit of the key, so the timer becomes this layer's own.
-  TimerKey own_timer(TimerKey key) {
-    if (!of_second(key)) return own_key(key);
+  /// True if the bit cannot mark the timer, which then becomes this layer's own. Another such behaviour inside this one
+  /// may have used the bit, and a gate would hand a marked timer to the first instance.
+  bool needs_number(TimerKey key) const { return has_gate() ? stepping_ == Instance::second : of_second(key); }
 
-    auto nested = find_nested(key);
-    if (nested == nested_timers_.end()) nested = nested_timers_.try_emplace(nested_count_++, stepping_, key).first;
-    return timer(kNestedTimer, nested->first);
+  TimerKey own_timer(TimerKey key) {
+    if (!needs_number(key)) return own_key(key);
+
+    auto numbered = find_numbered(key);
+    if (numbered == numbered_timers_.end())
+      numbered = numbered_timers_.try_emplace(numbered_count_++, stepping_, key).first;
+    return timer(kNumberedTimer, numbered->first);
   }
   void cancel(TimerKey key, Outbox& out) {
     out.cancel_timer(own_timer(key));
-    if (of_second(key)) nested_timers_.erase(find_nested(key));
+    if (needs_number(key)) numbered_timers_.erase(find_numbered(key));
   }
 
-  using NestedTimers = std::map<std::uint64_t, std::pair<Instance, TimerKey>>;
-  static constexpr std::uint32_t kNestedTimer = UINT32_MAX;
-  NestedTimers::iterator find_nested(TimerKey key) {
-    return std::ranges::find(nested_timers_, std::pair(stepping_, key), &NestedTimers::value_type::second);
+  using NumberedTimers = std::map<std::uint64_t, std::pair<Instance, TimerKey>>;
+  static constexpr std::uint32_t kNumberedTimer = UINT32_MAX;
+  NumberedTimers::iterator find_numbered(TimerKey key) {
+    return std::ranges::find(numbered_timers_, std::pair(stepping_, key), &NumberedTimers::value_type::second);
   }
 
-  NestedTimers nested_timers_;  ///< The pending timers of inner second instances, by the ids of this layer's timers.
-  std::uint64_t nested_count_ = 0;
+  NumberedTimers numbered_timers_;  ///< The instance and its key for each pending timer of this layer, by its id.
+  std::uint64_t numbered_count_ = 0;
+  bool has_reported_ = false;
   std::unique_ptr<Protocol> second_;
   Instance stepping_ = Instance::first;
 };

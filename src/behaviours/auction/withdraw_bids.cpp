@@ -54,8 +54,9 @@ const bool registered = BehaviourCatalog::add<WithdrawBids>(
     {.name = "withdraw_bids",
      .family = "auction",
      .summary = "withdraws its bids",
-     .about = "The bidder withdraws each bid after the time `after`. A withdrawal before the deadline removes the bid. "
-              "After the deadline the bid stands, and the bidder honours an award. A bid in an auction with "
+     .about = "The bidder withdraws each bid after the time `after`. A withdrawal removes the bid while the bidding is "
+              "open, which can end before the deadline. "
+              "Afterwards the bid stands, and the bidder honours an award. A bid in an auction with "
               "rounds cannot be withdrawn.",
      .example = "- { behaviour: withdraw_bids, agents: \"bidder[3]\" }",
      .traits = {.idle_when_silent = true, .edition_options = kWithdrawalEditionOptions}});

@@ -22,6 +22,8 @@ struct FaultInjected : RecordOf<FaultInjected> {
   AgentId peer = kNobody;   ///< who should have it, or who sent it; kNobody when several
   std::uint64_t count = 0;  ///< how many: receivers, flipped bits
   mutable std::optional<FaultSources> source{};  ///< not encoded; the layer of the fault sets it
+  /// The most copies that the report can be about, if its layer has compared them. It is not encoded.
+  mutable std::optional<std::uint64_t> changed_copies{};
   static void fields(auto& self, auto& field) {
     field("behaviour", self.behaviour);
     field("what", self.what);

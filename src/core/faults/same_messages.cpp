@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -30,6 +31,24 @@ std::vector<AddressedCopy> addressed_copies(AgentId sender, std::span<const Effe
   std::ranges::stable_sort(copies, {}, &AddressedCopy::to);
   return copies;
 }
+
+/// Compares the bodies of a broadcast once, and not for each receiver.
+class CopyComparison {
+ public:
+  bool operator()(const AddressedCopy& one, const AddressedCopy& other) {
+    if (one.to != other.to || one.transfer_bytes != other.transfer_bytes) return false;
+    if (one.body == other.body || !one.body || !other.body) return one.body == other.body;
+
+    const std::pair bodies(one.body, other.body);
+    if (bodies != latest_bodies_) latest_are_same_ = same_content(*one.body, *other.body);
+    latest_bodies_ = bodies;
+    return latest_are_same_;
+  }
+
+ private:
+  std::pair<const Record*, const Record*> latest_bodies_;
+  bool latest_are_same_ = false;
+};
 
 bool is_copied_send(const Effect& one, const Effect& other) {
   const auto* first = std::get_if<Send>(&one);
@@ -70,18 +89,21 @@ bool same_content(const Record& one, const Record& other) {
 bool same_messages(AgentId sender, std::span<const Effect> some, std::span<const Effect> others) {
   if (are_copied_sends(some, others)) return true;
 
-  // The bodies of a broadcast are compared once, and not for each receiver.
-  std::vector<std::pair<const Record*, const Record*>> equal_bodies;
-  const auto is_same_copy = [&](const AddressedCopy& one, const AddressedCopy& other) {
-    if (one.to != other.to || one.transfer_bytes != other.transfer_bytes) return false;
+  CopyComparison comparison;
+  return std::ranges::equal(addressed_copies(sender, some), addressed_copies(sender, others), std::ref(comparison));
+}
 
-    const std::pair bodies(one.body, other.body);
-    if (one.body == other.body || std::ranges::find(equal_bodies, bodies) != equal_bodies.end()) return true;
-    if (!one.body || !other.body || !same_content(*one.body, *other.body)) return false;
-    equal_bodies.push_back(bodies);
-    return true;
-  };
-  return std::ranges::equal(addressed_copies(sender, some), addressed_copies(sender, others), is_same_copy);
+std::uint64_t changed_copies(AgentId sender, const Effect& wanted, std::span<const Effect> done) {
+  const std::vector<AddressedCopy> expected = addressed_copies(sender, {&wanted, 1});
+  const std::vector<AddressedCopy> found = addressed_copies(sender, done);
+
+  CopyComparison is_same;
+  std::size_t kept = 0;
+  for (const AddressedCopy& copy : expected) {
+    const auto to_receiver = std::ranges::equal_range(found, copy.to, {}, &AddressedCopy::to);
+    kept += std::ranges::any_of(to_receiver, [&](const AddressedCopy& other) { return is_same(copy, other); });
+  }
+  return std::max(expected.size(), found.size()) - kept;
 }
 
 }  // namespace conclave

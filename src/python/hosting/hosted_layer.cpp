@@ -4,6 +4,7 @@
 
 #include "core/behaviour.hpp"
 #include "core/faults/message_parts.hpp"
+#include "core/faults/same_messages.hpp"
 #include "core/faults/stream_interceptor.hpp"
 #include "core/user_error.hpp"
 #include "python/cpython/native.hpp"
@@ -168,7 +169,7 @@ class HostedLayer final : public Behaviour {
    private:
     void note(const RecordPtr& body) {
       passed_++;
-      altered_ = altered_ || body != context_.input.record;
+      altered_ = altered_ || !body || !context_.input.record || !same_content(*body, *context_.input.record);
     }
 
     void note_additions() {

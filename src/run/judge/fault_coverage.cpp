@@ -99,7 +99,8 @@ std::uint64_t affected_messages(const FaultInjected& fault) {
   // These effects count the numbers that they have changed in one message.
   constexpr std::string_view kWithinMessage[] = {"left out numbers", "inflated clocks", "forged dependencies"};
   if (fault.message.empty()) return 0;
-  return std::ranges::count(kWithinMessage, fault.what) > 0 ? 1 : fault.count;
+  if (std::ranges::count(kWithinMessage, fault.what) > 0) return 1;
+  return std::min(fault.count, fault.changed_copies.value_or(fault.count));
 }
 
 std::string due_after_end(Time due, Time end) {

@@ -92,6 +92,15 @@ class Attacks(AttackTest):
                 run = self.simulate(consensus("pbft", *attacks, requests=8, every="100ms", stop_at="5s"), trace=False)
                 self.assertIn("agreement", run.violated())
 
+    def test_two_instances_of_the_leader_make_only_that_replica_byzantine(self):
+        for protocol in BYZANTINE:
+            for behaviour in ("twins", "two_faced"):
+                with self.subTest(protocol=protocol, behaviour=behaviour):
+                    run = self.simulate(consensus(protocol, {"behaviour": behaviour, "agents": "replica[leader]", "from": "300ms"}))
+                    [report] = run.records("fault_injected")
+                    self.assertGreaterEqual(report["t"], 300 * MS)
+                    self.assertEqual("pass", run.result["verdict"])
+
     def test_twins_that_propose_one_value_get_a_note(self):
         run = self.simulate(consensus("pbft", fault("twins", 0, 1), clients=1), trace=False)
         self.assertEqual(1, len(run.advisories("no_equivocation")))
@@ -247,6 +256,18 @@ class Add(conclave.Behaviour):
 
     def on_send(self, receivers, message):
         self.forward(Gossip(message.votes * (1 + self.amount)) if isinstance(message, Gossip) else message)
+
+
+@conclave.behaviour("skip")
+class Skip(conclave.Behaviour):
+    def on_send(self, receivers, message):
+        self.multicast([each for each in receivers if each != 2], message)
+
+
+@conclave.behaviour("copy")
+class Copy(conclave.Behaviour):
+    def on_message(self, sender, message):
+        self.deliver(sender, Gossip(message.votes) if isinstance(message, Gossip) else message)
 """
 
 
@@ -266,6 +287,10 @@ class OwnCode(AttackTest):
                 run = self.simulate_own(fault("add", 0, amount=amount))
                 self.assertEqual(is_idle, bool(run.advisories("idle_behaviour")))
                 self.assertEqual(is_idle, not run.result["metrics"].get("faults"))
+
+    def test_only_the_copies_that_have_changed_are_counted(self):
+        self.assertEqual(2, self.simulate_own(fault("skip", 0)).result["metrics"]["faults"][0]["messages"])
+        self.assertFalse(self.simulate_own(fault("copy", 0)).result["metrics"].get("faults"))
 
 
 if __name__ == "__main__":

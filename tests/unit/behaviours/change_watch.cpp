@@ -71,6 +71,12 @@ TEST_CASE("messages are the same if each receiver gets equal ones in the same or
   CHECK_FALSE(same(broadcast, {to_first, to_second, to_second}));
   CHECK_FALSE(same({to_second, other_to_second}, {other_to_second, to_second}));
 
+  const auto changed = [&](const std::vector<Effect>& done) { return changed_copies(self, broadcast.front(), done); };
+  CHECK(changed({to_second, to_first}) == 0);
+  CHECK(changed({to_first}) == 1);
+  CHECK(changed({to_first, other_to_second}) == 1);
+  CHECK(changed({to_first, to_second, to_second, to_second}) == 2);
+
   const Transfer transfer{{}, agent(1), 1000, watched_note(1)};
   CHECK(same({transfer}, {Transfer{{}, agent(1), 1000, watched_note(1)}}));
   CHECK_FALSE(same({transfer}, {Transfer{{}, agent(1), 999, watched_note(1)}}));
