@@ -4,7 +4,7 @@
 #include <bit>
 #include <utility>
 
-#include "explorer/generation/variations.hpp"
+#include "explorer/generation/single_deviations.hpp"
 
 namespace conclave {
 

@@ -7,10 +7,8 @@
 #include <utility>
 
 #include "core/faults/field_transplant.hpp"
-#include "explorer/generation/power_failures.hpp"
 #include "explorer/generation/sampler.hpp"
 #include "explorer/generation/timed_faults.hpp"
-#include "words/field_leaves.hpp"
 
 namespace conclave {
 
@@ -27,110 +25,6 @@ constexpr Chance kMissesOneSender = 60, kMissesOneKind = 75, kMissesOneSlot = 25
 constexpr Chance kRemovesOne = 20, kOnlyRemoves = 40, kAddsTwo = 25;
 // The chances of `clock_skew`.
 constexpr Chance kReversesOffsets = 50;
-
-/// The delays of late messages, in half hops: just behind the next message, a phase later, or a few phases later.
-constexpr std::int64_t kDelays[] = {3, 6, 20};
-
-/// The false values that suit a field of any type.
-constexpr auto kPlainFalseWords = std::span(kFalseWords).first<3>();
-
-/// Adds losses and delays for each choice of receivers, and duplicates for all receivers.
-void add_single_fates(const InjectionPoint& point, const Execution& execution, const Roster& roster, Duration hop,
-                      std::vector<Deviation>& all) {
-  const AgentSet others = everybody(roster) & ~only(point.from);
-  const auto add = [&](Deviation::Act act, AgentSet receivers, Duration by) {
-    all.push_back({.act = act,
-                   .agent = point.from,
-                   .others = receivers,
-                   .kind = point.kind,
-                   .view = point.view,
-                   .slot = point.slot,
-                   .by = by});
-  };
-
-  std::vector<AgentSet> choices{others};
-  for (std::uint32_t i = 0; i < roster.size(); i++)
-    for (const AgentSet chosen : {others & only(agent(i)), others & ~only(agent(i))})
-      if (chosen != 0 && std::ranges::find(choices, chosen) == choices.end()) choices.push_back(chosen);
-
-  const std::vector<Duration> late = deadline_delays(execution.timers, point.first, hop, false);
-  for (const AgentSet chosen : choices) {
-    add(Deviation::Act::lose, chosen, {});
-    for (const std::int64_t half_hops : kDelays)
-      if (chosen == others || half_hops != kDelays[1]) add(Deviation::Act::delay, chosen, hop * half_hops / 2);
-    for (const Duration by : late) add(Deviation::Act::delay, chosen, by);
-  }
-
-  for (const Duration by : deadline_delays(execution.timers, point.first, hop, true))
-    if (std::ranges::find(late, by) == late.end()) add(Deviation::Act::delay, others, by);
-  for (const Duration by : {hop, late.back()}) add(Deviation::Act::duplicate, others, by);
-}
-
-Deviation single_alteration(const InjectionPoint& point, const Roster& roster, std::string_view field,
-                            std::string_view says) {
-  return {.act = Deviation::Act::alter,
-          .agent = point.from,
-          .others = everybody(roster) & ~only(point.from),
-          .kind = point.kind,
-          .view = point.view,
-          .slot = point.slot,
-          .field = FieldPath(field),
-          .says = says};
-}
-
-/// Adds the alterations of each field. A value that is wrong but has the right shape is the simplest alteration, so the
-/// first such ones in each kind of message go to the front. `leading_kinds` has the kinds that are there already.
-void add_single_alterations(const InjectionPoint& point, const Roster& roster,
-                            std::vector<const RecordType*>& leading_kinds, std::vector<Deviation>& all) {
-  for (const std::string_view field : fields_of(point))
-    for (const std::string_view says : kPlainFalseWords) all.push_back(single_alteration(point, roster, field, says));
-
-  std::vector<Deviation> lies;
-  for (const std::string& leaf : searched_leaves(*point.sample).value_or(std::vector<std::string>()))
-    lies.push_back(single_alteration(point, roster, leaf, "next"));
-  const bool leads = !lies.empty() && std::ranges::count(leading_kinds, point.kind) == 0;
-  if (leads) leading_kinds.push_back(point.kind);
-  all.insert(leads ? all.begin() : all.end(), lies.begin(), lies.end());
-}
-
-/// A twin runs honest code, so it proposes the same value as its original unless a request or a random number gives it
-/// another. These deviations make a protocol without such inputs equivocate. The first sender of each kind of message
-/// tells one peer, or half of them, another value of a field: in all its messages, and in that kind alone. Their number
-/// does not grow with the group.
-std::vector<Deviation> single_equivocations(const Execution& execution, const Roster& roster,
-                                            const Adversary& adversary) {
-  std::vector<Deviation> all;
-  const auto add = [&](const InjectionPoint& point, const RecordType* kind) {
-    AgentSet half = set_of(adversary.group.agents) & ~only(point.from);
-    for (int left = std::popcount(half) / 2; left > 0; left--) half &= half - 1;
-    for (const std::string_view field : fields_of(point))
-      for (const AgentSet receivers : {std::bit_floor(half), half})
-        for (const std::string_view says : kConstantFalseWords) {
-          const Deviation lie{.act = Deviation::Act::alter,
-                              .agent = point.from,
-                              .others = receivers,
-                              .kind = kind,
-                              .field = FieldPath(field),
-                              .says = says};
-          if (receivers != 0 && std::ranges::count(all, lie) == 0) all.push_back(lie);
-        }
-  };
-
-  // Where there are views and clients, a twin that misses a request equivocates, and the methods by view aim it.
-  const auto has_view = [](const InjectionPoint& point) { return !point.view.any(); };
-  const bool has_clients = (everybody(roster) & ~adversary.foreign) != set_of(adversary.group.agents);
-  if (adversary.byzantine == 0 || (has_clients && std::ranges::any_of(execution.injection_points, has_view)))
-    return all;
-
-  std::vector<const RecordType*> kinds;
-  for (const InjectionPoint& point : execution.injection_points) {
-    if (point.of_layer || !adversary.is_candidate(point.from) || std::ranges::count(kinds, point.kind) > 0) continue;
-    kinds.push_back(point.kind);
-    add(point, nullptr);
-    add(point, point.kind);
-  }
-  return all;
-}
 
 /// Draws deviations at the messages of an execution.
 class MessageFaults : public Sampler {
@@ -161,8 +55,9 @@ class MessageFaults : public Sampler {
     if (point.count > 1 && chance(kOfOneOrdinal)) fault.nth.number = 1 + random_.below(point.count);
 
     if (fault.act == Deviation::Act::lose) return fault;
-    fault.by = chance(kShortDelay) ? std::max(input_.hop, Duration(1)) * kDelays[random_.below(std::size(kDelays))] / 2
-                                   : TimedFaults(input_).draw_wait(point.first);
+    fault.by = chance(kShortDelay)
+                   ? std::max(input_.hop, Duration(1)) * kShortDelays[random_.below(std::size(kShortDelays))] / 2
+                   : TimedFaults(input_).draw_wait(point.first);
     if (input_.adversary.allows(SearchedFault::duplicates) && chance(kDuplicatesInstead))
       fault.act = Deviation::Act::duplicate;
     return fault;
@@ -239,33 +134,6 @@ std::vector<std::string_view> fields_of(const InjectionPoint& injection_point) {
   for (const std::string_view name : field_names(*injection_point.statement))
     if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
   return names;
-}
-
-std::vector<Deviation> single_deviations(const Execution& execution, const Roster& roster, const Adversary& adversary,
-                                         Duration hop) {
-  std::vector<Deviation> all = single_equivocations(execution, roster, adversary);
-  std::ranges::copy(single_power_failures(execution.crash_points, roster, adversary, hop), std::back_inserter(all));
-
-  std::vector<const RecordType*> leading_kinds;
-  for (const InjectionPoint& point : execution.injection_points) {
-    add_single_fates(point, execution, roster, std::max(hop, Duration(1)), all);
-    if (adversary.byzantine > 0 && adversary.is_candidate(point.from) && !point.of_layer)
-      add_single_alterations(point, roster, leading_kinds, all);
-  }
-
-  std::ranges::copy(single_timed_faults(execution, adversary, hop), std::back_inserter(all));
-  for (const AgentId id : AgentRange{agent(0), roster.size()})
-    if ((adversary.with_clock & only(id)) != 0)
-      for (const AgentSet fast : {only(id), adversary.with_clock & ~only(id)})
-        all.push_back({.act = Deviation::Act::skew, .others = fast});
-
-  std::vector<Deviation> allowed;
-  for (const Deviation& deviation : all) {
-    Schedule alone{deviation};
-    adversary.confine(alone, hop);
-    if (!alone.empty() && (allowed.empty() || allowed.back() != alone.front())) allowed.push_back(alone.front());
-  }
-  return allowed;
 }
 
 std::optional<Schedule> draw_variation(const GeneratorInput& input) {

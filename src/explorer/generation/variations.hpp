@@ -1,6 +1,7 @@
-// Generators that select messages by their meaning, and the list of all schedules with a single deviation.
+// Generators that select messages by their meaning.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string_view>
@@ -13,15 +14,11 @@ namespace conclave {
 /// The false values that suit a field of any type and need no earlier message.
 inline constexpr auto kConstantFalseWords = std::span(kFalseWords).first<2>();
 
+/// The delays of late messages, in half hops: just behind the next message, a phase later, or a few phases later.
+inline constexpr std::int64_t kShortDelays[] = {3, 6, 20};
+
 /// The fields of a kind of message, and of the statements that travel in it.
 std::vector<std::string_view> fields_of(const InjectionPoint& injection_point);
-
-/// Every deviation of the fault model that is worth trying alone. The messages of each injection point are lost, or
-/// late, for one receiver, for all but one or for all, or they are duplicated. Each field of a Byzantine agent's
-/// messages is altered. A twin alone makes no difference, because it has heard the same. Requires the execution's
-/// timers.
-std::vector<Deviation> single_deviations(const Execution& execution, const Roster& roster, const Adversary& adversary,
-                                         Duration hop);
 
 /// Mostly adds a deviation from Mix::addition; sometimes adds two, removes one or replaces one.
 std::optional<Schedule> draw_variation(const GeneratorInput& input);
