@@ -236,11 +236,21 @@ class ViewByView : Sampler {
   std::optional<Deviation> draw_lost() {
     if (!chance(kLosesPhase)) return std::nullopt;
     const AgentId from = chance(kPhaseOfAll) ? kNobody : group_.agents[random_.below(group_.agents.count)];
-    return Deviation{.act = Deviation::Act::lose,
-                     .agent = from,
-                     .others = chance(kOneHearsPhase) ? all_but_one() : some(replicas_),
-                     .kind = any(phases_),
-                     .slot = {chance(kPhaseOfOneSlot) ? 1 + random_.below(2) : NumberFilter::kAny}};
+    Deviation lost{.act = Deviation::Act::lose,
+                   .agent = from,
+                   .others = chance(kOneHearsPhase) ? all_but_one() : some(replicas_),
+                   .kind = any(phases_)};
+    if (chance(kPhaseOfOneSlot)) lost.slot = draw_early_slot(lost.kind);
+    return lost;
+  }
+
+  /// Chooses one of the first two slots in which this kind was sent. A kind without slots gets no filter.
+  NumberFilter draw_early_slot(const RecordType* kind) {
+    std::vector<NumberFilter> slots;
+    for (const InjectionPoint* point : slotted_)
+      if (point->kind == kind && slots.size() < 2 && std::ranges::count(slots, point->slot) == 0)
+        slots.push_back(point->slot);
+    return slots.empty() ? NumberFilter{} : any(slots);
   }
 
   AgentSet draw_island() { return chance(kHasIsland) ? some(replicas_) : 0; }
@@ -251,19 +261,15 @@ class ViewByView : Sampler {
     std::uint64_t count;
   };
 
-  void learn(const InjectionPoint& injection_point) {
-    if (!injection_point.view.any() && !injection_point.slot.any()) slotted_.push_back(&injection_point);
-    if (!group_.agents.contains(injection_point.from)) {
-      requests_.push_back({injection_point.from, injection_point.kind, injection_point.count});
-    } else if (!injection_point.view.any()) {
-      return;
-    } else if (std::find(phases_.begin(), phases_.end(), injection_point.kind) == phases_.end()) {
-      phases_.push_back(injection_point.kind);
-    }
+  void learn(const InjectionPoint& point) {
+    const bool of_replica = group_.agents.contains(point.from);
+    if (!of_replica) requests_.push_back({point.from, point.kind, point.count});
+    if (point.view.any()) return;
 
-    if (!injection_point.view.any())
-      first_view_ = first_seen_ ? std::min(first_view_, injection_point.view.number) : injection_point.view.number;
-    first_seen_ = first_seen_ || !injection_point.view.any();
+    first_view_ = first_seen_ ? std::min(first_view_, point.view.number) : point.view.number;
+    first_seen_ = true;
+    if (!point.slot.any()) slotted_.push_back(&point);
+    if (of_replica && std::ranges::find(phases_, point.kind) == phases_.end()) phases_.push_back(point.kind);
   }
 
   /// Adds the messages that the twin misses, and sometimes lets the Byzantine agent fall silent in the end.
@@ -324,7 +330,7 @@ class ViewByView : Sampler {
   const Group& group_;
   const AgentSet replicas_;
   AgentId byzantine_ = kNobody;
-  std::vector<const RecordType*> phases_;       ///< kinds that speak of a view
+  std::vector<const RecordType*> phases_;       ///< the kinds of the replicas' messages that have a view
   std::vector<Request> requests_;               ///< the messages of agents outside the group
   std::vector<const InjectionPoint*> slotted_;  ///< the messages with a view and a slot
   std::uint64_t first_view_ = 0;
