@@ -60,7 +60,7 @@ class CoverageObserver final : public Observer {
     count_kind(emitted_, event.record->type);
 
     Log& log = log_of(event.agent);
-    if (roster_.truthful(event.agent) && !supports_checkpoint(*event.record)) {
+    if (roster_.truthful(event.agent) && !supports_checkpoint_or_leader(*event.record)) {
       if (const auto* voted = event.record->as<Voted>()) compare(log, voted->sequence, voted->digest, false);
       if (const auto* certified = event.record->as<Certified>())
         compare(log, certified->sequence, certified->digest, true);
@@ -203,7 +203,7 @@ class CoverageObserver final : public Observer {
   }
 
   void compare(Log& log, std::uint64_t slot, const Digest& digest, bool quorum) {
-    if (digest == Digest() || slot == 0) return;  // a vote for no value, or for a leader
+    if (digest == Digest()) return;  // a vote for no value
     bool known = false;
     for (Value& value : log.values) {
       if (value.slot != slot) continue;

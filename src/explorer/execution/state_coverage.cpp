@@ -139,8 +139,10 @@ void StateCoverage::note_output(const Event& event, const RecordType& kind, std:
   state.subjects = combine(state.subjects, subject);
 }
 
-bool supports_checkpoint(const Record& event) {
-  const auto has_phase = [](const auto* said) { return said && said->phase == "checkpoint"; };
+bool supports_checkpoint_or_leader(const Record& event) {
+  const auto has_phase = [](const auto* said) {
+    return said && (said->phase == "checkpoint" || said->phase == "election");
+  };
   return has_phase(event.as<Voted>()) || has_phase(event.as<Certified>());
 }
 
@@ -153,7 +155,7 @@ void StateCoverage::note_emitted(const Event& event) {
   const auto support = [&](const auto* said, Support level) {
     if (!said) return false;
     note_output(event, *record.type, combine(said->view, said->sequence));
-    if (roster_.truthful(event.agent) && !supports_checkpoint(record))
+    if (roster_.truthful(event.agent) && !supports_checkpoint_or_leader(record))
       note_support(event, said->sequence, said->view, said->digest, level);
     return true;
   };
@@ -178,7 +180,7 @@ void StateCoverage::note_emitted(const Event& event) {
 
 void StateCoverage::note_support(const Event& event, std::uint64_t slot, std::uint64_t view, const Digest& digest,
                                  Support support) {
-  if (digest == Digest() || slot == 0) return;  // a vote for no value, or for a leader
+  if (digest == Digest()) return;  // a vote for no value
 
   const std::uint32_t instance = instances_[index(event.agent)];
   std::vector<Rival>& rivals = slots_[{instance, slot}];

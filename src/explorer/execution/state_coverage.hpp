@@ -22,9 +22,9 @@
 
 namespace conclave {
 
-/// Whether the event is a vote or a certificate for a checkpoint. Its digest is that of a state, and so no rival of the
-/// slot's value.
-bool supports_checkpoint(const Record& event);
+/// Whether the event is a vote or a certificate of the phase `checkpoint` or `election`. Its digest is that of a state
+/// or of a candidate, and so no rival of a slot's value.
+bool supports_checkpoint_or_leader(const Record& event);
 
 struct Scenario;
 
