@@ -230,13 +230,18 @@ void print_reached(const SearchState& state) {
 void print_search(const ExplorationResult& result) {
   const auto& [adversary, state, relaxed, changed, search_s, warnings, found, advisories, missed, tried_nothing,
                checks] = result;
-  fmt::print("{} schedules in {:.1f} s: {}{} with one deviation, the others random with up to {}\n", state.schedules,
-             search_s, state.all_single ? "all " : "", state.single, kDeviationsMax);
+  fmt::print("{} schedules in {:.1f} s: {} from a list of single deviations, the others with up to {}\n",
+             state.schedules, search_s, state.single, kDeviationsMax);
+  if (!found && state.all_single)
+    fmt::print(
+        "the list is finished, but is a sample: it has a few delays, and singles out the first {} like messages "
+        "of a link\n",
+        kFirstMessagesPerLink);
   if (found && found->budget > state.schedules)
     fmt::print("to find it again, allow --schedules {}: a lower limit leaves out some of these schedules\n",
                *found->budget);
 
-  fmt::print("{} distinct executions; {}\n{}\n", state.entries.size(), model_text(adversary),
+  fmt::print("{} kept for their new coverage; {}\n{}\n", state.entries.size(), model_text(adversary),
              time_text(adversary, state.longest_outage));
 
   if (!found) fmt::print("{}\n", not_tried_text(result));

@@ -56,8 +56,6 @@ std::optional<SearchState> saved_state(const ExplorationOptions& request, const 
   try {
     SavedSearch saved = read_state(*read_input(request.state).text, search, scenario.roster.size());
     if (!saved.verified) {
-      // Before 0.9.0, the list of single deviations had no stops of agents with a behaviour.
-      if (!scenario.faults.empty()) saved.state.next_single = 0;
       const std::string copy = request.state + ".before-" + search.version;
       fs::copy_file(request.state, copy, fs::copy_options::skip_existing);
       fmt::print(

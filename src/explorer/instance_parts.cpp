@@ -1,7 +1,6 @@
 #include "explorer/instance_parts.hpp"
 
 #include <algorithm>
-#include <bit>
 #include <utility>
 
 #include "explorer/generation/single_deviations.hpp"
@@ -18,14 +17,6 @@ Execution without_agents(Execution execution, AgentSet agents) {
   std::erase_if(execution.states.steps, is_removed);
   std::erase_if(execution.timers, is_removed);
   return execution;
-}
-
-/// True if a link fault of one sender affects only one of these receivers, or spares only one of them.
-bool singles_out(const Deviation& deviation, AgentSet receivers, const Roster& roster) {
-  if (!deviation.of_link() || deviation.agent == kNobody) return false;
-  const AgentSet spared = everybody(roster) & ~deviation.others & ~only(deviation.agent);
-  const auto is_one = [receivers](AgentSet agents) { return std::has_single_bit(agents) && (agents & receivers) != 0; };
-  return spared != 0 && (is_one(deviation.others) || is_one(spared));
 }
 
 }  // namespace
@@ -45,7 +36,6 @@ std::optional<std::size_t> instance_of(AgentId id, std::span<const Adversary> ta
 std::vector<Deviation> singles_in_turn(const Execution& execution, const Roster& roster,
                                        std::span<const Adversary> targets, Duration hop) {
   std::vector<std::vector<Deviation>> lists;
-  std::vector<Deviation> across;
   AgentSet listed = 0;  // an agent that is foreign to no target, such as a shared client, belongs to the first
   std::size_t longest = 0;
   for (const Adversary& target : targets) {
@@ -53,9 +43,7 @@ std::vector<Deviation> singles_in_turn(const Execution& execution, const Roster&
     std::vector<Deviation>& own = lists.emplace_back();
     for (const Deviation& deviation : single_deviations(part, roster, target, hop)) {
       if (deviation.act == Deviation::Act::skew && lists.size() > 1) continue;  // they are the same for each target
-      const bool crosses = singles_out(deviation, target.foreign, roster) && instance_of(deviation.agent, targets);
-      std::vector<Deviation>& list = crosses ? across : own;
-      list.push_back(deviation);
+      own.push_back(deviation);
     }
     listed |= ~target.foreign;
     longest = std::max(longest, own.size());
@@ -65,7 +53,6 @@ std::vector<Deviation> singles_in_turn(const Execution& execution, const Roster&
   for (std::size_t turn = 0; turn < longest; turn++)
     for (const std::vector<Deviation>& list : lists)
       if (turn < list.size()) all.push_back(list[turn]);
-  all.insert(all.end(), across.begin(), across.end());
   return all;
 }
 

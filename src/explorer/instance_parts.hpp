@@ -17,8 +17,8 @@ Execution part_of(Execution execution, const Adversary& target);
 /// The position of the target to which the agent is not foreign, if there is exactly one.
 std::optional<std::size_t> instance_of(AgentId id, std::span<const Adversary> targets);
 
-/// The single deviations of all targets, one of each in turn. Those that single out a receiver in another instance
-/// than the sender's come last, because few instances talk to each other. Requires the execution's timers.
+/// The single deviations of all targets, one of each in turn. Requires an execution of
+/// ScheduleRunner::run_with_timers().
 std::vector<Deviation> singles_in_turn(const Execution& execution, const Roster& roster,
                                        std::span<const Adversary> targets, Duration hop);
 

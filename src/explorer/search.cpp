@@ -425,7 +425,7 @@ class Search {
   const SearchControl& control_;
   SearchState state_;
   Corpus corpus_;
-  std::uint64_t singles_ = 0;        ///< the number of schedules with one deviation
+  std::uint64_t singles_ = 0;        ///< the length of the list of single deviations
   std::uint64_t budget_needed_ = 1;  ///< see SearchResult::budget
   bool cut_short_ = false;
   bool ran_generation_ = false;  ///< this call has run a generation

@@ -58,7 +58,7 @@ struct SearchJob {
 struct SearchJobResult {
   std::uint64_t executions = 0;
   std::uint64_t cut = 0;      ///< executions that reached kExecutionEventsMax
-  std::uint64_t singles = 0;  ///< the number of all schedules with one deviation; set by a `single` job
+  std::uint64_t singles = 0;  ///< the length of the list of single deviations; set by a `single` job
   std::uint64_t attacks = 0;  ///< the number of all simple attacks; set by the job of the empty schedule
   std::array<std::uint64_t, kSituations> situations{};
   BySearchedFault<std::uint64_t> tried{};

@@ -15,7 +15,8 @@ namespace {
 
 using StateJson = nlohmann::json;
 
-constexpr int kStateFormat = 6;
+/// Format 7 has the keys of format 6, and a position in the list of single deviations that names their receivers.
+constexpr int kStateFormat = 7;
 
 StateJson written(const Deviation& deviation) {
   return {static_cast<int>(deviation.act),
@@ -148,9 +149,11 @@ SavedSearch read_state(const std::string& text, const SearchName& search, std::u
                     .situations = json.at("situations"),
                     .entries = {}};
   for (const StateJson& entry : json.at("entries")) state.entries.push_back(read_entry(entry, agents));
-  if (format >= 2) {
+  if (comparable) {
     state.next_single = json.at("next_single");
     state.all_single = json.at("all_single");
+  }
+  if (format >= 2) {
     const StateJson& tried = json.at("tried");  // earlier formats have fewer kinds
     for (std::size_t i = 0; i < std::min(tried.size(), state.tried.size()); i++) state.tried[i] = tried[i];
     json.at("hits").get_to(state.hits);

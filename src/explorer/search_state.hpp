@@ -30,7 +30,7 @@ struct SearchState {
   std::uint64_t schedules = 0;    ///< the number of executed schedules
   std::uint64_t single = 0;       ///< how many of them came from the list of single deviations
   std::uint64_t next_single = 0;  ///< the next position in that list
-  bool all_single = false;
+  bool all_single = false;        ///< that position is the end of the list
   std::uint64_t generation = 0;
   std::array<std::uint64_t, kSituations> situations{};  ///< executions that reached each CoverageGoal
   std::vector<Entry> entries;                           ///< the corpus, in order of discovery
@@ -64,10 +64,10 @@ struct SavedSearch {
 };
 
 std::string write_state(const SearchState& state, const SearchName& search);
-/// Reads formats 1 to 6. Format 1 had another list of single deviations, so the search tries the present one from its
-/// start. Throws std::runtime_error if the text is not a state, or belongs to another search. Each version resolves a
-/// scenario with its own options, and derives its own fault model. So a state of another version is only checked
-/// against the seed and the number of agents.
+/// Reads formats 1 to 7. Another version may have had another list of single deviations, so the search tries the
+/// present one from its start. Throws std::runtime_error if the text is not a state, or belongs to another search. Each
+/// version resolves a scenario with its own options, and derives its own fault model. So a state of another version is
+/// only checked against the seed and the number of agents.
 SavedSearch read_state(const std::string& text, const SearchName& search, std::uint32_t agents);
 
 }  // namespace conclave

@@ -47,9 +47,20 @@ class CoverageObserver final : public Observer {
         firsts_(roster.size()),
         logs_(roster.groups().size()) {}
 
-  EventKinds interests() const override { return {EventKind::sent, EventKind::emitted}; }
+  /// Also fills InjectionPoint::early. Call it before the execution.
+  void record_receivers() { receivers_.emplace(); }
+
+  EventKinds interests() const override {
+    const EventKinds copies = receivers_ ? EventKinds{EventKind::delivered, EventKind::dropped} : EventKinds();
+    return copies | EventKinds{EventKind::sent, EventKind::emitted};
+  }
 
   void observe(const Event& event) override {
+    if (event.kind == EventKind::delivered || event.kind == EventKind::dropped) {
+      if (receivers_) receivers_->note_copy(event);
+      return;
+    }
+
     if (moments_.empty() || moments_.back() != event.time) moments_.push_back(event.time);
     if (event.kind == EventKind::sent) return observe_sent(event);
     if (const auto* changed = event.record->as<FileChanged>())
@@ -82,6 +93,11 @@ class CoverageObserver final : public Observer {
   }
 
   void conclude(Execution& execution) {
+    if (receivers_) {
+      std::vector<std::vector<EarlyMessage>> early = receivers_->early_messages(injection_points_.size());
+      for (std::size_t i = 0; i < early.size(); i++) injection_points_[i].early = std::move(early[i]);
+    }
+
     execution.injection_points = std::move(injection_points_);
     execution.crash_points = crash_points_.take();
     execution.write_points = std::move(write_points_);
@@ -142,6 +158,11 @@ class CoverageObserver final : public Observer {
     };
 
     const auto known = std::find_if(injection_points_.rbegin(), injection_points_.rend(), same);
+    if (receivers_) {
+      const auto end = static_cast<std::size_t>(injection_points_.rend() - known);
+      receivers_->note_sent(event, end == 0 ? injection_points_.size() : end - 1);
+    }
+
     if (known == injection_points_.rend()) {
       injection_points_.push_back(injection_point);
       injection_points_.back().count = 1;
@@ -229,6 +250,7 @@ class CoverageObserver final : public Observer {
   std::vector<WritePoint> write_points_;
   KindCounts sent_, emitted_;
   std::vector<InjectionPoint> injection_points_;
+  std::optional<MessageReceivers> receivers_;
   std::vector<const RecordType*> plain_kinds_;  ///< all messages of such a kind have the same leaves
   std::vector<std::uint64_t> said_;  ///< by agent: a sum of the hashes of its distinct messages and decisions
   /// the hash of the first proposal, by agent and then by view and slot
@@ -321,7 +343,7 @@ Execution ScheduleRunner::run_with_timers(const Schedule& schedule) {
   change(schedule);
   TimerProbe probe;
   probe.attach(variant_);
-  Execution execution = execute(nullptr, quiet_);
+  Execution execution = execute(nullptr, quiet_, true);
   execution.timers = probe.take();
   return execution;
 }
@@ -419,13 +441,14 @@ LinkFault ScheduleRunner::link_fault(const Deviation& deviation) const {
   return fault;
 }
 
-Execution ScheduleRunner::execute(Observer* observer, std::optional<Duration> quiet) {
+Execution ScheduleRunner::execute(Observer* observer, std::optional<Duration> quiet, bool records_receivers) {
   CheckedExecution checked(run_, variant_, scenario_);
   checked.limit_events(events_most_);
   checked.collect_advisories();
   if (quiet) checked.end_when_quiet(*quiet);
 
   CoverageObserver coverage(checked.roster(), instances_, agents_with_layers(scenario_), agents_with_disks(scenario_));
+  if (records_receivers) coverage.record_receivers();
   StateCoverage states(checked.roster(), instances_);
   std::vector<Observer*> observers{&coverage, &states};
   if (observer) observers.push_back(observer);

@@ -11,6 +11,7 @@
 #include "engine/run.hpp"
 #include "explorer/deviation.hpp"
 #include "explorer/execution/checked_execution.hpp"
+#include "explorer/execution/message_receivers.hpp"
 #include "explorer/execution/search_scenario.hpp"
 #include "explorer/execution/state_coverage.hpp"
 #include "explorer/execution/timer_probe.hpp"
@@ -30,6 +31,7 @@ struct InjectionPoint {
   bool of_layer = false;                  ///< a layer's own message, which the protocol never sees
   Time first{};                           ///< when the first of them was sent
   RecordPtr sample{};                     ///< the first of them, or an early one with more fields to alter
+  std::vector<EarlyMessage> early{};      ///< the first of them on each link; set only by run_with_timers()
 };
 
 /// A change that an application has made to its files, after which it can be killed.
@@ -113,7 +115,8 @@ class ScheduleRunner {
   Execution observe(Observer& observer);
   /// Executes the schedule. A failure counts only if judge_extended() confirms it.
   Execution run(const Schedule& schedule);
-  /// Executes the schedule once and records its timers. It does not extend the execution.
+  /// Executes the schedule once and records its timers and the receivers of its messages. It does not extend the
+  /// execution.
   Execution run_with_timers(const Schedule& schedule);
   /// The timers of an execution without checks or deviations, in which the agents of `cut_off` hear nothing. It
   /// ends at `end`, or is cut after kSurveyedEvents. Sets only `timers` and `cut_at`.
@@ -126,7 +129,7 @@ class ScheduleRunner {
   void change(const Schedule& schedule);
   void add_behaviour(Value entry);
   LinkFault link_fault(const Deviation& deviation) const;
-  Execution execute(Observer* observer, std::optional<Duration> quiet);
+  Execution execute(Observer* observer, std::optional<Duration> quiet, bool records_receivers = false);
 
   const SearchVariant& searched_;
   const Scenario& scenario_;

@@ -8,10 +8,16 @@
 
 namespace conclave {
 
-/// Every deviation of the fault model that is worth trying alone. The messages of each injection point are lost, or
-/// late, for one receiver, for all but one or for all, or they are duplicated. Each field of a Byzantine agent's
-/// messages is altered. A twin alone makes no difference, because it has heard the same. Requires the execution's
-/// timers.
+/// Lists the deviations of the fault model that are most worth trying alone:
+///
+///   - The messages of each injection point are lost, or late, for one of their receivers, for all but one or for all,
+///     or they are duplicated.
+///   - The same happens to each of its first kFirstMessagesPerLink messages on a link alone.
+///   - Each field of a Byzantine agent's messages is altered. A twin alone makes no difference, because it has heard
+///     the same.
+///   - The faults of single_power_failures() and single_timed_faults(), and clocks at their bounds.
+///
+/// Requires an execution of ScheduleRunner::run_with_timers().
 std::vector<Deviation> single_deviations(const Execution& execution, const Roster& roster, const Adversary& adversary,
                                          Duration hop);
 
