@@ -6,6 +6,7 @@
 #include <array>
 #include <bit>
 #include <chrono>
+#include <cstdio>
 #include <memory>
 
 #include "cli/commands.hpp"
@@ -279,6 +280,16 @@ void print_finding(const Finding& found, const std::string& out) {
                compare_command(out));
 }
 
+/// Uses the standard error, so that the standard output holds only the result.
+void print_first_violation(const FirstViolation& violation) {
+  const std::string when =
+      violation.schedules ? "after " + counted(*violation.schedules, "schedule") : "without a search";
+  fmt::print(stderr,
+             "`{}` is violated {}: {}\nshrinking the counterexample; Ctrl-C ends this early and still saves it\n",
+             violation.check, when, violation.text);
+  std::fflush(stderr);
+}
+
 void print_seen_advisory(const SeenAdvisory& seen, const Style& style) {
   const std::string label = seen.example.level == AdvisoryLevel::warning ? style.red("!") + " warning" : "  note";
   if (seen.executions == 0) return fmt::print("{}: {}\n", label, shown_finding(seen.example.text));
@@ -353,9 +364,13 @@ int execute(ExploreCommand& command, const Command& line) {
   const auto show = [&](std::uint64_t schedules) {
     progress.show([&] { return fmt::format("{} schedules", schedules); });
   };
+  const auto show_violation = [&](const FirstViolation& violation) {
+    progress.clear();
+    print_first_violation(violation);
+  };
   std::optional<ExplorationResult> report;
   try {
-    report = explore(command, {[&] { return progress.seconds(); }, show});
+    report = explore(command, {[&] { return progress.seconds(); }, show, show_violation});
   } catch (const InvalidScenario& error) {
     fmt::print(stderr, "{}", error.what());
     return kExitUsage;

@@ -236,6 +236,7 @@ class Exploration {
     result.checks = distinct_check_names(searched.written);
     result.warnings = search_warnings(searched.written, {.warnings = written.warnings}, adversary, {Counterexample()});
 
+    control_.show_violation({written.violated, written.verdict.violation_of(written.violated)->text(), std::nullopt});
     ShrinkOptions options{request_.file, {.set = request_.set}, written.violated, request_.jobs};
     options.out = request_.out;
     const ShrinkResult small = shrink_failure(searched.written, inputs_, options, control_);
@@ -308,6 +309,8 @@ class Exploration {
                              scenario_changes(searched, outcome.state.largest_workload), control.elapsed_s()};
     result.checks = distinct_check_names(searched.concurrent.quick);
     if (outcome.found) {
+      const std::string& check = searched.of(outcome.found->workload).quick.checks[outcome.found->check].name;
+      control.show_violation({check, CheckVerdict{check, outcome.found->detail}.text(), outcome.state.schedules});
       result.found = best_finding(request_, inputs_, context, options, *outcome.found, outcome.state.schedules);
       result.found->budget = outcome.budget;
       outcome.found = result.found->origin;

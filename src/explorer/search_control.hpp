@@ -16,9 +16,18 @@
 
 namespace conclave {
 
+/// A failed check, as it is known before shrinking.
+struct FirstViolation {
+  std::string check;
+  std::string text;                        ///< the check's verdict, as the console shows it
+  std::optional<std::uint64_t> schedules;  ///< the schedules so far; nothing if the scenario fails as it is written
+};
+
 struct ExplorationMonitor {
   std::function<double()> elapsed_s;            ///< the time since the command began; also called in child processes
   std::function<void(std::uint64_t)> progress;  ///< called several times per second with the number of schedules
+  /// Called once before a violation is shrunk, which can take much longer than the search. It may be empty.
+  std::function<void(const FirstViolation&)> violation{};
 };
 
 /// Why a child process gave no result; empty if it gave one. Every job of an exploration returns some text.
@@ -39,6 +48,9 @@ class SearchControl {
   /// The time limit, or 0 if there is none.
   double limit_s() const { return limit_s_; }
   void show_progress(std::uint64_t count) const { monitor_.progress(count); }
+  void show_violation(const FirstViolation& violation) const {
+    if (monitor_.violation) monitor_.violation(violation);
+  }
   /// The number of schedules that all processes have executed so far.
   std::atomic<std::uint64_t>& schedules() const { return *schedules_; }
 
