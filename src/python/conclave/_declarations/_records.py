@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Callable, TypeVar, overload
 from .._native import IN_SIMULATOR, native
 from . import _registry
 from ._conversions import Conversion, conversion_of
-from ._registry import Kind, Number
+from ._registry import Kind
 from ._types import Digest
 from ._types import Record as Record
 
@@ -139,7 +139,7 @@ def message(cls: type[T] | None = None, /, *, name: str | None = None, signed: b
     name: in scenarios and traces; by default `FILE_CLASS` in lower case, such as `ballot_vote`.
     signed: it is signed when it is sent, and verified against its sender before a handler sees it.
     role, phase, view, slot: the protocol step, by which faults and the explorer select messages. `view` and `slot` are names of
-    fields, or constants.
+    fields of type int, or constants. They count also without a role.
     datagram: with `network.transport: tcp`, it bypasses the connection and can be lost.
     envelope: the field that holds another message, by default `body`. Faults select and alter that message.
     """
@@ -172,12 +172,12 @@ def event(cls: type[T] | None = None, /, *, name: str | None = None, decision: b
     phrase: its text in reports, such as "accepts {value} from {@sender}".
     """
     def declare(written: type[T]) -> type:
-        return _declare(written, name, False, "", "", "view", "slot", decision, phrase)
+        return _declare(written, name, False, "", "", None, None, decision, phrase)
     return declare if cls is None else declare(cls)
 
 
-def _declare(written: type, name: str | None, signed: bool, role: str, phase: str, view: str | int, slot: str | int,
-             decision: bool, phrase: str, datagram: bool = False) -> type:
+def _declare(written: type, name: str | None, signed: bool, role: str, phase: str, view: str | int | None,
+             slot: str | int | None, decision: bool, phrase: str, datagram: bool = False) -> type:
     if not isinstance(written, type) or written.__bases__ != (object,):
         raise TypeError("expected a class without base classes; arguments of the decorator must be keywords")
 
@@ -201,18 +201,13 @@ def _declare(written: type, name: str | None, signed: bool, role: str, phase: st
     members |= {"__slots__": (), "_kind": name, "_signed": signed, "_written": written}
     made = type(written.__name__, (Declared, base), members)
 
-    numbers = [_number(given, fields, what) if role else Number() for given, what in ((view, "view"), (slot, "slot"))]
+    for given, what in ((view, "view"), (slot, "slot")):
+        if role and not isinstance(given, int) and given not in (what, *fields):
+            raise ValueError(f"{what}={given!r} names no field")
+
     _registry.note(Kind(_registry.check_name(name, "kind"), made, _registry.caller_place(), written, tuple(fields), signed, role,
-                        phase, numbers[0], numbers[1], decision, phrase, datagram))
+                        phase, view, slot, decision, phrase, datagram))
     return made
-
-
-def _number(given: str | int, fields: list[str], what: str) -> Number:
-    if isinstance(given, int):
-        return Number(constant=given)
-    if given not in fields and given != what:
-        raise ValueError(f"{what}={given!r} names no field")
-    return Number(fields.index(given)) if given in fields else Number()
 
 
 def _tuple_class(name: str, fields: tuple[str, ...], defaults: tuple[object, ...]) -> type:

@@ -15,6 +15,7 @@ from ._traits import Traits
 from ._types import FieldType, Form, Record, field_type, needs_conversion
 
 FAMILIES = ("any", "auction", "coded", "consensus", "delivery", "gossip", "hierarchy", "maelstrom", "membership", "models")
+_INTEGERS = (Form.INTEGER, Form.UNSIGNED)
 T = TypeVar("T")
 ClassT = TypeVar("ClassT", bound=type)
 FunctionT = TypeVar("FunctionT", bound=Callable[..., Any])
@@ -36,11 +37,35 @@ class Kind(NamedTuple):
     signed: bool
     role: str
     phase: str
-    view: Number
-    slot: Number
+    declared_view: str | int | None  # the name of a field, or a constant; None for an event
+    declared_slot: str | int | None
     decision: bool
     phrase: str
     datagram: bool = False
+
+    @property
+    def view(self) -> Number:
+        return self._number(self.declared_view)
+
+    @property
+    def slot(self) -> Number:
+        return self._number(self.declared_slot)
+
+    @property
+    def ignored_numbers(self) -> list[str]:
+        """Describes each `view=` or `slot=` that names no int. That is an error only in a message with a role."""
+        return [f"{self.place}: {what}={name!r} of {self.written.__name__} names no field of type int, so faults and searches "
+                f"see no {what} in it" for name, what in ((self.declared_view, "view"), (self.declared_slot, "slot"))
+                if not self.role and name not in (None, what) and self._number(name) == Number()]
+
+    def _number(self, declared: str | int | None) -> Number:
+        if isinstance(declared, int):
+            return Number(constant=declared)
+        if declared is None or declared not in self.field_names:
+            return Number()
+
+        position = self.field_names.index(declared)
+        return Number(position) if self.field_types[position].form in _INTEGERS else Number()
 
     @property
     def field_types(self) -> list[FieldType]:
@@ -65,7 +90,7 @@ class Kind(NamedTuple):
                 return FieldType(Form.OPTIONAL, (found,))
             if name != "body" and name == getattr(self.python_class, "_body_field") and found.form is not Form.RECORD:
                 raise TypeError("the body of an envelope must be a message")
-            if position in (self.view.field, self.slot.field) and found.form not in (Form.INTEGER, Form.UNSIGNED):
+            if self.role and name in (self.declared_view, self.declared_slot) and found.form not in _INTEGERS:
                 raise TypeError("the view and the slot of a message with a role must be ints")
         except TypeError as error:
             raise TypeError(f"{self.place}: field `{name}` of {self.written.__name__}: {error}") from None

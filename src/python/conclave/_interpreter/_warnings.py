@@ -5,6 +5,7 @@ import sys
 import warnings
 from typing import Any, Callable, NamedTuple
 
+from .._declarations import _registry
 from .._native import native
 
 
@@ -112,9 +113,11 @@ def run_notes() -> list[list[str]]:
              for place in delayed_mains.values()}
     draws = {f"the installed module `{name}` draws random numbers while it is imported, and they are the same for every seed: "
              "draw them in a function, or install the package with `pip install -e`" for name in drawing_modules}
+    numbers = {text for each in _registry.declared if isinstance(each, _registry.Kind) for text in each.ignored_numbers}
 
     kinds = {text: kind for text, kind in (_remarks | import_remarks).items() if text not in _noted}
     kinds |= dict.fromkeys(mains, "main_not_started") | dict.fromkeys(draws, "random_import")
+    kinds |= dict.fromkeys(numbers, "unknown_name")
     return sorted([text, kind] for text, kind in kinds.items())
 
 
