@@ -1,6 +1,5 @@
 #include "explorer/execution/message_receivers.hpp"
 
-#include <algorithm>
 #include <array>
 #include <utility>
 
@@ -30,18 +29,22 @@ class LinkOrdinals {
 
 }  // namespace
 
+MessageReceivers::Sent& MessageReceivers::entry_of(AgentId sender, std::uint64_t number) {
+  if (by_sender_.size() <= index(sender)) by_sender_.resize(index(sender) + 1);
+  std::vector<Sent>& sent = by_sender_[index(sender)];
+  if (sent.size() <= number) sent.resize(number + 1);
+  return sent[number];
+}
+
 void MessageReceivers::note_sent(const Event& event, std::size_t point) {
-  if (by_sender_.size() <= index(event.agent)) by_sender_.resize(index(event.agent) + 1);
-  std::vector<Sent>& sent = by_sender_[index(event.agent)];
-  CONCLAVE_ASSERT(sent.empty() || sent.back().number < event.message);
-  sent.push_back({event.message, point, event.time, event.peer == kNobody ? 0 : only(event.peer)});
+  Sent& sent = entry_of(event.agent, event.message);
+  sent.point = point;
+  sent.at = event.time;
+  if (event.peer != kNobody) sent.receivers |= only(event.peer);
 }
 
 void MessageReceivers::note_copy(const Event& event) {
-  if (by_sender_.size() <= index(event.peer)) return;
-  std::vector<Sent>& sent = by_sender_[index(event.peer)];
-  const auto found = std::ranges::lower_bound(sent, event.message, {}, &Sent::number);
-  if (found != sent.end() && found->number == event.message) found->receivers |= only(event.agent);
+  entry_of(event.peer, event.message).receivers |= only(event.agent);
 }
 
 std::vector<std::vector<EarlyMessage>> MessageReceivers::early_messages(std::size_t points) const {
@@ -49,12 +52,13 @@ std::vector<std::vector<EarlyMessage>> MessageReceivers::early_messages(std::siz
   std::vector<LinkOrdinals> ordinals(points);
   for (std::size_t sender = 0; sender < by_sender_.size(); sender++) {
     for (const Sent& sent : by_sender_[sender]) {
-      CONCLAVE_ASSERT(sent.point < points);
+      if (!sent.point) continue;
+      const std::size_t point = *sent.point;
+      CONCLAVE_ASSERT(point < points);
 
       // A message to the sender itself is no target, but a fault counts it.
       const AgentSet receivers = sent.receivers & ~only(agent(sender));
-      if (ordinals[sent.point].count(receivers))
-        early[sent.point].push_back({ordinals[sent.point].messages(), sent.at, receivers});
+      if (ordinals[point].count(receivers)) early[point].push_back({ordinals[point].messages(), sent.at, receivers});
     }
   }
   return early;

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "core/event.hpp"
@@ -34,13 +35,15 @@ class MessageReceivers {
 
  private:
   struct Sent {
-    std::uint64_t number = 0;  ///< the sender's number for the message
-    std::size_t point = 0;
+    std::optional<std::size_t> point;  ///< empty until the event `sent` has come
     Time at{};
     AgentSet receivers = 0;
   };
 
-  std::vector<std::vector<Sent>> by_sender_;  ///< Each list ascends by number.
+  /// Creates the entry if there is none, because events of one instant are ordered by agent and not by cause.
+  Sent& entry_of(AgentId sender, std::uint64_t number);
+
+  std::vector<std::vector<Sent>> by_sender_;  ///< The second index is the sender's number for the message.
 };
 
 }  // namespace conclave

@@ -80,8 +80,8 @@ TEST_CASE("the receivers of a broadcast come from its copies, and a message to t
   MessageReceivers receivers;
   receivers.note_sent(sending(0, agent(0)), 0);
   receivers.note_sent(sending(1, agent(3)), 1);
-  receivers.note_sent(sending(2, kNobody), 0);
   receivers.note_copy({.agent = agent(1), .kind = EventKind::delivered, .peer = agent(0), .message = 2});
+  receivers.note_sent(sending(2, kNobody), 0);
   receivers.note_copy({.agent = agent(2), .kind = EventKind::dropped, .peer = agent(0), .message = 2});
 
   const std::vector<std::vector<EarlyMessage>> expected{{{2, kStartOfRun + Duration(2), 0x6}},
