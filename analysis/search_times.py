@@ -12,6 +12,9 @@ failure of `swarm` to the next. `swarm` draws the same kinds of faults, with tim
 only as vacuous do not count. For shallow bugs it can need fewer runs, because the search begins with 24 single deviations and
 gives only part of its budget to random schedules.
 
+The public bugs are also searched with `--share-seeds` seeds each, whether or not the first one finds them. Those searches end at
+the first violation, without shrinking. The other columns of that table describe the first seed that finds the bug.
+
 It prints four further tables, which the page does not keep. `--parts` selects them:
 
 - `mutants`: Each mutant of a consensus protocol that violates safety is searched in its own scenario, without the faults. The
@@ -36,6 +39,7 @@ import os
 import pathlib
 import re
 import resource
+import signal
 import statistics
 import subprocess
 import sys
@@ -154,6 +158,33 @@ def explore(case: Case, seed: int, bounds: list[str], more: tuple[str, ...] = ()
             return result
         checks = call([str(case.control), "run", str(found), "--json", "--no-trace", "--cause-runs=0", f"--out={folder}/run"])
         return dataclasses.replace(result, alarm=any(is_violation(check) for check in checks["checks"]))
+
+
+def first_violation(case: Case, seed: int, bounds: list[str]) -> Result:
+    """Ends the search when it prints its violation, because shrinking would take most of the time."""
+    started = cpu_s()
+    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as output:
+        command = [*case.command("explore"), f"--seed={seed}", *bounds, f"--out={folder}/found.yaml"]
+        errors, violation = "", None
+        with subprocess.Popen(command, stdout=output, stderr=subprocess.PIPE, text=True, start_new_session=True,
+                              env=os.environ | {"TMPDIR": folder}) as search:
+            try:
+                for line in search.stderr or ():
+                    errors += line
+                    if violation := re.match(r"`\w+` is violated after (\d+) schedule", line):
+                        break
+                else:
+                    search.wait()
+            finally:
+                if search.returncode is None:
+                    os.killpg(search.pid, signal.SIGKILL)
+
+        if violation:
+            return Result(True, int(violation[1]), cpu_s() - started)
+        if search.returncode != 0:
+            raise RuntimeError(f"{' '.join(command)}\n{errors}")
+        output.seek(0)
+        return Result(False, json.load(output)["schedules"], cpu_s() - started)
 
 
 def is_violation(check: dict[str, Any]) -> bool:
@@ -276,6 +307,14 @@ def mutants(build: pathlib.Path) -> Iterator[Case]:
                    control=build / "tests/mutants/conclave_unmutated")
 
 
+def source_commit() -> str:
+    """Names the newest commit of `src/`, because a version number also stands for the changes up to the next release."""
+    if not (PROJECT / ".git").exists():
+        return ""
+    commit = subprocess.check_output(["git", "log", "-1", "--abbrev=8", "--format=%h", "--", "src"], cwd=PROJECT, text=True)
+    return f"+{commit.strip()}"
+
+
 def generator_names() -> list[str]:
     """From the explorer's README, which a test compares with the program."""
     section = (PROJECT / "src/explorer/README.md").read_text().split("## Generators")[1].split("##")[0]
@@ -322,7 +361,9 @@ class Benchmark:
         return swarm(case, self.options.swarm, self.options.seeds) if self.options.swarm and case.swarm else "–"
 
     def row(self, case: Case) -> list[str]:
-        results = self.searches_if_found(case)
+        return self.row_of(case, self.searches_if_found(case))
+
+    def row_of(self, case: Case, results: list[Result]) -> list[str]:
         repeats = self.options.slow and results[0].found
         slow = [summary([explore(case, 1, self.bounds, case.slow)]) if repeats else "–"] if case.slow else []
         title = case.title + (" (crashes)" if any(result.crashed for result in results) else "")
@@ -354,8 +395,18 @@ class Benchmark:
     def applications(self) -> Iterator[str]:
         return self.without_swarm(programs(self.options.build, "applications", repaired=False))
 
+    def public_row(self, case: Case) -> list[str]:
+        results = {seed: first_violation(case, seed, self.bounds) for seed in range(1, self.options.share_seeds + 1)}
+        finding = [seed for seed, result in results.items() if result.found]
+        described = explore(case, finding[0], self.bounds) if finding else results[1]
+
+        title, _, *columns, _ = self.row_of(case, [described])
+        schedules = summary([results[seed] for seed in finding or results])
+        return [title, f"{len(finding)} of {len(results)}", schedules, *columns]
+
     def public(self) -> Iterator[str]:
-        return self.without_swarm(programs(self.options.build, "public", repaired=False))
+        cases = self.chosen(programs(self.options.build, "public", repaired=False))
+        return table(["bug", "seeds that find it", *SEARCH_TITLES], self.each(self.public_row, cases))
 
     def quorum_row(self, remote: bool, f: int) -> list[str]:
         unsafe = {vote(self.options.build, remote, n, f, q): 2 * q - n <= f for n in range(4, 11) for q in range(1, n + 1)
@@ -459,8 +510,9 @@ class Benchmark:
         options = self.options
         only = f" Only the names that match `{options.only}`." if options.only else ""
         version = subprocess.check_output([options.build / "conclave", "--version"], text=True).split()[1]
+        seeds = options.share_seeds if part == "public" else options.seeds
         limit = f"{options.schedules:,} schedules or {options.seconds} s"
-        lines = [f"Version: {version}. Edition: {EDITION}. Seeds: {options.seeds}. Limit: {limit}.{only}", ""]
+        lines = [f"Version: {version}{source_commit()}. Edition: {EDITION}. Seeds: {seeds}. Limit: {limit}.{only}", ""]
         for line in getattr(self, part)():
             print(line, flush=True)
             lines.append(line)
@@ -484,6 +536,7 @@ def main() -> int:
     parser.add_argument("--parts", nargs="+", choices=PARTS, default=PARTS)
     parser.add_argument("--only", default="", metavar="REGEX", help="only the rows whose titles match")
     parser.add_argument("--seeds", type=int, default=3, help="searches for each bug")
+    parser.add_argument("--share-seeds", type=int, default=10, help="searches for each public bug")
     parser.add_argument("--seconds", type=int, default=120, help="time limit of each search")
     parser.add_argument("--schedules", type=int, default=1_000_000, help="limit of each search")
     parser.add_argument("--jobs", type=int, default=1, help="rows that are measured at once, each on one core")
