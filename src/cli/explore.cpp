@@ -6,6 +6,7 @@
 #include <array>
 #include <bit>
 #include <chrono>
+#include <cstdio>
 #include <memory>
 
 #include "cli/commands.hpp"
@@ -230,13 +231,18 @@ void print_reached(const SearchState& state) {
 void print_search(const ExplorationResult& result) {
   const auto& [adversary, state, relaxed, changed, search_s, warnings, found, advisories, missed, tried_nothing,
                checks] = result;
-  fmt::print("{} schedules in {:.1f} s: {}{} with one deviation, the others random with up to {}\n", state.schedules,
-             search_s, state.all_single ? "all " : "", state.single, kDeviationsMax);
+  fmt::print("{} schedules in {:.1f} s: {} from a list of single deviations, the others with up to {}\n",
+             state.schedules, search_s, state.single, kDeviationsMax);
+  if (!found && state.all_single)
+    fmt::print(
+        "the list is finished, but is a sample: it has a few delays, and singles out the first {} like messages "
+        "of a link\n",
+        kFirstMessagesPerLink);
   if (found && found->budget > state.schedules)
     fmt::print("to find it again, allow --schedules {}: a lower limit leaves out some of these schedules\n",
                *found->budget);
 
-  fmt::print("{} distinct executions; {}\n{}\n", state.entries.size(), model_text(adversary),
+  fmt::print("{} kept for their new coverage; {}\n{}\n", state.entries.size(), model_text(adversary),
              time_text(adversary, state.longest_outage));
 
   if (!found) fmt::print("{}\n", not_tried_text(result));
@@ -272,6 +278,16 @@ void print_finding(const Finding& found, const std::string& out) {
   if (no_return && no_return->last_good)
     fmt::print("    a run passes if the faults end at {:.6f} s: {}\n", seconds(*no_return->last_good),
                compare_command(out));
+}
+
+/// Uses the standard error, so that the standard output holds only the result.
+void print_first_violation(const FirstViolation& violation) {
+  const std::string when =
+      violation.schedules ? "after " + counted(*violation.schedules, "schedule") : "without a search";
+  fmt::print(stderr,
+             "`{}` is violated {}: {}\nshrinking the counterexample; Ctrl-C ends this early and still saves it\n",
+             violation.check, when, violation.text);
+  std::fflush(stderr);
 }
 
 void print_seen_advisory(const SeenAdvisory& seen, const Style& style) {
@@ -348,9 +364,13 @@ int execute(ExploreCommand& command, const Command& line) {
   const auto show = [&](std::uint64_t schedules) {
     progress.show([&] { return fmt::format("{} schedules", schedules); });
   };
+  const auto show_violation = [&](const FirstViolation& violation) {
+    progress.clear();
+    print_first_violation(violation);
+  };
   std::optional<ExplorationResult> report;
   try {
-    report = explore(command, {[&] { return progress.seconds(); }, show});
+    report = explore(command, {[&] { return progress.seconds(); }, show, show_violation});
   } catch (const InvalidScenario& error) {
     fmt::print(stderr, "{}", error.what());
     return kExitUsage;
