@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/checker.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "core/faults/fault_traits.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/auction/events.hpp"
@@ -27,7 +28,7 @@ inline bool bids_in_every_round(const Roster& roster, const FaultTimeline& fault
   const auto slows = [&](const PlannedFault& one) {
     return benign_fault(one.behaviour) == BenignFault::slowness && one.window.overlaps(period);
   };
-  return roster.cooperative_at(agent, period.until) && !faults.was_down(agent, period) &&
+  return !AgentExcuses(roster).for_work(agent, {kStartOfRun, period.until}) && !faults.was_down(agent, period) &&
          std::none_of(planned.begin(), planned.end(), slows);
 }
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 
+#include "core/faults/agent_excuses.hpp"
 #include "observe/fault_timeline.hpp"
 
 namespace conclave {
@@ -27,7 +28,8 @@ class BusyWorkers {
   bool any(Time end) const {
     return std::ranges::any_of(workers_, [&](const auto& entry) {
       const auto& [id, worker] = entry;
-      return worker.tasks > 0 && faults_->owes_liveness(id, end) && !faults_->lost_inputs(id, {worker.last_begin, end});
+      return worker.tasks > 0 && !AgentExcuses(faults_->roster()).for_event(id, end) && !faults_->down(id, end) &&
+             !faults_->lost_inputs(id, {worker.last_begin, end});
     });
   }
 

@@ -67,6 +67,8 @@ class Roster {
   void plan_period(AgentId id, Standing standing, TimeWindow period) { standings_.plan_period(id, standing, period); }
   /// See Standings::extend_excuse().
   void extend_excuse(AgentId id, Time last) { standings_.extend_excuse(id, last); }
+  /// See Standings::declare_retries().
+  void declare_retries(AgentRange agents) { standings_.declare_retries(agents); }
   /// Sets the time to which truthful(), cooperative() and is_attacker() refer. It never goes back.
   void advance(Time now);
 
@@ -83,7 +85,7 @@ class Roster {
   bool honest(AgentId id) const { return index(id) < size() && fault_class(id) == FaultClass::none; }
   /// Not Byzantine: all that it does follows its protocol, so safety properties apply to it.
   bool truthful(AgentId id) const { return index(id) < size() && fault_class(id) != FaultClass::byzantine; }
-  /// The agent has had no excuse so far, so liveness properties apply to all its work while it is up.
+  /// The agent still has its first Standing, by which outcomes select agents. Liveness checks ask AgentExcuses instead.
   bool cooperative(AgentId id) const { return cooperative_at(id, whole().standings_.now()); }
   /// It is Byzantine or withholds messages, so it counts against the faults that a protocol tolerates.
   bool is_attacker(AgentId id) const { return is_attacker_at(id, whole().standings_.now()); }
@@ -98,17 +100,15 @@ class Roster {
   Time byzantine_since(AgentId id) const { return whole().standings_.since(id, Standing::byzantine); }
   /// When the agent stops being cooperative; kNever if it does not, as far as is known by now.
   Time excused_since(AgentId id) const { return whole().standings_.since(id, Standing::excused); }
-  /// See Standings::excuses(). A liveness rule asks this with the period of the work, instead of cooperative().
-  bool excuses(AgentId id, TimeWindow open) const { return whole().standings_.excuses(id, open); }
-  /// The same question without mere losses: the agent withheld messages or was Byzantine in this period.
+
+  // These three are names of earlier releases. They forward to core/faults/agent_excuses.hpp, which new code asks
+  // instead.
+  bool excuses(AgentId id, TimeWindow open) const { return standings().excuses(id, open); }
   bool excuses_as_attacker(AgentId id, TimeWindow open) const {
     return standings().excuses_as(Standing::withholding, id, open);
   }
-  /// True if excuses() holds for every period from now on, so that a liveness rule can ignore the agent's events.
-  /// That includes an invalid id.
-  bool excuses_for_good(AgentId id) const {
-    return !cooperative(id) && (index(id) >= size() || standings().excused_for_good_since(id) <= standings().now());
-  }
+  bool excuses_for_good(AgentId id) const;
+
   const Standings& standings() const { return whole().standings_; }
   /// Requires a valid id.
   FaultClass fault_class(AgentId id) const { return whole().faulty_[index(id)]; }

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/faults/agent_excuses.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observe/deadline_clock.hpp"
-#include "observe/open_unit_excuse.hpp"
 #include "observe/service_stop.hpp"
 
 namespace conclave {
@@ -32,10 +32,6 @@ WorkUnit unit_lasting(TimeWindow window) {
 }
 
 }  // namespace
-
-bool excuses_state(const Roster& roster, AgentId id, TimeWindow allowed, Duration within, Time now) {
-  return roster.excuses(id, {now, now}) || (roster.excuses(id, allowed) && roster.excuses(id, {now - within, now}));
-}
 
 Time DeadlineTally::deadline(const Obligation& obligation, Time now) const {
   Time start = std::max(obligation.since, heal_at_);
@@ -110,8 +106,7 @@ void DeadlineTally::look_for_stop(const WorkAccount::Source& units, Time end) {
 Time DeadlineTally::unserved_since(const WorkAccount::Source& units, Time end, bool fails_by_timeout) const {
   const auto has_absent_owner = [&](const WorkUnit& unit) {
     return unit.state == WorkState::open &&
-           (faults_->down(unit.owner, end) ||
-            excuses_open_unit(roster_->standings(), Standing::excused, unit.owner, unit, end));
+           (faults_->down(unit.owner, end) || is_held_up_by(unit.owner, unit, AgentExcuses(*roster_), end));
   };
   const ServiceFacts facts{has_absent_owner, last_fault(end), fails_by_timeout};
   const auto stop = service_stop(WorkAccount({}, *faults_, units), end, facts);

@@ -29,10 +29,6 @@ struct Obligation {
   Duration brief_pause{};  ///< A shorter pause moves the deadline by its length, and does not restart the bound.
 };
 
-/// True if the agent's behaviour explains why it lacks a state at `now` that it had to reach in the period `allowed`.
-/// A state can still be reached after the behaviour, so the excuse lapses `within` after that has ended.
-bool excuses_state(const Roster& roster, AgentId id, TimeWindow allowed, Duration within, Time now);
-
 class DeadlineTally {
  public:
   /// Borrows the roster and the timeline.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/faults/agent_excuses.hpp"
 #include "core/units.hpp"
 
 namespace conclave {
@@ -17,8 +18,8 @@ Time undisturbed_since(const BundleStreamLog::GroupLog& group, const FaultTimeli
   Time since = end.cut_until;
   std::uint32_t running = 0;
   for (const AgentId id : group.agents) {
-    running +=
-        !faults.down(id, end.at) && !faults.roster().excuses(id, {end.at - group.rules->allocates_within, end.at});
+    running += !faults.down(id, end.at) &&
+               !AgentExcuses(faults.roster()).for_work(id, {end.at - group.rules->allocates_within, end.at});
     for (const Downtime& downtime : faults.downtimes(id))
       since = std::max(since, downtime.window.until <= end.at ? downtime.window.until : downtime.window.from);
   }
@@ -52,7 +53,7 @@ std::string judge_bundle_stream(const BundleStreamLog::GroupLog& group, const Ro
 
   const Time undisturbed = undisturbed_since(group, faults, end);
   const auto keeps = [&](const BundleStreamLog::Win& win) {
-    return roster.excuses(win.won.agent, {win.won.time, end.at}) ||
+    return AgentExcuses(roster).for_work(win.won.agent, {win.won.time, end.at}) ||
            (still_holds(win, faults, end.at) && (!group.rules->reallocates || !faults.down(win.won.agent, end.at)));
   };
   for (const auto& [number, task] : group.tasks) {
@@ -60,7 +61,7 @@ std::string judge_bundle_stream(const BundleStreamLog::GroupLog& group, const Ro
     for (const EventPlace& wanted : task.wanted) {
       const Time since = std::max({undisturbed, task.changed, busy_until[wanted.agent]});
       if (since >= end.at - group.rules->allocates_within || faults.down(wanted.agent, end.at) ||
-          roster.excuses(wanted.agent, {wanted.time, end.at}) ||
+          AgentExcuses(roster).for_work(wanted.agent, {wanted.time, end.at}) ||
           faults.lost_state(wanted.agent, {wanted.time, end.at}, StateOwner::protocol))
         continue;
       violation.note(fmt::format("nobody has task {}, which {} wants and has had room for since {:.6f} s", number,

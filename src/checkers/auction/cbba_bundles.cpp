@@ -24,6 +24,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "core/groups/geography.hpp"
 #include "observe/fault_recorder.hpp"
 #include "observe/fault_timeline.hpp"
@@ -109,7 +110,7 @@ class CbbaBundles final : public Checker, public TcpStalls {
       places += member.begun->capacity;
       if (!member.agreed) {
         all_agreed = false;
-        if (faults_.live(id, end_))
+        if (!AgentExcuses(roster_).for_work(id, {kStartOfRun, end_}) && !faults_.down(id, end_))
           violation_.note(fmt::format("{} has not agreed on a bundle", roster_.name(id)), {{id}, {}, {member.said}},
                           kUnfinishedWork);
         continue;

@@ -16,6 +16,7 @@
 #include "core/assert.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "core/work/derived_end.hpp"
@@ -94,7 +95,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
   void observe(const Event& event) override {
     changes_.observe(event);
     if (timeline_.observe(event)) return;
-    if (roster_.excuses_for_good(event.agent)) {
+    if (AgentExcuses(roster_).for_event(event.agent).is_permanent) {
       note_excused_report(event);
       return;
     }
@@ -221,15 +222,15 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
 
   /// True if a fault that began by the deadline lasts until the end. One that has ended only moves the deadline.
   bool is_still_excused(const Member& member, Time due, Time end) const {
-    const bool is_absent = lagging_.is_absent(member.id, end) || roster_.excuses(member.id, {end, end});
-    if (is_absent && (due >= end || roster_.excuses(member.id, {due, due}))) return true;
+    const bool is_absent = lagging_.is_absent(member.id, end) || AgentExcuses(roster_).for_event(member.id, end);
+    if (is_absent && (due >= end || AgentExcuses(roster_).for_event(member.id, due))) return true;
 
     // The excuse of an `omit` can end with its latest loss, although more may follow.
     return std::ranges::any_of(roster_.planned_faults(member.id), [&](const PlannedFault& fault) {
       if (fault.window.from > due || !fault.window.overlaps(instant_before(end))) return false;
       return traits_of(BehaviourKind::kName, fault.behaviour).fault.only_omits &&
-             roster_.excuses(member.id, {std::max(member.behind_since, fault.window.from), due}) &&
-             roster_.excuses(member.id, {end - within_, end});
+             AgentExcuses(roster_).for_work(member.id, {std::max(member.behind_since, fault.window.from), due}) &&
+             AgentExcuses(roster_).for_work(member.id, {end - within_, end});
     });
   }
 

@@ -17,6 +17,7 @@
 #include "checkers/consensus/replica_group.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/work/derived_end.hpp"
 #include "core/work/run_end.hpp"
@@ -71,7 +72,7 @@ class Deadlock final : public Checker {
   void observe(const Event& event) override {
     if (timeline_.observe(event)) return on_fault(event);
     if (event.record->as<RunEndRequested>()) ended_by_agent_ = true;
-    if (roster_.excuses_for_good(event.agent)) return;
+    if (AgentExcuses(roster_).for_event(event.agent).is_permanent) return;
     if (!suspended_.empty()) resume(event);
     if (const auto* issued = event.record->as<RequestIssued>()) {
       asked_++;
@@ -153,8 +154,8 @@ class Deadlock final : public Checker {
 
   /// True if the client was excused after the request, and before the present silence became too long.
   bool is_excused(const Open::value_type& request, Time now) const {
-    return roster_.excuses(request.first.first,
-                           {request.second.time, std::min(now, std::max(last_, heal_at_) + quiet_)});
+    const TimeWindow open{request.second.time, std::min(now, std::max(last_, heal_at_) + quiet_)};
+    return static_cast<bool>(AgentExcuses(roster_).for_work(request.first.first, open));
   }
 
   void restart_backoff(Time now) {

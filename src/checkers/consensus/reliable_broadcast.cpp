@@ -21,6 +21,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "core/options/liveness_options.hpp"
 #include "core/options/time_window.hpp"
 #include "core/quorum.hpp"
@@ -137,7 +138,7 @@ class ReliableBroadcast final : public Checker {
       if (downtime.cause != Downtime::Cause::pause) return kNever;
       bound.interrupt(downtime.window);
     }
-    return roster_.excuses(id, {begun, bound.due()}) ? kNever : bound.due();
+    return AgentExcuses(roster_).for_work(id, {begun, bound.due()}) ? kNever : bound.due();
   }
 
   void on_delivered(const Event& event, const BroadcastDelivered& delivered) {
@@ -154,8 +155,8 @@ class ReliableBroadcast final : public Checker {
            fmt::format("no duplication: {} delivered {} again at {:.6f} s", roster_.name(event.agent), text(name),
                        seconds(event.time)));
     if (!broadcast.first) broadcast.first = Said{delivered.digest, event};
-    const bool steady =
-        timeline_.downtimes(event.agent).empty() && !roster_.excuses(event.agent, {kStartOfRun, event.time});
+    const bool steady = timeline_.downtimes(event.agent).empty() &&
+                        !AgentExcuses(roster_).for_work(event.agent, {kStartOfRun, event.time});
     if (steady) broadcast.last = event.time;
     if (!steady || !roster_.planned_faults(event.agent).empty()) broadcast.delivered_at[event.agent] = event.time;
     if (forgotten) broadcast.repeated.add(group.rank(event.agent), group.count);
@@ -178,12 +179,12 @@ class ReliableBroadcast final : public Checker {
     EventPlace begun = (broadcast.started ? *broadcast.started : *broadcast.first).at;
     const Time offered = broadcast.started ? offers_->offered(name.origin, name.number, begun.time) : begun.time;
     if (!timeline_.was_down(name.origin, {offered, begun.time})) begun.time = offered;
-    if (broadcast.first || !roster_.excuses_as_attacker(name.origin, {begun.time, begun.time}))
+    if (broadcast.first || !AgentExcuses(roster_, Standing::withholding).for_event(name.origin, begun.time))
       judge_liveness(name, broadcast, begun, end);
   }
 
   void judge_unstarted(const WorkUnit& unit, Time end) {
-    if (roster_.excuses_as_attacker(unit.owner, {unit.offered, unit.offered})) return;
+    if (AgentExcuses(roster_, Standing::withholding).for_event(unit.owner, unit.offered)) return;
     Time due = tally_.deadline(unit, within_);
     if (older_) due = older_->deadline(unit, due, within_, timeline_);
     if (tally_.add(unit, due, end) != Timeliness::overdue) return;

@@ -15,6 +15,7 @@
 #include "checkers/delivery/dead_letter_gaps.hpp"
 #include "checkers/delivery/dropped_copies.hpp"
 #include "checkers/delivery_checker.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/options/liveness_options.hpp"
 #include "core/units.hpp"
@@ -273,10 +274,10 @@ class Conservation final : public DeliveryChecker {
   void each_owed(Time end, const WorkAccount::Visit& visit) const {
     work_->account().owed().each_listed(end, [&](const WorkUnit& copy) {
       if (!judges(copy.owner) || (copy.peer != kNobody && !judges(copy.peer))) return;
-      const bool is_excused =
-          copy.state == WorkState::open &&
-          (work_->timeline().down(copy.peer, end) || (excuses_ && roster().excuses(copy.peer, {copy.offered, end})) ||
-           held_for_ever_.contains({{copy.owner, copy.part, copy.number}, copy.peer}));
+      const bool is_excused = copy.state == WorkState::open &&
+                              (work_->timeline().down(copy.peer, end) ||
+                               (excuses_ && AgentExcuses(roster()).for_work(copy.peer, {copy.offered, end})) ||
+                               held_for_ever_.contains({{copy.owner, copy.part, copy.number}, copy.peer}));
       if (!is_excused && !stays_cut_off(copy)) visit(copy);
     });
   }

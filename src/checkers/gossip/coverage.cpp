@@ -19,6 +19,7 @@
 #include "checkers/violation.hpp"
 #include "core/component.hpp"
 #include "core/estimate.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "core/options/liveness_options.hpp"
 #include "core/text/join_text.hpp"
 #include "core/units.hpp"
@@ -218,7 +219,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
 
   /// An unpublished message counts only at an origin that was never down, because one that was can skip messages.
   void judge_unpublished(const WorkUnit& message, Time end) {
-    if (roster_.excuses_as_attacker(message.owner, {message.offered, message.offered})) return;
+    if (AgentExcuses(roster_, Standing::withholding).for_event(message.owner, message.offered)) return;
 
     Time due = work_deadline(message, options_.within, heal_at_, ledger_.timeline());
     if (older_) due = older_->deadline(message, due, options_.within, ledger_.timeline());
@@ -257,7 +258,9 @@ class CoverageChecker final : public Checker, public TcpStalls {
 
     CoverageLedger::Coverage coverage = ledger_.coverage(entry, period, due);
     for (std::vector<AgentId>* missed : {&coverage.missed, &coverage.missed_while_down})
-      std::erase_if(*missed, [&](AgentId id) { return roster_.excuses(id, {published, due}); });
+      std::erase_if(*missed, [&](AgentId id) {
+        return static_cast<bool>(AgentExcuses(roster_).for_work(id, {published, due}));
+      });
     // A copy that was dropped before `heal_at` does not excuse a peer from catching up.
     const auto* blocked = published < heal_at_ ? nullptr : &activity_.of(entry.first).blocked;
     Excuses excuses = find_excuses(roster_, {entry.second, coverage, due, end.at, activity_.has_timers()},
@@ -266,7 +269,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
     const std::size_t live = coverage.reached.size() + excuses.missed.size();
 
     const bool holds = coverage.reached.size() >= required(live);
-    if (!holds && roster_.excuses(origin, {published, period.until})) return tally_.add_excused();
+    if (!holds && AgentExcuses(roster_).for_work(origin, {published, period.until})) return tally_.add_excused();
 
     // A copy to a crashed peer leaves no event, so it looks like one in transit.
     const bool stopped = spreading.last + std::max(spreading.margin, kShortestSilence) <= end.at &&

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "core/dispatch_to.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
@@ -74,7 +75,7 @@ void CallTime::on_record(const Event& event) {
 void CallTime::on_began(AgentId member, ConversationKey conversation) {
   const auto task = started_.find(member);
   if (task == started_.end()) return;
-  if (!roster_.excuses_for_good(member)) return open(member, conversation, task->second);
+  if (!AgentExcuses(roster_).for_event(member).is_permanent) return open(member, conversation, task->second);
   unconfirmed_[{member, conversation}] = task->second;
 }
 

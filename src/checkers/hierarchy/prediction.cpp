@@ -20,6 +20,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "observe/deadline_tally.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/hierarchy/job_work.hpp"
@@ -94,9 +95,10 @@ class Prediction final : public Checker {
     const bool fault = faults_.observe(event);
     calls_.observe(event);
     if (fault) return;
-    if (const auto* said = event.record->as<PerformancePredicted>(); said && roster_.excuses_for_good(event.agent))
+    if (const auto* said = event.record->as<PerformancePredicted>();
+        said && AgentExcuses(roster_).for_event(event.agent).is_permanent)
       known_.insert(said->job);
-    if (roster_.excuses_for_good(event.agent) || violation_) return;
+    if (AgentExcuses(roster_).for_event(event.agent).is_permanent || violation_) return;
     unforeseen_.observe(event);
     if (const auto* abandoned = event.record->as<JobAbandoned>()) abandoned_.insert(abandoned->job);
     dispatch<TaskStarted, TaskResumed>(*event.record, [&](const auto&) { workers_.begin_task(event); });
@@ -151,8 +153,8 @@ class Prediction final : public Checker {
     const auto said = first_.find(job.job);
     if (said == first_.end()) return;
     const Expectation& first = said->second;
-    if (roster_.excuses(first.root, {first.since, first.since}) ||
-        roster_.excuses(event.agent, {first.since, event.time}))
+    if (AgentExcuses(roster_).for_event(first.root, first.since) ||
+        AgentExcuses(roster_).for_work(event.agent, {first.since, event.time}))
       return;
 
     const Duration expected = first.makespan, later_work = work_ - first.work_before;

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "checkers/membership/membership_checker.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "core/work/run_end.hpp"
 #include "observe/deadline_tally.hpp"
 
@@ -104,7 +105,9 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
   /// A message to a member that is down would have been lost anyway.
   bool drop_matters(const Event& drop) const override { return !is_down(drop.agent) && !is_down(drop.peer); }
 
-  bool models_member(AgentId id) const override { return !roster().excuses_for_good(id); }
+  bool models_member(AgentId id) const override {
+    return roster().truthful(id) && !AgentExcuses(roster()).for_event(id).is_permanent;
+  }
 
   void on_down(const Event& event, Time since) override {
     judge_pairs_of(event.agent, since);
@@ -199,7 +202,7 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
       if (origin.time > crash.since) note_extension(observer, member, origin);
       return;
     }
-    if (excuses_state(roster(), observer, {crash.since - within(), due}, bound(cluster, true), now)) return;
+    if (AgentExcuses(roster()).for_state(observer, {crash.since - within(), due}, bound(cluster, true), now)) return;
 
     Subject subject{.agents = {observer, member}, .things = {}, .events = {crash.event}};
     for (const auto& event : {crash.first_suspicion, crash.first_declaration})

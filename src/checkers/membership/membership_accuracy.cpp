@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checkers/membership/membership_checker.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "observe/deadline_tally.hpp"
 #include "observe/effects_demand.hpp"
 
@@ -115,7 +116,9 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
     return observed_until - observed_from > (is_strict ? cluster.options.probe_interval : bound(cluster, true));
   }
 
-  bool models_member(AgentId id) const override { return !roster().excuses_for_good(id); }
+  bool models_member(AgentId id) const override {
+    return roster().truthful(id) && !AgentExcuses(roster()).for_event(id).is_permanent;
+  }
 
   void on_down(const Event& event, Time since) override { judge_pairs_of(event.agent, since); }
 
@@ -144,7 +147,7 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
     // Withheld probes and answers raise suspicions, which take time to become declarations and to spread.
     const Cluster& cluster = cluster_of(dead.member);
     const TimeWindow raised{event.time - repair_bound(cluster.options, group.count, cluster.most_down), event.time};
-    if (!roster().excuses(event.agent, raised) && !roster().excuses(dead.member, raised))
+    if (!AgentExcuses(roster()).for_work(event.agent, raised) && !AgentExcuses(roster()).for_work(dead.member, raised))
       report_false_death(event, dead);
   }
 
@@ -192,7 +195,7 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
       return tally_.deadline(Obligation{observer, member, origin.time, within, cluster.options.probe_interval}, now);
     };
     for (const AgentId end : {observer, member})
-      if (excuses_state(roster(), end, {declared.time, declared.time + within}, within, now)) return;
+      if (AgentExcuses(roster()).for_state(end, {declared.time, declared.time + within}, within, now)) return;
 
     const Time recovered = std::max(recovered_at(member), recovered_at(observer));
     longest_ = std::max(longest_, now - std::max(origin.time, recovered));

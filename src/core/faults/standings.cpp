@@ -36,11 +36,11 @@ void Standings::plan_period(AgentId id, Standing standing, TimeWindow period) {
   if (period.until <= period.from) return;
 
   // The new period absorbs those that it touches, so repeated reports of one fault need no more memory.
-  std::vector<Excuse>& excuses = excuses_[index(id)];
-  const auto touches = [&](const Excuse& other) {
+  std::vector<ExcusedPeriod>& excuses = excuses_[index(id)];
+  const auto touches = [&](const ExcusedPeriod& other) {
     return other.standing == standing && other.period.from <= period.until && period.from <= other.period.until;
   };
-  for (const Excuse& other : excuses)
+  for (const ExcusedPeriod& other : excuses)
     if (touches(other)) period = {std::min(period.from, other.period.from), std::max(period.until, other.period.until)};
   std::erase_if(excuses, touches);
   excuses.push_back({standing, period});
@@ -51,20 +51,9 @@ void Standings::extend_excuse(AgentId id, Time last) {
   plan_period(id, Standing::excused, {since(id, Standing::excused), last == kNever ? kNever : last + Duration(1)});
 }
 
-bool Standings::has_excuse(Standing least, AgentId id, TimeWindow open) const {
-  return std::ranges::any_of(excuses_[index(id)], [&](const Excuse& excuse) {
-    const bool has_ended = excuse.period.until != kNever && excuse.period.until <= open.from;
-    return excuse.standing >= least && excuse.period.from <= open.until && !has_ended;
-  });
-}
-
-Time Standings::excused_for_good_since(AgentId id) const {
-  Time start = kNever;
-  if (index(id) >= excuses_.size()) return start;
-
-  for (const Excuse& excuse : excuses_[index(id)])
-    if (excuse.period.until == kNever) start = std::min(start, excuse.period.from);
-  return start;
+void Standings::declare_retries(AgentRange agents) {
+  retries_.resize(std::max<std::size_t>(retries_.size(), index(agents.first) + agents.count));
+  for (const AgentId id : agents) retries_[index(id)] = true;
 }
 
 std::vector<AgentId> Standings::advance(Time now) {

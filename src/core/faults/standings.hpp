@@ -34,6 +34,8 @@ class Standings {
   void plan_period(AgentId id, Standing standing, TimeWindow period);
   /// Excuses the work that began by `last`, which may be kNever. Requires a plan that excuses the agent.
   void extend_excuse(AgentId id, Time last);
+  /// Declares that retries() holds for these agents.
+  void declare_retries(AgentRange agents);
   /// Returns all agents that are Byzantine by `now`, or nothing if none has become so since the last call.
   std::vector<AgentId> advance(Time now);
 
@@ -52,27 +54,28 @@ class Standings {
     for (const Time start : starts_[index(id)]) reached += start <= time && start != kNever;
     return static_cast<Standing>(reached);
   }
-  /// True if the agent's behaviour can explain why work that was open in this period, ends included, is not done.
+  /// True if the agent's stack repeats the work that lost messages have held up.
+  bool retries(AgentId id) const { return index(id) < retries_.size() && retries_[index(id)]; }
+
+  // These three are names of earlier releases. They forward to core/faults/agent_excuses.hpp, which new code asks
+  // instead.
   bool excuses(AgentId id, TimeWindow open) const { return excuses_as(Standing::excused, id, open); }
-  /// Answers the same question for the behaviours that give at least this standing.
-  bool excuses_as(Standing least, AgentId id, TimeWindow open) const {
-    return index(id) < excuses_.size() && has_excuse(least, id, open);
-  }
-  /// The start of the agent's excuse that never ends; kNever if it has none.
+  bool excuses_as(Standing least, AgentId id, TimeWindow open) const;
   Time excused_for_good_since(AgentId id) const;
 
  private:
-  struct Excuse {
+  friend class AgentExcuses;
+
+  struct ExcusedPeriod {
     Standing standing;
     TimeWindow period;
   };
 
-  bool has_excuse(Standing least, AgentId id, TimeWindow open) const;
-
   /// For each agent, the starts of the three standings after `cooperative`. They never descend.
   std::vector<std::array<Time, 3>> starts_;
   /// For each agent of `starts_`, its excuses. The periods of one standing neither overlap nor touch.
-  std::vector<std::vector<Excuse>> excuses_;
+  std::vector<std::vector<ExcusedPeriod>> excuses_;
+  std::vector<bool> retries_;
   Time now_ = kStartOfRun;
   Time next_byzantine_ = kNever;
 };

@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "core/component.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "observe/deadline_clock.hpp"
 #include "words/consensus/events.hpp"
 
@@ -109,7 +110,7 @@ std::vector<LaggingReplicas::Member> LaggingReplicas::all_members(const Group& g
 
 bool LaggingReplicas::is_absent(AgentId replica, Time end) const {
   const Time last = end - Duration(1);
-  return roster_.excuses(replica, {last, last}) || faults_.is_down_for_good(replica, last);
+  return AgentExcuses(roster_).for_event(replica, last) || faults_.is_down_for_good(replica, last);
 }
 
 std::vector<LaggingReplicas::Member> LaggingReplicas::members(const Group& group, std::span<const ExecutedSlot> slots,
@@ -122,7 +123,8 @@ std::vector<LaggingReplicas::Member> LaggingReplicas::members(const Group& group
 std::vector<TimeWindow> LaggingReplicas::ended_excuses(AgentId replica, Time now) const {
   std::vector<TimeWindow> periods;
   for (const PlannedFault& fault : roster_.planned_faults(replica)) {
-    if (fault.window.until >= now || fault.window.until <= fault.window.from || !roster_.excuses(replica, fault.window))
+    if (fault.window.until >= now || fault.window.until <= fault.window.from ||
+        !AgentExcuses(roster_).for_work(replica, fault.window))
       continue;
     if (traits_of(BehaviourKind::kName, fault.behaviour).fault.only_omits) periods.push_back(fault.window);
   }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/faults/agent_excuses.hpp"
+
 namespace conclave {
 
 void CoverageLedger::observe(const Event& event) {
@@ -26,7 +28,7 @@ std::vector<const CoverageLedger::Publications::value_type*> CoverageLedger::tru
   std::vector<const Publications::value_type*> all;
   for (const auto& entry : publications_)
     if (const auto& place = entry.second.published;
-        place && !roster_.excuses_as_attacker(entry.first.origin, {place->time, place->time}))
+        place && !AgentExcuses(roster_, Standing::withholding).for_event(entry.first.origin, place->time))
       all.push_back(&entry);
   std::ranges::stable_sort(all, {}, [](const auto* entry) { return entry->second.published->time; });
   return all;
@@ -45,7 +47,8 @@ CoverageLedger::Coverage CoverageLedger::coverage(const Publications::value_type
     if (receipt.time > deadline) break;
     if (!audience.contains(receipt.agent) || !awaited[audience.rank(receipt.agent)]) continue;
     awaited[audience.rank(receipt.agent)] = false;
-    if (roster_.excuses_as_attacker(receipt.agent, {live_during.from, receipt.time})) continue;
+    if (AgentExcuses(roster_, Standing::withholding).for_work(receipt.agent, {live_during.from, receipt.time}))
+      continue;
     if (receipt.time > live_during.from && timeline_.was_down(receipt.agent, {live_during.from, receipt.time})) {
       result.down++;
       result.caught_up++;
@@ -55,7 +58,7 @@ CoverageLedger::Coverage CoverageLedger::coverage(const Publications::value_type
   }
 
   for (const AgentId to : audience) {
-    if (!awaited[audience.rank(to)] || roster_.excuses_as_attacker(to, live_during)) continue;
+    if (!awaited[audience.rank(to)] || AgentExcuses(roster_, Standing::withholding).for_work(to, live_during)) continue;
     if (timeline_.was_down(to, live_during)) {
       result.down++;
       result.missed_while_down.push_back(to);
@@ -69,7 +72,8 @@ CoverageLedger::Coverage CoverageLedger::coverage(const Publications::value_type
 bool CoverageLedger::lost_with_origin(const Publications::value_type& entry, TimeWindow during) const {
   return timeline_.was_down(entry.first.origin, during) &&
          std::ranges::none_of(entry.second.receipts, [&](const Receipt& one) {
-           return one.time < during.until && !roster_.excuses_as_attacker(one.agent, {one.time, one.time});
+           return one.time < during.until &&
+                  !AgentExcuses(roster_, Standing::withholding).for_event(one.agent, one.time);
          });
 }
 

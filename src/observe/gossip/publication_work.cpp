@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/faults/agent_excuses.hpp"
 #include "words/gossip/publishing_plan.hpp"
 
 namespace conclave {
@@ -62,7 +63,7 @@ void PublicationWork::each(Time end, const std::function<void(const Entry&, Time
       const std::vector<WorkUnit>& units = own->second;
       std::size_t& next = used[own->first];
       const auto is_skipped = [&](const WorkUnit& unit) {
-        return !unit.taken_up || roster_.excuses_as_attacker(unit.owner, {unit.offered, at});
+        return !unit.taken_up || AgentExcuses(roster_, Standing::withholding).for_work(unit.owner, {unit.offered, at});
       };
       while (next < units.size() && units[next].offered <= at && is_skipped(units[next])) unpublished(units[next++]);
       // A fast clock publishes a planned message before it is due.
@@ -77,7 +78,8 @@ void PublicationWork::each(Time end, const std::function<void(const Entry&, Time
   if (roster_.standings().empty()) return;
   for (const auto& [id, publication] : receipts_.publications())
     if (const auto& place = publication.published;
-        place && !due.contains(id.origin) && roster_.excuses_as_attacker(id.origin, {place->time, place->time}))
+        place && !due.contains(id.origin) &&
+        AgentExcuses(roster_, Standing::withholding).for_event(id.origin, place->time))
       unpublished({.owner = place->agent, .number = id.sequence, .offered = place->time});
 }
 

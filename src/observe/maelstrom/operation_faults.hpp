@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/checker.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/maelstrom/messages.hpp"
 
@@ -30,7 +31,7 @@ class OperationFaults {
   /// Whether a fault excuses the client's latest operation, which was open during this period.
   bool excuses(AgentId client, TimeWindow during) const {
     const auto is_faulty = [&](AgentId agent) {
-      return roster_->excuses(agent, during) || timeline_.was_down(agent, during);
+      return AgentExcuses(*roster_).for_work(agent, during, client) || timeline_.was_down(agent, during);
     };
     const auto node = last_receiver_.find(client);
     return node != last_receiver_.end() && (is_faulty(client) || is_faulty(node->second));

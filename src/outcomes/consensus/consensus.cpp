@@ -29,6 +29,7 @@
 
 #include "core/component.hpp"
 #include "core/containers/packed_table.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "core/hosting/disk_events.hpp"
 #include "core/quorum.hpp"
 #include "core/results/result_detail.hpp"
@@ -124,7 +125,7 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
     } else if (!roster_.is_attacker(event.agent)) {
       diagnosis_.observe(event);
       observe_replica(event);
-    } else if (!roster_.excuses_for_good(event.agent)) {
+    } else if (!AgentExcuses(roster_).for_event(event.agent).is_permanent) {
       lagging_.observe(event);
     }
     timers_.on_emitted(event);
