@@ -5,6 +5,12 @@
 #include <cstddef>
 #include <iterator>
 #include <string_view>
+#include <type_traits>
+
+namespace conclave {
+template <class Self>
+struct RecordOf;
+}
 
 // Inside the namespace `conclave`, a compiler may leave that namespace out of the name of a type.
 namespace conclave_released_records {
@@ -493,9 +499,10 @@ constexpr bool contains(std::string_view name) {
   return position_of(name) < std::size(kAll);
 }
 
-/// Returns true if the kind has a listed name, but is not the built-in type of that name.
+/// Returns true if the kind has a listed name, but is not the built-in type of that name. It reads the spelling of the
+/// type, so it must get the record itself.
 template <class Kind>
-constexpr bool is_namesake() {
+constexpr bool is_spelt_as_namesake() {
   if (!contains(Kind::kName)) return false;
 
   // GCC and Clang both end the signature with `Kind = TYPE]`. Under UBSan, find() is no constant expression in GCC.
@@ -508,6 +515,23 @@ constexpr bool is_namesake() {
   const std::string_view type = kAll[position_of(Kind::kName)].type;
   if (type.empty() || !rest.starts_with(type)) return true;
   return rest[type.size()] != ']' && rest[type.size()] != '<';
+}
+
+template <class Self>
+inline constexpr bool kIsNamesake = is_spelt_as_namesake<Self>();
+
+template <class Self>
+Self* self_of(const volatile conclave::RecordOf<Self>* record);
+
+/// Returns true if the kind has a listed name, but is not the built-in record of that name. The answer belongs to the
+/// `Self` of its RecordOf, so it is the same for `const Kind`, and for a derived type that keeps the name.
+template <class Kind>
+constexpr bool is_namesake() {
+  if constexpr (requires(Kind* record) { conclave_released_records::self_of(record); }) {
+    using Self = std::remove_pointer_t<decltype(conclave_released_records::self_of(static_cast<Kind*>(nullptr)))>;
+    if (std::string_view(Self::kName) == Kind::kName) return kIsNamesake<Self>;
+  }
+  return kIsNamesake<std::remove_cv_t<Kind>>;
 }
 
 }  // namespace conclave_released_records

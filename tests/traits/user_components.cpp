@@ -3,12 +3,16 @@
 
 #undef CONCLAVE_OWN_BUILD  // A user's project does not define it.
 
+#include <algorithm>
+#include <array>
+
 #include "core/behaviour.hpp"
 #include "core/catalog.hpp"
 #include "core/checker.hpp"
 #include "core/promises.hpp"
 #include "words/auction/messages.hpp"
 #include "words/consensus/congestion.hpp"
+#include "words/consensus/events.hpp"
 
 namespace conclave {
 namespace {
@@ -27,6 +31,48 @@ struct OwnHint : RecordOf<OwnHint> {
 
 static_assert(kRecordTag<CongestionHint> == record_tag("congestion_hint"));
 static_assert(kRecordTag<OwnHint> != kRecordTag<CongestionHint>);
+static_assert(kRecordTag<const OwnHint> == kRecordTag<OwnHint>);
+
+struct DerivedHint : CongestionHint {};
+struct DerivedOwnHint : OwnHint {};
+struct RenamedHint : CongestionHint {
+  static constexpr std::string_view kName = "award";
+};
+
+static_assert(kRecordTag<const volatile CongestionHint> == kRecordTag<CongestionHint>);
+static_assert(kRecordTag<const DerivedHint> == kRecordTag<CongestionHint>);
+static_assert(kRecordTag<DerivedOwnHint> == kRecordTag<OwnHint>);
+static_assert(kRecordTag<RenamedHint> != kRecordTag<Award> && kRecordTag<RenamedHint> != kRecordTag<CongestionHint>);
+
+/// Counts the decisions once for each way in which C++ can name their record. It holds if all counts agree.
+class Spellings final : public Checker {
+ public:
+  void observe(const Event& event) override {
+    using Alias = const Decided;
+    using Pointee = std::shared_ptr<const Decided>::element_type;
+    struct Derived : Decided {};
+
+    const Record& record = *event.record;
+    plain_ += record.as<Decided>() != nullptr;
+    others_[0] += record.as<const Decided>() != nullptr;
+    others_[1] += record.as<Pointee>() != nullptr;
+    others_[2] += record.as<std::remove_pointer_t<decltype(record.as<Decided>())>>() != nullptr;
+    others_[3] += dispatch<Alias>(record, [](const Decided&) {});
+    others_[4] += is_kind_among<Derived>(*record.type);
+  }
+
+  Verdict conclude(const RunEnd&) override {
+    const bool agree = std::ranges::all_of(others_, [&](std::uint64_t count) { return count == plain_; });
+    return {agree, std::to_string(plain_) + " decisions", plain_};
+  }
+
+ private:
+  std::uint64_t plain_ = 0;
+  std::array<std::uint64_t, 5> others_{};
+};
+
+const bool registered_spellings =
+    CheckerCatalog::add<Spellings>({"spellings", "consensus", "every spelling of a record finds the same events"});
 
 /// Counts the hints that it exchanges with its peers up to 3.
 class OwnRaft final : public Protocol {
