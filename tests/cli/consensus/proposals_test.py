@@ -252,10 +252,9 @@ class Tables(BoardTest):
     def test_another_unit_or_type_is_a_warning(self) -> None:
         for *case, advice in (("X (%)", "0.5|3|20", "<= 1", "both with `%`"), ("X (%)", "0.5|3|20", "<= 2", "both with `%`"),
                               ("X (%)", "0.2|3|60", "<= 0.5", "both with `%`"), ("x", "3%|20%", "<= 5", "both with `%`"),
-                              ("x", "0|3|20", "<= 5%", "both with `%`"), ("x", "5 kg|50 kg", "<= 10", "plain numbers"),
+                              ("x", "5 kg|50 kg", "<= 10", "plain numbers"),
                               ("x", "1.2k|3k", "<= 2000", "plain numbers"), ("x", "TRUE|FALSE", "Yes", "`true` or `false`"),
-                              ("x", "10%|20%", "<= 5", "both with `%`"), ("x", "0%|1%|30%", "< 1", "both with `%`"),
-                              ("x", "50|60|0", ">= 95%", "both with `%`"), ("x", "0.5%|20%|150%", "<= 1", "both with `%`"),
+                              ("x", "10%|20%", "<= 5", "both with `%`"),
                               ("x", "5 kg|20|3", "<= 10", "plain numbers"), ("x", "5 kg|20 kg", "≤ 10 kg", "`<=`"),
                               ("x", "2025-01-10|2026-01-01", "2025-01-01..2025-06-30", "20250630")):
             with self.subTest(case):
@@ -266,7 +265,8 @@ class Tables(BoardTest):
                      ("x", "5|unknown", "<= 10"), ("x", "20250110|20260101", "20250101..20250630"), ("x", "v1..v2|v3", "v1..v2")):
             with self.subTest(case):
                 self.assertEqual("", self.mismatches(*case, OK))
-        for case in ("x", "1%|20%", "<= 0.05"), ("x", "0.01|0.2", "<= 5%"):
+        for case in (("x", "1%|20%", "<= 0.05"), ("x", "0.01|0.2", "<= 5%"), ("x", "0.97|0.99", ">= 95%"), ("x", "0|3|20", "<= 5%"),
+                     ("x", "0%|1%|30%", "< 1"), ("x", "50|60|0", ">= 95%"), ("x", "0.5%|20%|150%", "<= 1")):
             with self.subTest(case):
                 self.assertIn("1 means 100%", self.mismatches(*case, OK))
 

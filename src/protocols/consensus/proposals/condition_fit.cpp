@@ -64,30 +64,25 @@ ProposalFact with_percent_toggled(const ProposalFact& fact) {
   return proposal_fact({}, fact.text.substr(0, fact.text.find_first_of(" %")));
 }
 
-/// A unit in a title must be in the condition too. Elsewhere `5%` may stand for 0.05. That gets a warning if the
-/// digits alone would give other answers, or only a note if the condition tells the values apart and they would not.
+/// `5%` may stand for 0.05, so a comparison whose digits alone would give another answer gets only a note. It gets a
+/// warning if the unit is in a title, or if a bound without `%` would mean more than 100%.
 void check_percent_fit(const FactCondition& condition, std::span<const OfferedFact> values, Advisories& found) {
   const OfferedFact* example = nullptr;
-  bool has_percent_title = false;
-  std::size_t compared = 0, allowed = 0, allowed_by_digits = 0;
+  bool is_mistake = false;
   for (const OfferedFact& value : values) {
     if (!condition.differs_in_percent(*value.fact)) continue;
-    const bool is_allowed = condition.allows(*value.fact);
-    const bool is_allowed_by_digits = condition.allows(with_percent_toggled(*value.fact));
+    const bool digits_disagree = condition.allows(*value.fact) != condition.allows(with_percent_toggled(*value.fact));
 
-    compared++;
-    allowed += is_allowed;
-    allowed_by_digits += is_allowed_by_digits;
-    has_percent_title = has_percent_title || value.has_percent_title;
-    if (is_allowed != is_allowed_by_digits || (!example && value.has_percent_title)) example = &value;
+    is_mistake = is_mistake || value.has_percent_title ||
+                 (value.fact->text.ends_with('%') && condition.exceeds_one_without_percent());
+    if (digits_disagree || (!example && value.has_percent_title)) example = &value;
   }
   if (!example) return;
 
   const std::string text = fmt::format(
       "{}, which {} `{}`, because 1 means 100%; write both with `%`, or both without it", offered_fact_text(*example),
       condition.allows(*example->fact) ? "meets" : "does not meet", condition.text());
-  const auto tells_apart = [&](std::size_t count) { return count > 0 && count < compared; };
-  if (has_percent_title || !tells_apart(allowed) || tells_apart(allowed_by_digits)) {
+  if (is_mistake) {
     found.warn("mismatched_condition", text, {{"fact", condition.fact()}});
   } else {
     found.note("mismatched_condition", text, {{"fact", condition.fact()}});
