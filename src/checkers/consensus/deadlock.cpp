@@ -152,10 +152,29 @@ class Deadlock final : public Checker {
     open_.insert(request);
   }
 
-  /// True if the client was excused after the request, and before the present silence became too long.
+  /// True if the client was excused for good after the request, and before the present silence became too long.
   bool is_excused(const Open::value_type& request, Time now) const {
     const TimeWindow open{request.second.time, std::min(now, std::max(last_, heal_at_) + quiet_)};
-    return static_cast<bool>(AgentExcuses(roster_).for_work(request.first.first, open));
+    return AgentExcuses(roster_).for_work(request.first.first, open).is_permanent;
+  }
+
+  /// Returns the start of the present silence. An excuse of a client restarts it for the requests of that client.
+  Time start_of_silence(Time now) const {
+    const Time quiet_since = std::max(last_, heal_at_);
+    Time earliest = now;
+    for (const auto& [request, issued] : open_) {
+      Time since = quiet_since;
+      while (since < now) {
+        const AgentExcuse excuse =
+            AgentExcuses(roster_).for_work(request.first, {since, std::min(now, since + quiet_)});
+        if (!excuse) break;
+        since = excuse.period.until;
+      }
+
+      if (since == quiet_since) return since;
+      earliest = std::min(earliest, since);
+    }
+    return earliest;
   }
 
   void restart_backoff(Time now) {
@@ -185,8 +204,8 @@ class Deadlock final : public Checker {
 
   /// Something happens: how long has nothing? `limited` is false for a silence that is allowed at any length.
   void note(Time now, bool limited = true) {
-    const Time since = std::max(last_, heal_at_);
     while (!open_.empty() && is_excused(*open_.begin(), now)) open_.erase(open_.begin());
+    const Time since = start_of_silence(now);
     last_ = now;
     if (open_.empty() || now <= since) return;
     const Duration silence = now - since;

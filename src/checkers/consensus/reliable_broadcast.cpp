@@ -26,7 +26,6 @@
 #include "core/options/time_window.hpp"
 #include "core/quorum.hpp"
 #include "observe/consensus/broadcast_offers.hpp"
-#include "observe/deadline_clock.hpp"
 #include "observe/deadline_tally.hpp"
 #include "observe/older_work.hpp"
 #include "observe/work_recorder.hpp"
@@ -129,16 +128,11 @@ class ReliableBroadcast final : public Checker {
                .state = WorkState::completed});
   }
 
-  /// When the agent must have delivered a broadcast; kNever if it is excused by then, or may have missed messages while
-  /// it was down. The bound counts from `turn` at the earliest.
+  /// When the agent must have delivered a broadcast; kNever if it is excused for good, or may have missed messages
+  /// while it was down. The bound counts from `turn` at the earliest.
   Time due_of(AgentId id, Time begun, Time turn) const {
-    DeadlineClock bound(std::max(begun, turn), within_);
-    for (const Downtime& downtime : timeline_.downtimes(id)) {
-      if (!downtime.window.overlaps({begun, bound.due()})) continue;
-      if (downtime.cause != Downtime::Cause::pause) return kNever;
-      bound.interrupt(downtime.window);
-    }
-    return AgentExcuses(roster_).for_work(id, {begun, bound.due()}) ? kNever : bound.due();
+    const Time due = work_deadline({.owner = id, .offered = begun, .started = begun}, within_, turn, timeline_);
+    return timeline_.lost_inputs(id, {begun, due}) ? kNever : due;
   }
 
   void on_delivered(const Event& event, const BroadcastDelivered& delivered) {

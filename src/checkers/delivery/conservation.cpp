@@ -206,18 +206,21 @@ class Conservation final : public DeliveryChecker {
         copy, excuses_ ? tally_.deadline(copy, within_, copy.peer) : std::max(copy.offered, heal_at_) + within_);
   }
 
-  /// False if its sender or receiver was excused before it had ended or was overdue, unless a link dropped it.
+  /// False if its sender or receiver was excused for good before its end or deadline, unless a link dropped it.
   bool is_judged(const MessageName& message, AgentId to, const MessageWork::Copy& copy, Time end) {
     if (is_owed(message.author, to, {copy.submitted, copy.is_open() ? end : copy.submitted + copy.took})) return true;
     if (copy.is_open() && judges(message.author) && judges(to) && dropped_.is_lost(message, to, end)) return true;
-    return is_owed(message.author, to, {copy.submitted, copy.submitted}) &&
-           deadline(work_->resumed_unit_of(message, to, copy)) != kNever;
+    if (!is_promised(message.author, to, copy.submitted)) return false;
+
+    // An excuse that only interrupts the deadline can still use up the attempts.
+    const Time due = deadline(work_->resumed_unit_of(message, to, copy));
+    return due != kNever && (!copy.given_up || is_owed(message.author, to, {copy.submitted, due}));
   }
 
   /// The copy is received or given up in this event. Only the first of the two must meet the deadline.
   void check_time(const Event& event, const MessageName& message, AgentId to, std::string_view how) {
     const std::optional<MessageWork::Copy>& before = work_->before();
-    if (!before || !before->is_open() || !is_owed(message.author, to, {before->submitted, before->submitted})) return;
+    if (!before || !before->is_open() || !is_promised(message.author, to, before->submitted)) return;
     if (event.time <= work_->unit_of(message, to, *before).offered + within_) return;
     const SlowCopy slow{message, to, *before, how, event};
     after_older_work_ || cuts_ ? slow_.push_back(slow) : note_if_late(slow);  // older copies can still arrive

@@ -33,6 +33,20 @@ bool stack_needs_reliable_links(const Scenario& scenario, const Group& agents) {
   return false;
 }
 
+/// True if the group's stack repeats the work whose messages were lost. A user's component may never have met a loss,
+/// so a stack with one must declare a retry.
+bool stack_retries(const Scenario& scenario, const Group& group) {
+  if (stack_needs_reliable_links(scenario, group)) return false;
+
+  const auto stack = stack_components(scenario.groups.at(position_in_scenario(scenario, group)));
+  const auto is_built_in = [](const StackComponent& component) { return component.info->built_in; };
+  const auto declares_retry = [](const StackComponent& component) {
+    const Traits& traits = component.info->traits;
+    return traits.stack.role == StackRole::reliability || !traits.retry_timer.option.empty();
+  };
+  return std::ranges::all_of(stack, is_built_in) || std::ranges::any_of(stack, declares_retry);
+}
+
 /// True if the group's stack can let later messages wait for a lost one.
 bool stack_may_hold_back(const Scenario& scenario, const Group& group) {
   const auto may_hold_back = [](const StackComponent& component) {
@@ -99,6 +113,8 @@ void AgentScope::plan(Roster& observed) {
     observed.mark(id, std::min(planned.fault_class(id), FaultClass::benign));
     for (const PlannedFault& fault : planned.planned_faults(id)) observed.plan_fault(id, fault);
   }
+  for (const Group& group : planned.groups())
+    if (stack_retries(scenario_, group)) observed.declare_retries(group.agents);
 
   for (const BehaviourFault& fault : scenario_.faults) {
     const Time from = fault.behaviour.window.from;

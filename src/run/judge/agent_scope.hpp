@@ -9,7 +9,8 @@
 //     when its stack needs reliable links or the losses outlast `heal_at`, unless its whole group loses messages.
 //     Where a loss cannot hold up later messages, the excuse covers only the time from its first loss to its last.
 //   - Any other behaviour that only drops or delays messages withholds them, and so does an endless, total loss.
-//     The agent stays an attacker, but its excuse ends with the behaviour.
+//     The agent stays an attacker, but its excuse ends with the behaviour. The work that was open meanwhile is still
+//     owed if its owner's stack retries.
 //   - All remaining behaviours make their agent Byzantine.
 #pragma once
 
