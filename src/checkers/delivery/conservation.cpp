@@ -277,10 +277,14 @@ class Conservation final : public DeliveryChecker {
   void each_owed(Time end, const WorkAccount::Visit& visit) const {
     work_->account().owed().each_listed(end, [&](const WorkUnit& copy) {
       if (!judges(copy.owner) || (copy.peer != kNobody && !judges(copy.peer))) return;
-      const bool is_excused = copy.state == WorkState::open &&
-                              (work_->timeline().down(copy.peer, end) ||
-                               (excuses_ && AgentExcuses(roster()).for_work(copy.peer, {copy.offered, end})) ||
-                               held_for_ever_.contains({{copy.owner, copy.part, copy.number}, copy.peer}));
+
+      // A receiver that is excused for good shows no service either, because it may be the only one that gets anything.
+      const TimeWindow open{copy.offered, std::min(copy.ended, end)};
+      if (excuses_ && AgentExcuses(roster()).for_work(copy.peer, open, copy.owner).is_permanent) return;
+
+      const bool is_excused =
+          copy.state == WorkState::open && (work_->timeline().down(copy.peer, end) ||
+                                            held_for_ever_.contains({{copy.owner, copy.part, copy.number}, copy.peer}));
       if (!is_excused && !stays_cut_off(copy)) visit(copy);
     });
   }
