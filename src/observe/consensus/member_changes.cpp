@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/dispatch_to.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "core/groups/group_stake.hpp"
 #include "core/text/join_text.hpp"
 #include "words/consensus/configured.hpp"
@@ -117,7 +118,7 @@ std::map<AgentId, std::string> MemberChanges::absences(const Group& group, Time 
 
   std::map<AgentId, std::string> absent;
   for (const AgentId id : group.agents) {
-    if (!timeline_.live(id, end))
+    if (timeline_.down(id, end) || AgentExcuses(roster_).for_event(id, end))
       absent[id] = timeline_.down(id, end) ? "down" : "Byzantine";
     else if (const std::uint64_t reached = replicas_[index(id)].reached; reached < needed)
       absent[id] = fmt::format("at slot {} of {}", reached, needed);

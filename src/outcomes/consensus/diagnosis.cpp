@@ -6,6 +6,7 @@
 
 #include "core/component.hpp"
 #include "core/dispatch_to.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "core/groups/group_stake.hpp"
 #include "core/hosting/disk_events.hpp"
 #include "core/quorum.hpp"
@@ -17,6 +18,32 @@
 #include "words/consensus/events.hpp"
 
 namespace conclave {
+
+namespace {
+
+bool attacks_for_good(const Roster& roster, AgentId id) {
+  return AgentExcuses(roster, Standing::withholding).for_event(id).is_permanent;
+}
+
+/// The periods in which a replica was down or withheld messages, in the order of their starts. Requires a replica that
+/// does not attack for good.
+std::vector<TimeWindow> absences_of(AgentId id, const FaultTimeline& faults) {
+  const AgentExcuses attacks(faults.roster(), Standing::withholding);
+  const Time now = faults.roster().standings().now();
+
+  std::vector<TimeWindow> absences;
+  for (Time from = kStartOfRun; from <= now; from = absences.back().until) {
+    const AgentExcuse attack = attacks.for_work(id, {from, now});
+    if (!attack) break;
+    absences.push_back(attack.period);
+  }
+
+  for (const Downtime& downtime : faults.downtimes(id)) absences.push_back(downtime.window);
+  std::ranges::stable_sort(absences, {}, &TimeWindow::from);
+  return absences;
+}
+
+}  // namespace
 
 ConsensusDiagnosis::ConsensusDiagnosis(const RunFacts& facts, const FaultTimeline& timeline,
                                        const MemberChanges& changes)
@@ -86,8 +113,8 @@ std::uint64_t ConsensusDiagnosis::quorum(const Group& group, const Configuration
 bool ConsensusDiagnosis::could_reach_quorum(AgentId id, TimeWindow window) const {
   const bool is_replica = groups_.contains(roster_.group_of(id).agents.first);
   const auto answers = [&](AgentId other) {
-    return !roster_.is_attacker_at(other, window.until) && !timeline_.was_down(other, window) &&
-           !(connectivity_ && connectivity_->separates(id, other, window));
+    return !AgentExcuses(roster_, Standing::withholding).for_work(other, window) &&
+           !timeline_.was_down(other, window) && !(connectivity_ && connectivity_->separates(id, other, window));
   };
 
   for (const auto& [first, replicas] : groups_) {
@@ -154,7 +181,7 @@ bool ConsensusDiagnosis::returned_with_state(const Group& group, const Stake& st
     for (const Downtime& downtime : timeline_.downtimes(id)) {
       if (group.plan && stake.weight(group.agents.rank(id)) == 0) continue;
       const bool kept = downtime.window.until != kNever && !downtime.state_lost;
-      if (downtime.window.contains(at) && !roster_.is_attacker(id) && !kept &&
+      if (downtime.window.contains(at) && !attacks_for_good(roster_, id) && !kept &&
           !disk_recoveries_.contains({id, downtime.window.until}))
         return false;
     }
@@ -165,19 +192,19 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
                                            RunCauses& causes) const {
   const Stake& stake = members.stake;
   std::uint64_t byzantine = 0;
-  std::map<Time, std::int64_t> changes{{members.window.from, 0}};  // The changes of the weight that is down.
+  std::map<Time, std::int64_t> changes{{members.window.from, 0}};  // The changes of the weight that is absent.
   for (const AgentId id : group.agents) {
     const std::uint64_t weight = stake.weight(group.agents.rank(id));
-    if (roster_.is_attacker(id)) {
+    if (attacks_for_good(roster_, id)) {
       byzantine += weight;
       continue;
     }
-    Time counted_until = members.window.from;  // An agent's downtimes can overlap.
-    for (const Downtime& downtime : timeline_.downtimes(id)) {
-      if (downtime.window.until <= counted_until || downtime.window.from >= members.window.until) continue;
-      changes[std::max(downtime.window.from, counted_until)] += static_cast<std::int64_t>(weight);
-      changes[downtime.window.until] -= static_cast<std::int64_t>(weight);
-      counted_until = downtime.window.until;
+    Time counted_until = members.window.from;  // An agent's absences can overlap.
+    for (const TimeWindow& absence : absences_of(id, timeline_)) {
+      if (absence.until <= counted_until || absence.from >= members.window.until) continue;
+      changes[std::max(absence.from, counted_until)] += static_cast<std::int64_t>(weight);
+      changes[absence.until] -= static_cast<std::int64_t>(weight);
+      counted_until = absence.until;
     }
   }
 
@@ -191,10 +218,15 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
   }
 
   const std::uint64_t faulty = byzantine + static_cast<std::uint64_t>(most_down), bound = tolerated(group, members);
+  const std::uint64_t attackers = byzantine + weight_in(group, members, [&](AgentId id) {
+                                    const AgentExcuse attack =
+                                        AgentExcuses(roster_, Standing::withholding).for_event(id, since);
+                                    return attack && !attacks_for_good(roster_, id);
+                                  });
   const std::string attacking = tolerates_only_crashes(group) ? "unresponsive" : "Byzantine";
   const std::string excess =
       fmt::format("{} were {}{}", replicas_text(group, members, faulty),
-                  byzantine == 0 ? "down" : attacking + (most_down == 0 ? "" : " or down"),
+                  attackers == 0 ? "down" : attacking + (attackers == faulty ? "" : " or down"),
                   most_down == 0 && since == kStartOfRun ? "" : " at " + rounded(since - kStartOfRun));
   const std::string_view options = group.plan ? "`members` or `changes`" : group.stake ? "`stake`" : "`count`";
 
@@ -203,7 +235,7 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
   if (cause.empty() && faulty > bound)
     cause = byzantine <= bound && returned_with_state(group, stake, since)
                 ? fmt::format("{}, so {} had no quorum{} until they returned", excess, group.protocol,
-                              byzantine == 0 ? "" : " of honest replicas")
+                              attackers == 0 ? "" : " of honest replicas")
                 : fmt::format("{}, and {} tolerates {}; change {}", excess, group.protocol, bound, options);
 
   // A lost state comes first, because it outlasts the downtime that has caused it.
@@ -289,7 +321,7 @@ void ConsensusDiagnosis::add_laggards(const Group& group, const Replicas& replic
     if (group.plan && stake.weight(group.agents.rank(id)) == 0) continue;
     const auto had = [&](const Execution& execution) { return execution.slot <= reached_[id]; };
     const std::optional<Execution> lacked = slots.get(slots.partition_point(0, slots.size(), had));
-    if (!lacked || !timeline_.live(id, end)) continue;
+    if (!lacked || AgentExcuses(roster_).for_event(id, end) || timeline_.down(id, end)) continue;
     if (end - std::max(lacked->at, timeline_.up_since(id, end)) < grace) continue;
     if (behind++ == 0 || reached_[id] < reached_[last]) last = id;
   }

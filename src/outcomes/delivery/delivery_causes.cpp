@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/quorum.hpp"
 #include "core/text/wording.hpp"
@@ -81,7 +82,7 @@ bool DeliveryCauses::is_unreachable(AgentId sender, AgentId receiver, Time at) c
 }
 
 void DeliveryCauses::given_up(AgentId author, const MessageSettled& settled) {
-  if (roster_->is_attacker(author)) return;
+  if (AgentExcuses(*roster_, Standing::withholding).for_event(author)) return;
   if (dependants_.erase({author, settled.token}) > 0)
     given_up_.try_emplace({author, settled.life, settled.number, settled.to}, kFollowsDeadLetter);
   const auto reason = reasons_.find({author, settled.to, settled.state});
@@ -101,10 +102,14 @@ bool DeliveryCauses::reads_record(const RecordType& kind) {
 }
 
 void DeliveryCauses::observe(const Event& event) {
-  if (roster_->is_attacker(event.agent)) return;
+  const AgentExcuses attacks(*roster_, Standing::withholding);
+  if (attacks.for_event(event.agent).is_permanent) return;
+
   const Record& record = *event.record;
   if (const auto* again = record.as<Retransmitted>()) {
-    if (roster_->is_attacker(again->to) || is_unreachable(event.agent, again->to, event.time)) return;
+    if (attacks.for_event(event.agent) || attacks.for_event(again->to) ||
+        is_unreachable(event.agent, again->to, event.time))
+      return;
     Agent& sender = agents_[index(event.agent)];
     sender.retransmissions++;
     sender.highest_token = std::max(sender.highest_token, again->token);
@@ -129,7 +134,8 @@ void DeliveryCauses::observe(const Event& event) {
     on_gap(event.agent, *gap);
   } else if (record.as<ViewEntered>()) {
     agents_[index(event.agent)].elects = true;
-  } else if (const auto* refused = record.as<DeliveryRefused>(); refused && !roster_->is_attacker(refused->from)) {
+  } else if (const auto* refused = record.as<DeliveryRefused>();
+             refused && roster_->truthful(refused->from) && !attacks.for_event(refused->from)) {
     refused_[refused->reason]++;
   }
 }

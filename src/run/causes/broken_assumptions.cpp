@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/faults/agent_excuses.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/setting_scope.hpp"
 #include "core/stake.hpp"
@@ -146,9 +147,11 @@ class StackAssumptions {
   std::string coordinator_fault(std::uint32_t rank) const {
     const AgentId id = agent(index(group_.agents.first) + rank);
     if (!group_.agents.contains(id)) return {};
-    const std::string_view fault = roster_.is_attacker(id)                ? "is Byzantine"
-                                   : faults_.was_down(id, last_instant()) ? "was down at the end"
-                                   : faults_.lost_state(id, whole_run())  ? "lost its state"
+
+    const AgentExcuses attacks(roster_, Standing::withholding);
+    const std::string_view fault = attacks.for_work(id, whole_run()).is_permanent ? "is Byzantine"
+                                   : faults_.was_down(id, last_instant())         ? "was down at the end"
+                                   : faults_.lost_state(id, whole_run())          ? "lost its state"
                                    : connectivity_.separates_any(id, group_.agents, last_instant())
                                        ? "could not reach all members at the end"
                                        : "";
@@ -169,10 +172,14 @@ class StackAssumptions {
   const SettingScope settings_;
 };
 
-/// Returns a note only if all agents of the group are attackers.
-std::optional<Advisory> byzantine_group_note(const Roster& roster, const Group& group) {
+/// Returns a note only if all agents of the group are attackers, whose work is excused for good.
+std::optional<Advisory> byzantine_group_note(const Roster& roster, const Group& group, Time end) {
   const AgentRange agents = group.agents;
-  if (!std::all_of(agents.begin(), agents.end(), [&](AgentId id) { return roster.is_attacker(id); })) return {};
+  const auto is_excused = [&](AgentId id) {
+    return AgentExcuses(roster, Standing::withholding).for_work(id, {kStartOfRun, end}).is_permanent;
+  };
+  if (!std::all_of(agents.begin(), agents.end(), is_excused)) return {};
+
   const std::span<const PlannedFault> faults = roster.planned_faults(agents.first);
   const auto worst = std::ranges::max_element(faults, {}, [](const PlannedFault& fault) {
     return std::pair(standing_under(fault.behaviour), fault_class_of(fault.behaviour));
@@ -253,8 +260,9 @@ std::vector<std::string> name_broken_assumptions(const RunFacts& facts, Report& 
     const bool may_lack_cases = is_untested && suspects.contains(i);
     // Attackers often have a group of their own, so such a group is mentioned only if it was honest at first.
     const bool was_honest = !facts.roster.is_attacker_at(group.agents.first, kStartOfRun);
-    const std::optional<Advisory> note =
-        may_lack_cases || (was_honest && report.passed()) ? byzantine_group_note(facts.roster, group) : std::nullopt;
+    const std::optional<Advisory> note = may_lack_cases || (was_honest && report.passed())
+                                             ? byzantine_group_note(facts.roster, group, report.result.end.at)
+                                             : std::nullopt;
     if (note && may_lack_cases) {
       causes.push_back(note->text);
     } else if (note) {
