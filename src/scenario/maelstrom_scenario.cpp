@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <numeric>
@@ -40,6 +41,11 @@ double start_s(const MaelstromTest& test) {
 
 double timeout_s(const MaelstromTest& test) {
   return test.workload == "lin-kv" ? std::max(1.0, test.latency_ms / 100) : 5;
+}
+
+/// A client makes its final reads at this many nodes at most, one after the other.
+double nodes_per_client(const MaelstromTest& test) {
+  return std::ceil(static_cast<double>(test.nodes) / std::max(test.clients, 1u));
 }
 
 std::string quoted(const std::string& text) {
@@ -212,10 +218,10 @@ std::string maelstrom_scenario(const MaelstromTest& test) {
 
   const std::string faults = links(test) + Nemesis(test).lines();
   if (!faults.empty()) out += "faults:\n" + faults;
-  out +=
-      fmt::format("heal_at: {}\nstop_at: {}\nchecks: {}\n", duration(start_s(test) + test.time_limit_s),
-                  duration(kSetup_s + start_s(test) + test.time_limit_s + kCalm_s + kLastReads_s + 2 * timeout_s(test)),
-                  checks(test));
+  out += fmt::format("heal_at: {}\nstop_at: {}\nchecks: {}\n", duration(start_s(test) + test.time_limit_s),
+                     duration(kSetup_s + start_s(test) + test.time_limit_s + kCalm_s + kLastReads_s +
+                              (1 + nodes_per_client(test)) * timeout_s(test)),
+                     checks(test));
   return out;
 }
 

@@ -154,9 +154,12 @@ class MaelstromClient final : public Protocol {
       place_.overlay = overlay_topology(*overlay_of(roster_, nodes_.agents.first), nodes_.agents, place_.nodes);
 
     process_ = place_.client;
+    node_ = own_node();
     workload_ = workloads().find(options_.workload)->second(place_);
     wait_for_setup(view, out);
   }
+
+  std::uint32_t own_node() const { return place_.client % nodes_.agents.count; }
 
   static void wait_for_setup(const View& view, Outbox& out) {
     out.set_timer({kNext}, std::max<Duration>(std::chrono::milliseconds(1), view.now.time_since_epoch() / 32));
@@ -231,9 +234,17 @@ class MaelstromClient final : public Protocol {
 
   void next_final_operation(const View& view, Outbox& out) {
     if (view.now < end_ + options_.calm) return out.set_timer({kNext}, end_ + options_.calm - view.now);
-    std::optional<NodeOperation> operation = workload_->last(view.now);
-    if (operation)
-      begin(view, std::move(*operation), out);
+
+    // The clients divide the nodes among them, as for the preparation.
+    if (final_ && final_->visits_every_node && node_ + place_.clients < nodes_.agents.count) {
+      node_ += place_.clients;
+    } else {
+      node_ = own_node();
+      final_ = workload_->last(view.now);
+    }
+
+    if (final_)
+      begin(view, *final_, out);
     else
       finish(view);
   }
@@ -262,7 +273,7 @@ class MaelstromClient final : public Protocol {
 
   void ask(Json request, Outbox& out) {
     request["msg_id"] = ++asked_;
-    out.send(nodes_.agents[place_.client % nodes_.agents.count], node_message(request));
+    out.send(nodes_.agents[node_], node_message(request));
     out.set_timer({.name = kTimeout, .id = asked_}, options_.timeout);
   }
 
@@ -328,9 +339,11 @@ class MaelstromClient final : public Protocol {
   std::set<std::uint64_t> preparing_;  ///< unanswered preparation requests
   std::uint64_t process_ = 0;
   std::uint64_t asked_ = 0;  ///< number of the latest message
+  std::uint32_t node_ = 0;   ///< The rank of the node that gets the requests.
   std::optional<NodeOperation> open_;
-  Time due_;  ///< when the next operation starts, if the client is free then
-  Time end_;  ///< the end of the period in which operations start
+  std::optional<NodeOperation> final_;  ///< The latest final operation.
+  Time due_;                            ///< when the next operation starts, if the client is free then
+  Time end_;                            ///< the end of the period in which operations start
 };
 
 const bool registered = ProtocolCatalog::add<MaelstromClient>(

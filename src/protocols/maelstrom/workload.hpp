@@ -44,6 +44,8 @@ struct NodeOperation {
   bool harmless = false;           ///< if it ends without an answer, it has changed nothing
   bool always_indefinite = false;  ///< no error code shows that it did not happen
   bool new_process = false;        ///< the client crashes before it, and continues as another process
+  /// For a final operation: the client repeats it at its share of the nodes that have no client.
+  bool visits_every_node = false;
 };
 
 /// An answer either ends the operation with a result, or requires a further request.

@@ -1,4 +1,4 @@
-// The counter workloads. Half of the operations add a number, half read the sum, and at the end each client reads once
+// The counter workloads. Half of the operations add a number, half read the sum, and at the end each node is read once
 // more. A grow-only counter never gets a negative number.
 
 #include "protocols/maelstrom/workload.hpp"
@@ -27,7 +27,11 @@ class CounterWorkload : public Workload {
   }
 
   std::optional<NodeOperation> last(Time) override {
-    return std::exchange(done_, true) ? std::nullopt : std::optional(read());
+    if (std::exchange(done_, true)) return std::nullopt;
+
+    NodeOperation operation = read();
+    operation.visits_every_node = true;
+    return operation;
   }
 
  private:

@@ -43,7 +43,11 @@ class SetWorkload : public Workload {
   }
 
   std::optional<NodeOperation> last(Time) override {
-    return std::exchange(done_, true) ? std::nullopt : std::optional(read());
+    if (std::exchange(done_, true)) return std::nullopt;
+
+    NodeOperation operation = read();
+    operation.visits_every_node = true;
+    return operation;
   }
 
  private:
