@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/estimates/lossy_rate.hpp"
 #include "core/estimates/tcp.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
@@ -527,9 +528,7 @@ std::uint64_t bytes_despite_loss(const PathEstimate& path, double loss, Duration
   constexpr double kSegmentsMax = 1e12;
   if (loss <= 0) return std::numeric_limits<std::uint64_t>::max();
 
-  const double round_trip = 2 * in_seconds(path.typical), timeout = round_trip + in_seconds(kRetransmissionMarginMin);
-  const double timeouts = std::min(1.0, 3 * std::sqrt(3 * loss / 8)) * loss * (1 + 32 * loss * loss);
-  const double segments = in_seconds(time) / (round_trip * std::sqrt(2 * loss / 3) + timeout * timeouts);
+  const double segments = in_seconds(time) / seconds_per_lossy_segment(path.typical, loss);
   return two_digits_down(kSegmentBytes * static_cast<std::uint64_t>(std::clamp(
                                              segments, static_cast<double>(path.initial_window), kSegmentsMax)));
 }

@@ -49,6 +49,8 @@ DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts
   planned_until_ = std::max(planned_until_, faults_end_ + bounds.lasting_fault_watch());
   catch_up_ = scenario.stop_after_work.value_or(bounds.catch_up());
   bound_ = std::max(bounds.longest(), catch_up_);
+  // Half of the bound covers a shorter wait, and leaves time for what follows the message.
+  if (const Duration held = bounds.round_under_limit(); held > bound_ / 2) held_by_limit_ = held;
 
   for (const Group& group : scenario.roster.groups()) {
     // Without the trait `finite_work`, a protocol could make units of one request for ever.
@@ -85,6 +87,7 @@ std::optional<Time> DecidedEnd::look(Time now, const PendingInputs& pending) {
   WorkSurvey survey{.last_end = planned_until_, .last_completion = planned_until_};
   for (const WorkAccount* account : accounts_())
     if (account->kind().role != WorkRole::auxiliary) add_to_survey(account->owed(), now, survey);
+  if (pending.messages && now < survey.last_end + held_by_limit_) last_busy_ = now;
   const Time end = end_after(survey, now, pending);
   if (end <= now) return std::nullopt;
 

@@ -8,7 +8,8 @@
 // failing its units for hours.
 //
 // A long task is no stall, so a computation, transfer or movement prolongs the wait for open work, unless a liveness
-// check has failed. Work beyond the workloads' requests counts only if it begins within one bound after the plan.
+// check has failed. So does a message that a limit of bandwidth can still hold. Work beyond the workloads' requests
+// counts only if it begins within one bound after the plan.
 //
 // The run always ends: only finitely many units count, and between two of their ends the wait is extended a limited
 // number of times. The checkers conclude at that time, as with `stop_after_work`.
@@ -96,6 +97,7 @@ class DecidedEnd final : public EndRule {
   bool awaits_effects_ = is_exact_;
   Duration bound_{};
   Duration catch_up_{};
+  Duration held_by_limit_{};  ///< For so long after a unit has ended, a message in flight counts as a transfer.
   Time faults_end_;
   Time planned_until_;
   /// For each kind that a protocol serves, the number of its planned units, even if they are offered later.

@@ -10,6 +10,7 @@
 
 #include "core/checker.hpp"
 #include "core/derivation.hpp"
+#include "core/estimates/lossy_rate.hpp"
 #include "core/faults/fault_options.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
@@ -37,6 +38,8 @@ constexpr Duration kRecoveryStepLeast = std::chrono::seconds(1);
 constexpr std::uint64_t kRecoveryStepsPerBound = 10;
 /// Work waits for the fault itself, for a timer that has backed off meanwhile, and for the backlog.
 constexpr std::uint64_t kWaitsPerFault = 3;
+/// The copies of one broadcast. Larger groups relay, or have timers that follow their size.
+constexpr std::uint32_t kCopiesMost = 32;
 /// The option of a checker that bounds the time without any activity.
 constexpr const char* kSilenceOption = "quiet";
 
@@ -149,6 +152,24 @@ Duration wait_behind_requests(const Group& replicas, const Roster& roster, const
 
   const Duration proposing = repeated(receiving, traits.every_replica_proposes ? 1 : replicas.agents.count - 1);
   return std::clamp(proposing - (offers.until - offers.from), Duration::zero(), receiving);
+}
+
+/// The highest share of TCP's segments that the platform or a fault without an end loses at random.
+double lasting_segment_loss(const Scenario& scenario, const PathEstimate& path) {
+  double loss = path.segment_loss.lasting;
+  for (const LinkFault& fault : scenario.link_faults)
+    if (fault.until >= Time(scenario.stop_at)) loss = std::max(loss, random_loss_rate(fault, scenario.roster));
+  return loss;
+}
+
+Duration saturated_seconds(double length_s) {
+  return Duration(static_cast<std::int64_t>(std::min(length_s * 1e9, static_cast<double>(kLongestDuration.count()))));
+}
+
+/// The time in which the copies of the largest payload pass one link of this rate.
+Duration time_of_copies(const PathEstimate& path, double bits_per_second) {
+  const double copies = std::min(path.receivers.count, kCopiesMost);
+  return saturated_seconds(8 * copies * static_cast<double>(path.senders.payload_bytes) / bits_per_second);
 }
 
 }  // namespace
@@ -307,7 +328,7 @@ Duration LivenessBounds::catch_up() const {
 }
 
 Duration LivenessBounds::recovery_step(std::string_view family) const {
-  return std::max({kRecoveryStepLeast, longest_timer(family), network_round()}) +
+  return std::max({kRecoveryStepLeast, longest_timer(family), network_round(), impaired_round()}) +
          lasting_fault_delay(scenario_, IntermittentFaults::included);
 }
 
@@ -332,9 +353,7 @@ Duration LivenessBounds::with_tcp_backoff(Duration waits) const {
 
   const AgentRange all{AgentId{0}, scenario_.roster.size()};
   const PathEstimate path = estimate_.between(all, all);
-  double loss = path.segment_loss.lasting;
-  for (const LinkFault& fault : scenario_.link_faults)
-    if (fault.until >= Time(scenario_.stop_at)) loss = std::max(loss, random_loss_rate(fault, scenario_.roster));
+  const double loss = lasting_segment_loss(scenario_, path);
   const double failure = loss * (2 - loss);  // of the segment or of its acknowledgement
 
   Duration timeout = std::max(path.repair(), temporary_faults(scenario_).length), total = waits;
@@ -384,11 +403,38 @@ Duration LivenessBounds::longest_timer(std::string_view family) const {
 }
 
 Duration LivenessBounds::network_round() const {
-  constexpr std::uint32_t kCopiesMost = 32;  // larger groups relay, or have timers that follow their size
   const AgentRange all{AgentId{0}, scenario_.roster.size()};
   const PathEstimate path = estimate_.between(all, all);
   const std::uint32_t copies = std::min(all.count, kCopiesMost);
   return path.broadcast({.bytes = path.senders.payload_bytes}, copies) + path.fan_in({}, copies) + path.repair();
+}
+
+/// The connections of a broadcast run side by side, so loss limits each of them, and a limit their sum.
+Duration LivenessBounds::impaired_round() const {
+  const AgentRange all{AgentId{0}, scenario_.roster.size()};
+  const PathEstimate path = estimate_.between(all, all);
+
+  Duration round{};
+  const double remaining_rate = static_cast<double>(path.bandwidth.bits_per_second) * path.bandwidth_share.lasting;
+  if (path.bandwidth_share.lasting < 1 && remaining_rate > 0) round = time_of_copies(path, remaining_rate);
+
+  const std::uint64_t segments = segments_for(path.senders.payload_bytes);
+  if (!scenario_.network.tcp() || segments <= path.initial_window) return round;
+  const double each_s = seconds_per_lossy_segment(path.worst, lasting_segment_loss(scenario_, path));
+  return std::max(round, saturated_seconds(static_cast<double>(segments) * each_s));
+}
+
+Duration LivenessBounds::round_under_limit() const {
+  const AgentRange all{AgentId{0}, scenario_.roster.size()};
+
+  Duration longest{};
+  for (const LinkFault& fault : scenario_.link_faults) {
+    const std::optional<Bandwidth> limit = fault.rule.make({scenario_.roster, Stream(0, "check")})->bandwidth();
+    if (!limit || limit->bits_per_second == 0) continue;
+    longest =
+        std::max(longest, time_of_copies(estimate_.between(all, all), static_cast<double>(limit->bits_per_second)));
+  }
+  return longest;
 }
 
 /// Like TCP's backoff, a timeout that grows by more than doubling is excused for at most half of a stated run.

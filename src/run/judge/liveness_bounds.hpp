@@ -36,6 +36,8 @@ class LivenessBounds {
   Duration catch_up() const;
   /// The time in which a fault without an end shows its effect on a component that has no workload to show it.
   Duration lasting_fault_watch() const;
+  /// The time for which the lowest limit of any fault can hold a broadcast of the largest payload; 0 without a limit.
+  Duration round_under_limit() const;
   /// Returns a note if `stop_at` has limited the time that a violated check's derived bound gives to faulty leaders.
   std::optional<Advisory> limit_note(std::size_t position) const;
 
@@ -55,6 +57,8 @@ class LivenessBounds {
   Duration longest_timer(std::string_view family) const;
   /// The time for a broadcast of the largest payload and its replies.
   Duration network_round() const;
+  /// The time for that broadcast at the rate that a permanent limit, or lasting loss under TCP, leaves.
+  Duration impaired_round() const;
   /// The timeouts that faulty replicas cost if they lead in a row.
   Duration leader_changes() const;
   /// In this overload, the time that a protocol declares counts only up to `declared_most`.
