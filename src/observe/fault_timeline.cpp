@@ -30,12 +30,28 @@ bool FaultTimeline::record(const Event& event) {
 
   if (effect == FaultEffect::host_off) downtimes_[event.agent].push_back({Cause::host_off, {event.time, kNever}});
   if (effect == FaultEffect::host_on) end(event.agent, Cause::host_off, event.time, effect);
-  if (effect == FaultEffect::crashed) downtimes_[event.agent].push_back({Cause::crash, {event.time, kNever}});
+  if (effect == FaultEffect::crashed) begin_crash(event);
   if (is_process_restart(effect)) end(event.agent, Cause::crash, event.time, effect);
   if (effect == FaultEffect::paused) begin_pause(event);
   if (effect == FaultEffect::slowed || effect == FaultEffect::cut_off || effect == FaultEffect::other)
     note_impairment(event);
   return true;
+}
+
+// A new instance of a behaviour reports its crash again, so an earlier downtime can show that it began as planned.
+void FaultTimeline::begin_crash(const Event& event) {
+  const std::string& behaviour = event.record->as<FaultInjected>()->behaviour;
+  std::vector<Downtime>& all = downtimes_[event.agent];
+  all.push_back({Downtime::Cause::crash, {event.time, kNever}});
+  if (benign_fault(behaviour) != BenignFault::restart) return;
+
+  const auto began_as_planned = [&](const PlannedFault& planned) {
+    if (planned.behaviour != behaviour || !planned.window.contains(event.time)) return false;
+    const auto first =
+        std::ranges::lower_bound(all, planned.window.from, {}, [](const Downtime& each) { return each.window.from; });
+    return first != all.end() && first->window.from == planned.window.from;
+  };
+  all.back().has_unplanned_end = std::ranges::none_of(roster_->planned_faults(event.agent), began_as_planned);
 }
 
 // No event marks the start or the end of a pause. The plan alone does not show who pauses, because a fault for the
@@ -125,17 +141,9 @@ bool FaultTimeline::was_down(AgentId id, TimeWindow during) const {
 }
 
 bool FaultTimeline::is_down_for_good(AgentId id, Time end) const {
-  if (!down(id, end)) return false;
-
-  bool may_return = false;
-  for (const PlannedFault& fault : roster_->planned_faults(id)) {
-    if (!fault.window.contains(end)) continue;
-    const BenignFault kind = benign_fault(fault.behaviour);
-    const bool began_as_planned = std::ranges::count(downtimes(id), fault.window.from, &Downtime::began) > 0;
-    if (began_as_planned && (kind == BenignFault::stop || kind == BenignFault::restart)) return true;
-    may_return = may_return || kind == BenignFault::restart;
-  }
-  return !may_return;
+  return std::ranges::any_of(downtimes(id), [end](const Downtime& downtime) {
+    return downtime.window.contains(end) && !downtime.has_unplanned_end;
+  });
 }
 
 Time FaultTimeline::up_since(AgentId id, Time at) const {

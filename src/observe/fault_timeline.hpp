@@ -96,6 +96,7 @@ class FaultTimeline {
 
  private:
   bool record(const Event& event);
+  void begin_crash(const Event& event);
   void begin_pause(const Event& event);
   void note_impairment(const Event& event);
   void end(AgentId id, Downtime::Cause cause, Time at, FaultEffect restart);

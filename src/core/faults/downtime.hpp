@@ -15,6 +15,8 @@ struct Downtime {
   /// Which units of its work the agent still has at `window.until`. A protocol that persists stores those it starts.
   enum class WorkKept { all, started, none };
   WorkKept work_kept = WorkKept::all;
+  /// Its cause restarts the agent at a time that the scenario does not state, as churn does.
+  bool has_unplanned_end = false;
 };
 
 }  // namespace conclave
