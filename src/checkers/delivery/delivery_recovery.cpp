@@ -177,7 +177,10 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
     const bool has_met_downtime =
         excuses_downtime_ && (timeline_.was_down(from, needed) || timeline_.was_down(to, needed));
     const bool is_case = copy.offered >= recovered_at_;
-    if (!is_case || has_met_downtime || has_met_fault(on_its_way)) {
+    const bool is_in_transit = due > end.at && end_of_met_faults(from, to, on_its_way) == kStartOfRun;
+    if (is_in_transit && !is_case) return;
+
+    if (!is_in_transit && (!is_case || has_met_downtime || has_met_fault(on_its_way))) {
       if (is_case) tally_.add_excused();
       if (has_met_downtime && stays_down(from, to, due, end.at)) return;
 

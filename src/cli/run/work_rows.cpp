@@ -34,6 +34,15 @@ bool is_ordinary_gap(Duration gap, const nlohmann::ordered_json& latency, double
          (gap <= median && missed_units < kSmallShare * latency.at("count").get<double>());
 }
 
+/// True if the stop rule has found that the service of this work has stopped.
+bool has_stopped(const Report& report, const WorkCount& work) {
+  return std::ranges::any_of(report.warnings, [&](const Advisory& warning) {
+    const auto names_stop = [](const auto& value) { return value.name == "stopped_ns"; };
+    return warning.kind == "incomplete_work" && text_named(warning.values, "work") == work.kind &&
+           std::ranges::any_of(warning.values, names_stop);
+  });
+}
+
 /// `timing` is the kind's entry of `work_timing` or of `over_time`.
 void add_gap_cell(const Report& report, const WorkCount& work, const nlohmann::ordered_json& timing, double per_s,
                   bool full, WorkRow& row) {
@@ -49,7 +58,8 @@ void add_gap_cell(const Report& report, const WorkCount& work, const nlohmann::o
   if (!is_shown(gap)) return;
   row.cells.push_back(gap_text(gap, from));
   // The length of such a gap depends on the end of the run, which can be long after its last event.
-  if (work.open() > work.excused && from + gap >= duration_at(report.work_timing.at(work.kind), "active_until_ns"))
+  if (has_stopped(report, work) && work.open() > work.excused &&
+      from + gap >= duration_at(report.work_timing.at(work.kind), "active_until_ns"))
     row.remarks.emplace_back("service never resumed");
 
   const Duration later = duration_at(timing, "later_gap_ns");
