@@ -198,6 +198,7 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"renamed_unit", AdvisoryLevels::warning, "The `unit` of a sweep's metric renames it without a conversion."},
     {"repeated_handler", AdvisoryLevels::note,
      "A durable layer has [run a waiting handler again](delivery-rules.md#transactions-and-restarts)."},
+    {"repeated_invariants", AdvisoryLevels::note, "Further instances of a checker have run its invariants again."},
     {"repeated_option", AdvisoryLevels::note, "Two keys set the same option.", "`option`, `same_as`"},
     {"repeated_tool_call", AdvisoryLevels::note, "A gateway keeps generating the same tool call."},
     {"replica_behind", AdvisoryLevels::note,

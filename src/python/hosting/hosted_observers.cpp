@@ -66,6 +66,10 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
         has_invariants_(configuration->component.has_flag("invariants")) {
     for (const AgentId id : AgentRange{agent(0), has_invariants_ ? roster_.size() : 0})
       if (!sees(id, kNever)) attacks_.emplace(roster_.byzantine_since(id), id);
+
+    if (!configuration->component.has_flag("successors")) return;
+    for (const auto& attack : attacks_)
+      if (attack.first > kStartOfRun) later_attacks_.push_back(attack);
   }
 
   EventKinds interests() const override { return has_invariants_ ? EventKinds::all() : HostedObserver::interests(); }
@@ -83,8 +87,11 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
     };
     for (auto change = changes_.lower_bound({event.agent, kStartOfRun}); due(change); change = changes_.erase(change)) {
       handled_++;
-      call(event.time, &event,
-           [&](const Object&) { states_.call<"apply_change">(event.agent, sees(event.agent, event.time)); });
+      bool needs_instances = false;
+      call(event.time, &event, [&](const Object&) {
+        needs_instances = states_.call<"apply_change">(event.agent, sees(event.agent, event.time)).as<bool>();
+      });
+      if (needs_instances) add_further_instances();
     }
   }
 
@@ -133,28 +140,50 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
     call(now, nullptr, [&](const Object& self) {
       if (!states_) {
         states_ = self["_conclave_states"];
-        if (instance_.configuration().component.has_flag("successors")) add_successors();
+        if (!later_attacks_.empty()) keep_history();
       }
       if (states_.call<"copy_change">(object).as<bool>()) changes_.emplace(view.self, now);
     });
   }
 
-  /// Makes the further instances of the checker if attacks begin during the run. See `Succession` in the package.
+  void keep_history() {
+    std::vector<Object> attackers;
+    for (const auto& [since, id] : later_attacks_) attackers.push_back(to_python(id));
+    states_["succession"].call<"keep_history">(attackers);
+  }
+
+  /// Makes the further instances of the checker, and shows them each past change with its event. See `Succession` in
+  /// the package.
+  void add_further_instances() {
+    std::vector<std::int64_t> next;
+    call(kStartOfRun, nullptr, [&](const Object&) {
+      add_successors();
+      next = states_["succession"].call<"next_event">().as<std::vector<std::int64_t>>();
+    });
+
+    while (!next.empty()) {
+      const EventPlace place = place_from(std::exchange(next, {}));
+      const Event event{.time = place.time, .agent = place.agent, .number = place.number};
+      call(event.time, &event, [&](const Object&) {
+        states_["succession"].call<"replay_step">();
+        next = states_["succession"].call<"next_event">().as<std::vector<std::int64_t>>();
+      });
+    }
+  }
+
   void add_successors() {
     const auto new_checker = [&] {
       return instance_.entry().create(instance_.configuration().options.declared, kNobody, AgentRange());
     };
 
     std::vector<Object> hidden;
-    for (auto attack = attacks_.begin(); attack != attacks_.end(); ++attack) {
-      if (attack->first <= kStartOfRun) continue;
+    for (auto attack = later_attacks_.begin(); attack != later_attacks_.end(); ++attack) {
       hidden.push_back(to_python(attack->second));
 
       const auto next = std::next(attack);
-      if (next != attacks_.end() && next->first == attack->first) continue;
+      if (next != later_attacks_.end() && next->first == attack->first) continue;
       states_["succession"].call<"add">(new_checker(), hidden);
     }
-    if (hidden.empty()) return;
 
     const Object control = new_checker();
     states_["succession"].call<"add_controls">(control, new_checker());
@@ -177,14 +206,20 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
     return values;
   }
 
+  /// Requires the three numbers of a value of `self.event`.
+  static EventPlace place_from(const std::vector<std::int64_t>& numbers) {
+    EventPlace event;
+    event.time = Time(Duration(numbers.at(0)));
+    event.agent = agent(static_cast<std::size_t>(numbers.at(1)));
+    event.number = static_cast<std::uint64_t>(numbers.at(2));
+    return event;
+  }
+
   static void add_event(const Object& place, Subject& subject) {
     const auto numbers = place.as<std::vector<std::int64_t>>();
     if (numbers.size() != 3) wrong_type(place.get(), "a value of `self.event`");
 
-    EventPlace& event = subject.events.emplace_back();
-    event.time = Time(Duration(numbers[0]));
-    event.agent = agent(static_cast<std::size_t>(numbers[1]));
-    event.number = static_cast<std::uint64_t>(numbers[2]);
+    const EventPlace& event = subject.events.emplace_back(place_from(numbers));
     if (std::count(subject.agents.begin(), subject.agents.end(), event.agent) == 0)
       subject.agents.push_back(event.agent);
   }
@@ -193,7 +228,8 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
   bool has_failed_ = false;
   Object states_;                                    ///< a `WatchedStates`, from the first step of an agent on
   std::multiset<std::pair<AgentId, Time>> changes_;  ///< the changes of states that the invariants have not seen yet
-  std::set<std::pair<Time, AgentId>> attacks_;       ///< The invariants lose these agents at these times.
+  std::vector<std::pair<Time, AgentId>> later_attacks_;  ///< The attacks that can overrule a failure, in order.
+  std::set<std::pair<Time, AgentId>> attacks_;           ///< The invariants lose these agents at these times.
 };
 
 class HostedOutcome final : public HostedObserver<Outcome>, private FinalCall {

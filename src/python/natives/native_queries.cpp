@@ -191,9 +191,13 @@ const bool registered =
     add_native<1>("group", [](Arguments given) { return group_named(as<std::string>(given[0])); }) &&
     add_native<1>("name", [](Arguments given) { return current_roster().name(existing_agent(given[0])); }) &&
     add_native<1>("cooperative",
-                  [](Arguments given) { return current_observer().roster->cooperative(existing_agent(given[0])); }) &&
+                  [](Arguments given) {
+                    return current_observer().roster->cooperative_at(existing_agent(given[0]), current_time());
+                  }) &&
     add_native<1>("truthful",
-                  [](Arguments given) { return current_observer().roster->truthful(existing_agent(given[0])); }) &&
+                  [](Arguments given) {
+                    return current_observer().roster->truthful_at(existing_agent(given[0]), current_time());
+                  }) &&
     add_native<1>(
         "down",
         [](Arguments given) { return current_observer().faults->down(existing_agent(given[0]), current_time()); }) &&

@@ -145,24 +145,20 @@ class WatchedStates:
             self._changes[participant.id].append(changes)
         return bool(changes)
 
-    def apply_change(self, agent: int, visible: bool) -> None:
+    def apply_change(self, agent: int, visible: bool) -> bool:
+        """Returns True if the simulator must now make the further instances of the checker."""
         changes = self._changes[agent].popleft()
-        succession = self.succession
         if not visible:
-            succession.forget(agent)
-            return
+            self.succession.forget(agent)
+            return False
 
-        changed = []
-        for each, _, values in changes:
+        for each, _, _ in changes:
             each.watches[agent].snapshots.restore()
-            succession.set_state(each.wrapped, agent, None)  # releases the earlier copy of a log, which can then be used again
-            succession.set_state(each.wrapped, agent, each.state_of(values))
             each.calls += 1
-            changed.append(each.wrapped)
 
         if self._checker._conclave_violation is None:
             self._latest.append((agent, native.true_ns(), changes))
-        succession.call(changed, agent)
+        return self.succession.change(agent, changes)
 
     def forget(self, agent: int) -> None:
         """The agent has become Byzantine, so its last state says nothing about what it does."""
