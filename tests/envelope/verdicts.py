@@ -3,9 +3,11 @@
     verdicts.py PROGRAM [--against PROGRAM] [--first SEED] [--count N] [--jobs N] [--keep FOLDER]
 
 An excuse that is too generous gives a pass, which no sound scenario can reveal. The seeds therefore take the liveness checks of
-the four families in turn, and generate a scenario that fails each.
+the four families in turn, and generate a scenario that fails each. Closed loops and batches are among the workloads, because they
+have no later request that could fail in place of an excused one.
 
   earlier    With a brief fault of the victim long before the failure, the check still fails, and every warning stays.
+  between    With a brief fault of the victim after the failure and before its deadline, the check still fails.
   later      With a fault of the victim after all deadlines, the check still fails. For `tree`, `prediction` and a derived
              bound of `catch_up`, that fault ends.
   neighbour  With one more healthy agent that offers work, the run still fails under `strict`.
@@ -49,31 +51,44 @@ def cut_off(agents, start):
     return [{"link": "partition", "agents": agents, "from": start}]
 
 
-def consensus(draw):
-    return [group("replica", 4, draw.choice(REPLICAS)), group("client", 1, "consensus_client", workload=load("500ms"))]
+def batch(requests, failure_at, lead_ms):
+    """All requests are offered so shortly before the failure that some are still open."""
+    return {"requests": requests, "start": f"{int(failure_at.removesuffix('ms')) - lead_ms}ms"}
 
 
-def hierarchy(**owner):
-    return [group("member", 5, "hierarchy_member"), group("owner", 1, "job_owner", workload=load("4s"), job_owner=owner)]
+def consensus(draw, **client):
+    return [group("replica", 4, draw.choice(REPLICAS)), group("client", 1, "consensus_client", **client)]
 
 
-def stream(layer):
+def any_client(draw, start):
+    loop = {"closed_loop": True, "outstanding": 2}
+    return draw.choice([{"workload": load("500ms")}, {"workload": {"duration": "30s"}, "consensus_client": loop},
+                        {"workload": batch(50, start, 10), "consensus_client": {"outstanding": 1}}])
+
+
+def hierarchy(workload=None, **owner):
+    return [group("member", 5, "hierarchy_member"),
+            group("owner", 1, "job_owner", workload=workload or load("4s"), job_owner=owner)]
+
+
+def stream(layer, workload=None):
     return [group("consumer", 1, layer, "traffic"),
-            group("producer", 1, layer, "traffic", traffic={"to": "consumer"}, workload=load("200ms"))]
+            group("producer", 1, layer, "traffic", traffic={"to": "consumer"}, workload=workload or load("200ms"))]
 
 
 def progress(draw, start):
-    return Failure("client[0]", consensus(draw), cut_off("client[0]", start))
+    return Failure("client[0]", consensus(draw, **any_client(draw, start)), cut_off("client[0]", start))
 
 
 def deadlock(draw, start):
-    return Failure("client[0]", consensus(draw), [{"behaviour": "crash", "agents": "replica", "at": start}])
+    return Failure("client[0]", consensus(draw, **any_client(draw, start)),
+                   [{"behaviour": "crash", "agents": "replica", "at": start}])
 
 
 def catch_up(draw, start):
     victim = f"replica[{draw.randrange(4)}]"
     options = draw.choice([{}, {"within": "10s"}])
-    return Failure(victim, consensus(draw), cut_off(victim, start), options, judges_end=not options)
+    return Failure(victim, consensus(draw, workload=load("500ms")), cut_off(victim, start), options, judges_end=not options)
 
 
 def reliable_broadcast(draw, start):
@@ -86,8 +101,9 @@ def auction_progress(draw, start):
     return Failure("auctioneer[0]", agents, cut_off("auctioneer[0]", start), draw.choice([{}, {"within": "10s"}]))
 
 
-def completion(_, start):
-    return Failure("owner[0]", hierarchy(), cut_off("owner[0]", start))
+def completion(draw, start):
+    agents = draw.choice([hierarchy(), hierarchy(batch(3, start, 1500), job={"tasks": 4, "work": "1Gf"})])
+    return Failure("owner[0]", agents, cut_off("owner[0]", start))
 
 
 def prediction(_, start):
@@ -109,7 +125,8 @@ def job_stop(_, start):
 
 def conservation(draw, start):
     loss = {"link": "loss", "senders": "producer[0]", "from": start}
-    return Failure(draw.choice(["producer[0]", "consumer[0]"]), stream("exactly_once"), [loss], {"within": "5s"})
+    agents = stream("exactly_once", draw.choice([None, batch(20, start, 0)]))
+    return Failure(draw.choice(["producer[0]", "consumer[0]"]), agents, [loss], {"within": "5s"})
 
 
 def delivery_recovery(draw, start):
@@ -153,7 +170,8 @@ class Trial:
         self.draw = random.Random(seed)
         make = FAILURES[seed % len(FAILURES)]
         self.check = make.__name__
-        self.failure = make(self.draw, f"{self.draw.randrange(12_000, 16_000)}ms")
+        self.start_ms = self.draw.randrange(12_000, 16_000)
+        self.failure = make(self.draw, f"{self.start_ms}ms")
         self.plain = self.run("plain")
 
     def run(self, name, *faults, **sections):
@@ -179,6 +197,13 @@ class Trial:
             for kind in sorted(warning_kinds(self.plain) - warning_kinds(report)):
                 yield f"the warning `{kind}` is gone with {fault}"
 
+    def between(self):
+        start_ms = self.start_ms + self.draw.randrange(100, 2000)
+        silence, *others = brief_faults(self.failure.victim, start_ms, self.draw.randrange(100, 800))
+        for number, fault in enumerate([silence, self.draw.choice(others)]):
+            if not self.fails_alike(self.run(f"between_{number}", fault)):
+                yield f"the failure is gone with {fault}"
+
     def later(self):
         # A temporary fault lengthens derived bounds, so the deadlines can lie a little after the end of the plain run.
         start_ms = 1000 * (math.ceil(self.plain["sim_time_s"]) + 30)
@@ -199,7 +224,7 @@ class Trial:
         if self.check not in failed_checks(self.plain):
             return [f"`{self.check}` does not fail in the plain scenario"]
         return [f"`{self.check}`, law `{law.__name__}`: {text}"
-                for law in (self.earlier, self.later, self.neighbour) for text in law()]
+                for law in (self.earlier, self.between, self.later, self.neighbour) for text in law()]
 
 
 def holds(program, folder, seed):
