@@ -28,6 +28,12 @@ class UserComponents(AllocationTest):
             {"group": "client", "stack": ["consensus_client"], "workload": {"requests": 2}}]}, "--strict")
         self.assertIn("agreement", [check["name"] for check in built_in["checks"]])
 
+    def test_every_spelling_of_a_record_finds_its_events(self):
+        report = self.run_document({"edition": 4, "checks": ["spellings"], "agents": [
+            {"group": "replica", "count": 4, "stack": ["pbft"]},
+            {"group": "client", "stack": ["consensus_client"], "workload": {"requests": 3, "every": "100ms"}}]})
+        self.assertEqual("12 decisions", report["checks"][0]["detail"])
+
     def trust(self, *faults, layer=None, code=OK, stop_at="8s"):
         document = short_market(2, {}, {"requests": 4, "every": "1s"}, faults=faults, stop_at=stop_at, checks=["auction_trust"])
         for group in document["agents"] if layer is not None else ():

@@ -81,6 +81,22 @@ class Close(Total):
         counts = [each.count for each in nodes.values()]
         self.require(max(counts) - min(counts) <= 1, "an agent lags")
 
+@conclave.checker("logged")
+class Logged(conclave.Checker):
+    @conclave.invariant(Counter, "count")
+    def compare(self, nodes):
+        with open("calls.txt", "a") as log:
+            print(self.now, len(nodes), file=log)
+        self.require(True, "")
+
+@conclave.checker("timely")
+class Timely(Total):
+    @conclave.invariant(Counter, "count")
+    def compare(self, nodes):
+        assert self.is_truthful(3) == (self.now < 0.45) and self.event[0] == round(self.now * 1e9)
+        assert self.now < 0.1 or self.total > 0
+        super().compare(nodes)
+
 @conclave.checker("declared", traits=conclave.Traits(covers="while_honest"))
 class Declared(Total):
     pass
@@ -98,13 +114,27 @@ faults:
 
 
 class LaterAttackers(CliTest):
-    def simulate(self, setting, code, *more):
-        self.write("ticks.py", CODE)
+    def simulate(self, setting, code, *more, source=CODE):
+        self.write("ticks.py", source)
         return self.run_json(self.write("s.yaml", SCENARIO), "--strict", "--cause-runs=0", f"--set={setting}", *more, code=code)
 
     def test_attackers_may_leave_and_then_do_anything(self):
         report = self.simulate("agents.node.counter={culprit: 3, forgets_at: 7}", OK)
         self.assertEqual(2, len(notes(report, "remembered_attacker")))
+
+    def test_an_invariant_that_holds_runs_once_for_each_change(self):
+        self.assertEqual([], notes(self.simulate("checks=[logged]", OK), "repeated_invariants"))
+        self.assertEqual(4 + 2 * 12 + 5 + 9, len((self.folder / "calls.txt").read_text().splitlines()))
+
+    def test_further_instances_see_the_times_of_the_past_changes(self):
+        note, = notes(self.simulate("checks=[timely]", OK), "repeated_invariants")
+        self.assertIn("Timely has failed after an attack began, so 4 further instances", note["text"])
+
+    def test_a_long_history_is_not_kept(self):
+        limit = "from conclave._components import _successors\n_successors.HISTORY_BYTES_MAX = 5000\n"
+        for culprit, code in (3, OK), (0, CHECK_FAILED):
+            report = self.simulate(f"agents.node.counter={{culprit: {culprit}, forgets_at: 7}}", code, source=CODE + limit)
+            self.assertIn("too long a history", notes(report, "repeated_invariants")[0]["text"])
 
     def test_a_violation_is_found_before_between_and_after_the_attacks(self):
         for culprit, request in (3, 3), (2, 7), (0, 6), (0, 11):
