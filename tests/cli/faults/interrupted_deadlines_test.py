@@ -43,8 +43,9 @@ class Deadlines(ExcuseTest):
         agents = replicated("pbft", 4, load={"rate": "1/s", "duration": "6s"})
         bound = [{"progress": {"within": "1s"}}]
         self.assert_violates("progress", agents, crash("replica[0]", "4500ms"), silent("client", "5200ms", "5250ms"), checks=bound)
-        self.simulate(agents, crash("replica[0]", "4500ms"), silent("client", "5200ms", "7500ms"),
-                      checks=[{"progress": {"within": "2500ms"}}])
+
+        # The request of 1 s is withheld, and completes with its retry after 2 s.
+        self.simulate(agents, silent("client", "900ms", "1900ms"), checks=[{"progress": {"within": "500ms"}}])
 
     def test_the_excuse_stays_for_a_stack_that_cannot_retry(self):
         report = self.simulate(stream("at_most_once"), silent("producer"), checks=["conservation"])
