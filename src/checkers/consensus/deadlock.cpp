@@ -17,6 +17,7 @@
 #include "checkers/consensus/replica_group.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/work/derived_end.hpp"
 #include "core/work/run_end.hpp"
@@ -71,7 +72,7 @@ class Deadlock final : public Checker {
   void observe(const Event& event) override {
     if (timeline_.observe(event)) return on_fault(event);
     if (event.record->as<RunEndRequested>()) ended_by_agent_ = true;
-    if (roster_.excuses_for_good(event.agent)) return;
+    if (AgentExcuses(roster_).for_event(event.agent).is_permanent) return;
     if (!suspended_.empty()) resume(event);
     if (const auto* issued = event.record->as<RequestIssued>()) {
       asked_++;
@@ -151,10 +152,29 @@ class Deadlock final : public Checker {
     open_.insert(request);
   }
 
-  /// True if the client was excused after the request, and before the present silence became too long.
+  /// True if the client was excused for good after the request, and before the present silence became too long.
   bool is_excused(const Open::value_type& request, Time now) const {
-    return roster_.excuses(request.first.first,
-                           {request.second.time, std::min(now, std::max(last_, heal_at_) + quiet_)});
+    const TimeWindow open{request.second.time, std::min(now, std::max(last_, heal_at_) + quiet_)};
+    return AgentExcuses(roster_).for_work(request.first.first, open).is_permanent;
+  }
+
+  /// Returns the start of the present silence. An excuse of a client restarts it for the requests of that client.
+  Time start_of_silence(Time now) const {
+    const Time quiet_since = std::max(last_, heal_at_);
+    Time earliest = now;
+    for (const auto& [request, issued] : open_) {
+      Time since = quiet_since;
+      while (since < now) {
+        const AgentExcuse excuse =
+            AgentExcuses(roster_).for_work(request.first, {since, std::min(now, since + quiet_)});
+        if (!excuse) break;
+        since = excuse.period.until;
+      }
+
+      if (since == quiet_since) return since;
+      earliest = std::min(earliest, since);
+    }
+    return earliest;
   }
 
   void restart_backoff(Time now) {
@@ -184,8 +204,8 @@ class Deadlock final : public Checker {
 
   /// Something happens: how long has nothing? `limited` is false for a silence that is allowed at any length.
   void note(Time now, bool limited = true) {
-    const Time since = std::max(last_, heal_at_);
     while (!open_.empty() && is_excused(*open_.begin(), now)) open_.erase(open_.begin());
+    const Time since = start_of_silence(now);
     last_ = now;
     if (open_.empty() || now <= since) return;
     const Duration silence = now - since;
