@@ -89,7 +89,7 @@ struct ClusterPlatform {
 using Platform = std::variant<PlatformFile, StarPlatform, RegionsPlatform, ClusterPlatform>;
 
 enum class NetworkModel { message, flow };
-enum class FluidModel { CM02, LV08 };
+enum class FluidModel { CM02, LV08, equal };
 enum class NetworkTransport { none, tcp };
 enum class QueueDiscipline { fifo, fair };
 enum class ExecutorChoice { automatic, exact, windowed };
@@ -99,7 +99,7 @@ struct RadioRange;
 
 struct NetworkSection {
   NetworkModel model = NetworkModel::message;
-  FluidModel fluid = FluidModel::CM02;
+  FluidModel fluid = FluidModel::equal;
   std::optional<ByteCount> flow_above;
   ByteCount header{40};
   Duration loopback = std::chrono::microseconds(10);

@@ -2,7 +2,7 @@ seed: 1
 platform: { star: { hosts: 2 } }
 network:
   model: flow
-  fluid: cm02                                    #! 10: unknown choice `cm02` => expected one of: CM02, LV08
+  fluid: cm02                                    #! 10: unknown choice `cm02` => expected one of: equal, CM02, LV08
   flow_above: 1MiB                               #! 15: with `model: flow` every message is a flow => leave `flow_above` out
   header: 2MiB                                   #! 11: `2MiB` is out of range => expected at most 1MiB
 agents: [{ group: replica, count: 4, stack: [pbft] }]

@@ -22,8 +22,8 @@ struct Choices<NetworkModel> {
 
 template <>
 struct Choices<FluidModel> {
-  static constexpr std::pair<FluidModel, std::string_view> kNames[] = {{FluidModel::CM02, "CM02"},
-                                                                       {FluidModel::LV08, "LV08"}};
+  static constexpr std::pair<FluidModel, std::string_view> kNames[] = {
+      {FluidModel::equal, "equal"}, {FluidModel::CM02, "CM02"}, {FluidModel::LV08, "LV08"}};
 };
 
 template <>

@@ -157,7 +157,9 @@ const ParamTable& NetworkSection::params() {
           .add("model", &NetworkSection::model,
                "message: each message queues at both access links; flow: all messages are flows that share bandwidth "
                "in SimGrid's fluid model")
-          .add("fluid", &NetworkSection::fluid, "SimGrid network model used for flows")
+          .add("fluid", &NetworkSection::fluid,
+               "how flows share a link: in equal parts, or with the weights of SimGrid's model of that name, which "
+               "favour short routes")
           .only_if("model is flow or flow_above is given or stack reads host")
           .add("flow_above", &NetworkSection::flow_above,
                "with `model: message`, send messages larger than this as flows", {.least = ByteCount{1}})

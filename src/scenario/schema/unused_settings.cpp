@@ -70,6 +70,11 @@ std::string workload_readers(const GroupSection& group) {
   return stacks.empty() ? "" : "; give it to a group with " + join_text(stacks, " or ");
 }
 
+/// True for a default of earlier releases, which every scenario that they recorded states.
+bool is_former_default(const std::string& option, std::string_view value) {
+  return option == "network.fluid" && value == "CM02";
+}
+
 class UnusedSettings {
  public:
   UnusedSettings(const Scenario& scenario, Diagnostics& diagnostics)
@@ -208,6 +213,7 @@ class UnusedSettings {
     if (param.condition.empty() && !nested) return;
     if (params_detail::inline_text(*value) == (by_edition ? *by_edition : param.default_value)) return;
     if (is_edition_option(scenario_, param.name, value->text)) return;
+    if (is_former_default(prefix + param.name, value->text)) return;
 
     const auto applies = [&param](const SettingScope* scope) {
       return param.applies ? param.applies(*scope) : scope->holds(param.condition);
