@@ -181,10 +181,11 @@ std::vector<HostUse> UsageSampler::sum_up_hosts(Time until, Metrics& metrics) co
     use.computed += Duration(std::llround(std::min(computed_ns, static_cast<double>(kLongestDuration.count()))));
 
     const Duration waited = waited_for(agent, until);
-    use.waited = std::min(use.waited + agent.copies_waited.total(), WaitTotal::kMost) + agent.receiving.waited + waited;
-    use.backlogged += agent.sending.waited + agent.receiving.waited + waited;
+    const Duration incoming = agent.receiving.waited + simulation_.pair_orders.waited(agent.id);
+    use.waited = std::min(use.waited + agent.copies_waited.total(), WaitTotal::kMost) + incoming + waited;
+    use.backlogged += agent.sending.waited + incoming + waited;
     sending += agent.copies_waited.total().count();
-    receiving += agent.receiving.waited.count();
+    receiving += incoming.count();
     handling += waited.count();
     accepted += agent.copies_accepted;
   }
