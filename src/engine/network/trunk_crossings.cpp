@@ -61,11 +61,10 @@ void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Depart
                                                                const CopiesToZone& copies) {
   const RouteTable& routes = simulation.routes;
   TimeWindow crossing = copies.leaving;
-  if (!simulation.core_free.empty()) {  // they may have had to wait for something slower than the access link
-    const auto& free = simulation.core_free[index(from.id)];
-    if (const auto queue = free.find(copies.zone); queue != free.end() && queue->second > crossing.until) {
+  if (!simulation.core_queues.empty()) {  // they may have had to wait for something slower than the access link
+    if (const Time free = simulation.core_queues[index(from.id)].free_at(copies.zone); free > crossing.until) {
       const SerialisationRate core = routes.between_zones(routes.zone[from.host], copies.zone).rate;
-      crossing = {std::max(crossing.from, queue->second - copies.count * core.of(copies.bytes_each)), queue->second};
+      crossing = {std::max(crossing.from, free - copies.count * core.of(copies.bytes_each)), free};
     }
   }
 
@@ -108,11 +107,10 @@ void TrunkCrossings::add_at_changing_rates(Simulation& simulation, const Agent& 
       simulation.traffic->over(trunk).add(begins, ends, bytes, simulation.traffic->now);
 
   // Only what has left the host before its outage reaches the trunks.
-  if (const Time outage = simulation.next_outage(from); outage < part.leaving.until) {
-    if (outage <= part.leaving.from) return;
-    const double share = seconds(outage - part.leaving.from) / seconds(part.leaving.until - part.leaving.from);
-    ends = begins + std::chrono::round<Duration>((ends - begins) * share);
-    bytes = bytes_left_before(outage, bytes, part.leaving);
+  if (const Time outage = simulation.next_outage(from); outage < ends) {
+    if (outage <= begins) return;
+    bytes = bytes_left_before(outage, bytes, crossing);
+    ends = outage;
   }
 
   const bool summed = begins >= slice_begins_ && ends < std::min(slice_begins_ + kLoadSlice, simulation.stop_at) &&
