@@ -9,6 +9,7 @@
 #include <string>
 
 #include "core/text/join_text.hpp"
+#include "engine/network/routes.hpp"
 #include "engine/platform/host_meter.hpp"
 
 namespace conclave {
@@ -29,15 +30,31 @@ bool has_unshared_host_link(const std::string& cluster, const std::vector<simgri
   });
 }
 
+/// Describes a setting of `<config>` that the run ignores, also if only its messages do. Otherwise the text is empty.
+std::string ignored_setting(const std::string& setting, const DeclarationsInUse& declared) {
+  if (!setting.starts_with("network/")) return {};
+
+  // Only LV08 has a TCP window and cross-traffic, and agents on one host use `network.loopback`.
+  const bool needs_lv08 = setting == "network/TCP-gamma" || setting == "network/crosstraffic";
+  const bool is_overridden = (needs_lv08 && declared.fluid != FluidModel::LV08) ||
+                             (setting == "network/weight-S" && declared.fluid == FluidModel::equal) ||
+                             setting.starts_with("network/loopback");
+  if (is_overridden || !declared.has_flows) return fmt::format("the setting `{}`", setting);
+  return declared.has_messages ? fmt::format("for messages, the setting `{}`", setting) : std::string();
+}
+
 }  // namespace
 
 std::vector<Advisory> ignored_declarations(const simgrid::s4u::Engine& engine,
                                            const std::vector<simgrid::s4u::Host*>& hosts, bool energy,
-                                           const std::vector<std::string>& fatpipe_clusters,
-                                           const std::vector<std::string>& ignored_speeds) {
+                                           const DeclarationsInUse& declared) {
   std::map<std::string, std::vector<std::string>> owners;  // The hosts or links that have each declaration.
-  if (!ignored_speeds.empty())
-    owners["for `handling` and signatures under `processors: shared`, the speed profile"] = ignored_speeds;
+  if (!declared.ignored_speeds.empty())
+    owners["for `handling` and signatures under `processors: shared`, the speed profile"] = declared.ignored_speeds;
+  if (!declared.queued_fat_pipes.empty()) {
+    owners[fmt::format("for messages among more than {} hosts, `FATPIPE` at the access link", kIrregularMax)] =
+        declared.queued_fat_pipes;
+  }
 
   std::vector<std::string> unmetered;
   for (const simgrid::s4u::Host* host : hosts) {
@@ -53,7 +70,7 @@ std::vector<Advisory> ignored_declarations(const simgrid::s4u::Engine& engine,
   }
 
   std::vector<simgrid::s4u::Link*> links = engine.get_all_links();
-  for (const std::string& cluster : fatpipe_clusters)
+  for (const std::string& cluster : declared.fatpipe_clusters)
     if (!has_unshared_host_link(cluster, links))
       owners["`sharing_policy=\"FATPIPE\"`, which SimGrid ignores for a cluster, so that connections share the links"]
           .push_back(cluster);
@@ -68,6 +85,8 @@ std::vector<Advisory> ignored_declarations(const simgrid::s4u::Engine& engine,
   ignored.reserve(owners.size());
   for (const auto& [declaration, names] : owners)
     ignored.push_back(fmt::format("{} of {}", declaration, first_names(names)));
+  for (const std::string& setting : declared.settings)
+    if (std::string text = ignored_setting(setting, declared); !text.empty()) ignored.push_back(std::move(text));
 
   std::vector<Advisory> notes;
   if (!ignored.empty())

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/advisory.hpp"
+#include "scenario/scenario.hpp"
 
 namespace simgrid::s4u {
 class Engine;
@@ -13,12 +14,25 @@ class Host;
 
 namespace conclave {
 
-/// Notes on disks, further power states and the properties of hosts and links. `energy` says that wattages are used.
-/// `fatpipe_clusters` are the clusters that ask for unshared links, which get a note unless SimGrid has built them so.
-/// `ignored_speeds` are the hosts whose speed profile would have to slow the handling of inputs.
+/// The declarations that SimGrid cannot be asked about, and the facts of a run that decide which of them apply.
+struct DeclarationsInUse {
+  /// The clusters that ask for unshared links. They get a note unless SimGrid has built them so.
+  std::vector<std::string> fatpipe_clusters;
+  /// The hosts whose speed profile would have to slow the handling of inputs.
+  std::vector<std::string> ignored_speeds;
+  /// The hosts whose messages queue at a fat pipe.
+  std::vector<std::string> queued_fat_pipes;
+  /// The settings of `<config>` that SimGrid has been given.
+  std::vector<std::string> settings;
+  FluidModel fluid;
+  bool has_messages;
+  bool has_flows;
+};
+
+/// Notes on disks, further power states, settings, and the properties of hosts and links. `energy` says that wattages
+/// are used.
 std::vector<Advisory> ignored_declarations(const simgrid::s4u::Engine& engine,
                                            const std::vector<simgrid::s4u::Host*>& hosts, bool energy,
-                                           const std::vector<std::string>& fatpipe_clusters,
-                                           const std::vector<std::string>& ignored_speeds);
+                                           const DeclarationsInUse& declared);
 
 }  // namespace conclave

@@ -12,6 +12,7 @@
 #include "core/assert.hpp"
 #include "core/text/natural_order.hpp"
 #include "engine/platform/graph_platform.hpp"
+#include "engine/platform/wifi_rates.hpp"
 #include "engine/platform/zones.hpp"
 #include "scenario/files/input_files.hpp"
 
@@ -145,14 +146,14 @@ PlatformText read_with_all_profiles(const PlatformFile& platform) {
 }
 
 /// SimGrid reads files only: what differs from the user's is given to it as one that lies in memory.
-std::vector<std::string> load(sg::Engine& engine, const std::filesystem::path& file, KeptProfiles profiles) {
+PlatformText load(sg::Engine& engine, const std::filesystem::path& file, KeptProfiles profiles) {
   const std::string whole = read_whole(file);
-  const PlatformText tidied = tidy_platform(whole, file.parent_path(), is_about_machines, profiles);
+  PlatformText tidied = tidy_platform(whole, file.parent_path(), is_about_machines, profiles);
   record_profiles(tidied, file.parent_path());
   const bool program = file.extension() == ".so";
   if (program || tidied.text == whole) {
     engine.load_platform(file.string());
-    return program ? std::vector<std::string>{} : tidied.notes;
+    return program ? PlatformText() : tidied;
   }
   sg::Engine::set_config("path", file.parent_path().string());  // where it looks for files that the platform names
   const int memory = memfd_create("platform", MFD_CLOEXEC);
@@ -162,15 +163,7 @@ std::vector<std::string> load(sg::Engine& engine, const std::filesystem::path& f
   if (!rest.empty()) throw PlatformError("no memory to read the platform file into");
   engine.load_platform(fmt::format("/proc/self/fd/{}", memory));
   close(memory);
-  return tidied.notes;
-}
-
-/// SimGrid wants to be told how well each station hears its access point: as well as can be.
-void attach_stations(const sg::Engine& engine) {
-  for (const sg::Link* link : engine.get_all_links()) {
-    if (link->get_sharing_policy() != sg::Link::SharingPolicy::WIFI) continue;
-    for (const sg::Host* host : engine.get_all_hosts()) link->set_host_wifi_rate(host, 0);
-  }
+  return tidied;
 }
 
 }  // namespace
@@ -179,9 +172,10 @@ ProfileKinds profiles_of(const PlatformFile& platform) {
   return platform.graph ? ProfileKinds{} : read_with_all_profiles(platform).profiled;
 }
 
-std::vector<std::string> fatpipe_clusters(const PlatformFile& platform) {
-  if (read_whole(platform.path).find("<cluster") == std::string::npos) return {};
-  return read_with_all_profiles(platform).fatpipe_clusters;
+PlatformText declarations_in(const PlatformFile& platform) {
+  const std::string whole = read_whole(platform.path);
+  if (whole.find("<cluster") == std::string::npos && whole.find("<config") == std::string::npos) return {};
+  return tidy_platform(whole, platform.path.parent_path(), is_about_machines, KeptProfiles::all);
 }
 
 void record_platform_files(const Platform& platform) {
@@ -191,19 +185,19 @@ void record_platform_files(const Platform& platform) {
 std::vector<std::string> build_platform(sg::Engine& engine, const Platform& platform, KeptProfiles profiles,
                                         RegionLinks between, const HostSpeeds& speeds) {
   try {
-    std::vector<std::string> notes;
+    PlatformText loaded;
     std::visit(
         Overload{[&](const PlatformFile& file) {
                    if (file.graph) return build_graph_platform(engine, file.graph, speeds);
-                   notes = load(engine, file.path, profiles);
+                   loaded = load(engine, file.path, profiles);
                  },
                  [&](const RegionsPlatform& regions) { build(zones::outside(engine), regions, between, speeds); },
                  [&](const auto& generated) { build(zones::outside(engine), generated, speeds); }},
         platform);
     engine.seal_platform();
     if (sg::NetZone* root = engine.get_netzone_root()) root->seal();  // that seals only a process's first platform
-    attach_stations(engine);
-    return notes;
+    for (std::string& warning : attach_stations(engine, loaded.bandwidths)) loaded.notes.push_back(std::move(warning));
+    return std::move(loaded.notes);
   } catch (const std::bad_alloc&) {
     throw;
   } catch (const std::exception& error) {

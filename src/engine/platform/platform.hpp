@@ -41,8 +41,9 @@ std::vector<HostInZone> planned_hosts(const Platform& platform);
 /// What of the file's hosts and links changes while time goes on.
 ProfileKinds profiles_of(const PlatformFile& platform);
 
-/// The names of the file's clusters that ask for unshared links to their hosts.
-std::vector<std::string> fatpipe_clusters(const PlatformFile& platform);
+/// The declarations of a file that SimGrid cannot be asked about. It is empty if the file has no cluster and no
+/// setting.
+PlatformText declarations_in(const PlatformFile& platform);
 
 /// Reads a platform's file and its profiles with read_input(), so that they enter the current InputRecord. Throws
 /// InputError.

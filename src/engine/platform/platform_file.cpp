@@ -98,6 +98,7 @@ class Tidier {
     if (name == "prop" && value_of(tag, "id") == kWattages) out_.profiled.wattages = true;
     if (name == "cluster" && value_of(tag, "sharing_policy") == "FATPIPE")
       out_.fatpipe_clusters.push_back(value_of(tag, "id"));
+    if (name == "link") out_.bandwidths[value_of(tag, "id")] = value_of(tag, "bandwidth");
 
     if (name == "config") in_config_ = !closed;
     if (tag.starts_with("</config")) in_config_ = false;
@@ -109,6 +110,7 @@ class Tidier {
         if (!closed) leave_out(take_through("</prop>"));
         return;
       }
+      note(out_.settings, setting);
     }
 
     take_profiles(tag);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,6 +22,8 @@ struct PlatformText {
   ProfileKinds profiled;                        ///< whether the hosts and links of the file have profiles or wattages
   std::vector<std::string> profile_files{};     ///< names of the profile files that exist, as the platform spells them
   std::vector<std::string> fatpipe_clusters{};  ///< the clusters that ask for unshared links to their hosts
+  std::vector<std::string> settings{};          ///< The settings of `<config>` that the text keeps.
+  std::map<std::string, std::string> bandwidths{};  ///< The attribute `bandwidth` of each link, as it is written.
 };
 
 /// Profiles that are left to SimGrid.

@@ -12,6 +12,7 @@
 
 #include "core/random.hpp"
 #include "engine/platform/graph_platform.hpp"
+#include "engine/platform/wifi_rates.hpp"
 
 namespace conclave {
 
@@ -32,7 +33,7 @@ struct Route {
   Duration latency{};
 };
 
-/// Of a host whose routes begin with different links: what it can send at most is what the fastest of them takes.
+/// The access link of a host with whole routes, until the first of them is read.
 const Access kNoAccessLink{{}, {}, SerialisationRate(kBandwidthMin), SerialisationRate(kBandwidthMin)};
 
 /// Thrown where the hosts that are used have no table of all their routes.
@@ -44,13 +45,17 @@ bool same_link(const sg::Link* link, const std::string& name) {
   return full == name || full == name + "_UP" || full == name + "_DOWN";
 }
 
+bool is_fat_pipe(const sg::Link* link) {
+  return link->get_sharing_policy() == sg::Link::SharingPolicy::FATPIPE;
+}
+
 /// Reads routes off SimGrid, with links that change at their best.
 class RouteReader {
  public:
   explicit RouteReader(const ChangingLinks& changing) : changing_(changing) {}
 
   double bandwidth_of(const sg::Link& link) const {
-    return changing_.most_bandwidth(link.get_name(), link.get_bandwidth());
+    return changing_.most_bandwidth(link.get_name(), nominal_bandwidth(link));
   }
   double latency_of(const sg::Link& link) const { return changing_.least_latency(link.get_name(), link.get_latency()); }
   SerialisationRate rate_of(const sg::Link& link) const {
@@ -80,6 +85,15 @@ class RouteReader {
     for (const sg::Link* link : found.links) longer += link->get_latency() - latency_of(*link);
     found.latency = to_duration(longer > 0 ? std::max(0.0, latency - longer) : latency);
     return found;
+  }
+  /// Adds the first or last link of a route, which is null if the route has none. Returns the rate of the access link.
+  SerialisationRate add_end(EndLinks& ends, const sg::Link* link) const {
+    if (link) {
+      ends.add(link->get_name(), rate_of(*link), !is_fat_pipe(link));
+    } else {
+      ends.add({}, SerialisationRate::instant(), false);
+    }
+    return ends.access_rate();
   }
   /// One whose first and last link are there.
   Route linked_route(const sg::Host* from, const sg::Host* to) const {
@@ -135,7 +149,10 @@ class Builder {
     note_wireless(down_, table_);
     find_smallest_latency();
     table_.own_link.resize(hosts_.size());
-    for (const std::uint32_t host : used_) table_.own_link[host] = zones_[table_.zone[host]].has_access_links;
+    for (const std::uint32_t host : used_) {
+      table_.own_link[host] = zones_[table_.zone[host]].has_access_links;
+      if (table_.own_link[host] && has_fat_pipe(host)) table_.queued_fat_pipes.push_back(hosts_[host]->get_name());
+    }
     return std::move(table_);
   }
 
@@ -144,6 +161,10 @@ class Builder {
     std::vector<std::uint32_t> hosts;
     bool has_access_links = true;  ///< its hosts have links of their own that all their routes share
   };
+
+  bool has_fat_pipe(std::uint32_t host) const { return is_fat_pipe(up_[host]) || is_fat_pipe(down_[host]); }
+  /// True if the table could give every host whole routes.
+  bool has_room_for_whole_routes() const { return used_.size() <= kIrregularMax; }
 
   void group_by_zone() {
     if (zone_per_host_ && used_.size() > kIrregularMax) throw NoTable();
@@ -170,8 +191,7 @@ class Builder {
       const Route in = reader_.linked_route(hosts_[far_from(host)], hosts_[host]);
       up_[host] = out.links.front();
       down_[host] = in.links.back();
-      table_.one_link[host] =
-          up_[host] == down_[host] && up_[host]->get_sharing_policy() != sg::Link::SharingPolicy::FATPIPE;
+      table_.one_link[host] = up_[host] == down_[host] && !is_fat_pipe(up_[host]);
       table_.access[host] = {to_duration(reader_.latency_of(*up_[host])), to_duration(reader_.latency_of(*down_[host])),
                              reader_.rate_of(*up_[host]), reader_.rate_of(*down_[host])};
     }
@@ -199,7 +219,8 @@ class Builder {
   void split_irregular_zones() {
     std::vector<Zone> regular;
     for (const Zone& zone : zones_) {
-      if (is_regular(zone)) {
+      const bool has_fat_pipes = std::ranges::any_of(zone.hosts, [this](auto host) { return has_fat_pipe(host); });
+      if (is_regular(zone) && !(has_fat_pipes && has_room_for_whole_routes())) {
         regular.push_back(zone);
       } else {
         for (const std::uint32_t host : zone.hosts) regular.push_back({{host}, false});
@@ -230,7 +251,14 @@ class Builder {
     constexpr std::uint64_t kSampled = 8;
     std::vector<char> wrong(zones_.size(), false);
     const auto hold = [&](std::uint32_t from, std::uint32_t to) {
-      if (from != to && !is_right(from, to)) wrong[table_.zone[from]] = wrong[table_.zone[to]] = true;
+      if (from == to) return;
+      const Route whole = reader_.linked_route(hosts_[from], hosts_[to]);
+      if (!is_right(from, to, whole)) wrong[table_.zone[from]] = wrong[table_.zone[to]] = true;
+
+      // A second link of a host may have the same rate and latency as the first.
+      if (!has_room_for_whole_routes()) return;
+      if (whole.links.front() != up_[from]) wrong[table_.zone[from]] = true;
+      if (whole.links.back() != down_[to]) wrong[table_.zone[to]] = true;
     };
     for (const std::uint32_t from : used_) {
       if (used_.size() <= kAllPairs) {
@@ -253,8 +281,7 @@ class Builder {
     return split;
   }
 
-  bool is_right(std::uint32_t from, std::uint32_t to) const {
-    const Route whole = reader_.linked_route(hosts_[from], hosts_[to]);
+  bool is_right(std::uint32_t from, std::uint32_t to, const Route& whole) const {
     const Duration difference = whole.latency - table_.latency(from, to);
     const SerialisationRate rate =
         slower(slower(table_.access[from].up, table_.between(from, to).rate), table_.access[to].down);
@@ -304,8 +331,9 @@ class Builder {
     core_links_.push_back({table_.zone[from], table_.zone[to], std::vector<sg::Link*>(first, last)});
     Access& out = table_.access[from];
     Access& in = table_.access[to];
-    if (!zones_[table_.zone[from]].has_access_links) out.up = faster(out.up, reader_.rate_of(*whole.links.front()));
-    if (!zones_[table_.zone[to]].has_access_links) in.down = faster(in.down, reader_.rate_of(*whole.links.back()));
+    if (!zones_[table_.zone[from]].has_access_links)
+      out.up = reader_.add_end(table_.ends[from].up, whole.links.front());
+    if (!zones_[table_.zone[to]].has_access_links) in.down = reader_.add_end(table_.ends[to].down, whole.links.back());
     const Duration access = out.up_latency + in.down_latency;
     return {whole.latency - access, reader_.slowest(core_links_.back().links)};
   }
@@ -332,7 +360,7 @@ class Builder {
     for (const CoreLinks& core : core_links_) {
       note_wireless(core.links, table_);
       for (const sg::Link* link : core.links) {
-        if (link->get_sharing_policy() == sg::Link::SharingPolicy::FATPIPE) continue;
+        if (is_fat_pipe(link)) continue;
         const auto [trunk, fresh] =
             table_.trunk_places.try_emplace(link->get_name(), static_cast<std::uint32_t>(table_.trunks.size()));
         if (fresh) table_.trunks.push_back(reader_.trunk_of(*link, Trunk::kShared));
@@ -409,7 +437,7 @@ std::vector<std::uint32_t> trunks_of(RouteTable& table, const RouteReader& reade
   std::vector<std::uint32_t> found;
   for (std::size_t i = 0; i < route.links.size(); i++) {
     const sg::Link* link = route.links[i];
-    if (link->get_sharing_policy() == sg::Link::SharingPolicy::FATPIPE) continue;
+    if (is_fat_pipe(link)) continue;
     std::uint32_t host = Trunk::kShared;
     if (route.links.size() > 1 && i == 0) host = from;
     if (route.links.size() > 1 && i + 1 == route.links.size()) host = to;
@@ -433,9 +461,10 @@ std::vector<std::uint32_t> trunks_of(RouteTable& table, const RouteReader& reade
 /// one direction none is its access link.
 void judge_ends(RouteTable& table, std::uint32_t host) {
   const std::set<std::uint32_t>& ends = table.trunks_at[host];
+  const RouteTable::HostEnds& links = table.ends[host];
   for (const bool Trunk::*direction : {&Trunk::leaves, &Trunk::comes}) {
     const auto taken = [&](std::uint32_t trunk) { return table.trunks[trunk].*direction; };
-    if (std::count_if(ends.begin(), ends.end(), taken) < 2) continue;
+    if ((direction == &Trunk::leaves ? links.up : links.down).has_queue()) continue;
     for (const std::uint32_t trunk : ends)
       if (taken(trunk)) table.trunks[trunk].host = Trunk::kShared;
   }
@@ -468,10 +497,8 @@ void look_up_route(RouteTable& table, const std::vector<sg::Host*>& hosts, std::
     throw PlatformError(fmt::format("the platform has no route from host `{}` to host `{}`", hosts[from]->get_name(),
                                     hosts[to]->get_name()));
   note_wireless(whole.links, table);
-  Access& out = table.access[from];
-  Access& in = table.access[to];
-  out.up = faster(out.up, linked ? reader.rate_of(*whole.links.front()) : SerialisationRate::instant());
-  in.down = faster(in.down, linked ? reader.rate_of(*whole.links.back()) : SerialisationRate::instant());
+  table.access[from].up = reader.add_end(table.ends[from].up, linked ? whole.links.front() : nullptr);
+  table.access[to].down = reader.add_end(table.ends[to].down, linked ? whole.links.back() : nullptr);
   table.looked_up[RouteTable::pair(from, to)] = {whole.latency, reader.slowest(whole.links)};
   table.trunks_found[RouteTable::pair(from, to)] = trunks_of(table, reader, whole, from, to);
   judge_ends(table, from);

@@ -332,7 +332,7 @@ void PlatformEstimate::add_costs(const GroupSection& group, std::uint32_t host, 
 }
 
 SerialisationRate PlatformEstimate::access_rate(std::uint32_t host) const {
-  if (!routes_.on_demand()) return slower(routes_.access[host].up, routes_.access[host].down);
+  if (!routes_.on_demand()) return slower(routes_.fastest_up(host), routes_.fastest_down(host));
   // The table changes during the run, so it is not used. The first link of a route to some other agent replaces it.
   const std::size_t stride = placed_.size() / kSampledHostsMax + 1;
   for (std::size_t i = 0; i < placed_.size(); i += stride) {

@@ -111,7 +111,7 @@ Duration TcpTransport::send_backlog(const Agent& agent) const {
   std::uint64_t bytes = 0;
   network_.endpoint(agent.id).sockets.each(
       [&](AgentId, const TcpSocket& socket) { bytes += socket.connection.unsent_bytes(); });
-  return simulation_.uplink_rate(agent).at(now_).rate.of(bytes);
+  return simulation_.fastest_sending_rate(agent).at(now_).rate.of(bytes);
 }
 
 void TcpTransport::observe(Time now, Agent& agent, const Record& emitted) {
@@ -159,7 +159,7 @@ double TcpTransport::excess_loss() const {
 Duration TcpTransport::window_wait(AgentId peer) const {
   const std::uint64_t bytes = unsent_bytes(peer);
   if (bytes == 0) return {};
-  const SerialisationRate rate = simulation_.uplink_rate(simulation_.agents[index(viewer_)]).at(now_).rate;
+  const SerialisationRate rate = simulation_.fastest_sending_rate(simulation_.agents[index(viewer_)]).at(now_).rate;
   return std::max(connection_to(peer)->window_wait(now_), rate.of(bytes));
 }
 
