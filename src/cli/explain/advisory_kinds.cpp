@@ -133,7 +133,7 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "A server has [caught an exception](application-rules.md#caught-errors)."},
     {"long_queue", AdvisoryLevels::note,
      "A link held [more than a second of data](network-rules.md#long-queues), which a real one would not have queued.",
-     "`link`, `wait_ns`"},
+     "`links`, `wait_ns`"},
     {"long_timer", AdvisoryLevels::note, "After a fault, work stalled for about the length of a derived timer.",
      "`option`, `value_ns`, `default_ns`; `without_peak_ns`"},
     {"lost_option", AdvisoryLevels::either, "A replaced protocol's option of the application no longer applies.",

@@ -90,11 +90,13 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
   }
 
   if (outwards) {
+    simulation_.note_uplink_wait(agent, waited);
     agent.sending.busy += takes;
     agent.uplink_free = queue.free_at();
     return depart(agent, std::move(burst), grant.start);
   }
 
+  simulation_.note_downlink_wait(agent, waited);
   agent.copies_accepted += burst.messages.size();
   agent.receiving.busy += takes;
   agent.receiving.waited += waited * std::ssize(burst.messages);

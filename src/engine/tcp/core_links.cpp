@@ -83,6 +83,7 @@ void TcpCoreLinks::carry(std::uint32_t trunk, Time now, const BurstQueue::Grant&
   if (simulation_.traffic) simulation_.traffic->over(trunk).add(begins, begins + takes, burst.bytes, now);
 
   burst.queued += grant.start - burst.head;
+  simulation_.long_queues.add(kNobody, {grant.start - burst.head, LongQueues::Place::trunk, kNobody, trunk});
   burst.cross(grant.start, takes, rate.crossing(burst.first_segment_bytes(), begins));
   burst.hop++;
   burst.hops_left--;
