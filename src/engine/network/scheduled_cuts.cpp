@@ -142,7 +142,7 @@ std::vector<LinkScope> blocked_links(const Simulation& simulation, const std::ve
 
 }  // namespace
 
-void share_link_cuts(const Simulation& simulation, const std::vector<std::string>& hosts,
+void share_link_cuts(Simulation& simulation, const std::vector<std::string>& hosts,
                      std::span<Observer* const> observers) {
   std::shared_ptr<const ScheduledCuts> cuts;
   const auto schedule = [&] {
@@ -159,7 +159,10 @@ void share_link_cuts(const Simulation& simulation, const std::vector<std::string
     }
     if (auto* reader = dynamic_cast<LinkCutsReader*>(observer); reader && schedule()->any())
       reader->set_link_cuts(cuts);
-    if (auto* reader = dynamic_cast<LinkRateReader*>(observer)) reader->set_link_faults(simulation.link_faults);
+    if (auto* reader = dynamic_cast<LinkRateReader*>(observer)) {
+      reader->set_link_faults(simulation.link_faults);
+      simulation.multicasts = reader->multicast_log();
+    }
   }
 }
 

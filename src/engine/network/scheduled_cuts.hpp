@@ -12,8 +12,8 @@ namespace conclave {
 struct Simulation;
 
 /// Gives the cuts to the FaultRecorder among the observers, and to each LinkCutsReader. They outlive the simulation.
-/// Each LinkRateReader borrows the simulation's link faults.
-void share_link_cuts(const Simulation& simulation, const std::vector<std::string>& hosts,
+/// Each LinkRateReader borrows the simulation's link faults, and lends it a MulticastLog. There may be only one.
+void share_link_cuts(Simulation& simulation, const std::vector<std::string>& hosts,
                      std::span<Observer* const> observers);
 
 }  // namespace conclave

@@ -10,6 +10,7 @@
 #include <simgrid/s4u.hpp>
 #include <sstream>
 
+#include "core/work/derived_end.hpp"
 #include "engine/platform/probe.hpp"
 #include "engine/platform/simgrid_engine.hpp"
 
@@ -34,9 +35,9 @@ void on_switched(const std::function<void(const Thing&)>& call) {
 
 class Player {
  public:
-  explicit Player(int out) : out_(out) {}
+  Player(int out, Duration until) : out_(out), until_(until) {}
 
-  void play(const PlatformFile& platform, Duration until) {
+  void play(const PlatformFile& platform) {
     on_switched<sg::Host>([this](const sg::Host& host) { note(kHost, host.is_on(), host.get_name()); });
     on_switched<sg::Link>([this](const sg::Link& link) { note(kLink, link.is_on(), link.get_name()); });
     sg::Link::on_bandwidth_change_cb([this](const sg::Link& link) { note_change(kRate, link); });
@@ -45,34 +46,38 @@ class Player {
       lowest = std::min(lowest, host.get_available_speed());
     });
 
-    play(platform, until, KeptProfiles::all, [](const sg::Link& link) { return link.get_bandwidth(); });
+    play(platform, KeptProfiles::all, [](const sg::Link& link) { return link.get_bandwidth(); });
     for (const auto& [host, lowest] : speeds_) text_ += fmt::format("{} 0 {} {}\n", kSpeed, lowest, host);
     flush();
   }
 
   /// SimGrid signals changes of bandwidth but not of latency, so this loads the latency profiles as bandwidth profiles.
-  void play_latencies(const PlatformFile& platform, Duration until) {
+  void play_latencies(const PlatformFile& platform) {
     sg::Link::on_bandwidth_change_cb([this](const sg::Link& link) { note_change(kLatency, link); });
-    play(platform, until, KeptProfiles::latencies_as_bandwidths,
-         [](const sg::Link& link) { return link.get_latency(); });
+    play(platform, KeptProfiles::latencies_as_bandwidths, [](const sg::Link& link) { return link.get_latency(); });
     flush();
   }
 
  private:
   /// `begins_with` reads a link's initial value. It is not used for a link whose profile changes it at time 0, which
   /// happens while the platform loads.
-  void play(const PlatformFile& platform, Duration until, KeptProfiles profiles,
-            double (*begins_with)(const sg::Link&)) {
+  void play(const PlatformFile& platform, KeptProfiles profiles, double (*begins_with)(const sg::Link&)) {
     const std::unique_ptr<sg::Engine> engine = make_engine(kOnlyCritical);
     build_platform(*engine, platform, profiles);
     for (const sg::Link* link : engine->get_all_links()) untold_.try_emplace(link, begins_with(*link));
-    engine->run_until(seconds(until));
+    engine->run_until(seconds(until_));
+  }
+
+  [[noreturn]] void refuse_more_changes() const {
+    const std::string_view advice = until_ == kNoStopAt
+                                        ? "; a profile that repeats needs an end, so give the scenario a `stop_at`"
+                                        : " until `stop_at`";
+    throw PlatformError(
+        fmt::format("its profiles change hosts and links more than {} times{}", kProfileChangesMax, advice));
   }
 
   void note(std::string_view what, double value, const std::string& whose) {
-    if (++changes_ > kProfileChangesMax)
-      throw PlatformError(
-          fmt::format("its profiles change hosts and links more than {} times until `stop_at`", kProfileChangesMax));
+    if (++changes_ > kProfileChangesMax) refuse_more_changes();
     text_ += fmt::format("{} {} {} {}\n", what, std::llround(sg::Engine::get_clock() * 1e9), value, whose);
     if (text_.size() > kBufferMax) flush();
   }
@@ -96,6 +101,7 @@ class Player {
 
   static constexpr std::size_t kBufferMax = 1 << 16;
   const int out_;
+  const Duration until_;
   std::string text_;
   std::size_t changes_ = 0;
   std::map<const sg::Link*, std::optional<double>> untold_;  ///< initial values that are not written yet
@@ -155,8 +161,8 @@ Profiles play_profiles(const PlatformFile& platform, Duration until) {
   const int memory = memfd_create("profiles", MFD_CLOEXEC);
   if (memory < 0) throw PlatformError("no memory to play the profiles of the platform file in");
   try {
-    probe_in_child([&] { Player(memory).play(platform, until); });
-    if (kinds.latencies) probe_in_child([&] { Player(memory).play_latencies(platform, until); });
+    probe_in_child([&] { Player(memory, until).play(platform); });
+    if (kinds.latencies) probe_in_child([&] { Player(memory, until).play_latencies(platform); });
   } catch (...) {
     close(memory);
     throw;

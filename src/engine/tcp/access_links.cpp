@@ -99,7 +99,8 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
   simulation_.note_downlink_wait(agent, waited);
   agent.copies_accepted += burst.messages.size();
   agent.receiving.busy += takes;
-  agent.receiving.waited += waited * std::ssize(burst.messages);
+  agent.receiving.waited += (std::min(grant.start, simulation_.stop_at) - std::min(reached, simulation_.stop_at)) *
+                            std::ssize(burst.messages);
   agent.downlink.occupy(grant.start, takes, now_ - presence_max(simulation_, agent));
 
   // The sender of a thin burst can compute this time, so it need not send the burst through its connection.

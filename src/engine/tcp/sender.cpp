@@ -22,10 +22,11 @@ bool traces_delays(const Simulation& simulation) {
   return simulation.link_faults.any() && simulation.stream.wants(EventKind::delivered);
 }
 
-/// Records how long one copy has waited for its sender's link.
-void note_wait(Agent& from, const TcpMessage& copy, Duration wait) {
-  from.sending.waited += wait / copy.copies;
-  from.copies_waited.add(wait);
+/// Records how long one copy has waited for its sender's link, which it enters at `start`. The figures count no wait
+/// beyond `stop_at`.
+void note_wait(const Simulation& simulation, Agent& from, const TcpMessage& copy, Time sent, Time start) {
+  from.sending.waited += (start - sent) / copy.copies;
+  from.copies_waited.add(std::min(start, simulation.stop_at) - sent);
 }
 
 }  // namespace
@@ -180,7 +181,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
 
   if (burst.connection == Burst::kDatagram) return depart_datagram(from, std::move(burst), start, path);
   if (burst.connection == Burst::kBypassing) {
-    note_wait(from, burst.messages.front(), start - burst.sent);
+    note_wait(simulation_, from, burst.messages.front(), burst.sent, start);
     Time never_held{};
     return set_out(from, std::move(burst), path, {}, never_held);
   }
@@ -205,7 +206,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
     network_.endpoint(from.id).has_stragglers = true;  // the burst is still arriving when it is acknowledged
 
   for (const TcpMessage& message : burst.messages) {
-    note_wait(from, message, start - burst.sent);
+    note_wait(simulation_, from, message, burst.sent, start);
     const Duration held_back = fate.delay + (burst.sent - message.released);
     if (held_back > Duration::zero() && traces_delays(simulation_))
       network_.note_fate(message.id, to,
@@ -216,7 +217,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
 
 void TcpTransport::depart_datagram(Agent& from, Burst&& burst, Time start, const TcpPath& path) {
   const Fate fate = judge_datagram(simulation_, burst, start, path.latency);
-  note_wait(from, burst.messages.front(), start - burst.sent);
+  note_wait(simulation_, from, burst.messages.front(), burst.sent, start);
   metrics_.messages_duplicated += fate.copies;
   burst.lost = fate.lost;
 

@@ -57,6 +57,18 @@ StallTraffic::StallTraffic(const Scenario& scenario, const RunFacts& facts)
     if (const auto limit = fault.rule.make({scenario.roster, Stream(0, "check")})->bandwidth())
       small_bytes_ = std::min(small_bytes_, limit->bits_per_second / 8 / kSampledPerSecond);
   }
+  multicasts_ = std::make_unique<MulticastLog>(small_bytes_);
+}
+
+void StallTraffic::set_link_faults(const LinkFaults& faults) {
+  link_faults_ = &faults;
+  if (links_.empty()) return;
+
+  first_of_kind_.clear();
+  for (const Group& group : roster_.groups())
+    for (const AgentId id : group.agents)
+      if (id == group.agents.first || !faults.cuts_downlinks_alike(id, agent(index(id) - 1)))
+        first_of_kind_.push_back(id);
 }
 
 void StallTraffic::observe(const Event& event) {
@@ -66,7 +78,34 @@ void StallTraffic::observe(const Event& event) {
 
   const std::size_t uplink = std::size_t{2} * index(event.agent), downlink = std::size_t{2} * index(event.peer) + 1;
   const Time leaves = transmit(uplink, event.time, event, weight * receivers);
+  if (event.peer == kNobody) return receive_multicast(event, leaves);
   if (downlink < links_.size()) transmit(downlink, leaves, event, weight);
+}
+
+void StallTraffic::receive_multicast(const Event& sent, Time leaves) {
+  const std::uint64_t weight = multicasts_->weight(sent.agent, sent.message, sent.amount);
+  const std::optional<Recipients> to = weight > 0 ? multicasts_->take(sent.agent, sent.message) : std::nullopt;
+  if (!to) return;
+
+  const auto receive = [&](AgentId id) {
+    const std::size_t downlink = std::size_t{2} * index(id) + 1;
+    if (id != sent.agent && downlink < links_.size()) transmit(downlink, leaves, sent, weight);
+  };
+  if (to->as_list()) {
+    for (const AgentId id : *to->as_list()) receive(id);
+    return;
+  }
+
+  // Visiting every receiver would take longer than the engine needs for the broadcast. The sender gets no copy, so the
+  // agent after it stands for its kind.
+  const AgentRange range = to->as_range();
+  auto next_kind = std::ranges::upper_bound(first_of_kind_, range.first);
+  for (AgentId first = range.first; range.contains(first);) {
+    const AgentId end = next_kind == first_of_kind_.end() ? kNobody : *next_kind++;
+    const AgentId second = agent(index(first) + 1);
+    receive(first == sent.agent && second != end && range.contains(second) ? second : first);
+    first = end;
+  }
 }
 
 Duration StallTraffic::crossing(std::size_t link, std::uint64_t bytes, Time begins) const {

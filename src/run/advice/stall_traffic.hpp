@@ -1,10 +1,10 @@
 // Finds the kind of message that filled an access link during a run's longest stall, which is the longest time in which
-// work was open and none ended. Link times are estimated from the sizes of the messages and the links' limits. Only
-// unicasts count towards a downlink, because events do not list the receivers of a multicast. Small messages are
-// sampled.
+// work was open and none ended. Link times are estimated from the sizes of the messages and the links' limits. Small
+// messages are sampled. Of the consecutive receivers of a broadcast that have equal links, it counts only at the first.
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -13,6 +13,7 @@
 #include "core/checker.hpp"
 #include "core/estimate.hpp"
 #include "engine/network/link_rate_reader.hpp"
+#include "engine/network/multicast_log.hpp"
 #include "run/results/report.hpp"
 #include "run/results/work/work_ledger.hpp"
 #include "trace/counters/send_sample.hpp"
@@ -29,7 +30,8 @@ class StallTraffic final : public SendSampler, public LinkRateReader {
 
   EventKinds interests() const override { return links_.empty() ? EventKinds{} : EventKinds{EventKind::sent}; }
   std::uint64_t small_bytes() const override { return small_bytes_; }
-  void set_link_faults(const LinkFaults& faults) override { link_faults_ = &faults; }
+  void set_link_faults(const LinkFaults& faults) override;
+  MulticastLog* multicast_log() override { return multicasts_.get(); }
   void observe(const Event& event) override;
   /// Call it once, after the run.
   std::optional<Advisory> note(const WorkLedger& ledger, const RunResult& result);
@@ -55,6 +57,7 @@ class StallTraffic final : public SendSampler, public LinkRateReader {
     Share share;
   };
 
+  void receive_multicast(const Event& sent, Time leaves);
   /// Returns when the transmission begins.
   Time transmit(std::size_t link, Time ready, const Event& sent, std::uint64_t copies);
   Duration crossing(std::size_t link, std::uint64_t bytes, Time begins) const;
@@ -66,6 +69,9 @@ class StallTraffic final : public SendSampler, public LinkRateReader {
   const LinkFaults* link_faults_ = nullptr;
   std::vector<Span> links_;  ///< the current span of each agent's uplink and then its downlink
   std::vector<FilledSpan> filled_;
+  std::unique_ptr<MulticastLog> multicasts_;
+  std::vector<AgentId>
+      first_of_kind_;  ///< The agents whose downlink may differ from that of the agent before, in order.
   std::uint64_t small_bytes_ = UINT64_MAX;
 };
 
