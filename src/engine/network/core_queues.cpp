@@ -62,7 +62,9 @@ CoreQueues::Crossing CoreQueues::pass(const Copy& copy, const Route& route) {
   Crossing crossing = cross(copy, route, enters);
 
   const Time unhindered = std::max(enters + route.core.of(copy.bytes), copy.turn_ends);
-  if (crossing.leaves == enters && crossing.left <= unhindered + kRounding) crossing.left = unhindered;
+  const bool is_nearly_unhindered = crossing.left != unhindered && crossing.left <= unhindered + kRounding;
+  if (is_nearly_unhindered && crossing.leaves == enters && period_at(enters, copy, route).until < crossing.left)
+    crossing.left = unhindered;
   crossing.left = std::max(crossing.left, copy.turn_ends);
   if (crossing.received <= crossing.left + kRounding) crossing.received = crossing.left;
   crossing.received = std::max(crossing.received, crossing.leaves + route.downlink.of(copy.bytes));

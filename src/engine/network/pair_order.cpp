@@ -19,13 +19,13 @@ void append_after_pruning(std::vector<Item>& list, Item item, const IsObsolete& 
 }  // namespace
 
 Time PairOrder::earliest_tail(AgentId to) const {
-  const auto found = tails_.find(index(to));
+  const auto found = tails_.find(to);
   return found == tails_.end() ? kStartOfRun : found->second;
 }
 
 void PairOrder::record(const SlowCopy& copy) {
   CONCLAVE_ASSERT(copy.bytes > 0);
-  Time& latest = tails_[index(copy.to)];
+  Time& latest = tails_[copy.to];
   append_after_pruning(replaced_, {copy.to, copy.left, latest},
                        [&](const Replaced& old) { return old.left <= copy.departed; });
   latest = std::max(latest, copy.tail);
@@ -34,7 +34,7 @@ void PairOrder::record(const SlowCopy& copy) {
 
 void PairOrder::lose_unsent(Time crash) {
   for (; !replaced_.empty(); replaced_.pop_back())
-    if (const Replaced& last = replaced_.back(); last.left > crash) tails_[index(last.to)] = last.tail;
+    if (const Replaced& last = replaced_.back(); last.left > crash) tails_[last.to] = last.tail;
 }
 
 void PairOrder::defer(DeferredBroadcast&& broadcast) {

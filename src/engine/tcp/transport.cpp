@@ -44,6 +44,10 @@ void TcpTransport::send(Time now, Agent& from, const Departure& departure, std::
   // Rules that count messages must meet them in the order of sending.
   if (simulation_.link_faults.any()) simulation_.link_faults.count(*departure.body, departure.id.envelope(from.id));
 
+  // The routes decide whether the sender has an access link, so all must be known before the first copy enters it.
+  if (simulation_.routes.on_demand())
+    departure.to.each(from.id, [&](AgentId to, std::uint32_t) { network_.path(from, to); });
+
   const bool direct = may_go_directly(message);
   if (direct && broadcast_directly(message)) return;
   bool went_directly = false;
