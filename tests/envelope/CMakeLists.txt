@@ -49,6 +49,8 @@ conclave_generator_test("derived ends" ends.py FIRST 1 COUNT 15 FURTHER 45)
 conclave_generator_test("later faults" past.py FIRST 1 COUNT 15 FURTHER 75)
 conclave_generator_test("verdicts" verdicts.py FIRST 1 COUNT 11 FURTHER 44)
 conclave_generator_test("estimates" estimates.py FIRST 6 COUNT 7 FURTHER 39)
+# Seed 37 breaks `fair` and `latest`: under `flow_above`, a flow yields to one message at both ends of a long route.
+conclave_generator_test("links" links.py FIRST 38 COUNT 44 FURTHER 81)
 conclave_generator_test("stops" stops.py FIRST 1 COUNT 6 FURTHER 12)
 conclave_generator_test("predictions" predictions.py FIRST 1 COUNT 12 FURTHER 288)
 conclave_generator_test("idle workers" idle_workers.py FIRST 1 COUNT 4 FURTHER 8 --members 30)

@@ -106,7 +106,7 @@ platform:
     cores: 1
 network:
   model: message
-  fluid: CM02
+  fluid: equal
   header: 40B
   loopback: 10us
   transport: none

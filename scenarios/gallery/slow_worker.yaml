@@ -1,0 +1,25 @@
+# Four workers each need the 20 MB that a first task has made. One of them has a link of 10 Mbps, on which that takes 16 s.
+edition: 4
+title: a worker with a slow link makes a job late
+platform: { star: { latency: 5ms } }
+agents:
+  - group: member
+    count: 5
+    stack: [hierarchy_member]
+    hierarchy_member: { structure: flat, speculate: false, rebalance: false }
+  - group: owner
+    stack: [job_owner]
+    job_owner:
+      job:
+        graph:
+          - { name: prepare, work: 10Mf, bytes: 20MB }
+          - { work: 1Gf, after: [prepare] }
+          - { work: 1Gf, after: [prepare] }
+          - { work: 1Gf, after: [prepare] }
+          - { work: 1Gf, after: [prepare] }
+    workload: { requests: 1 }
+faults: [{ link: bandwidth, agents: "member[3]", limit: 10Mbps }]
+checks: [{ completion: { within: 5s } }]
+expect:
+  because: the slow worker's input takes 16 s, and the bound is 5 s
+  checks: { completion: fail }
