@@ -360,7 +360,7 @@ TEST_CASE("a slow link is a queue whatever faster links its hosts have") {
     out.send(AgentId{2}, parcel(100'000));
   });
   CHECK(run.of(EventKind::delivered, 1).at(9).time == Time(1005ms));
-  CHECK(run.of(EventKind::delivered, 2).at(0).time == Time(2100us));  // behind ten others on the way out of `a`
+  CHECK(run.of(EventKind::delivered, 2).at(0).time == Time(1100us));  // it has a link of its own
 }
 
 TEST_CASE("what comes slowly leaves its receiver's link to others") {
