@@ -44,6 +44,10 @@ void TcpTransport::send(Time now, Agent& from, const Departure& departure, std::
   // Rules that count messages must meet them in the order of sending.
   if (simulation_.link_faults.any()) simulation_.link_faults.count(*departure.body, departure.id.envelope(from.id));
 
+  // The routes decide whether the sender has an access link, so all must be known before the first copy enters it.
+  if (simulation_.routes.on_demand())
+    departure.to.each(from.id, [&](AgentId to, std::uint32_t) { network_.path(from, to); });
+
   const bool direct = may_go_directly(message);
   if (direct && broadcast_directly(message)) return;
   bool went_directly = false;
@@ -111,7 +115,7 @@ Duration TcpTransport::send_backlog(const Agent& agent) const {
   std::uint64_t bytes = 0;
   network_.endpoint(agent.id).sockets.each(
       [&](AgentId, const TcpSocket& socket) { bytes += socket.connection.unsent_bytes(); });
-  return simulation_.uplink_rate(agent).at(now_).rate.of(bytes);
+  return simulation_.fastest_sending_rate(agent).at(now_).rate.of(bytes);
 }
 
 void TcpTransport::observe(Time now, Agent& agent, const Record& emitted) {
@@ -159,7 +163,7 @@ double TcpTransport::excess_loss() const {
 Duration TcpTransport::window_wait(AgentId peer) const {
   const std::uint64_t bytes = unsent_bytes(peer);
   if (bytes == 0) return {};
-  const SerialisationRate rate = simulation_.uplink_rate(simulation_.agents[index(viewer_)]).at(now_).rate;
+  const SerialisationRate rate = simulation_.fastest_sending_rate(simulation_.agents[index(viewer_)]).at(now_).rate;
   return std::max(connection_to(peer)->window_wait(now_), rate.of(bytes));
 }
 
