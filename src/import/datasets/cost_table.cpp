@@ -4,8 +4,11 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
+#include <set>
 
 #include "core/text/utf8.hpp"
+#include "import/datasets/cost_cell.hpp"
 #include "import/tables/sheet_matrix.hpp"
 #include "import/tables/sheet_numbers.hpp"
 #include "import/tables/table_options.hpp"
@@ -15,25 +18,85 @@ namespace conclave {
 
 namespace {
 
-/// If the sheet holds a size n and then n times n numbers, rearranges it into n rows.
-void regroup_or_library(Sheet& sheet) {
-  const std::vector<SheetRow>& lines = sheet.rows;
-  if (sheet.separator != ' ' || lines.size() < 2 || lines[0].cells.size() != 1) return;
+/// If the sheet holds a size n and then n times n numbers, rearranges it into n rows, drops its comments and returns
+/// true.
+bool regroup_or_library(Sheet& sheet, FileReport& report) {
+  if (sheet.separator != ' ') return false;
+  std::vector<const SheetRow*> lines;
+  for (const SheetRow& row : sheet.rows)
+    if (!row.is_comment()) lines.push_back(&row);
+  if (lines.size() < 2 || lines[0]->cells.size() != 1) return false;
 
   std::size_t cells = 0;
-  for (std::size_t i = 1; i < lines.size(); i++) cells += lines[i].cells.size();
+  for (std::size_t i = 1; i < lines.size(); i++) cells += lines[i]->cells.size();
   const auto size = static_cast<std::size_t>(std::lround(std::sqrt(static_cast<double>(cells))));
   const bool single_column = cells == lines.size() - 1;
-  if (single_column || size * size != cells || lines[0].cells[0] != std::to_string(size)) return;
+  if (single_column || size * size != cells || lines[0]->cells[0] != std::to_string(size)) return false;
 
   std::vector<SheetRow> rows;
   for (std::size_t i = 1; i < lines.size(); i++) {
-    for (const std::string& cell : lines[i].cells) {
-      if (rows.empty() || rows.back().cells.size() == size) rows.push_back({lines[i].line, {}});
+    for (const std::string& cell : lines[i]->cells) {
+      if (rows.empty() || rows.back().cells.size() == size) rows.push_back({lines[i]->line, {}});
       rows.back().cells.push_back(cell);
     }
   }
+  report.skip(sheet.rows.size() - lines.size(), "comment or caption");
   sheet.rows = std::move(rows);
+  return true;
+}
+
+/// Returns the first row whose label an earlier row has, or null.
+const SheetRow* row_with_repeated_label(const SheetMatrix& matrix) {
+  std::set<std::string> seen;
+  for (const SheetRow& row : matrix.rows)
+    if (!seen.insert(label_key(row.cell(*matrix.label_column))).second) return &row;
+  return nullptr;
+}
+
+std::string pair_declaration(const SheetMatrix& matrix, std::string_view option) {
+  return fmt::format("if each row is one pair, write `columns: {{ agent: {}, task: TITLE, {}: TITLE }}`",
+                     matrix.header.title(*matrix.label_column), value_column_of(option));
+}
+
+/// Says how a matrix without a declaration was read. Returns an empty text if its labels leave no doubt, because they
+/// are distinct texts or stand under `id`.
+std::string guessed_layout(const SheetMatrix& matrix, std::string_view option) {
+  const auto column_name = [&](std::size_t column) {
+    const std::string& title = matrix.header.cell(column);
+    return title.empty() ? fmt::format("column {}", column + 1) : fmt::format("the column `{}`", title);
+  };
+  const std::string first_task = fmt::format("{} is read as the first task", column_name(matrix.columns.front()));
+  if (!matrix.label_column)
+    return fmt::format(
+        "{}, and no column as the agents' labels; beside `file`, write `columns: {{ agent: {} }}` if it holds labels, "
+        "and otherwise `columns: {{ agent: none }}`",
+        first_task, matrix.header.title(matrix.columns.front()));
+
+  const std::size_t labels = *matrix.label_column;
+  if (row_with_repeated_label(matrix))
+    return fmt::format("each row is read as one agent, although {} repeats a label, and {}; {}", column_name(labels),
+                       first_task, pair_declaration(matrix, option));
+
+  const auto has_text = [&](const SheetRow& row) { return !is_number(row.cell(labels)); };
+  if (is_id_title(matrix.header.cell(labels)) || std::ranges::all_of(matrix.rows, has_text)) return {};
+  return fmt::format("{}, and {} as the agents' labels; beside `file`, `columns: {{ agent: {} }}` declares that",
+                     first_task, column_name(labels), matrix.header.title(labels));
+}
+
+void collect_matrix_labels(const SheetMatrix& matrix, bool is_declared, RowLabels& labels) {
+  for (std::size_t column = 0; column < std::max(matrix.header.width(), matrix.rows[0].width()); column++) {
+    if (!std::ranges::binary_search(matrix.columns, column)) {
+      labels.add_column(matrix.header, matrix.rows, column);
+    } else if (!is_declared) {
+      labels.add_numbers(matrix.header, matrix.rows, column);
+    }
+  }
+
+  if (!is_declared || !matrix.label_column) return;
+  std::vector<std::string> cells;
+  cells.reserve(matrix.rows.size());
+  for (const SheetRow& row : matrix.rows) cells.push_back(row.cell(*matrix.label_column));
+  labels.declare_column(matrix.header.cell(*matrix.label_column), std::move(cells));
 }
 
 /// Whether the brackets of a title hold a unit, and not a part of a task's name.
@@ -111,24 +174,10 @@ class CostRows {
 
   std::string read_cost(const SheetRow& row, std::size_t column) {
     const std::string& cell = row.cells[column];
-    if (is_missing(cell) || is_infinite(cell)) return "-";
-
-    std::string problem;
-    try {
-      const std::string title_unit = split_title(matrix_.header.cell(column)).unit;
-      std::string text = numbers_.quantity(cell, row.line, QuantityKind::number, title_unit);
-      Factor cost;
-      const std::optional<UnitError> failed = parse(text, cost);
-      if (!failed) return text;
-      problem = text.starts_with('-') ? fmt::format("`{}` is negative", cell) : failed->problem;
-    } catch (const TableError& error) {
-      problem = error.what();
-    }
-
-    messages_.diagnostics.error(messages_.place(row, column), problem,
-                                fmt::format("expected {}, or `-` for a task that the agent cannot do",
-                                            option_ == "costs" ? "a cost such as `2.5`" : "a number such as `0.5`"));
-    return "-";
+    const auto number = [&] {
+      return numbers_.quantity(cell, row.line, QuantityKind::number, split_title(matrix_.header.cell(column)).unit);
+    };
+    return read_cost_cell(cell, std::cref(number), messages_.place(row, column), option_, messages_);
   }
 
   const SheetMatrix& matrix_;
@@ -140,19 +189,27 @@ class CostRows {
 }  // namespace
 
 Value read_cost_table(std::string_view text, std::size_t rows, const TableMessages& messages, std::string_view option,
-                      RowLabels* labels) {
+                      RowLabels* labels, const std::optional<std::string>& agent) {
   if (holds_json(decoded_text(text)))
-    throw TableError("the file is in the format JSON; expected a table with a row for each agent");
+    throw TableError(
+        fmt::format("the file is in the format JSON; expected a table with a row for each agent, or records of pairs "
+                    "with `columns: {{ agent: KEY, task: KEY, {}: KEY }}`",
+                    value_column_of(option)));
 
   Sheet sheet = read_sheet(text);
-  regroup_or_library(sheet);
+  const bool is_or_library = regroup_or_library(sheet, messages.report);
   const char separator = sheet.separator;
-  const SheetMatrix matrix = read_matrix(std::move(sheet), {.rows = rows}, messages.report);
+  const SheetMatrix matrix = read_matrix(std::move(sheet), {.rows = rows, .labels = agent}, messages.report);
   Value list = CostRows(matrix, separator, messages, option).read();
 
-  if (labels) labels->set_possible_labels(matrix.header, matrix.rows);
-  for (std::size_t column = 0; labels && column < std::max(matrix.header.width(), matrix.rows[0].width()); column++)
-    if (!std::ranges::binary_search(matrix.columns, column)) labels->add_column(matrix.header, matrix.rows, column);
+  if (const SheetRow* row = agent && matrix.label_column ? row_with_repeated_label(matrix) : nullptr)
+    messages.diagnostics.error(messages.place(*row, *matrix.label_column),
+                               fmt::format("an earlier row has the label `{}` too", row->cell(*matrix.label_column)),
+                               "expected one row for each agent; " + pair_declaration(matrix, option));
+  if (!labels) return list;
+
+  collect_matrix_labels(matrix, agent.has_value(), *labels);
+  if (!agent && !is_or_library) labels->set_guess(guessed_layout(matrix, option));
   return list;
 }
 

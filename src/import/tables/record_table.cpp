@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "core/text/join_text.hpp"
@@ -16,12 +17,18 @@ namespace conclave {
 
 namespace {
 
+/// Tables may have had this column, in another meaning, before it was an option. So it is read only if it is declared.
+constexpr std::string_view kDeclaredOnlyKey = "priority";
+
+/// Returns a column for each key, and then that of the agents' labels if it is declared.
 std::vector<Column> columns_of_keys(const ParamTable& keys, const RecordChoice& choice) {
   std::vector<Column> columns;
   for (const ParamTable::Param& key : keys.params()) {
     columns.push_back({.name = key.name, .kind = quantity_kind(key.type), .titles = {key.name}});
     if (choice.titles.contains(key.name)) columns.back().chosen = choice.titles.at(key.name);
+    if (key.name == kDeclaredOnlyKey) columns.back().titles.clear();
   }
+  if (choice.agent) columns.push_back({.name = std::string(kAgentColumn), .chosen = choice.agent});
   return columns;
 }
 
@@ -55,13 +62,19 @@ std::optional<Value> read_record(Table& table, std::size_t row, std::size_t keys
   return map;
 }
 
+bool takes_map(const ParamTable::Param& key) {
+  return key.section != nullptr || key.type.starts_with("map ");
+}
+
 /// Every key changes the result, so a misspelt one is an error. `within_limit` was probably meant as a key too.
-void check_other_titles(const Table& table, std::span<const Column> columns, const TableMessages& messages) {
+void check_other_titles(const Table& table, std::span<const Column> columns, const ParamTable& keys,
+                        const TableMessages& messages) {
   constexpr std::size_t kSuggestedLengthMin = 4;  // a shorter title is near to any short key
   std::vector<std::string> names;
   names.reserve(columns.size());
-  for (const Column& column : columns) names.push_back(column.chosen ? "" : column.name);
+  for (const Column& column : columns) names.push_back(column.chosen || column.titles.empty() ? "" : column.name);
 
+  std::set<std::size_t> reported_maps;
   for (const TableRows::Other& other : table.unread()) {
     if (!match_title(columns, other.title).empty()) continue;
     if (std::ranges::count(messages.report.columns, other.title, &FileReport::Column::title) > 0) continue;
@@ -74,12 +87,26 @@ void check_other_titles(const Table& table, std::span<const Column> columns, con
       messages.error(
           {other.at, fmt::format("unknown column `{}`", other.title), fmt::format("did you mean `{}`?", near)});
 
-    for (std::size_t key = 0; key < columns.size(); key++) {
+    for (std::size_t key = 0; key < keys.params().size(); key++) {
       const std::string& name = names[key];
-      if (!table.find(key) && title.size() > name.size() && title.starts_with(name) && !is_letter(title[name.size()]))
+      if (table.find(key)) continue;
+      if (columns[key].titles.empty() && title == columns[key].name)
+        messages.report.notes.push_back(
+            fmt::format("line {}: the column `{}` is ignored unless you write `columns: {{ {}: {} }}` beside `file`",
+                        other.at.line, other.title, title, other.title));
+      if (name.empty() || title.size() <= name.size() || !title.starts_with(name) || is_letter(title[name.size()]))
+        continue;
+
+      if (!takes_map(keys.params()[key])) {
         messages.report.warnings.push_back(fmt::format(
             "line {}: the column `{}` is ignored; to use it as `{}`, give it that title, with any unit in brackets",
             other.at.line, other.title, name));
+      } else if (reported_maps.insert(key).second) {
+        messages.report.warnings.push_back(fmt::format(
+            "line {}: columns such as `{}` are ignored, because a table cannot give `{}`; write the rows as "
+            "a list in the scenario",
+            other.at.line, other.title, name));
+      }
     }
   }
 }
@@ -132,9 +159,23 @@ void collect_row_labels(const TableRows& rows, std::span<const Column> keys, std
   std::vector<SheetRow> records;
   records.reserve(taken.size());
   for (const std::size_t row : taken) records.push_back(rows.rows.at(row));
-  labels.set_possible_labels(rows.header, records);
-  for (std::size_t column = 0; column < std::max(rows.header.width(), records.front().width()); column++)
-    if (match_title(keys, rows.header.cell(column), column).empty()) labels.add_column(rows.header, records, column);
+  for (std::size_t column = 0; column < std::max(rows.header.width(), records.front().width()); column++) {
+    if (match_title(keys, rows.header.cell(column), column).empty()) {
+      labels.add_column(rows.header, records, column);
+    } else {
+      labels.add_numbers(rows.header, records, column);
+    }
+  }
+}
+
+void declare_row_labels(Table& table, std::size_t column, std::span<const std::size_t> taken, RowLabels& labels) {
+  std::vector<std::string> cells;
+  cells.reserve(taken.size());
+  for (const std::size_t row : taken) {
+    const Table::Cell cell = table.cell(row, column);
+    cells.push_back(cell.text ? *cell.text : "");
+  }
+  labels.declare_column(table.find(column)->title, std::move(cells));
 }
 
 Value read_records(std::string_view text, const ParamTable& keys, const TableMessages& messages,
@@ -160,7 +201,7 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
   std::vector<std::size_t> taken;
   messages.report.taken += empty_lines.size();
   for (std::size_t row = 0; row < table.size(); row++) {
-    std::optional<Value> map = read_record(table, row, columns.size(), messages);
+    std::optional<Value> map = read_record(table, row, keys.params().size(), messages);
     if (!map) {
       empty_lines.push_back(table.place(row).line);
       continue;
@@ -178,9 +219,10 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
                                                 std::ranges::min(empty_lines), counted(empty_lines.size(), "row")));
   }
 
-  check_other_titles(table, columns, messages);
+  if (labels && choice.agent) declare_row_labels(table, columns.size() - 1, taken, *labels);
+  check_other_titles(table, columns, keys, messages);
   table.report_columns();
-  if (labels)
+  if (labels && !choice.agent)
     collect_row_labels(rows.is_sheet() ? rows : with_other_members(decoded, rows, columns, choice.where), columns,
                        taken, *labels);
   return list;

@@ -17,13 +17,6 @@ namespace {
 /// All pairs of columns are compared, so only this many columns of a table can label its rows.
 constexpr std::size_t kLabelColumnsMax = 16;
 
-/// A spreadsheet drops the leading zeros of an integer, and pandas can append `.0` to it.
-std::string label_key(const std::string& cell) {
-  const std::string digits = cell.ends_with(".0") ? cell.substr(0, cell.size() - 2) : cell;
-  if (!is_whole_number(digits)) return folded(cell);
-  return digits.substr(std::min(digits.find_first_not_of('0'), digits.size() - 1));
-}
-
 std::vector<std::string> cells_in_column(std::span<const SheetRow> rows, std::size_t column) {
   std::vector<std::string> cells;
   cells.reserve(rows.size());
@@ -65,64 +58,68 @@ RowMatch match_label_cells(const std::vector<std::string>& own, const std::vecto
 
 }  // namespace
 
-void RowLabels::add_column(const std::string& title, std::vector<std::string> cells) {
-  CONCLAVE_ASSERT(columns_.empty() || cells.size() == columns_.front().cells.size());
+std::string label_key(const std::string& cell) {
+  const std::string digits = cell.ends_with(".0") ? cell.substr(0, cell.size() - 2) : cell;
+  if (!is_whole_number(digits)) return folded(cell);
+  return digits.substr(std::min(digits.find_first_not_of('0'), digits.size() - 1));
+}
+
+/// Returns false if the table has too many columns that join rows, or too many others.
+bool RowLabels::insert(LabelColumn column) {
+  CONCLAVE_ASSERT(columns_.empty() || column.cells.size() == columns_.front().cells.size());
+  const auto is_alike = [&](const LabelColumn& other) { return (other.use == Use::none) == (column.use == Use::none); };
+  if (static_cast<std::size_t>(std::ranges::count_if(columns_, is_alike)) == kLabelColumnsMax) return false;
+
+  const auto place = std::ranges::upper_bound(columns_, column.use, {}, &LabelColumn::use);
+  columns_.insert(place, std::move(column));
+  return true;
+}
+
+bool RowLabels::add_column(const std::string& title, std::vector<std::string> cells) {
   const auto is_name = [](const std::string& cell) { return !cell.empty() && !is_number(cell); };
   const bool is_text = 2 * static_cast<std::size_t>(std::ranges::count_if(cells, is_name)) > cells.size();
   const bool is_identifier =
       is_id_title(title) || (is_label_title(title) && std::ranges::all_of(cells, is_whole_number));
-  if ((!is_text && !is_identifier) || columns_.size() == kLabelColumnsMax) return;
-
-  const auto place = is_text ? std::ranges::find(columns_, false, &LabelColumn::is_text) : columns_.end();
-  columns_.insert(place, {title, std::move(cells), is_text});
+  return (is_text || is_identifier) && insert({title, std::move(cells), is_text ? Use::text : Use::identifier});
 }
 
 void RowLabels::add_column(const SheetRow& header, std::span<const SheetRow> rows, std::size_t column) {
-  add_column(header.cell(column), cells_in_column(rows, column));
+  if (!add_column(header.cell(column), cells_in_column(rows, column))) add_numbers(header, rows, column);
 }
 
-void RowLabels::set_possible_labels(const SheetRow& header, std::span<const SheetRow> rows) {
-  CONCLAVE_ASSERT(!rows.empty());
-  possible_labels_.clear();
+void RowLabels::add_numbers(const SheetRow& header, std::span<const SheetRow> rows, std::size_t column) {
+  const std::string& title = header.cell(column);
+  if (title.empty() || (column > 0 && !is_label_title(title))) return;
 
-  for (std::size_t column = 0; column < rows.front().width() && possible_labels_.size() < kLabelColumnsMax; column++) {
-    const std::string& title = header.cell(column);
-    if (column > 0 && (title.empty() || !is_label_title(title))) continue;
-
-    std::vector<std::string> cells = cells_in_column(rows, column);
-    if (std::ranges::all_of(cells, is_whole_number)) possible_labels_.push_back({title, std::move(cells)});
-  }
+  std::vector<std::string> cells = cells_in_column(rows, column);
+  if (std::ranges::all_of(cells, is_whole_number)) insert({title, std::move(cells), Use::none});
 }
 
-bool RowLabels::holds_identifiers(const LabelColumn& column) const {
-  return !counts_up(column.cells) && std::ranges::find(columns_, column.cells, &LabelColumn::cells) != columns_.end();
+void RowLabels::declare_column(const std::string& title, std::vector<std::string> cells) {
+  columns_ = {{title, std::move(cells), Use::declared}};
 }
 
-std::optional<PermutedColumn> RowLabels::permuted_column(const RowLabels& reference) const {
-  std::optional<PermutedColumn> found;
-  for (const LabelColumn& own : possible_labels_) {
-    for (const LabelColumn& other : reference.possible_labels_) {
-      if (std::ranges::is_sorted(match_label_cells(own.cells, other.cells).order)) continue;
-
-      // If only this table's column holds labels, the user has to rename that of the reference.
-      const bool has_identifiers = holds_identifiers(own);
-      const std::string& title = has_identifiers ? other.title : own.title;
-      if (title.empty()) continue;
-
-      if (folded(own.title) == folded(other.title) || has_identifiers || reference.holds_identifiers(other))
-        return PermutedColumn{title, true};
-      if (!found) found = PermutedColumn{title, false};
+std::optional<std::string> RowLabels::unused_shared_column(const RowLabels& reference) const {
+  // Identifiers are recognised under any title, unless they are row numbers, whose permutation may be a ranking.
+  const auto identifies = [](const LabelColumn& column) { return column.use != Use::none && !counts_up(column.cells); };
+  for (const LabelColumn& own : columns_)
+    for (const LabelColumn& other : reference.columns_) {
+      if (own.use != Use::none && other.use != Use::none) continue;
+      const bool is_shared = folded(own.title) == folded(other.title) || identifies(own) || identifies(other);
+      if (is_shared && !std::ranges::is_sorted(match_label_cells(own.cells, other.cells).order))
+        return own.use == Use::none ? own.title : other.title;
     }
-  }
-  return found;
+  return std::nullopt;
 }
 
 std::optional<std::pair<std::string, std::string>> RowLabels::disagreeing_columns(const RowLabels& reference) const {
   std::string first_title;
   std::vector<std::size_t> first_order;
   for (const LabelColumn& own : columns_) {
-    const auto other = std::ranges::find_if(
-        reference.columns_, [&](const LabelColumn& column) { return folded(column.title) == folded(own.title); });
+    if (own.use == Use::none) continue;
+    const auto other = std::ranges::find_if(reference.columns_, [&](const LabelColumn& column) {
+      return column.use != Use::none && folded(column.title) == folded(own.title);
+    });
     // Row numbers may have been assigned after sorting, so they contradict nothing.
     if (own.title.empty() || other == reference.columns_.end() || counts_up(own.cells) || counts_up(other->cells))
       continue;
@@ -143,10 +140,13 @@ RowMatch RowLabels::match(const RowLabels& reference) const {
   RowMatch best;
   for (const LabelColumn& own : columns_)
     for (const LabelColumn& other : reference.columns_) {
-      if (own.is_text != other.is_text) continue;
+      const bool has_declared = own.use == Use::declared || other.use == Use::declared;
+      if (own.use == Use::none || other.use == Use::none || (own.use != other.use && !has_declared)) continue;
+
       // Programs number the rows of any table, from 0 or from 1, so such numbers say nothing about the order.
       const bool are_same_ids = !own.title.empty() && !other.title.empty() && own.cells == other.cells;
-      if (counts_up(own.cells) && counts_up(other.cells) && !are_same_ids) continue;
+      const bool are_declared = own.use == Use::declared && other.use == Use::declared;
+      if (counts_up(own.cells) && counts_up(other.cells) && !are_same_ids && !are_declared) continue;
       RowMatch found = match_label_cells(own.cells, other.cells);
       if (found.kind > best.kind) best = std::move(found);
     }
@@ -154,7 +154,6 @@ RowMatch RowLabels::match(const RowLabels& reference) const {
 }
 
 void RowLabels::reorder(std::span<const std::size_t> order) {
-  possible_labels_.clear();
   for (LabelColumn& column : columns_) {
     CONCLAVE_ASSERT(order.size() == column.cells.size());
     std::vector<std::string> cells;

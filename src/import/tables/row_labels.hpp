@@ -29,26 +29,30 @@ struct RowMatch {
   std::vector<std::string> unused{};  ///< The labels of the reference that no row has.
 };
 
-/// A column that has the integers of another table's column in another order.
-struct PermutedColumn {
-  std::string title;
-  /// Whether the titles suggest that the integers are labels. Otherwise the two columns may agree by chance.
-  bool is_likely_label = false;
-};
+/// Returns the form in which labels are compared. It ignores letter case, the leading zeros of an integer, which a
+/// spreadsheet drops, and the `.0` that pandas can append to one.
+std::string label_key(const std::string& cell);
 
 class RowLabels {
  public:
   /// Offers a column that holds no values. It is kept if it has texts, or numbers under a title such as `id`. Requires
-  /// the same number of cells in each call.
-  void add_column(const std::string& title, std::vector<std::string> cells);
-  /// Offers a column of a sheet in the same way.
+  /// the same number of cells in each call. Returns true if it is kept.
+  bool add_column(const std::string& title, std::vector<std::string> cells);
+  /// Offers a column of a sheet in the same way. If it is no label, it goes to add_numbers().
   void add_column(const SheetRow& header, std::span<const SheetRow> rows, std::size_t column);
+  /// Offers a column that never joins rows. It is kept if it has integers, and is the first or titled like a label.
+  void add_numbers(const SheetRow& header, std::span<const SheetRow> rows, std::size_t column);
+  /// Makes this column the only one that joins the rows, whatever its title and its cells. Call it last.
+  void declare_column(const std::string& title, std::vector<std::string> cells);
+  bool empty() const { return columns_.empty(); }
 
-  /// Notes the columns whose integers can be labels or values: the first, and those with titles such as `Supplier ID`.
-  /// Requires at least one row.
-  void set_possible_labels(const SheetRow& header, std::span<const SheetRow> rows);
-  /// Returns nothing unless such a column has the distinct integers of one of the reference in another order.
-  std::optional<PermutedColumn> permuted_column(const RowLabels& reference) const;
+  /// The reader's account of a layout that it had to guess. It is empty if the layout is declared or evident.
+  const std::string& guess() const { return guess_; }
+  void set_guess(std::string text) { guess_ = std::move(text); }
+
+  /// For tables that are joined by position: returns the title of a column that was not used for the join, although
+  /// both tables have it and its cells are in another order.
+  std::optional<std::string> unused_shared_column(const RowLabels& reference) const;
 
   /// Returns the titles of two columns that both tables have and that match the rows in different ways, if there are
   /// any.
@@ -61,18 +65,18 @@ class RowLabels {
   void reorder(std::span<const std::size_t> order);
 
  private:
+  /// Columns are kept in this order.
+  enum class Use : std::uint8_t { declared, text, identifier, none };
   struct LabelColumn {
     std::string title;
     std::vector<std::string> cells;
-    bool is_text = false;
+    Use use = Use::none;
   };
 
-  /// Whether the column is known to hold labels other than row numbers, whose permutation may well be a column of
-  /// ranks.
-  bool holds_identifiers(const LabelColumn& column) const;
+  bool insert(LabelColumn column);
 
-  std::vector<LabelColumn> columns_;          ///< Columns of text come first.
-  std::vector<LabelColumn> possible_labels_;  ///< All their cells are integers.
+  std::vector<LabelColumn> columns_;
+  std::string guess_;
 };
 
 }  // namespace conclave

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/text/utf8.hpp"
+#include "import/tables/column.hpp"
 #include "import/tables/sheet_caption.hpp"
 #include "import/tables/sheet_cell.hpp"
 #include "import/tables/sheet_units.hpp"
@@ -63,6 +64,7 @@ class MatrixLayout {
 
     std::optional<std::size_t> header = shape_.square ? header_naming_a_row() : std::nullopt;
     labels_first_ = header.has_value();
+    if (!header) header = header_with_declared_title();
     if (!header) header = find_header();
     if (!header) header = header_in_comment();
     if (header) take_header(*header);
@@ -153,6 +155,34 @@ class MatrixLayout {
       }
     }
     return std::nullopt;
+  }
+
+  /// Returns the position of the cell that has the declared title of the labels, or of the declared number.
+  std::optional<std::size_t> declared_column_in(const SheetRow& header) const {
+    if (const std::optional<std::size_t> position = chosen_position(*shape_.labels)) return position;
+
+    const Column declared{.name = "agent", .chosen = shape_.labels};
+    std::optional<std::size_t> best;
+    int best_rank = 0;
+    for (std::size_t i = 0; i < header.cells.size(); i++)
+      for (const ColumnMatch& match : match_title({&declared, 1}, header.cells[i], i)) {
+        if (match.rank <= best_rank) continue;
+        best = i;
+        best_rank = match.rank;
+      }
+    return best;
+  }
+
+  /// The widest such row counts, because the details of an export above the table may have the title too.
+  std::optional<std::size_t> header_with_declared_title() const {
+    constexpr std::size_t kSearchedRows = 50;
+    if (!shape_.labels || shape_.labels == kNoColumn || chosen_position(*shape_.labels)) return std::nullopt;
+
+    std::optional<std::size_t> header;
+    for (std::size_t i = 0; i < std::min(out_.rows.size(), kSearchedRows); i++)
+      if (declared_column_in(out_.rows[i]) && (!header || out_.rows[i].width() > out_.rows[*header].width()))
+        header = i;
+    return header;
   }
 
   /// The first row, or a row of titles below a narrower block such as the details of an export.
@@ -310,6 +340,8 @@ class MatrixLayout {
 
   void choose_columns() {
     const std::vector<ColumnCounts> counts = count_columns();
+    if (shape_.labels && shape_.labels != kNoColumn) out_.label_column = declared_label_column(counts.size());
+
     bool first = true;
     for (std::size_t i = 0; i < counts.size(); i++) {
       const bool untitled = out_.has_header() ? out_.header.cell(i).empty() : i + 1 == counts.size();
@@ -317,14 +349,26 @@ class MatrixLayout {
 
       const bool is_first = std::exchange(first, false);
       if (is_first && counts[i].filled == 0 && out_.has_header() && is_label_title(out_.header.cell(i))) continue;
-      if (is_first && (labels_first_ || holds_labels(i, counts[i]))) {
-        out_.label_column = i;
-      } else if (holds_identifiers(i) || holds_remarks(i, counts[i])) {
-        if (!out_.label_column) out_.label_column = i;
-      } else {
+      if (i == out_.label_column) continue;
+
+      // Beside a declaration, only a first column without a title is taken for row numbers.
+      const bool is_index = is_first && untitled && out_.has_header();
+      const bool is_label = shape_.labels ? is_index : is_first && (labels_first_ || holds_labels(i, counts[i]));
+      if (!is_label && !holds_identifiers(i) && !holds_remarks(i, counts[i])) {
         out_.columns.push_back(i);
+      } else if (!out_.label_column && !shape_.labels) {
+        out_.label_column = i;
       }
     }
+  }
+
+  std::size_t declared_label_column(std::size_t columns) const {
+    const std::optional<std::size_t> column = declared_column_in(out_.header);
+    if (column && *column < columns) return *column;
+
+    const std::string expected = column || !out_.has_header() ? fmt::format("expected a position from 1 to {}", columns)
+                                                              : suggestion(*shape_.labels, out_.header.cells);
+    throw TableError(fmt::format("the table has no column `{}` for `agent`; {}", *shape_.labels, expected));
   }
 
   bool holds_labels(std::size_t column, const ColumnCounts& counts) {

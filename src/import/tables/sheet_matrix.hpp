@@ -15,6 +15,8 @@ namespace conclave {
 struct MatrixShape {
   bool square = false;   ///< rows and columns stand for the same things, and values may have units of time
   std::size_t rows = 0;  ///< the expected number of data rows; 0 if unknown
+  /// The user's title or number of the column of row labels, or kNoColumn. It replaces the guesses about labels.
+  std::optional<std::string> labels{};
 };
 
 struct SheetMatrix {
@@ -28,7 +30,8 @@ struct SheetMatrix {
   bool has_header() const { return !header.cells.empty(); }
 };
 
-/// The result has no rows if the sheet has no data. Adds a warning wherever the layout is a guess.
+/// The result has no rows if the sheet has no data. Adds a warning wherever the layout is a guess. Throws
+/// TableError if it lacks the declared column of labels.
 SheetMatrix read_matrix(Sheet sheet, const MatrixShape& shape, FileReport& report);
 
 /// Whether a title announces identifiers rather than values.

@@ -98,7 +98,15 @@ void check_table_rows(const CostTable& table, std::string_view key, const Deploy
                              fmt::format("{} {} in a row, expected {}", costs, key, std::max<std::size_t>(1, columns)));
   }
 
-  check_one_each(table.size() - first, key, deployment, written, diagnostics);
+  // A larger `count` would hide a table of pairs, each of whose rows would become an agent.
+  const std::size_t rows = table.size() - first;
+  const std::uint32_t agents = deployment.group.agents.count;
+  if (rows <= agents) return check_one_each(rows, key, deployment, written, diagnostics);
+  diagnostics.error(place_of_key(written, key),
+                    fmt::format("`{}` is about {} agents, and `{}` has {}", key, rows, deployment.group.name, agents),
+                    fmt::format("expected one row for each agent; if each row of a file is one pair of an agent and a "
+                                "task, write `{{ file: FILE, columns: {{ agent: TITLE, task: TITLE, {}: TITLE }} }}`",
+                                key == "costs" ? "cost" : "quality"));
 }
 
 }  // namespace

@@ -22,45 +22,51 @@ RowLabels agent_names_as_labels(std::string_view group, std::size_t count) {
   return labels;
 }
 
-/// `reference` names the table or the agents with which the labels were compared.
-void apply_row_match(const RowMatch& match, LabelledTable& table, const std::string& reference,
-                     Diagnostics& diagnostics) {
-  const auto note = [&](const std::string& text) {
-    diagnostics.note("input_file", fmt::format("{}: {}", table.file, text), {{"file", table.file}});
-  };
-
+/// Returns what a note has to say about the join, or an empty text. `reference` names the table or the agents with
+/// which the labels were compared.
+std::string apply_row_match(const RowMatch& match, LabelledTable& table, const std::string& reference,
+                            Diagnostics& diagnostics) {
   if (match.kind == RowMatch::Kind::conflict) {
     diagnostics.error(table.rows[match.row].at,
                       fmt::format("the rows are not in the order of {}, and the label `{}` has no unique match there",
                                   reference, match.label),
                       match.unused.empty() ? "expected a different label for each agent, or the same order"
                                            : suggestion(match.label, match.unused));
-  } else if (match.kind == RowMatch::Kind::unrelated) {
-    note(fmt::format("the rows are joined with those of {} by position, because the label `{}` has no match there",
-                     reference, match.label));
-  } else if (!std::ranges::is_sorted(match.order)) {
-    std::vector<Value> rows;
-    rows.reserve(match.order.size());
-    for (const std::size_t row : match.order) rows.push_back(std::move(table.rows[row]));
-    std::ranges::move(rows, table.rows.begin());
-    table.labels.reorder(match.order);
-
-    note(fmt::format("the rows are put into the order of {}, by their labels", reference));
+    return {};
   }
+  if (match.kind == RowMatch::Kind::unrelated)
+    return fmt::format("the rows are joined with those of {} by position, because the label `{}` has no match there",
+                       reference, match.label);
+  if (std::ranges::is_sorted(match.order)) return {};
+
+  std::vector<Value> rows;
+  rows.reserve(match.order.size());
+  for (const std::size_t row : match.order) rows.push_back(std::move(table.rows[row]));
+  std::ranges::move(rows, table.rows.begin());
+  table.labels.reorder(match.order);
+  return fmt::format("the rows are put into the order of {}, by their labels", reference);
 }
 
-void report_possible_labels(const LabelledTable& table, const LabelledTable& earlier, Diagnostics& diagnostics) {
-  const std::optional<PermutedColumn> column = table.labels.permuted_column(earlier.labels);
-  if (!column) return;
+/// Gives one note on the table's join and on its guessed layout, unless there is nothing to say about either.
+void note_reading(const LabelledTable& table, const std::string& join, Diagnostics& diagnostics) {
+  const std::string& guess = table.labels.guess();
+  if (join.empty() && guess.empty()) return;
+  diagnostics.note("input_file",
+                   fmt::format("{}: {}{}{}", table.file, join, join.empty() || guess.empty() ? "" : "; ", guess),
+                   {{"file", table.file}});
+}
 
-  const std::string text = fmt::format(
-      "{}: the rows are joined with those of {} by position, but the column `{}` has the same numbers in another "
-      "order; if they are labels, call it `id` in both tables, and otherwise write them with decimals",
-      table.file, earlier.file, column->title);
-  if (column->is_likely_label)
-    diagnostics.warn("input_file", text, {{"file", table.file}});
-  else
-    diagnostics.note("input_file", text, {{"file", table.file}});
+void warn_of_unused_column(const LabelledTable& table, const LabelledTable& earlier, Diagnostics& diagnostics) {
+  const std::optional<std::string> title = table.labels.unused_shared_column(earlier.labels);
+  if (!title) return;
+
+  diagnostics.warn(
+      "input_file",
+      fmt::format("{}: the rows are joined with those of {} by position, but the column `{}` has the same numbers in "
+                  "another order; declare the labels of both tables with `columns: {{ agent: TITLE }}`, or with `none` "
+                  "if a matrix has no labels",
+                  table.file, earlier.file, *title),
+      {{"file", table.file}});
 }
 
 void report_disagreeing_labels(const LabelledTable& table, const LabelledTable& earlier, Diagnostics& diagnostics) {
@@ -90,7 +96,9 @@ void join_agent_tables(std::span<LabelledTable> tables, std::string_view group, 
   for (LabelledTable& table : tables) {
     const RowMatch match = table.labels.match(agents);
     const bool names_agents = match.kind >= RowMatch::Kind::conflict;
-    if (names_agents) apply_row_match(match, table, fmt::format("the group `{}`", group), diagnostics);
+    if (names_agents)
+      note_reading(table, apply_row_match(match, table, fmt::format("the group `{}`", group), diagnostics),
+                   diagnostics);
     std::vector<LabelledTable*>& list = names_agents ? ordered : remaining;
     list.push_back(&table);
   }
@@ -106,10 +114,18 @@ void join_agent_tables(std::span<LabelledTable> tables, std::string_view group, 
     }
 
     for (const LabelledTable* earlier : ordered) {
-      if (best.kind < RowMatch::Kind::conflict) report_possible_labels(*table, *earlier, diagnostics);
+      if (best.kind < RowMatch::Kind::conflict) warn_of_unused_column(*table, *earlier, diagnostics);
       if (best.kind == RowMatch::Kind::matched) report_disagreeing_labels(*table, *earlier, diagnostics);
     }
-    apply_row_match(best, *table, reference, diagnostics);
+
+    std::string join = apply_row_match(best, *table, reference, diagnostics);
+    const auto may_have_labels = [](const LabelledTable* each) {
+      return !each->labels.empty() || !each->labels.guess().empty();
+    };
+    const auto labelled = std::ranges::find_if(ordered, may_have_labels);
+    if (best.kind == RowMatch::Kind::unlabelled && labelled != ordered.end() && may_have_labels(table))
+      join = fmt::format("the rows are joined with those of {} by position", (*labelled)->file);
+    note_reading(*table, join, diagnostics);
     ordered.push_back(table);
   }
 }

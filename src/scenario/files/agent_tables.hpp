@@ -17,8 +17,8 @@ struct LabelledTable {
 };
 
 /// Puts the rows into the order of the agents. A row with a label such as `bidder[2]` belongs to that agent of the
-/// `group`. Otherwise a table follows the first one that has the same labels. Reports labels that differ. Requires one
-/// row for each agent in every table.
+/// `group`. Otherwise a table follows the first one that has the same labels. Reports labels that differ, and layouts
+/// that are guessed. Requires one row for each agent in every table.
 void join_agent_tables(std::span<LabelledTable> tables, std::string_view group, Diagnostics& diagnostics);
 
 }  // namespace conclave

@@ -26,31 +26,78 @@ bool names_file(const Value& value) {
   return value.is_scalar() && value.text.find_first_not_of("0123456789") != std::string::npos;
 }
 
-/// The keys beside `file` in the long form. `keys` is null for a matrix of costs.
-RecordChoice record_choice(const Value& option, const ParamTable* keys, Diagnostics& diagnostics) {
+/// Returns the keys beside `file` in the long form. `names` are those that `columns` may have, unless `is_open`.
+RecordChoice record_choice(const Value& option, const std::vector<std::string>& names, bool is_open,
+                           Diagnostics& diagnostics) {
   RecordChoice choice;
   for (const Value::Entry& entry : option.entries) {
     if (entry.key == "file") continue;
-    if (!keys) {
-      diagnostics.error(entry.at, fmt::format("`{}` beside the `file` of a matrix", entry.key),
-                        "its rows are the agents, and each task takes the column with its name");
-    } else if (entry.key == "where") {
+    if (entry.key == "where") {
       choice.where = ParamType<RowFilter>::read(entry.value, diagnostics).value_or(RowFilter());
     } else if (entry.key != "columns") {
       diagnostics.error(entry.at, fmt::format("unknown key `{}`", entry.key),
                         suggestion(entry.key, {"file", "columns", "where"}));
     } else if (!entry.value.is_map()) {
-      params_detail::wrong_type(entry.value, "options with their titles, such as `{ name: Task }`", diagnostics);
+      params_detail::wrong_type(
+          entry.value, fmt::format("options with their titles, such as `{{ {}: TITLE }}`", names.front()), diagnostics);
     } else {
       for (const Value::Entry& column : entry.value.entries) {
-        if (std::ranges::count(keys->names(), column.key) == 0 && !key_for_other_columns(*keys))
-          diagnostics.error(column.at, fmt::format("unknown key `{}`", column.key),
-                            suggestion(column.key, keys->names()));
+        if (std::ranges::count(names, column.key) == 0 && !is_open)
+          diagnostics.error(column.at, fmt::format("unknown key `{}`", column.key), suggestion(column.key, names));
         choice.titles[column.key] = ParamType<std::string>::read(column.value, diagnostics).value_or("");
       }
     }
   }
   return choice;
+}
+
+std::optional<std::string> take_title(RecordChoice& choice, std::string_view key) {
+  auto title = choice.titles.extract(std::string(key));
+  return title ? std::optional(std::move(title.mapped())) : std::nullopt;
+}
+
+/// Reads a list of sections. `labels` is null unless its rows are about agents.
+Value read_section_rows(std::string_view text, const Value& option, const ParamTable& keys,
+                        const TableMessages& messages, RowLabels* labels) {
+  const bool is_open = static_cast<bool>(key_for_other_columns(keys));
+  std::vector<std::string> names = keys.names();
+  const bool takes_labels = labels && !is_open && std::ranges::count(names, kAgentColumn) == 0;
+  if (takes_labels) names.emplace_back(kAgentColumn);
+
+  RecordChoice choice = record_choice(option, names, is_open, messages.diagnostics);
+  if (takes_labels) choice.agent = take_title(choice, kAgentColumn);
+  return is_open ? read_open_table(text, keys, messages, choice)
+                 : read_record_table(text, keys, messages, choice, labels);
+}
+
+/// Reads the option `name`, which has a number for each of the agents and each task, from a matrix or from pairs.
+Value read_number_rows(std::string_view text, const Value& option, const std::string& name, std::size_t agents,
+                       const TableMessages& messages, RowLabels& labels) {
+  const std::string value_key = value_column_of(name);
+  std::vector<std::string> names{std::string(kAgentColumn), "task", value_key};
+  if (value_key != "cost") names.emplace_back("cost");  // Both tables of a group may share one declaration.
+
+  const std::size_t errors = messages.diagnostics.count();
+  RecordChoice choice = record_choice(option, names, false, messages.diagnostics);
+  if (messages.diagnostics.count() > errors) return Value::list();
+
+  const std::optional<std::string> agent = take_title(choice, kAgentColumn), task = take_title(choice, "task");
+  std::optional<std::string> value = take_title(choice, value_key);
+  if (!value) value = take_title(choice, "cost");
+  if (agent && task && value && choice.titles.empty())
+    return read_pair_table(text, {*agent, *task, *value, choice.where}, messages, name, labels);
+
+  const Value* where = option.is_map() ? option.find("where") : nullptr;
+  if (!task && !value && !where) return read_cost_table(text, agents, messages, name, &labels, agent);
+
+  const bool has_pair_keys = task || value;
+  messages.diagnostics.error(
+      has_pair_keys ? option.find("columns")->at : where->at,
+      has_pair_keys ? "`columns` declares neither a matrix nor pairs" : "`where` beside the `file` of a matrix",
+      fmt::format("expected `columns: {{ agent: TITLE }}` for a matrix, or `columns: {{ agent: TITLE, task: TITLE, {}: "
+                  "TITLE }}` for one pair in each row",
+                  value_key));
+  return Value::list();
 }
 
 }  // namespace
@@ -119,19 +166,15 @@ void OptionTables::read_recording(Value& option, RecordingUse use) {
   if (known->second) attach_rows(option, known->second);
 }
 
-/// Returns an empty list after an error.
+/// Returns an empty list after an error. A table of numbers requires `labels`.
 Value OptionTables::read_table(const Value& option, const ParamTable::Param& declared, std::size_t agents,
                                RowLabels* labels) {
   const ParamTable* keys = declared.section;
   const Value& name = option.is_map() ? *option.find("file") : option;
   Value rows = Value::list({}, name.at);
   files_.read(name.text, name.at, [&](std::string_view text, const TableMessages& messages) {
-    const RecordChoice choice = record_choice(option, keys, messages.diagnostics);
-    if (keys && key_for_other_columns(*keys))
-      rows = read_open_table(text, *keys, messages, choice);
-    else
-      rows = keys ? read_record_table(text, *keys, messages, choice, labels)
-                  : read_cost_table(text, agents, messages, declared.name, labels);
+    rows = keys ? read_section_rows(text, option, *keys, messages, labels)
+                : read_number_rows(text, option, declared.name, agents, messages, *labels);
     rows.at = name.at;
   });
   return rows;

@@ -237,7 +237,7 @@ std::string unused_columns(const ConfiguredGroup& auctioneer, const ConfiguredGr
   const std::optional<std::string> skipped = key == "qualities" ? skipped_quality_title(bidders, used) : std::nullopt;
   return fmt::format(
       "`{}` of `{}` has {} columns for {} tasks, so {} unused; if the first column "
-      "holds row labels, give it the title `id`",
+      "holds row labels, give it the title `id`, or write `columns: {{ agent: TITLE }}` beside its `file`",
       key, bidders.name, columns, used, skipped ? fmt::format("`{}` is", *skipped) : "the last ones are");
 }
 

@@ -116,7 +116,8 @@ class AgentTables(CliTest):
                                              ("ID", "Supplier", ranks, "notes")):
             with self.subTest((first, second, numbers)):
                 scenario = self.scenario(costs=relabelled(COSTS, first, *numbers), qualities=relabelled(RANKED, second, *numbers))
-                self.assertIn("`Supplier` has the same numbers in another order", str(self.run_json(scenario)[kind]))
+                expected = "`Supplier` has the same numbers" if kind == "warnings" else "by position; the column `Supplier` is read"
+                self.assertIn(expected, str(self.run_json(scenario)[kind]))
 
     def test_such_numbers_are_reported_in_later_columns_too(self) -> None:
         def tables(title: str) -> dict:
@@ -124,7 +125,7 @@ class AgentTables(CliTest):
             return {"costs": with_index(relabelled(COSTS, *numbers)), "qualities": with_labels_last(relabelled(RANKED, *numbers))}
 
         warnings = self.run_json(self.scenario(**tables("Supplier ID")))["warnings"]
-        self.assertRegex(str(warnings), "`Supplier ID` has the same numbers in another order.*call it `id`")
+        self.assertRegex(str(warnings), "`Supplier ID` has the same numbers in another order.*agent: TITLE")
         self.assertEqual(self.fingerprint(costs=COSTS, qualities=QUALITIES), self.fingerprint(**tables("id")))
 
     def test_a_percent_sign_in_a_title_is_noted_as_not_applied(self) -> None:

@@ -30,6 +30,13 @@ TEST_CASE("row labels: only a shared label in another row is a conflict") {
   CHECK(labelled_rows("rank", {"2", "1"}).match(labelled_rows("id", {"1", "2"})).kind == RowMatch::Kind::unlabelled);
 }
 
+TEST_CASE("row labels: a declared column joins the rows in place of all others") {
+  RowLabels reference = labelled_rows("name", {"a", "b"}), own = labelled_rows("name", {"a", "b"});
+  reference.declare_column("firm", {"1", "2"});
+  own.declare_column("supplier", {"2", "01"});
+  CHECK(own.match(reference).order == std::vector<std::size_t>{1, 0});
+}
+
 TEST_CASE("column labels: the index finds the same column as the linear search") {
   const std::vector<std::string> columns{"Paint", "paint", "weld", "weld", "a[", "a{"};
   for (const std::string_view task : {"paint", "PAINT", "Weld", "weld", "A{", "drill", ""}) {
