@@ -57,7 +57,7 @@ CriterionOptions criterion_defaults(Measure measure) {
       break;
     case Measure::performance:
       options.unit = "Mf";
-      options.most = Factor::of(2000);
+      options.most = Factor::of(kDefaultPerformanceMost);
       break;
     case Measure::quality:
     case Measure::reliability:
@@ -302,7 +302,8 @@ const ParamTable& TaskOptions::params() {
   static const auto table =
       Params<TaskOptions>()
           .add("name", &TaskOptions::name,
-               "name in reports, in `records`, and of its column in `costs` and `qualities`")
+               "name in reports, in `records`, and of its column in `costs` and `qualities`. In `auctioned`, a job's "
+               "task takes the row that has the name of its skill")
           .add("operations", &TaskOptions::operations, "work computed on the winner's host, for example `2Gf`")
           .add("spread", &TaskOptions::spread, "`operations` is sampled for each task within this share to both sides")
           .only_if("operations is not 0f")
@@ -323,6 +324,10 @@ const ParamTable& TaskOptions::params() {
           .add("earliest", &TaskOptions::earliest, "delay from the request to the first call for bids")
           .add("due", &TaskOptions::due,
                "deadline for the work, counted from the request; the task is offered again while there is time")
+          .add(
+              "priority", &TaskOptions::priority,
+              "a task with a higher one goes first among those that wait for bidders, and in its winner's queue if the "
+              "other contracts leave time. By default 0, or in `auctioned` that of the job's task")
           .add("x", &TaskOptions::x, "x coordinate of the task, for bidders that have a location")
           .add("y", &TaskOptions::y, "y coordinate of the task");
   return table;
@@ -635,7 +640,7 @@ AuctionTerms AuctioneerOptions::terms_of(const TaskOptions& task) const {
 AuctionTerms AuctioneerOptions::terms_for(AuctionTerms general, const std::vector<AuctionTask>& sold,
                                           bool bids_fit_one_second) const {
   // The tasks of a lot have equal weights.
-  const auto own = sold.empty() ? std::nullopt : own_criteria(*this, plan(sold.front().number).criteria);
+  const auto own = sold.empty() ? std::nullopt : own_criteria(*this, plan_of(sold.front()).criteria);
   if (own) general = terms_with_criteria(*this, *own);
 
   const std::vector<CriterionOptions>& scored = own ? *own : criteria;
@@ -656,8 +661,21 @@ Learning AuctioneerOptions::learning() const {
           .risk_tail = millionths(risk_tail)};
 }
 
+const TaskOptions& AuctioneerOptions::plan_named(std::string_view name, std::uint64_t number) const {
+  const TaskOptions& in_turn = plan(number);
+  if (name.empty() || in_turn.name == name) return in_turn;
+  const auto named = std::ranges::find(tasks, name, &TaskOptions::name);
+  return named == tasks.end() ? in_turn : *named;
+}
+
 AuctionTask AuctioneerOptions::task(std::uint64_t number, const Stream& draws) const {
-  const TaskOptions& plan = this->plan(number);
+  return task_from(plan(number), number, draws);
+}
+
+AuctionTask AuctioneerOptions::task_from(const TaskOptions& plan, std::uint64_t number, const Stream& draws) {
+  std::optional<TaskNeeds> needs;
+  if (plan.priority > 0U) needs = TaskNeeds{.priority = *plan.priority};
+
   const auto spread = static_cast<std::uint64_t>(static_cast<double>(plan.operations.flops) * plan.spread.value());
   return {.number = number,
           .name = plan.name,
@@ -667,7 +685,8 @@ AuctionTask AuctioneerOptions::task(std::uint64_t number, const Stream& draws) c
           .reserve = millionths(plan.reserve),
           .quality_least = millionths(plan.quality_least),
           .within = plan.plain_within(),
-          .place = place_at(plan.x, plan.y)};
+          .place = place_at(plan.x, plan.y),
+          .needs = needs};
 }
 
 Duration AuctioneerOptions::contract_most() const {

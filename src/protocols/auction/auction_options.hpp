@@ -106,6 +106,7 @@ struct TaskOptions {
   std::optional<Duration> given_within{};  ///< the option `within`
   std::optional<CallPlan> calls{};
   TaskCriteria criteria{};
+  std::optional<std::uint32_t> priority{};
   static const ParamTable& params();
   Duration plain_within() const { return given_within.value_or(within); }
 };
@@ -181,7 +182,14 @@ struct AuctioneerOptions {
   Learning learning() const;
   /// The `number`-th task; `draws` are those of the run's tasks.
   AuctionTask task(std::uint64_t number, const Stream& draws) const;
+  /// The same, but from this row of `tasks` instead of the one whose turn it is.
+  static AuctionTask task_from(const TaskOptions& plan, std::uint64_t number, const Stream& draws);
+  /// The row of `tasks` whose turn it is at this number.
   const TaskOptions& plan(std::uint64_t number) const { return tasks[(number - 1) % tasks.size()]; }
+  /// That row if it has this name, and otherwise the first that has. It is that row too if none has the name.
+  const TaskOptions& plan_named(std::string_view name, std::uint64_t number) const;
+  /// The row from which the task was made.
+  const TaskOptions& plan_of(const AuctionTask& task) const { return plan_named(task.name, task.number); }
   /// From an award to the end of its contract.
   Duration contract_most() const;
   /// The same for one task, whose limit may exceed that of its plan.

@@ -28,6 +28,8 @@ struct WorkWanted : RecordOf<WorkWanted> {
   std::uint32_t cores = 1;
   std::uint64_t memory_bytes = 0;
   std::uint32_t priority = 0;
+  /// The auctioneer takes the row of its `tasks` that has this name, if there is one. It is not encoded.
+  std::string skill{};
   static void fields(auto& self, auto& field) {
     field("operations", self.operations);
     field("input_bytes", self.input_bytes);

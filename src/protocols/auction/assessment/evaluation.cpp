@@ -201,9 +201,17 @@ bool may_enter_round(const AuctionTerms& terms, const AuctionTask& task, AgentId
 }
 
 InnovationArchive::Features features(const AuctionTerms& terms, const TaskOffer& offer) {
+  const auto is_feature = [](const Criterion& criterion) {
+    return criterion.of == Measure::quality || criterion.of == Measure::performance;
+  };
+  static const std::vector<Criterion> kDefaultFeatures{
+      {.of = Measure::quality, .better = Better::higher, .least = 0, .most = kOne},
+      {.of = Measure::performance, .better = Better::higher, .least = 0, .most = kDefaultPerformanceMost * kOne}};
+
   InnovationArchive::Features at{};
-  for (const Criterion& criterion : terms.criteria) {
-    if (criterion.of != Measure::quality && criterion.of != Measure::performance) continue;
+  for (const Criterion& criterion :
+       std::ranges::any_of(terms.criteria, is_feature) ? terms.criteria : kDefaultFeatures) {
+    if (!is_feature(criterion)) continue;
     const Millionths promised = claimed(criterion.of, offer).value_or(0);
     at[criterion.of == Measure::quality ? 0 : 1] =
         share_of_range(criterion, std::clamp(promised, criterion.least, criterion.most));

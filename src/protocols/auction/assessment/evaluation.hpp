@@ -50,7 +50,8 @@ bool meets_published_limits(const AuctionTerms& terms, const AuctionTask& task, 
 bool may_enter_round(const AuctionTerms& terms, const AuctionTask& task, AgentId bidder, const TaskOffer& offer,
                      const Assessment& assessment, const CustomMeasures& custom);
 
-/// Where an offer stands among others, each measure as a share of its criterion's range; 0 where there is none.
+/// Where an offer stands among others, each measure as a share of its criterion's range; 0 where there is none. If
+/// neither quality nor performance is a criterion, both have their default ranges.
 InnovationArchive::Features features(const AuctionTerms& terms, const TaskOffer& offer);
 
 }  // namespace conclave

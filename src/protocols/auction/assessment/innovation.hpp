@@ -17,6 +17,9 @@ namespace conclave {
 /// Past contracts at most: the oldest make room.
 inline constexpr std::size_t kArchiveMax = 256;
 
+/// The default upper bound of the criterion `performance`, in Mf.
+inline constexpr Millionths kDefaultPerformanceMost = 2000;
+
 class InnovationArchive {
  public:
   static constexpr std::size_t kNearest = 3;

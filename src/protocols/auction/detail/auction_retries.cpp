@@ -45,7 +45,7 @@ std::optional<AuctionRetries::NextCall> AuctionRetries::schedule_retry(const Vie
 std::optional<Time> AuctionRetries::next_call_with_longer_limit(Time now, const Session& session, std::size_t at,
                                                                 bool has_new_scale) {
   const AuctionTask& task = session.tasks[at];
-  const TaskOptions& plan = context_.options.plan(task.number);
+  const TaskOptions& plan = context_.options.plan_of(task);
   if (has_new_scale && session.states[at].attempts == 0 && !session.infeasible.empty()) {
     context_.schedule.keep(task);
     return now + context_.options.answer_within;

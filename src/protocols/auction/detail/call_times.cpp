@@ -91,7 +91,7 @@ Duration CallTimes::rushed_limit(Time now, const AuctionTask& task, Time due) co
 
   const Duration computing = due - now - rushed_window(now, task, due) - rushed_handover(task);
   const Duration plain = due - now - least_bidding() - options_.answer_within;
-  const Duration usual = limits_.within(options_.plan(task.number), task.operations);
+  const Duration usual = limits_.within(options_.plan_of(task), task.operations);
   return std::min(usual, std::max(plain, shortest_promise_->promise_for(std::max(computing, Duration()))));
 }
 
