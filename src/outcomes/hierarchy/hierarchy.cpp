@@ -356,6 +356,8 @@ class HierarchyOutcome final : public Outcome,
     std::uint64_t messages = 0;
     std::map<std::pair<std::uint32_t, AgentId>, TaskRun> runs;  ///< of tasks that have names, by who has tried them
     std::map<std::uint32_t, AgentId> workers;                   ///< whose result has counted, of such tasks
+    std::set<AgentId> executors;  ///< The members that have started its tasks, if they declare a `machine`.
+    bool declares_machines = false;
     bool open = false;
   };
 
@@ -376,7 +378,21 @@ class HierarchyOutcome final : public Outcome,
                       .makespan = job.makespan,
                       .interference = waste_.interference(id),
                       .began = job.began.value_or(kStartOfRun),
-                      .contention = whole_->contention_});
+                      .contention = whole_->contention_,
+                      .speeds = misdeclared_speeds(job)});
+  }
+
+  ComputeSpeed host_speed(AgentId member) const { return estimate_.of({member, 1}).speed; }
+
+  std::vector<MisdeclaredSpeed> misdeclared_speeds(const Job& job) const {
+    if (job.executors.empty()) return {};
+    const auto declared = option_in<ComputeSpeed>(job.root_options->find("machine"), "speed");
+
+    std::vector<MisdeclaredSpeed> speeds;
+    for (const AgentId member : job.executors)
+      if (const ComputeSpeed real = host_speed(member); declared && real.flops > 0 && real != *declared)
+        speeds.push_back({roster_.name(member), *declared, real});
+    return speeds;
   }
 
   std::string prediction_text(std::uint64_t id, const Job& job) const {
@@ -518,6 +534,8 @@ class HierarchyOutcome final : public Outcome,
     const Group& group = roster_.group_of(event.agent);
     job.sold = sells_work(estimate_, group);
     job.root_options = estimate_.options(group.name, group.protocol);
+    const Value* machine = job.root_options ? job.root_options->find("machine") : nullptr;
+    job.declares_machines = machine && machine->is_map();
   }
 
   static void on_submitted(const Event& event, Job& job) {
@@ -621,18 +639,19 @@ class HierarchyOutcome final : public Outcome,
   /// Names the roles that have no holder at the end and are left to the option `fallback`, the most critical first.
   void add_vacant_roles(SummaryFigures& figures) const {
     if (unassigned_.empty() || members_.empty()) return;
-    const std::optional<std::string> fallback = option_in<std::string>(member_options(), "fallback");
     std::set<std::string_view> known;
     for (const auto& [holder, roles] : roles_)
       for (const RecordPtr& record : roles) known.insert(record->as<RoleAssigned>()->role);
-    std::multimap<std::uint32_t, std::string_view, std::greater<>> vacant;
+    std::multimap<std::uint32_t, const RoleUnassigned*, std::greater<>> vacant;
     for (const RecordPtr& record : unassigned_) {
       const RoleUnassigned& role = *record->as<RoleUnassigned>();
-      if (role.fallback == fallback && known.insert(role.role).second) vacant.emplace(role.criticality, role.role);
+      const bool has_fallback =
+          role.fallback == "generalist" || role.fallback == "manager" || role.fallback == "report";
+      if (has_fallback && known.insert(role.role).second) vacant.emplace(role.criticality, &role);
     }
     for (const auto& [criticality, role] : vacant)
-      figures.add_key(fmt::format("nobody can hold the role `{}` (criticality {}, `fallback: {}`)", role, criticality,
-                                  fallback.value_or("")));
+      figures.add_key(fmt::format("nobody can hold the role `{}` (criticality {}, `fallback: {}`)", role->role,
+                                  criticality, role->fallback));
   }
 
   /// A role that a later job needs, and that the design did not plan for, counts as empty places.
@@ -672,6 +691,8 @@ class HierarchyOutcome final : public Outcome,
 
   void on_begun(const Event& event, const TaskStarted& task) {
     attendance_.come(event.agent, event.time);
+    if (const auto job = jobs_.find(task.job); job != jobs_.end() && job->second.declares_machines)
+      job->second.executors.insert(event.agent);
     if (!task.task_name.empty())
       jobs_[task.job].runs[{task.task, event.agent}] = {task.task_name, event.time, std::nullopt};
   }
@@ -682,6 +703,7 @@ class HierarchyOutcome final : public Outcome,
   }
 
   void on_task(const Event& event, const TaskFinished& task) {
+    finished_tasks_[event.agent]++;
     if (!task.task_name.empty()) jobs_[task.job].runs[{task.task, event.agent}].finished = event.time;
   }
 
@@ -763,18 +785,43 @@ class HierarchyOutcome final : public Outcome,
     return all;
   }
 
+  /// The speed of each computing member's host, as a share of the fastest in its group. Managers and sellers have none.
+  std::map<AgentId, double> relative_speeds() const {
+    std::map<AgentId, double> speeds;
+    for (const Group& group : roster_.groups()) {
+      if (sells_work(estimate_, group)) continue;
+
+      std::map<AgentId, std::uint64_t> workers;
+      std::uint64_t fastest = 0;
+      for (auto each = roles_.lower_bound(group.agents.first);
+           each != roles_.end() && group.agents.contains(each->first); ++each) {
+        if (!in_office(each->first) || !is_at_work(*each->second.front()->as<RoleAssigned>())) continue;
+        workers[each->first] = host_speed(each->first).flops;
+        fastest = std::max(fastest, workers[each->first]);
+      }
+
+      for (const auto& [worker, flops] : workers)
+        if (flops > 0) speeds[worker] = static_cast<double>(flops) / static_cast<double>(fastest);
+    }
+    return speeds;
+  }
+
+  /// The record of a role has the root's figures at the time of the assignment, and these are those of the run's end.
   void add_assignments(OrderedJson& out) const {
+    const std::map<AgentId, double> speeds = relative_speeds();
     OrderedJson& assignments = out["assignments"] = OrderedJson::array();
     for (const auto& [holder, roles] : roles_)
       for (const RecordPtr& record : roles) {
         if (!in_office(holder)) continue;
         const auto& role = *record->as<RoleAssigned>();
+        const std::uint64_t tasks = finished_tasks_.contains(holder) ? finished_tasks_.at(holder) : 0;
+        const double speed = speeds.contains(holder) ? speeds.at(holder) : 1;
         assignments.push_back({{"role", role.role},
                                {"position", role.position},
                                {"agent", roster_.name(holder)},
                                {"suitability", role.suitability},
-                               {"confidence", role.confidence},
-                               {"expected", role.expected},
+                               {"confidence", (tasks + 1) * 1000 / (tasks + 2)},
+                               {"expected", std::llround(role.suitability * speed)},
                                {"adaptations", adaptations(role)}});
       }
     const std::size_t total = assignments.size();
@@ -861,6 +908,7 @@ class HierarchyOutcome final : public Outcome,
   std::map<std::string, Weight> weights_;                ///< by role
   std::map<std::pair<AgentId, std::string>, std::uint64_t> accusations_;
   std::map<AgentId, RecordPtr> observed_;
+  std::map<AgentId, std::uint64_t> finished_tasks_;
   std::optional<Time> down_since_;  ///< a hand-over is under way
   Duration down_{};
   std::uint64_t suspicions_ = 0, elections_ = 0, leaders_ = 0, changes_ = 0, escalations_ = 0, exchanged_ = 0;

@@ -70,6 +70,25 @@ std::optional<PredictionMark> shared_link_mark(const PredictionMarks::PredictedJ
   return mark;
 }
 
+/// Names the member whose real speed differs most from its declared one, in the direction of the miss and by more than
+/// 20%. Requires a makespan.
+std::optional<PredictionMark> declared_speed_mark(const PredictionMarks::PredictedJob& job) {
+  const bool is_late = *job.makespan > job.predicted.makespan;
+  std::optional<PredictionMark> mark;
+  double largest_factor = 1.2;
+  for (const auto& [member, declared, real] : job.speeds) {
+    const double slowdown = static_cast<double>(declared.flops) / static_cast<double>(real.flops);
+    const double factor = is_late ? slowdown : 1 / slowdown;
+    if (factor <= largest_factor) continue;
+
+    largest_factor = factor;
+    mark = {fmt::format("for a speed of {} at {}, which has {}", text(declared), member, text(real)),
+            fmt::format("hosts have their declared `machine.speed` of {}, although {} has {}", text(declared), member,
+                        text(real))};
+  }
+  return mark;
+}
+
 }  // namespace
 
 bool PredictionMarks::reads_record(const RecordType& kind) {
@@ -111,6 +130,8 @@ std::vector<PredictionMark> PredictionMarks::broken_assumptions(const PredictedJ
   const Deviations seen = known == deviations_.end() ? Deviations() : known->second;
 
   std::vector<PredictionMark> marks;
+  const std::optional<PredictionMark> speed = declared_speed_mark(job);
+  if (speed) marks.push_back(*speed);
   if (seen.has_inexact_estimates || job.has_overestimated_tasks)
     marks.push_back({"for exact estimates", "each task takes its estimated work"});
   if (job.member_options && is_given(*job.member_options, "caller"))
@@ -120,7 +141,8 @@ std::vector<PredictionMark> PredictionMarks::broken_assumptions(const PredictedJ
     marks.push_back({"for direct data on free links", "direct transfers hardly delay each other"});
   if (seen.has_failed_tasks)
     marks.push_back({"without failed tasks", "no task fails for good, which would cancel its successors"});
-  if (seen.has_copies || job.has_moved_tasks)
+  // Copies and moves are the response to a wrong speed, and not the cause of the miss.
+  if (!speed && (seen.has_copies || job.has_moved_tasks))
     marks.push_back({"without copied or moved tasks", "managers neither copy late tasks nor move waiting ones"});
 
   if (marks.empty() && seen.has_further_attempts)

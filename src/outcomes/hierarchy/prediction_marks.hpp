@@ -12,6 +12,7 @@
 
 #include "core/record.hpp"
 #include "core/time.hpp"
+#include "core/units.hpp"
 #include "core/value.hpp"
 #include "observe/link_contention.hpp"
 #include "words/hierarchy/events.hpp"
@@ -28,6 +29,13 @@ struct PredictionMark {
 /// The forecast for the first job cannot foresee any other. Later forecasts estimate their load.
 enum class JobInterference : std::uint8_t { none, fault, unforeseen_jobs, other_jobs };
 
+/// A member that has worked on a job at another speed than it declares.
+struct MisdeclaredSpeed {
+  std::string member;
+  ComputeSpeed declared;
+  ComputeSpeed real;
+};
+
 class PredictionMarks {
  public:
   struct PredictedJob {
@@ -42,6 +50,7 @@ class PredictionMarks {
     JobInterference interference = JobInterference::none;
     Time began{};
     const LinkContention& contention;
+    std::vector<MisdeclaredSpeed> speeds{};
   };
 
   static bool reads_record(const RecordType& kind);
