@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "protocols/hierarchy/sold_skills.hpp"
+
 namespace conclave {
 
 namespace {
@@ -56,8 +58,9 @@ void check_job_skills(const JobSection& job, const Value& written, const Group& 
 
   const JobSkills skills = skills_of(job, written);
   const std::string path = fmt::format("agents.{}.{}.job", deployment.group.name, deployment.group.protocol);
+  const std::set<std::string> sold = sold_skills(deployment.estimate, members);
   if (roles->items.empty()) {
-    if (!skills.written.empty())
+    if (!std::ranges::includes(sold, skills.written))
       diagnostics.note(
           kNoEffect,
           fmt::format("`{}` has a `skill`, which has no effect because `{}` has no `roles`", path, members.name),
@@ -69,7 +72,7 @@ void check_job_skills(const JobSection& job, const Value& written, const Group& 
   for (const Value& role : roles->items)
     if (const Value* skill = role.find("skill")) known.push_back(skill->text);
   const auto report = [&](const std::string& skill) {
-    if (std::ranges::find(known, skill) != known.end()) return;
+    if (std::ranges::find(known, skill) != known.end() || sold.contains(skill)) return;
     diagnostics.warn(
         "unknown_name",
         fmt::format("`{}` names the skill `{}`, which is no role of `{}`, so any worker may do those tasks: {}", path,

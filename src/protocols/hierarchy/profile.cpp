@@ -32,7 +32,8 @@ const ParamTable& RoleSection::params() {
           .add("fewest", &RoleSection::fewest,
                "minimum number of holders, filled before other roles exceed their minimum")
           .add("most", &RoleSection::most, "maximum number of holders; 0: unlimited")
-          .add("excludes", &RoleSection::excludes, "skills of the roles that no agent may hold together with this one");
+          .add("excludes", &RoleSection::excludes, "skills of the roles that no agent may hold together with this one")
+          .add("fallback", &RoleSection::fallback, "replaces the group's `fallback` for the tasks of this role");
   return table;
 }
 

@@ -65,6 +65,14 @@ struct ProfileSection {
   static const ParamTable& params();
 };
 
+/// What becomes of tasks whose role nobody holds.
+enum class Fallback { generalist, manager, report };
+template <>
+struct Choices<Fallback> {
+  static constexpr std::pair<Fallback, std::string_view> kNames[] = {
+      {Fallback::generalist, "generalist"}, {Fallback::manager, "manager"}, {Fallback::report, "report"}};
+};
+
 /// What a role of the work asks for: a skill, and a share of the holder's resources.
 struct RoleSection {
   std::string skill;
@@ -75,6 +83,7 @@ struct RoleSection {
   std::uint32_t fewest = 0;
   std::uint32_t most = 0;
   std::vector<std::string> excludes;
+  std::optional<Fallback> fallback{};
   static const ParamTable& params();
 };
 

@@ -55,7 +55,9 @@ void add_task_options(JobParams<Options>& table) {
       .add("kind", &TaskSection::kind, "index of the required skill in `roles`, from 0")
       .add("bytes", &TaskSection::bytes, "size of its result", {.most = kResultMost});
   if constexpr (std::is_same_v<Options, TaskSection>)
-    table.add("failure_cost", &TaskSection::failure_cost, "cost of leaving the task undone");
+    table.add(
+        "failure_cost", &TaskSection::failure_cost,
+        "cost of leaving the task undone; it is only summed into the job's `complexity`, and no decision reads it");
   table.add("uncertainty", &TaskSection::uncertainty, "the actual work differs from the estimate by up to this share");
   if constexpr (std::is_same_v<Options, TaskSection>) {
     table
@@ -111,7 +113,8 @@ void add_job_options(JobParams<JobSection>& table) {
       .only_if("graph is not given")
       .add("bytes", &JobSection::bytes, "size of a result", {.most = kResultMost})
       .only_if("graph is not given")
-      .add("failure_cost", &JobSection::failure_cost, "cost of leaving a task undone")
+      .add("failure_cost", &JobSection::failure_cost,
+           "cost of leaving a task undone; it is only summed into the job's `complexity`, and no decision reads it")
       .only_if("graph is not given");
   table
       .add_as("graph", &JobSection::graph, task_list_kind(),

@@ -25,4 +25,22 @@ TEST_CASE("role coverage: a vacant role is reported once, falls to an able root,
   CHECK(coverage.vacancies(nodes, 0b111).first == 1);
 }
 
+TEST_CASE("role coverage: tasks wait at a lone root until no able member can come") {
+  const PlanningRules rules{.roles = {{.skill = "code", .fallback = Fallback::report}, {.skill = "test"}}};
+  Profiles profiles{{agent(0), {.abilities = {90, 0, 0}}}};
+  const Incumbency incumbency;
+  RoleCoverage coverage(rules, profiles, incumbency);
+  coverage.update({{.holder = agent(0)}}, 0b11);
+  CHECK(coverage.failing_kinds(1) == 0b01);
+  CHECK(coverage.failing_kinds(2) == 0);
+
+  profiles[agent(1)] = {.abilities = {90, 90, 0}};
+  CHECK(coverage.failing_kinds(2) == 0);
+  profiles[agent(1)] = {.abilities = {90, 0, 90}};
+  CHECK(coverage.failing_kinds(2) == 0b01);
+
+  coverage.update({{.holder = agent(0)}, {.holder = agent(1), .skills = 0b10}}, 0b11);
+  CHECK(coverage.failing_kinds(3) == 0b01);
+}
+
 }  // namespace conclave

@@ -61,7 +61,11 @@ PerformancePredicted Forecaster::expect(Epoch epoch, const HierarchyJob& job, co
   for (const JobTask& task : job.tasks) needed |= task.kind < rules_.roles.size() ? 1u << task.kind : 0;
   std::uint32_t own = kinds_left_to_root(nodes, needed, profiles_, rules_), vacant = needed & ~own;
   for (const OrgNode& node : nodes) vacant &= ~node.skills;
-  if (rules_.fallback == Fallback::manager && root_does_fallback(job, nodes)) own |= std::exchange(vacant, 0);
+  const std::uint32_t for_managers = vacant & kinds_with_fallback(rules_, Fallback::manager);
+  if (for_managers != 0 && root_does_fallback(job, nodes)) {
+    own |= for_managers;
+    vacant &= ~for_managers;
+  }
 
   std::vector<OrgNode> with_working_root;
   if (own != 0) {
@@ -73,7 +77,7 @@ PerformancePredicted Forecaster::expect(Epoch epoch, const HierarchyJob& job, co
 
   PerformancePredicted predicted = predict(epoch, job.job, job.tasks, working, facts, plan, urgencies, queue);
   refine_by_simulation(predicted, {job.tasks, working, profiles_, facts_, network_, plan, urgencies, queue});
-  predicted.ignores_fallback = vacant != 0 && rules_.fallback != Fallback::generalist;
+  predicted.ignores_fallback = (vacant & ~kinds_with_fallback(rules_, Fallback::generalist)) != 0;
   return predicted;
 }
 

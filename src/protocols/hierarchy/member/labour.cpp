@@ -8,6 +8,7 @@
 #include "core/hosting/parallel_note.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/role_switching.hpp"
+#include "protocols/hierarchy/team/workforce.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "words/auction/messages.hpp"
 #include "words/execution_note.hpp"
@@ -163,7 +164,8 @@ void Labour::compute(Item& item, Outbox& out) {
                         .result_bytes = item.order->task.bytes,
                         .cores = details.cores,
                         .memory_bytes = details.memory,
-                        .priority = details.priority});
+                        .priority = details.priority,
+                        .skill = item.order->task.skill});
   for (std::uint32_t part = 0; part < item.parts; part++)
     out.compute({.id = ++computations_}, piece / item.parts + (part < piece % item.parts));
 }
@@ -192,7 +194,10 @@ std::uint64_t Labour::flops_of(const HierarchyDelegate& order) const {
     const double speed = static_cast<double>(truth_.machine.speed) * details_of(order.task).cores;
     return static_cast<std::uint64_t>(std::clamp(seconds(*time) * ratio * speed + 0.5, 1.0, 1e19));
   }
-  const std::uint32_t kind = order.task.kind;
+  return slowed_by_ability(flops, order.task.kind);
+}
+
+std::uint64_t Labour::slowed_by_ability(std::uint64_t flops, std::uint32_t kind) const {
   if (kind == kNoSkill) return flops;
   const std::uint64_t has = kind + 1 < truth_.abilities.size() ? truth_.abilities[kind + 1] : 0;
   const std::uint64_t needs = kind < needs_.size() ? needs_[kind] : kAbilityMost;
@@ -200,6 +205,38 @@ std::uint64_t Labour::flops_of(const HierarchyDelegate& order) const {
   __extension__ using Wide = unsigned __int128;
   const Wide slowed = has * kSlowdownMax <= needs ? Wide{flops} * kSlowdownMax : Wide{flops} * needs / has;
   return static_cast<std::uint64_t>(std::min(slowed, Wide{kTaskFlopsMax} * 10));
+}
+
+/// Returns 0 for a sold task and for a machine of unknown speed.
+Duration Labour::expected_time(const HierarchyDelegate& order) const {
+  const TaskDetails& details = details_of(order.task);
+  if (details.calls) return details.calls->expected;
+  if (truth_.machine.speed == 0) return {};
+  if (const std::optional<Duration> time = details.time_on(self_)) return *time;
+  return work_time(slowed_by_ability(order.task.flops, order.task.kind), truth_.machine.speed) /
+         std::max(1u, details.cores);
+}
+
+std::vector<Labour::Outlook> Labour::outlook(Time now) const {
+  const auto own_time_left = [&](const Item& item) {
+    const Duration ran = item.ran + (item.computation != 0 ? now - item.began : Duration());
+    const Duration expected = expected_time(*item.order);
+    return expected == Duration() ? Duration() : std::chrono::abs(expected - ran);
+  };
+  const auto share_of_cores = [&](const Item& item) { return own_time_left(item) / cores_ * item.details().cores; };
+
+  // A waiting task follows all running ones, and the waiting ones before it.
+  Duration wait{};
+  for (const Item& item : queue_)
+    if (item.computation != 0) wait = std::min(wait + share_of_cores(item), kLongestDuration);
+
+  std::vector<Outlook> all;
+  for (const Item& item : queue_) {
+    const bool is_running = item.computation != 0;
+    all.push_back({item.order, item.started != nullptr, own_time_left(item) + (is_running ? Duration() : wait)});
+    if (!is_running) wait = std::min(wait + share_of_cores(item), kLongestDuration);
+  }
+  return all;
 }
 
 void Labour::say_finished(const HierarchyDelegate& order, const HierarchyResult& result, Duration took,

@@ -94,6 +94,15 @@ class Labour {
   std::vector<OrderPtr> orders() const;
   bool idle() const { return queue_.empty(); }
 
+  struct Outlook {
+    OrderPtr order;
+    bool has_started = false;
+    /// The estimated time until the task ends. For a task that is late, it is the delay so far.
+    Duration left{};
+  };
+  /// Estimates the end of each task from the declared speed and abilities, in the order of the queue.
+  std::vector<Outlook> outlook(Time now) const;
+
  private:
   struct Item {
     AgentId manager;
@@ -128,6 +137,8 @@ class Labour {
   void begin(const View& view, Item& item, Outbox& out);
   void compute(Item& item, Outbox& out);
   std::uint64_t flops_of(const HierarchyDelegate& order) const;
+  std::uint64_t slowed_by_ability(std::uint64_t flops, std::uint32_t kind) const;
+  Duration expected_time(const HierarchyDelegate& order) const;
 
   Profile truth_;
   std::vector<std::uint32_t> needs_;  ///< by kind of task

@@ -55,13 +55,16 @@ void add_plan(Params<MemberOptions>& table) {
       .add("assignment", &O::assignment, "method that assigns roles to agents")
       .add("fallback", &O::fallback,
            "for tasks whose role no agent can take: any worker does them, the lowest manager does them, or they are "
-           "reported as failed")
+           "reported as failed. Each of `roles` can have its own")
       .add("roles", &O::roles, "worker roles, one for each kind of task; by default one role for all tasks")
       .add("switch_roles", &O::switch_roles,
            "an idle worker takes any of the `roles` that it is able to hold and for which tasks wait")
       .add("profiles", &O::profiles, "abilities and capacities of agents; sampled for agents that are not listed")
       .add("ability_low", &O::ability_low, "minimum of sampled abilities", {.most = kAbilityMost})
-      .add("lead_needs", &O::lead_needs, "leadership ability at which a manager works at full speed",
+      .add("lead_needs", &O::lead_needs,
+           "leadership ability at which a manager loses no time. One with less spends (`lead_needs` / ability - 1) "
+           "times "
+           "`message_cost` more on each message, at most 9 times; its `handling` stays the same",
            {.least = 1, .most = kAbilityMost})
       .add("lead_least", &O::lead_least, "minimum leadership ability of a manager", {.most = kAbilityMost})
       .add("resources", &O::resources, "number of resources that roles demand and agents have", {.most = 8})
@@ -82,8 +85,9 @@ void add_estimates(Params<MemberOptions>& table) {
       .add("latency", &O::latency,
            "one-way latency that the root plans with. By default at least the mean latency between members")
       .add("message_cost", &O::message_cost,
-           "cost of one message that the root plans with. By default raised to the real handling or transmission "
-           "time if one message to every member takes more than 25ms")
+           "cost of one message that the root plans with. It also sets the real delay of a manager below "
+           "`lead_needs`. By default raised to the real handling or transmission time if one message to every member "
+           "takes more than 25ms")
       .add("bandwidth", &O::bandwidth, "bandwidth that a manager plans with; by default that of its own link",
            {.least = Bandwidth{1}})
       .add("register_for", &O::register_for,

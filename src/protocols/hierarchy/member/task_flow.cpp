@@ -9,6 +9,7 @@
 
 #include "core/groups/group_stack.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
+#include "protocols/hierarchy/root/role_rules.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 
 namespace conclave {
@@ -33,7 +34,7 @@ std::uint32_t usable_cores(const MemberOptions& options, const Profile& profile)
 Team::Rules team_rules(const MemberOptions& options, const Profile& profile, Scheduler& scheduler, AgentRange electors,
                        const Deployment& deployment) {
   // A manager's estimates leave out auctions, so it would queue sold tasks at near workers to save a far shorter route.
-  // A member's declared speed says nothing about a sold task either, so a measured speed must not return to it.
+  // A member's declared speed says nothing about a sold task either, so there is none to correct.
   const bool works_itself = !sells_work(deployment.estimate, deployment.group);
 
   // With a task timeout, redundant copies are not recalled, so the timeout exposes a member that only claims to work.
@@ -61,6 +62,7 @@ TaskFlow::TaskFlow(const Context& context, Scheduler& scheduler, const Deploymen
       leadership_(context.leadership),
       place_(context.place),
       member_(member),
+      refused_kinds_(kinds_refused_by_root(profile_, planning_of(options_))),
       team_(team_rules(options_, profile_, scheduler, leadership_.electors(), deployment), kOrderSent),
       exchange_(options_.data == DataPath::direct),
       caller_(make_caller(options_, deployment)),
@@ -137,6 +139,7 @@ void TaskFlow::on_order(const View& view, AgentId from, const OrderPtr& order, O
 
 void TaskFlow::execute(const View& view, const OrderPtr& order, Outbox& out) {
   if (const ResultPtr done = labour_.done(order->name)) return report_result(view, done, out);
+  if (is_root() && has_kind(refused_kinds_, order->task.kind)) return team_.enqueue(order);
   if (!team_.manager_fits(view.self, *order)) {
     if (is_root()) return team_.enqueue(order);
     return return_untried(view, {order}, out);
@@ -154,8 +157,13 @@ void TaskFlow::execute(const View& view, const OrderPtr& order, Outbox& out) {
 void TaskFlow::assign_tasks(const View& view, Outbox& out) {
   if (is_root() && place_.new_term()) return;
   if (!team_.empty()) take_own_tasks(view, out);
-  for (const OrderPtr& own : team_.dispatch(view, place_.epoch(), out)) execute(view, own, out);
+  dispatch(view, out);
+  if (pass_on_own_tasks(view, out)) dispatch(view, out);
   if (team_.has_queue()) exchange_.announce_spare(place_.epoch(), out);
+}
+
+void TaskFlow::dispatch(const View& view, Outbox& out) {
+  for (const OrderPtr& own : team_.dispatch(view, place_.epoch(), out)) execute(view, own, out);
 }
 
 /// Keeps the tasks that this manager or its subordinates began earlier from being assigned again. The root also
@@ -163,7 +171,8 @@ void TaskFlow::assign_tasks(const View& view, Outbox& out) {
 void TaskFlow::take_own_tasks(const View& view, Outbox& out) {
   team_.adopt_inherited(view);
   const std::vector<TaskName> own = labour_.held();
-  for (const TaskName name : own) team_.withdraw(name);
+  for (const TaskName name : own)
+    if (!copied_tasks_.contains(name)) team_.withdraw(name);
 
   const std::size_t window = own_window();
   if (!is_root() || member_.kinds_left_to_root() == 0 || own.size() >= window) return;
@@ -212,6 +221,7 @@ void TaskFlow::on_result(const View& view, AgentId from, const ResultPtr& result
   const bool news = team_.settle(view, from, *result, out);
   exchange_.busy();
   if (result->completed) team_.withdraw(result->name);
+  if (result->completed) end_own_copy(view, result->name, out);
 
   if (news) report_result(view, result, out);
   assign_tasks(view, out);
@@ -251,6 +261,10 @@ bool TaskFlow::verify_result(const View& view, AgentId from, const HierarchyResu
 void TaskFlow::report_own_result(const View& view, const ResultPtr& result, Outbox& out) {
   if (!result) return;
   if (result->completed) team_.withdraw(result->name);  // the member may have become a manager since the task began
+  if (copied_tasks_.erase(result->name) > 0) {
+    if (!result->completed && std::ranges::binary_search(team_.held(), result->name)) return;  // the copy goes on
+    team_.recall(view, result->name, out, place_.epoch());
+  }
   report_result(view, result, out);
 }
 

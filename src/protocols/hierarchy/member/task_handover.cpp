@@ -59,6 +59,37 @@ void TaskFlow::drop_waiting_tasks() {
   earlier_managers_tasks_ = held();
 }
 
+/// A member may have taken tasks before it had subordinates. A task that one of them would end clearly sooner goes to
+/// the team. If it has started, the team gets a speculative copy, and the first result counts. Returns true if the team
+/// has got a task.
+bool TaskFlow::pass_on_own_tasks(const View& view, Outbox& out) {
+  if (labour_.idle()) copied_tasks_.clear();
+  if (labour_.idle() || team_.empty()) return false;
+
+  bool has_passed = false;
+  std::vector<TaskName> moved;
+  for (const auto& [order, has_started, left] : labour_.outlook(view.now)) {
+    if (order->kind == OrderKind::by_manager || copied_tasks_.contains(order->name)) continue;
+    if ((has_started && !options_.speculate) || !team_.would_end_sooner(view, *order, left)) continue;
+
+    if (has_started) {
+      copied_tasks_.insert(order->name);
+    } else {
+      moved.push_back(order->name);
+    }
+    team_.enqueue(order);
+    has_passed = true;
+  }
+
+  if (!moved.empty()) labour_.drop(view, moved, out);
+  return has_passed;
+}
+
+/// Stops this manager's execution of a task whose copy a subordinate has completed.
+void TaskFlow::end_own_copy(const View& view, TaskName name, Outbox& out) {
+  if (copied_tasks_.erase(name) > 0) labour_.drop(view, name, out);
+}
+
 void TaskFlow::on_charters_sent(const View& view, Outbox& out) {
   // A new root has no record of finished tasks, so send their results again.
   if (place_.new_term() && place_.manager() != kNobody)

@@ -18,6 +18,7 @@ void TaskFlow::rebalance(const View& view, Outbox& out) {
   report_load(out);
 
   if (team_.empty() || (is_root() && place_.new_term())) return;
+  if (pass_on_own_tasks(view, out)) assign_tasks(view, out);
   if (team_.take_stranded() && !is_root()) return_untried(view, team_.take_hopeless(), out);
   team_.balance(view, place_.epoch(), out);
 

@@ -11,6 +11,7 @@
 #include "core/clock.hpp"
 #include "protocols/hierarchy/member/timer_names.hpp"
 #include "protocols/hierarchy/root/owner_check.hpp"
+#include "protocols/hierarchy/sold_skills.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "words/hierarchy/default_scheduler.hpp"
 
@@ -57,6 +58,7 @@ Elector::Elector(const Context& context, Scheduler& scheduler, const Deployment&
   // Such a limit expects tasks that crash their workers, and a hierarchy ends with the majority of its electors.
   if (options_.worker_loss_limit) office_.hold_in_reserve(leadership_.electors());
 
+  office_.name_skills(sold_skills(deployment.estimate, deployment.group));
   office_.limit_jobs(options_.job_limit);
   office_.set_policy({.keeps_spares = options_.staffing == StaffingPolicy::fewest,
                       .stops_failed_jobs = options_.on_failure == FailurePolicy::stop_job,

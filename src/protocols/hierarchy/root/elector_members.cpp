@@ -27,6 +27,10 @@ void Elector::on_profile(const View& view, AgentId from, const HierarchyProfile&
   Profile believed{profile.abilities, profile.capacity, profile.roles_max, profile.machine};
   if (audit_.is_demoted(from)) believed.abilities[kLead] = 0;  // or the next design would appoint it again
   reorganiser_.register_member(from, std::move(believed), out);
+
+  // Tasks wait at a lone root for a holder of their role. The last absent member may have shown that none will come.
+  if (is_root() && tasks_.team().empty())
+    tasks_.return_untried(view, tasks_.root_team().take_kinds(office_.failing_kinds(view.peers.count), SIZE_MAX), out);
 }
 
 void Elector::on_retry_period(const View& view, Outbox& out) {

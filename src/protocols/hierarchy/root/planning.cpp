@@ -9,6 +9,7 @@
 #include <set>
 
 #include "protocols/hierarchy/root/role_balance.hpp"
+#include "protocols/hierarchy/root/role_rules.hpp"
 #include "protocols/hierarchy/root/role_search.hpp"
 
 namespace conclave {
@@ -274,7 +275,8 @@ class Planner {
     for (std::size_t role = 0; role < wanted.size(); role++) {
       const std::vector<std::uint32_t>& holders = attempt.solution.assignment.holders[role];
       for (const std::uint32_t i : holders) busy[i] = true;
-      for_anybody = for_anybody || (holders.empty() && rules_.fallback == Fallback::generalist);
+      for_anybody =
+          for_anybody || (holders.empty() && rules_.fallback_of(wanted[role].skill - 1) == Fallback::generalist);
     }
     const auto load = [](const Wanted& role) {
       return static_cast<double>(role.work) / static_cast<double>(role.count + 1);
@@ -486,10 +488,11 @@ class Planner {
     left.criticality = static_cast<std::uint32_t>(role.criticality);
     left.reason = able == 0 ? "nobody has the least ability and the capacity for it"
                             : fmt::format("{} agents could, and have no room left beside more critical roles", able);
-    left.fallback = role.mask == 0        ? "best leader left"
-                    : held > 0            ? "shared by its holders"
-                    : passes(role, root_) ? kRootFallback
-                                          : name(rules_.fallback);
+    const bool root_may = passes(role, root_) && (kinds_refused_by_root(profiles_.at(root_), rules_) & role.mask) == 0;
+    left.fallback = role.mask == 0 ? "best leader left"
+                    : held > 0     ? "shared by its holders"
+                    : root_may     ? kRootFallback
+                                   : name(rules_.fallback_of(role.skill - 1));
     if (rules_.switch_roles && role.mask != 0 && held == 0 && able > 0) left.fallback = "workers switch to it";
     say(std::move(left));
   }

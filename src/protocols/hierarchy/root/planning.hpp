@@ -26,13 +26,6 @@ struct Choices<AssignmentMethod> {
                                                                              {AssignmentMethod::optimal, "optimal"}};
 };
 
-/// What becomes of tasks whose role nobody holds.
-enum class Fallback { generalist, manager, report };
-template <>
-struct Choices<Fallback> {
-  static constexpr std::pair<Fallback, std::string_view> kNames[] = {
-      {Fallback::generalist, "generalist"}, {Fallback::manager, "manager"}, {Fallback::report, "report"}};
-};
 std::string_view name(Fallback fallback);
 
 struct PlanningRules {
@@ -49,6 +42,11 @@ struct PlanningRules {
   bool all_cores = false;
   bool jobs_overlap = false;  ///< so a design must not trade throughput for the makespan of one job
   bool switch_roles = false;  ///< see role_switching.hpp
+
+  /// The role's own fallback, or else that of the group.
+  Fallback fallback_of(std::size_t kind) const {
+    return kind < roles.size() ? roles[kind].fallback.value_or(fallback) : fallback;
+  }
 };
 
 /// The `fallback` of a role that the root is able to take, and no worker holds.

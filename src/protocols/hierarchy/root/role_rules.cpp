@@ -38,13 +38,29 @@ void rate_workers(std::vector<OrgNode>& nodes, const Profiles& profiles, const P
   }
 }
 
+std::uint32_t kinds_with_fallback(const PlanningRules& rules, Fallback fallback) {
+  std::uint32_t kinds = 0;
+  for (std::size_t kind = 0; kind < rules.roles.size(); kind++)
+    if (rules.fallback_of(kind) == fallback) kinds |= 1u << kind;
+  return kinds;
+}
+
+std::uint32_t kinds_refused_by_root(const Profile& root, const PlanningRules& rules) {
+  std::uint32_t kinds = 0;
+  for (std::size_t kind = 0; kind < rules.roles.size(); kind++) {
+    if (rules.fallback_of(kind) != Fallback::report) continue;
+    if (root.abilities[kind + 1] == 0 || !may_hold(root, rules.roles, kind)) kinds |= 1u << kind;
+  }
+  return kinds;
+}
+
 std::uint32_t kinds_left_to_root(const std::vector<OrgNode>& nodes, std::uint32_t needed, const Profiles& profiles,
                                  const PlanningRules& rules) {
   for (const OrgNode& node : nodes) needed &= ~node.skills;
   std::uint32_t kinds = 0;
   for (std::size_t kind = 0; kind < rules.roles.size(); kind++)
     if ((needed >> kind & 1) && may_hold(profiles.at(nodes[0].holder), rules.roles, kind)) kinds |= 1u << kind;
-  return kinds;
+  return kinds == 0 ? 0 : kinds & ~kinds_refused_by_root(profiles.at(nodes[0].holder), rules);
 }
 
 std::vector<std::uint32_t> holders_by_role(const std::vector<OrgNode>& nodes, const PlanningRules& rules) {

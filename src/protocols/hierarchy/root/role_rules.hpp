@@ -13,6 +13,18 @@ namespace conclave {
 void rate_workers(std::vector<OrgNode>& nodes, const Profiles& profiles, const PlanningRules& rules,
                   const PredictionFacts& facts);
 
+/// True if the kind of task is among these bits.
+inline bool has_kind(std::uint32_t kinds, std::uint32_t kind) {
+  return kind < 32 && (kinds >> kind & 1) != 0;
+}
+
+/// The kinds of tasks whose role has the fallback, as bits.
+std::uint32_t kinds_with_fallback(const PlanningRules& rules, Fallback fallback);
+
+/// The kinds of tasks that a root with this profile never executes, as bits. Their `fallback: report` forbids a
+/// stand-in, and the root may not hold their role or has no ability for it at all.
+std::uint32_t kinds_refused_by_root(const Profile& root, const PlanningRules& rules);
+
 /// The kinds of tasks among `needed` whose role no node holds and the root may hold, as bits.
 std::uint32_t kinds_left_to_root(const std::vector<OrgNode>& nodes, std::uint32_t needed, const Profiles& profiles,
                                  const PlanningRules& rules);

@@ -252,12 +252,13 @@ void RootOffice::cover(Epoch epoch, const std::vector<OrgNode>& nodes, bool said
   const std::uint32_t vacated = coverage_.update(nodes, jobs_.needed_kinds(rules_.roles.size()));
   for (std::size_t kind = 0; !said && kind < rules_.roles.size(); kind++) {
     if (!(vacated >> kind & 1)) continue;
-    out.emit(RoleUnassigned{.epoch = epoch,
-                            .role = rules_.roles[kind].skill,
-                            .count = 1,
-                            .criticality = rules_.roles[kind].criticality,
-                            .reason = "nobody in the organisation holds it",
-                            .fallback = std::string(own_kinds() >> kind & 1 ? kRootFallback : name(rules_.fallback))});
+    out.emit(RoleUnassigned{
+        .epoch = epoch,
+        .role = rules_.roles[kind].skill,
+        .count = 1,
+        .criticality = rules_.roles[kind].criticality,
+        .reason = "nobody in the organisation holds it",
+        .fallback = std::string(own_kinds() >> kind & 1 ? kRootFallback : name(rules_.fallback_of(kind)))});
   }
 }
 
@@ -410,7 +411,7 @@ void RootOffice::release(const View& view, Epoch epoch, TaskLedger& ledger, Team
   };
   for (auto ready = take_ready(); !ready.empty(); ready = take_ready())
     for (const std::uint32_t task : ready) {
-      if (!coverage_.is_uncovered(ledger.job().tasks[task].kind) || rules_.fallback != Fallback::report) {
+      if (!has_kind(failing_kinds(view.peers.count), ledger.job().tasks[task].kind)) {
         enqueue(view, epoch, ledger, task, team, out);
         continue;
       }
@@ -455,12 +456,17 @@ void RootOffice::enqueue(const View& view, Epoch epoch, const TaskLedger& ledger
                          Outbox& out) const {
   OrderPtr order = order_of(epoch, ledger, task);
   const TaskDetails& details = details_of(ledger.job().tasks[task]);
-  if (details.constrained() && !team.has_worker_for(*order) && rules_.fallback != Fallback::report) {
+  const std::uint32_t kind = order->task.kind;
+  if (details.constrained() && !team.has_worker_for(*order) && rules_.fallback_of(kind) != Fallback::report) {
     HierarchyDelegate anybody = *order;
     anybody.kind = OrderKind::by_anyone;
     if (team.has_worker_for(anybody)) order = share(std::move(anybody));
   }
-  if (details.constrained() && !team.has_worker_for(*order) && !team.manager_fits(view.self, *order))
+  const auto root_can = [&] {
+    return team.manager_fits(view.self, *order) &&
+           (team.empty() || !has_kind(kinds_refused_by_root(profiles_.at(view.self), rules_), kind));
+  };
+  if (details.constrained() && !team.has_worker_for(*order) && !root_can())
     out.emit(TaskUnplaceable{.job = order->name.job, .task = task, .cores = details.cores, .memory = details.memory});
   team.enqueue(order);
 }
@@ -472,8 +478,11 @@ OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32
   order.task = ledger.job().tasks[task];
   order.urgency = static_cast<std::uint64_t>(ledger.urgency_of(task).count());
   order.oldest = jobs_.open().begin()->first;
-  const bool for_manager = rules_.fallback == Fallback::manager && !details_of(order.task).constrained();
-  if (coverage_.is_uncovered(order.task.kind)) order.kind = for_manager ? OrderKind::by_manager : OrderKind::by_anyone;
+  const Fallback fallback = rules_.fallback_of(order.task.kind);
+  const bool for_manager = fallback == Fallback::manager && !details_of(order.task).constrained();
+  const bool awaits_holder = fallback == Fallback::report && coverage_.is_root_alone();
+  if (coverage_.is_uncovered(order.task.kind) && !awaits_holder)
+    order.kind = for_manager ? OrderKind::by_manager : OrderKind::by_anyone;
   order.only = timetable_->worker(order.name);
   order.binding_plan = order.only != kNobody && !timetable_->is_optional(order.name.job);
   order.stated_order = timetable_->stated_order(order.name.job);
@@ -487,10 +496,17 @@ OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32
   }
   if (details_of(order.task).calls) order.task.details->calls = ledger.calls_of(task);
   if (jobs_.has_failed(order.name)) order.only = kNobody;
-  order.task.skill.clear();  // of use to who plans
+  order.task.skill = skill_in_order(order.task);
   order.task.takes = ledger.input_bytes(task);
   order.task.bytes = jobs_.result_bytes(ledger, task);
   return share(std::move(order));
+}
+
+/// Returns an empty text unless a seller needs the name. Managers go by the task's `kind`.
+std::string RootOffice::skill_in_order(const JobTask& task) const {
+  const bool is_numbered = task.skill.empty() && task.kind < rules_.roles.size();
+  const std::string& skill = is_numbered ? rules_.roles[task.kind].skill : task.skill;
+  return named_skills_.contains(skill) ? skill : std::string();
 }
 
 void RootOffice::say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled,
@@ -524,7 +540,7 @@ void RootOffice::settle(const View& view, Epoch epoch, const HierarchyResult& re
   if (facts_.direct_data) note_holder(epoch, ledger, result, team, out);
   if (ledger.settled(result.name.task) || (!result.completed && !ledger.exists(result.name.task))) return;
   const std::uint32_t kind = ledger.job().tasks[result.name.task].kind;
-  const bool nobody = coverage_.is_uncovered(kind) && rules_.fallback == Fallback::report;
+  const bool nobody = has_kind(failing_kinds(view.peers.count), kind);
   // What was given back untried is nobody's failure.
   if (!result.completed && !nobody && (!result.tried || jobs_.count_failure(result.name) < retries_)) {
     enqueue(view, epoch, ledger, result.name.task, team, out);

@@ -20,6 +20,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <string>
 #include <tuple>
 #include <vector>
 
@@ -75,6 +76,8 @@ class RootOffice {
   void allow_plan_previews();
   /// Among equal spares, `staffing: fewest` takes these members last.
   void hold_in_reserve(AgentRange members) { staff_.set_reserve(members); }
+  /// Orders name these skills, because the members that sell the tasks choose their terms by them.
+  void name_skills(std::set<std::string> skills) { named_skills_ = std::move(skills); }
   struct Policy {
     bool keeps_spares = false;       ///< Designs use only the members that choose_staff() has chosen.
     bool stops_failed_jobs = false;  ///< The first failed task makes all open tasks of its job fail.
@@ -173,6 +176,8 @@ class RootOffice {
   std::vector<AgentId> take_unfit() { return abilities_.take_unfit(); }
   /// The kinds of tasks that the root executes itself, because no worker holds their role and it is able; as bits.
   std::uint32_t own_kinds() const { return coverage_.own_kinds(); }
+  /// The kinds of tasks that fail because nobody in a group of so many `members` can take their role, as bits.
+  std::uint32_t failing_kinds(std::uint32_t members) const { return coverage_.failing_kinds(members); }
   /// Tasks of each worker since the organisation last changed.
   const std::map<AgentId, std::uint32_t>& done() const { return done_; }
   Time done_since() const { return done_since_; }
@@ -208,6 +213,7 @@ class RootOffice {
   void enqueue(const View& view, Epoch epoch, const TaskLedger& ledger, std::uint32_t task, Team& team,
                Outbox& out) const;
   OrderPtr order_of(Epoch epoch, const TaskLedger& ledger, std::uint32_t task) const;
+  std::string skill_in_order(const JobTask& task) const;
   void say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled,
                    Outbox& out);
 
@@ -242,6 +248,7 @@ class RootOffice {
   WorkerLosses worker_losses_;
   ResultDirectory results_;
   std::uint32_t span_ = 0;
+  std::set<std::string> named_skills_;
 };
 
 }  // namespace conclave

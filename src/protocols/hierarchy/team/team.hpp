@@ -83,7 +83,9 @@ class Team {
     std::optional<Duration> speculate_after{};
     AgentRange electors{};
     const NetworkEstimate* network = nullptr;  ///< It is borrowed. Without it, all latencies are equal.
-    bool restores_speeds = true;  ///< A corrected speed returns to the declared one after some time.
+    /// The times of tasks correct their workers' speeds, which later return to the declared ones. It is false if the
+    /// workers sell their tasks, and then no speed is corrected.
+    bool restores_speeds = true;
   };
   /// `transfer` names the transfers of its orders.
   Team(const Rules& rules, std::uint32_t transfer)
@@ -113,7 +115,9 @@ class Team {
   void enqueue(const OrderPtr& ready);
   /// Whether a worker below has the role, the cores, the memory and the entry in the table of times for the task.
   bool has_worker_for(const HierarchyDelegate& order) const { return workforce_.anybody_can(work_of(order)); }
-  /// Whether the manager itself has the last three.
+  /// True if a worker below would end the task clearly sooner than after `left`, by the rule for speculative copies.
+  bool would_end_sooner(const View& view, const HierarchyDelegate& order, Duration left);
+  /// Whether the manager itself has the cores, the memory and the entry in the table of times.
   bool manager_fits(AgentId self, const HierarchyDelegate& order) const {
     return details_of(order.task).fits(self, rules_.own_cores, rules_.own_memory);
   }

@@ -240,7 +240,7 @@ std::uint32_t Team::reclaim(AgentId claimant, const AssignmentFilter& wanted, co
 }
 
 void Team::balance(const View& view, Epoch epoch, Outbox& out) {
-  if (rules_.restores_speeds) speeds_.expire(workforce_, loads_, view.now);
+  speeds_.expire(workforce_, loads_, view.now);
 
   const Time last_beat = std::exchange(balanced_at_, view.now);
   bool idle = false;

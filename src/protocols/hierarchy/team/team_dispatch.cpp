@@ -20,6 +20,11 @@ struct WorkAhead {
   Duration lower_yields = kLongestDuration;  ///< The time until the first running task of a lower priority yields.
 };
 
+/// A second worker must be expected to save at least 20% of the time that a task has left.
+bool saves_enough(const Workforce::Choice& choice, Time now, Duration left) {
+  return choice.worker != kNobody && (choice.done - now) * 5 <= left * 4;
+}
+
 }  // namespace
 
 bool Team::has_room(const Report& report, const HierarchyDelegate& order) const {
@@ -288,6 +293,10 @@ bool Team::waits_at_worker(const Report& report, const TaskAssignment& given) co
   return slots > 0 && slots + given.slots > workforce_.cores(given.worker);
 }
 
+bool Team::would_end_sooner(const View& view, const HierarchyDelegate& order, Duration left) {
+  return has_worker_for(order) && saves_enough(soonest(view, order, kNobody, false), view.now, left);
+}
+
 void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
   // Waiting tasks have the first claim on idle workers. But pinned tasks cannot move there, so they would wait forever
   // behind a worker that hangs.
@@ -318,8 +327,7 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
     const OrderPtr order = given.order;
     const Workforce::Choice choice = soonest(view, *order, holder, false);
 
-    // A copy must be expected to save at least 20% of the remaining time.
-    if (choice.worker == kNobody || (choice.done - view.now) * 5 > left * 4) continue;
+    if (!saves_enough(choice, view.now, left)) continue;
     const bool under_way = given.due - given.takes <= view.now;  // a running task is copied only to an idle core
     if (under_way && loads_.tasks(choice.worker) >= workforce_.cores(choice.worker)) continue;
 

@@ -174,6 +174,9 @@ void Team::wait_again(const TaskAssignment& given) {
 /// Corrects a worker's estimated speed from the time `taken` on a task, which it may not have finished. Some copy has a
 /// result by now, so the task's actual work is used: a wrong estimate of the task says nothing about the worker.
 void Team::learn(Time now, AgentId worker, const HierarchyDelegate& order, Duration taken, bool is_measured) {
+  // The time of a sold task is that of a contractor, from whom every other seller can buy too.
+  if (!rules_.restores_speeds) return;
+
   const TaskDetails& details = details_of(order.task);
   if (order.kind != OrderKind::by_role || !workforce_.has(worker) || !details.follows_speed()) return;
   const std::uint64_t speed = workforce_.kind(worker).speed_at(order.task.kind);

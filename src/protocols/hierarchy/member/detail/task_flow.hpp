@@ -163,6 +163,7 @@ class TaskFlow {
   // task_flow.cpp
   void execute(const View& view, const OrderPtr& order, Outbox& out);
   void take_own_tasks(const View& view, Outbox& out);
+  void dispatch(const View& view, Outbox& out);
   void on_effort(const View& view, AgentId from, const ResultPtr& effort, Outbox& out);
   bool verify_result(const View& view, AgentId from, const HierarchyResult& result, Outbox& out);
   void report_own_result(const View& view, const ResultPtr& result, Outbox& out);
@@ -172,6 +173,8 @@ class TaskFlow {
   // task_handover.cpp
   void keep_one_window();
   void drop_waiting_tasks();
+  bool pass_on_own_tasks(const View& view, Outbox& out);
+  void end_own_copy(const View& view, TaskName name, Outbox& out);
 
   // task_deadlines.cpp
   void take_back_loans(const View& view, Duration loan_retry, Outbox& out);
@@ -199,6 +202,9 @@ class TaskFlow {
   const MemberPlace& place_;
   TaskFlowCallbacks& member_;
 
+  /// The kinds of tasks that this member never executes as a root, as bits.
+  const std::uint32_t refused_kinds_;
+
   Team team_;
   Exchange exchange_;
   /// Null without the option `caller`.
@@ -207,6 +213,8 @@ class TaskFlow {
   OutgoingResults outgoing_;
   ResultReplay replay_;
   StrikeCount strikes_;
+  /// The tasks that this manager is executing, and of which its team has a copy.
+  std::set<TaskName> copied_tasks_;
   /// The tasks that this member still has from an earlier manager, in ascending order.
   std::vector<TaskName> earlier_managers_tasks_;
   std::optional<std::vector<TaskName>> listed_running_;

@@ -21,8 +21,22 @@ std::uint32_t RoleCoverage::update(const std::vector<OrgNode>& nodes, std::uint3
   needed_ = vacant_ = needed;
   for (const OrgNode& node : nodes) vacant_ &= ~node.skills;
   own_kinds_ = kinds_left_to_root(nodes, needed, profiles_, rules_);
+  lone_root_ = nodes.size() == 1 ? nodes[0].holder : kNobody;
   CONCLAVE_ASSERT((own_kinds_ & ~vacant_) == 0);
   return vacant_ & ~vacant_before;
+}
+
+std::uint32_t RoleCoverage::failing_kinds(std::uint32_t members) const {
+  const std::uint32_t uncovered = vacant_ & ~own_kinds_;
+  if (uncovered == 0 || (is_root_alone() && profiles_.size() < members)) return 0;
+
+  std::uint32_t failing = uncovered & kinds_with_fallback(rules_, Fallback::report);
+  if (!is_root_alone()) return failing;
+
+  for (const auto& [member, profile] : profiles_)
+    for (std::size_t kind = 0; member != lone_root_ && kind < rules_.roles.size(); kind++)
+      if (may_hold(profile, rules_.roles, kind)) failing &= ~(1u << kind);
+  return failing;
 }
 
 std::uint32_t RoleCoverage::skills_for(AgentId agent, std::uint32_t full) const {
@@ -55,7 +69,8 @@ void RoleCoverage::put_to_work(std::vector<OrgNode>& nodes) const {
   for (std::size_t i = 0; i < nodes.size(); i++) {
     if (reports[i] > 0) nodes[i].skills = 0;
     if (reports[i] > 0 || nodes[i].skills != 0) continue;
-    const std::uint32_t skills = skills_for(nodes[i].holder);
+    const std::uint32_t refused = i == 0 ? kinds_refused_by_root(profiles_.at(nodes[i].holder), rules_) : 0;
+    const std::uint32_t skills = skills_for(nodes[i].holder, refused);
     nodes[i].skills = skills == 0 ? kAnything : skills;
     nodes[i].appointment = nullptr;
   }

@@ -22,6 +22,11 @@ class RoleCoverage {
   std::uint32_t own_kinds() const { return own_kinds_; }
   /// True if the role is needed, and neither a worker nor the root has it.
   bool is_uncovered(std::uint32_t kind) const { return kind < 32 && ((vacant_ & ~own_kinds_) >> kind & 1); }
+  /// True if the root has no subordinates.
+  bool is_root_alone() const { return lone_root_ != kNobody; }
+  /// The uncovered roles whose tasks fail by `fallback: report`. While the root is alone, a role's tasks wait instead
+  /// if one of the group's `members` is away, or if one that may hold the role has not been placed yet.
+  std::uint32_t failing_kinds(std::uint32_t members) const;
 
   /// The roles for a member that has no place. None is among `full`.
   std::uint32_t skills_for(AgentId agent, std::uint32_t full = 0) const;
@@ -38,6 +43,7 @@ class RoleCoverage {
   std::uint32_t needed_ = 0;
   std::uint32_t vacant_ = 0;
   std::uint32_t own_kinds_ = 0;
+  AgentId lone_root_ = kNobody;  ///< The root, while it has no subordinates.
 };
 
 }  // namespace conclave
