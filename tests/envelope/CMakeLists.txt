@@ -51,6 +51,7 @@ conclave_generator_test("verdicts" verdicts.py FIRST 1 COUNT 11 FURTHER 44)
 conclave_generator_test("estimates" estimates.py FIRST 6 COUNT 7 FURTHER 39)
 conclave_generator_test("stops" stops.py FIRST 1 COUNT 6 FURTHER 12)
 conclave_generator_test("predictions" predictions.py FIRST 1 COUNT 12 FURTHER 288)
+conclave_generator_test("uneven contractors and late workers" uneven.py FIRST 1 COUNT 6 FURTHER 34)
 conclave_generator_test("idle workers" idle_workers.py FIRST 1 COUNT 4 FURTHER 8 --members 30)
 add_test(NAME "envelope: a task is recalled at the instant of its end"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave> --first 5143 --count 1)
