@@ -6,7 +6,7 @@
 Odd seeds draw a firm, and even seeds late workers. Every check must pass, and every job must complete.
 
   shares  A firm has a seller for each task of a job, and contractors of different speeds. Each seller gets at least half
-          of an equal share of the tasks, and the jobs take at most 10% longer than under `scheduler: least_loaded`.
+          of an equal share of the tasks, and no job takes longer than one task at the slowest contractor, plus its sales.
   late    The electors are slow, and begin a job before the other members start. From then on, the job ends within the
           time that these workers need for all its tasks, plus one task and the time of the reorganisations.
 
@@ -15,7 +15,6 @@ Exit code 1 if a law is broken.
 
 import argparse
 import collections
-import copy
 import json
 import math
 import pathlib
@@ -27,7 +26,9 @@ from typing import Any, Optional
 from program import Program, parse_with_program
 
 Json = dict[str, Any]
-SLOWDOWN_MOST = 1.1
+SPEEDS_MF = {"400Mf": 400, "1Gf": 1000, "2Gf": 2000}
+SOLD_WORK_MF = 500
+SALES_S = 0.2  # less than a further task at the fastest contractor
 REORGANISATIONS_S = 15  # two periods of `calm`, and a few heartbeats
 
 
@@ -37,12 +38,12 @@ class BrokenLaw(Exception):
 
 def draw_firm(draw: random.Random) -> Json:
     sellers = draw.randrange(4, 10)
-    speeds = [draw.choice(["400Mf", "1Gf", "2Gf"]) for _ in range(sellers + draw.randrange(1, 5))]
+    speeds = [draw.choice(list(SPEEDS_MF)) for _ in range(sellers + draw.randrange(1, 5))]
     sale = {"bidders": "contractor", "mechanism": "confirmed_contract_net"}
     return {"title": f"{sellers} sellers, {len(speeds)} contractors", "agents": [
         {"group": "member", "count": sellers + 1, "stack": ["auctioned", "hierarchy_member"],
          "hierarchy_member": {"structure": "flat"}, "auctioned": {"auctioneer": sale}},
-        {"group": "owner", "stack": ["job_owner"], "job_owner": {"job": {"tasks": sellers, "work": "500Mf"}},
+        {"group": "owner", "stack": ["job_owner"], "job_owner": {"job": {"tasks": sellers, "work": f"{SOLD_WORK_MF}Mf"}},
          "workload": {"requests": 20, "every": "4s"}},
         {"group": "contractor", "count": len(speeds), "stack": ["bidder"], "host_speed": speeds}]}
 
@@ -74,8 +75,8 @@ def run(program: Program, scenario: Json, folder: pathlib.Path) -> Json:
     return report
 
 
-def mean_latency_s(report: Json) -> float:
-    return float(report["performance"]["latency_ns"]["mean"]) / 1e9
+def longest_job_s(report: Json) -> float:
+    return float(report["performance"]["latency_ns"]["max"]) / 1e9
 
 
 def shares(program: Program, scenario: Json, folder: pathlib.Path) -> None:
@@ -85,11 +86,9 @@ def shares(program: Program, scenario: Json, folder: pathlib.Path) -> None:
     if len(sales) < sellers or 2 * sellers * min(sales.values()) < sum(sales.values()):
         raise BrokenLaw(f"shares: {sellers} sellers sold {sorted(sales.values())} tasks")
 
-    plain = copy.deepcopy(scenario)
-    plain["agents"][0]["hierarchy_member"]["scheduler"] = "least_loaded"
-    latency_s, plain_s = mean_latency_s(report), mean_latency_s(run(program, plain, folder))
-    if latency_s > SLOWDOWN_MOST * plain_s:
-        raise BrokenLaw(f"shares: a job takes {latency_s:.2f} s, and {plain_s:.2f} s under `least_loaded`")
+    bound_s = SOLD_WORK_MF / min(SPEEDS_MF[speed] for speed in scenario["agents"][2]["host_speed"]) + SALES_S
+    if longest_job_s(report) > bound_s:
+        raise BrokenLaw(f"shares: a job takes {longest_job_s(report):.2f} s, and the bound is {bound_s:.2f} s")
 
 
 def late(program: Program, scenario: Json, folder: pathlib.Path) -> None:
@@ -101,8 +100,8 @@ def late(program: Program, scenario: Json, folder: pathlib.Path) -> None:
     job = owner["job_owner"]["job"]
     rounds = math.ceil(job["tasks"] / workers) + 1
     bound_s = int(scenario["faults"][0]["until"].removesuffix("s")) + rounds * int(job["work"].removesuffix("Gf"))
-    if mean_latency_s(report) > bound_s + REORGANISATIONS_S:
-        raise BrokenLaw(f"late: the job takes {mean_latency_s(report):.0f} s, and the bound is {bound_s + REORGANISATIONS_S} s")
+    if longest_job_s(report) > bound_s + REORGANISATIONS_S:
+        raise BrokenLaw(f"late: the job takes {longest_job_s(report):.0f} s, and the bound is {bound_s + REORGANISATIONS_S} s")
 
 
 def judge(program: Program, seed: int, keep: Optional[pathlib.Path]) -> bool:

@@ -66,6 +66,19 @@ bool takes_map(const ParamTable::Param& key) {
   return key.section != nullptr || key.type.starts_with("map ");
 }
 
+/// Returns the titles such as `criteria.cost`, which name a part of a map. They get one warning instead of notes.
+std::vector<std::string_view> titles_within_maps(const TableRows& rows, const ParamTable& keys) {
+  std::vector<std::string_view> titles(rows.header.cells.begin(), rows.header.cells.end());
+  for (const TableRows::Other& other : rows.others) titles.emplace_back(other.title);
+
+  std::erase_if(titles, [&](std::string_view title) {
+    return std::ranges::none_of(keys.params(), [&](const ParamTable::Param& key) {
+      return takes_map(key) && title.starts_with(key.name + ".");
+    });
+  });
+  return titles;
+}
+
 /// Every key changes the result, so a misspelt one is an error. `within_limit` was probably meant as a key too.
 void check_other_titles(const Table& table, std::span<const Column> columns, const ParamTable& keys,
                         const TableMessages& messages) {
@@ -192,7 +205,8 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
                     listed_names(rows.header.cells, 60), columns.front().name));
   if (rows.rows.empty()) throw TableError("there are no rows below the header");
 
-  Table table(rows, columns, messages.report, {.surplus = TableRules::SurplusText::warn});
+  const std::vector<std::string_view> within_maps = titles_within_maps(rows, keys);
+  Table table(rows, columns, messages.report, {.surplus = TableRules::SurplusText::warn, .redundant = within_maps});
   for (std::size_t key = 0; key < columns.size(); key++)
     if (columns[key].chosen) table.require(key);
 

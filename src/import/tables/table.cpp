@@ -471,7 +471,8 @@ void Table::report_columns(std::string_view advice) {
       if (source.read) report_.columns.push_back({source.title, columns_[i].name, source.unit_used});
     const bool wanted = !find(i) && !columns_[i].instants;
     const std::optional<NearTitle> close = wanted && format() != TableRows::Format::spans ? near(i) : std::nullopt;
-    if (close && !title_has(close->found, {"mode", "ntasks"}) && misspelt.insert(close->found).second)
+    if (!close || std::ranges::count(rules_.redundant, close->found) > 0) continue;
+    if (!title_has(close->found, {"mode", "ntasks"}) && misspelt.insert(close->found).second)
       report_.notes.push_back(fmt::format("line {}, column {}: the unknown {} `{}` is ignored; did you mean `{}`?",
                                           close->at.line, close->at.column, noun(), close->found, close->expected));
   }

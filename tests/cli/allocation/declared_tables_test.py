@@ -112,9 +112,11 @@ class DeclaredTables(AllocationTest):
                 self.assertEqual((6 + 6 + 4, []), self.paid_and_notes(self.market(3, requests=3, costs=costs)))
 
     def test_a_table_of_tasks_cannot_give_criteria(self):
-        tasks = self.table("tasks.csv", "name,criteria.quality,criteria.cost\nbulk,0,1\naudit,1,0\n")
-        [warning] = self.run_document(self.market(3, {"tasks": tasks}))["warnings"]
-        self.assertIn("a table cannot give `criteria`", warning)
+        records = [{"name": "bulk", "reserve": 90, "criteria": {"quality": 0, "cost": 1}}]
+        for text in "name,criteria.quality,criteria.cost\nbulk,0,1\naudit,1,0\n", json.dumps(records):
+            with self.subTest(text):
+                [message] = notes(self.run_document(self.market(3, {"tasks": self.table("tasks.txt", text)})), "input_file")
+                self.assertIn("a table cannot give `criteria`", message["text"])
 
     def test_a_column_of_priorities_is_read_only_if_it_is_declared(self):
         def run(text, columns=None):
