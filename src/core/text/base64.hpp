@@ -1,0 +1,13 @@
+// Base64 (RFC 4648), for binary data within text.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace conclave {
+
+std::string to_base64(std::string_view bytes);
+/// Stops at the padding, or at any other character that is no digit of Base64.
+std::string from_base64(std::string_view text);
+
+}  // namespace conclave
