@@ -247,7 +247,7 @@ ResultLookup look_up_result(std::string_view path) {
     found.function = path.substr(0, open);
     path = path.substr(open + 1, path.size() - open - 2);
 
-    const std::vector<std::string> functions{"count", "max", "mean", "median", "min", "p99", "sum"};
+    const std::vector<std::string> functions{"count", "max", "mean", "median", "min", "p99", "stddev", "sum"};
     const auto percent = found.function.starts_with('p') ? parse_quantity(found.function.substr(1)) : std::nullopt;
     const bool percentile = percent && percent->kind == Quantity::Kind::integer && percent->steps - 1 < 100;
     if (!percentile && std::ranges::count(functions, found.function) == 0) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 #include <nlohmann/json.hpp>
 
 #include "core/results/result_detail.hpp"
@@ -65,12 +66,22 @@ std::optional<double> as_number(const Json& value) {
   return std::nullopt;
 }
 
+/// The sample standard deviation, which needs two values.
+std::optional<double> deviation_from_mean(const std::vector<double>& values, double mean) {
+  if (values.size() < 2) return std::nullopt;
+
+  double squares = 0;
+  for (const double value : values) squares += (value - mean) * (value - mean);
+  return std::sqrt(squares / static_cast<double>(values.size() - 1));
+}
+
 /// Of a nonempty list; nothing if the function is unknown.
 std::optional<double> aggregate(std::string_view function, std::vector<double> values) {
   double sum = 0;
   for (const double value : values) sum += value;
   if (function == "sum") return sum;
   if (function == "mean") return sum / static_cast<double>(values.size());
+  if (function == "stddev") return deviation_from_mean(values, sum / static_cast<double>(values.size()));
   if (function == "min") return std::ranges::min(values);
   if (function == "max") return std::ranges::max(values);
   if (function == "median") return percentile(values, 50);

@@ -35,6 +35,8 @@ TEST_CASE("a function makes one number of a list") {
   CHECK(number("min(outcome.consensus.rounds[].ns)") == 1);
   CHECK(number("max(outcome.consensus.rounds[].ns)") == 5);
   CHECK(number("sum(outcome.consensus.rounds[].ns)") == 9);
+  CHECK(number("stddev(outcome.consensus.rounds[].ns)") == 2);
+  CHECK_FALSE(number("stddev(outcome.consensus.rounds[0].ns)"));
   CHECK(number("count(outcome.consensus.rounds[].view)") == 2);
   CHECK(number("p50(outcome.consensus.rounds[].ns)") == 3);
   CHECK(number("p100(outcome.consensus.rounds[].ns)") == 5);
