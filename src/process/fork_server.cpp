@@ -33,12 +33,12 @@ constexpr std::size_t kNoMoreJobs = std::numeric_limits<std::size_t>::max();
 struct ReportHead {
   std::size_t number, output_bytes, crash_bytes;
   double wall_time_s;
-  bool started, signalled, timed_out, out_of_memory;
+  bool started, signalled, timed_out, out_of_memory, interrupted;
 };
 
 void write_report(int file, const Workers::Ended& ended, bool started) {
-  const ReportHead head{ended.tag, ended.output.size(), ended.crash.size(), ended.wall_time_s,
-                        started,   ended.signalled,     ended.timed_out,    ended.out_of_memory};
+  const ReportHead head{ended.tag,       ended.output.size(), ended.crash.size(),  ended.wall_time_s, started,
+                        ended.signalled, ended.timed_out,     ended.out_of_memory, ended.interrupted};
   write_all(file, std::string(reinterpret_cast<const char*>(&head), sizeof head) + ended.output + ended.crash);
 }
 
@@ -55,7 +55,8 @@ Workers::Ended read_report(int file) {
                        head.signalled,
                        head.timed_out,
                        head.out_of_memory,
-                       head.wall_time_s};
+                       head.wall_time_s,
+                       head.interrupted};
   read(ended.output.data(), head.output_bytes);
   read(ended.crash.data(), head.crash_bytes);
   if (!head.started) throw std::runtime_error(ended.crash);

@@ -174,6 +174,7 @@ void Workers::finish(Child& child, bool timed_out, std::vector<Ended>& ended) {
   auto& [returned, said] = child.channels;
   if (WIFSIGNALED(status)) {
     end.signalled = true;
+    end.interrupted = WTERMSIG(status) == SIGTERM || WTERMSIG(status) == SIGINT || WTERMSIG(status) == SIGHUP;
     end.crash = fmt::format("signal {} ({}){}", WTERMSIG(status), ::strsignal(WTERMSIG(status)),
                             WTERMSIG(status) == SIGKILL ? ", as the system does when memory runs out" : "");
   } else if (returned.text.size() == kOutputMax) {

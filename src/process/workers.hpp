@@ -24,6 +24,7 @@ class Workers {
     bool timed_out = false;
     bool out_of_memory = false;  ///< beyond the limit
     double wall_time_s = 0;
+    bool interrupted = false;  ///< The signal was SIGTERM, SIGINT or SIGHUP, which says nothing about the job.
   };
 
   /// Jobs that take longer are killed, and those that hold more memory, which is looked at some times a second; 0 is no

@@ -47,6 +47,7 @@ KillWait=2
 SlurmdParameters=config_overrides
 {nodes}
 PartitionName=all Nodes=ALL Default=YES MaxTime=INFINITE State=UP
+PartitionName=short Nodes=ALL MaxTime=60 State=UP
 PartitionName=hidden Nodes=ALL Hidden=YES State=DOWN
 """
 

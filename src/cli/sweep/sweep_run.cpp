@@ -6,6 +6,7 @@
 #include "cli/progress.hpp"
 #include "cli/style.hpp"
 #include "cli/sweep/sweep.hpp"
+#include "core/text/wording.hpp"
 #include "process/interrupt.hpp"
 #include "run/results/files/output_guard.hpp"
 #include "sweep/cluster/sweep_shard.hpp"
@@ -74,6 +75,8 @@ class SweepConsole {
     print_checks_and_warnings(state.tally, plan_);
     print_precision(state.precision, plan_);
     if (state.interrupted) {
+      if (state.interrupted_runs > 0)
+        fmt::print("a signal ended {}, of which nothing is stored\n", counted(state.interrupted_runs, "run"));
       fmt::print("interrupted: run it again to go on\n");
       return kExitInterrupted;
     }

@@ -8,6 +8,7 @@
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
 #include "core/text/json.hpp"
+#include "core/text/wording.hpp"
 #include "process/shell_word.hpp"
 #include "sweep/sensitivity/ranking.hpp"
 #include "sweep/settings/setting_differences.hpp"
@@ -25,10 +26,59 @@ struct SweepStatusCommand {
   bool json = false;
 };
 
+void print_task_log(std::uint32_t part, const SlurmLog& log) {
+  if (log.state == SlurmLog::State::missing) {
+    fmt::print("  part {} is lost, and has no log {}: it never started, or its node cannot write there\n", part,
+               log.path);
+    return;
+  }
+
+  fmt::print("  part {} is lost; its log is {}\n", part, log.path);
+  if (!log.slurm_line.empty() && log.slurm_line != log.last_line) fmt::print("    {}\n", log.slurm_line);
+  if (!log.last_line.empty()) fmt::print("    {}\n", log.last_line);
+}
+
+void print_reasons(const PartsStatus& parts) {
+  for (const auto& [reason, waiting] : parts.waiting_for)
+    fmt::print("  {} {}, for Slurm's reason {}\n", waiting.size() == 1 ? "part" : "parts",
+               ranges_of(waiting) + (waiting.size() == 1 ? " waits" : " wait"), reason);
+  if (!parts.merge_waits_for.empty())
+    fmt::print("  the merge job waits, for Slurm's reason {}\n", parts.merge_waits_for);
+
+  constexpr std::size_t kLogsShown = 3;
+  auto log = parts.logs.begin();
+  for (std::size_t shown = 0; log != parts.logs.end() && shown < kLogsShown; ++log, shown++)
+    print_task_log(log->first, log->second);
+  if (log != parts.logs.end())
+    fmt::print("  `--json` also has the logs of {}\n", counted(parts.logs.size() - kLogsShown, "further part"));
+
+  if (!parts.other_folder.empty())
+    fmt::print("      = with `--chdir`, tasks look for the sweep and its results from {}; `--reset-options` drops it\n",
+               parts.other_folder);
+}
+
+nlohmann::ordered_json parts_json(const PartsStatus& parts) {
+  nlohmann::ordered_json json{{"count", parts.count},
+                              {"done", parts.done},
+                              {"running", parts.running},
+                              {"waiting", parts.waiting},
+                              {parts.cancelled ? "taken_back" : "lost", parts.lost}};
+  if (!parts.waiting_for.empty()) json["waiting_for"] = parts.waiting_for;
+  if (!parts.merge_waits_for.empty()) json["merge_waits_for"] = parts.merge_waits_for;
+  for (const auto& [part, log] : parts.logs)
+    json["logs"].push_back({{"part", part},
+                            {"path", log.path},
+                            {"found", log.state == SlurmLog::State::found},
+                            {"last_line", log.last_line},
+                            {"slurm_line", log.slurm_line}});
+  return json;
+}
+
 void print_parts(const PartsStatus& parts, const SweepStatusCommand& command) {
   const char* missing = parts.cancelled ? "taken back" : parts.edited ? "not submitted" : "lost";
   fmt::print("{} parts: {} done, {} running, {} waiting, {} {}\n", parts.count, parts.done, parts.running,
              parts.waiting, parts.lost.size(), missing);
+  print_reasons(parts);
   if (parts.edited) fmt::print("      = the sweep, an input file or the program has changed since the submission\n");
   const std::string submit = fmt::format("{} sweep submit {}{}", program_name(), shell_word(command.source),
                                          command.database.empty() ? "" : " --db " + shell_word(command.database));
@@ -114,12 +164,7 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const Store*
   json["runs_planned"] = progress.unknown ? nlohmann::ordered_json() : nlohmann::ordered_json(progress.planned);
   json["complete"] = progress.unknown ? nlohmann::ordered_json() : nlohmann::ordered_json(progress.complete());
   if (plan.until) json["precision"] = precision_json(status.precision.points(plan));
-  if (const auto& parts = status.parts)
-    json["parts"] = {{"count", parts->count},
-                     {"done", parts->done},
-                     {"running", parts->running},
-                     {"waiting", parts->waiting},
-                     {parts->cancelled ? "taken_back" : "lost", parts->lost}};
+  if (status.parts) json["parts"] = parts_json(*status.parts);
   if (store) json["setting_notes"] = setting_notes(*store, plan, where);
   if (store && names_its_metrics(plan)) json.update(SweepSummary(*store, plan, where).json());
   if (auto ranking = store ? ranking_json(*store, plan) : nullptr; !ranking.is_null())

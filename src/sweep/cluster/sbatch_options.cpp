@@ -12,7 +12,7 @@ namespace {
 constexpr std::pair<std::string_view, std::string_view> kSbatchAliases[] = {
     {"A", "account"}, {"a", "array"},          {"b", "begin"},    {"c", "cpus-per-task"}, {"d", "dependency"},
     {"H", "hold"},    {"J", "job-name"},       {"M", "clusters"}, {"o", "output"},        {"p", "partition"},
-    {"q", "qos"},     {"cluster", "clusters"}, {"t", "time"}};
+    {"q", "qos"},     {"cluster", "clusters"}, {"t", "time"},     {"D", "chdir"},         {"e", "error"}};
 
 std::string long_name(std::string_view name) {
   for (const auto& [alias, full] : kSbatchAliases)
@@ -59,6 +59,15 @@ void SbatchOptions::update(const SbatchOptions& newer) {
   for (const Entry& added : newer.entries_)
     std::erase_if(entries_, [&](const Entry& old) { return exclusion_group(old.name) == exclusion_group(added.name); });
   entries_.insert(entries_.end(), newer.entries_.begin(), newer.entries_.end());
+}
+
+std::vector<std::string> SbatchOptions::words_not_in(const SbatchOptions& other) const {
+  std::vector<std::string> all;
+  for (const Entry& entry : entries_) {
+    const auto is_equal = [&](const Entry& each) { return each.name == entry.name && each.value == entry.value; };
+    if (std::ranges::none_of(other.entries_, is_equal)) all.insert(all.end(), entry.words.begin(), entry.words.end());
+  }
+  return all;
 }
 
 std::vector<std::string> SbatchOptions::words() const {

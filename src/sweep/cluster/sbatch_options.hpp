@@ -20,6 +20,8 @@ class SbatchOptions {
   /// Appends newer options, and removes those that they replace or exclude.
   void update(const SbatchOptions& newer);
   std::vector<std::string> words() const;
+  /// The words of the options that `other` lacks or has with another value, however it spells them.
+  std::vector<std::string> words_not_in(const SbatchOptions& other) const;
 
  private:
   struct Entry {

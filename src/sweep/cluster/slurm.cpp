@@ -90,7 +90,7 @@ SlurmJob submit_job(const std::vector<std::string>& options) {
 
 std::vector<QueuedJob> queued_jobs(const std::string& cluster) {
   const std::vector<std::string> options{"--noheader", "--all", "--array", fmt::format("--user={}", ::getuid()),
-                                         "--format=job %F %K %T"};
+                                         "--format=job %F %K %T %r"};
   std::istringstream lines(output_of(slurm_command("squeue", cluster, options), "SQUEUE_"));
 
   std::vector<QueuedJob> jobs;
@@ -101,6 +101,8 @@ std::vector<QueuedJob> queued_jobs(const std::string& cluster) {
     QueuedJob job{.id = id};
     std::from_chars(index.data(), index.data() + index.size(), job.index);  // `N/A` outside arrays
     job.running = state == "RUNNING" || state == "COMPLETING" || state == "SUSPENDED" || state == "STOPPED";
+    if (!job.running) std::getline(fields >> std::ws, job.reason);
+    if (job.reason == "None") job.reason.clear();
     jobs.push_back(std::move(job));
   }
   return jobs;

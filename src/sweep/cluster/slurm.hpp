@@ -27,6 +27,7 @@ struct QueuedJob {
   std::string id;           ///< the ID of the array, or of a job outside any array
   std::uint32_t index = 0;  ///< the task's index within the array
   bool running = false;     ///< otherwise it is pending
+  std::string reason{};     ///< Slurm's reason why it is pending, such as `Priority`; empty if it gives none.
 };
 /// All of the user's jobs on a cluster, whatever SQUEUE_* variables select. Throws SlurmError.
 std::vector<QueuedJob> queued_jobs(const std::string& cluster);

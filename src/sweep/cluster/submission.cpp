@@ -35,6 +35,18 @@ std::vector<SubmittedJob> submitted_jobs_of(const SubmissionJson& record) {
 
 }  // namespace
 
+std::string ranges_of(const std::set<std::uint32_t>& numbers) {
+  std::string text;
+  for (auto first = numbers.begin(); first != numbers.end();) {
+    auto last = first;
+    while (std::next(last) != numbers.end() && *std::next(last) == *last + 1) ++last;
+    text += fmt::format("{}{}", text.empty() ? "" : ",", *first);
+    if (last != first) text += fmt::format("-{}", *last);
+    first = std::next(last);
+  }
+  return text;
+}
+
 fs::path submission_file(const fs::path& database) {
   return fs::path(database).replace_extension(".submitted.json");
 }
@@ -93,10 +105,14 @@ QueuedParts queued_parts(const Submission& submission, const std::string& campai
     parts.jobs.push_back(job);
     if (!campaign.empty() && !job.belongs_to(campaign)) continue;
     parts.merging = parts.merging || job.merge;
-    if (job.merge) continue;
+    if (job.merge) {
+      parts.merge_reason = tasks.front().reason;
+      continue;
+    }
     for (const QueuedJob& task : tasks) {
       std::set<std::uint32_t>& in_state = task.running ? parts.running : parts.waiting;
       in_state.insert(job.offset + task.index);
+      if (!task.reason.empty()) parts.reasons[job.offset + task.index] = task.reason;
     }
   }
   return parts;

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -29,6 +30,9 @@ struct Submission {
   std::uint32_t max_running = 0;     ///< the most parts that run at a time; 0 is no limit
 };
 
+/// Formats the numbers of tasks or parts as ranges, such as `1-3,7,9-16`.
+std::string ranges_of(const std::set<std::uint32_t>& numbers);
+
 std::filesystem::path submission_file(const std::filesystem::path& database);
 /// Returns nothing if nothing was submitted. Throws UserError if the file is not such a record.
 std::optional<Submission> read_submission(const std::filesystem::path& database);
@@ -40,7 +44,9 @@ struct QueuedParts {
   std::vector<SubmittedJob> jobs;  ///< the jobs of any campaign
   std::set<std::uint32_t> running;
   std::set<std::uint32_t> waiting;
-  bool merging = false;  ///< a merge job is queued
+  bool merging = false;                          ///< a merge job is queued
+  std::map<std::uint32_t, std::string> reasons;  ///< Slurm's reasons why parts are waiting, where it gives one.
+  std::string merge_reason;                      ///< Slurm's reason why the merge job is waiting, if any.
 
   bool has(std::uint32_t part) const { return running.contains(part) || waiting.contains(part); }
 };

@@ -3,13 +3,16 @@
 #include <fmt/format.h>
 
 #include <charconv>
+#include <exception>
 #include <numeric>
 
 #include "core/text/join_text.hpp"
 #include "core/text/utf8.hpp"
+#include "core/text/wording.hpp"
 #include "process/shell_word.hpp"
 #include "sweep/cluster/sbatch_options.hpp"
 #include "sweep/cluster/slurm.hpp"
+#include "sweep/cluster/slurm_log.hpp"
 #include "sweep/cluster/submission.hpp"
 #include "sweep/storage/known_runs.hpp"
 #include "sweep/storage/locations.hpp"
@@ -23,19 +26,6 @@ namespace {
 
 /// Options of sbatch that make sense for one submission only.
 constexpr std::string_view kOptionsNotKept[] = {"dependency", "begin", "deadline", "hold"};
-
-/// Formats the numbers as ranges, such as `1-3,7,9-16`.
-std::string ranges_of(const std::set<std::uint32_t>& numbers) {
-  std::string text;
-  for (auto first = numbers.begin(); first != numbers.end();) {
-    auto last = first;
-    while (std::next(last) != numbers.end() && *std::next(last) == *last + 1) ++last;
-    text += fmt::format("{}{}", text.empty() ? "" : ",", *first);
-    if (last != first) text += fmt::format("-{}", *last);
-    first = std::next(last);
-  }
-  return text;
-}
 
 /// The N of `--array=RANGE%N`; 0 if there is none.
 std::uint32_t throttle_of(const std::string& array) {
@@ -76,7 +66,7 @@ class SweepSubmitter {
   }
 
   SubmitResult run() {
-    queued_ = queued_parts(former_, hash_);
+    const std::exception_ptr no_answer = ask_slurm();
     check_queue();
     if (campaign_.sweep.until && campaign_.sweep.points.size() < next_.parts)
       note_(fmt::format("a sweep with a stop rule is divided by points, so at most {} of the {} jobs have work",
@@ -84,15 +74,19 @@ class SweepSubmitter {
 
     if (options_.force) supersede_everything();
     KnownRuns known(campaign_);
-    known.read_database(options_.database);
-    known.read_journals(find_journals(next_.journals, campaign_.sweep.name));
+    known.read_all(options_.database, next_.journals);
     std::set<std::uint32_t> parts = open_parts(campaign_, known, next_.parts, options_.retry);
+    if (no_answer && !parts.empty()) std::rethrow_exception(no_answer);
     std::erase_if(parts, [&](std::uint32_t part) { return queued_.has(part); });
+
+    const bool is_merged = queued_.merging || known.database_is_current() || options_.dry_run;
+    check_changed_options(!parts.empty() || (!is_merged && !queued_.jobs.empty()));
+    if (!parts.empty() || !queued_.jobs.empty()) hand_over_converted_runs(known, parts);
 
     result_ = {.parts_submitted = parts.size(), .parts = next_.parts, .jobs_queued = !queued_.jobs.empty()};
     if (!parts.empty()) {
       submit_parts(parts);
-    } else if (queued_.merging || known.database_is_current() || options_.dry_run) {
+    } else if (is_merged) {
       return result_;
     } else if (queued_.jobs.empty()) {
       update_database(known);
@@ -122,7 +116,7 @@ class SweepSubmitter {
     if (!options_.reset_options) sbatch_ = SbatchOptions(former_.options);
     sbatch_.update(given);
     if (sbatch_.words() != given.words())
-      note_(fmt::format("sbatch options, with those of the previous submission: {}", join_text(sbatch_.words(), " ")));
+      inherited_note_ = "sbatch options, with those of the previous submission: " + join_text(sbatch_.words(), " ");
 
     SbatchOptions kept = sbatch_;
     for (const std::string_view name : kOptionsNotKept) kept.take(name);
@@ -130,16 +124,75 @@ class SweepSubmitter {
     user_dependency_ = sbatch_.take("dependency").value_or("");
   }
 
+  /// Returns Slurm's error instead of throwing it, because a finished sweep needs no Slurm.
+  std::exception_ptr ask_slurm() {
+    try {
+      queued_ = queued_parts(former_, hash_);
+      return nullptr;
+    } catch (const SlurmError&) {
+      if (options_.force) throw;
+      return std::current_exception();
+    }
+  }
+
+  std::string cancel_command() const {
+    return fmt::format("`{} sweep cancel {}`", program_name(), shell_word(options_.database.string()));
+  }
+
+  /// A job keeps the options with which it was submitted, so a change needs a new job.
+  void check_changed_options(bool submits_job) const {
+    if (submits_job && !inherited_note_.empty()) note_(inherited_note_);
+
+    const SbatchOptions before(former_.options), after(next_.options);
+    std::vector<std::string> changed = after.words_not_in(before);
+    if (next_.max_running != former_.max_running && next_.max_running > 0)
+      changed.push_back(fmt::format("--max-running {}", next_.max_running));
+    if (options_.reset_options && (!before.words_not_in(after).empty() || next_.max_running != former_.max_running))
+      changed.emplace_back("--reset-options");
+    if (changed.empty() || former_.parts == 0) return;
+
+    const std::size_t queued = queued_.running.size() + queued_.waiting.size();
+    const std::string words = join_text(changed, " ");
+    if (submits_job) {
+      if (queued > 0) note_(fmt::format("`{}` does not apply to the {} in the queue", words, counted(queued, "part")));
+      return;
+    }
+
+    throw UserError(
+        queued == 0 && !queued_.merging
+            ? fmt::format("no task would get `{}`, because no run is missing\n      = leave it out", words)
+            : fmt::format("no task would get `{}`, because queued jobs keep their options\n      = run {}, which keeps "
+                          "the finished runs, and then submit again",
+                          words, cancel_command()));
+  }
+
+  /// The merge job reads only journals of this campaign, so the runs with converted metrics need one. A dry run writes
+  /// nothing, and leaves their conversion to the tasks.
+  void hand_over_converted_runs(const KnownRuns& known, std::set<std::uint32_t>& parts) const {
+    const std::vector<RunRecord> runs = known.converted_runs();
+    if (runs.empty()) return;
+
+    if (!options_.dry_run) {
+      JournalWriter journal(next_.journals, campaign_.plan, Shard{});
+      journal.add(runs);
+      journal.publish();
+    } else if (!parts.empty()) {
+      for (const RunRecord& run : runs) {
+        const auto repetition = static_cast<std::uint32_t>(run.seed - campaign_.plan.first_seed(run.point));
+        const std::uint32_t part = shard_of(campaign_.sweep, next_.parts, run.point, repetition);
+        if (!queued_.has(part)) parts.insert(part);
+      }
+    }
+  }
+
   void check_queue() const {
     const bool same_cluster = sbatch_.find("clusters") == SbatchOptions(former_.options).find("clusters");
     const bool compatible = former_.parts == next_.parts && former_.journals == next_.journals && same_cluster;
     if (queued_.jobs.empty()) return;
 
-    const std::string cancel =
-        fmt::format("`{} sweep cancel {}`", program_name(), shell_word(options_.database.string()));
     if (!compatible || options_.force)
       throw UserError(fmt::format("jobs of this sweep in {} parts have not ended\n      = wait for them, or run {}",
-                                  former_.parts, cancel));
+                                  former_.parts, cancel_command()));
     if (std::any_of(queued_.jobs.begin(), queued_.jobs.end(), [&](const auto& job) { return !job.belongs_to(hash_); }))
       note_("jobs of an earlier version of this sweep are still queued; those that have not started will do nothing");
   }
@@ -158,10 +211,7 @@ class SweepSubmitter {
     store.plan(campaign_.plan);
     RunInputs(campaign_.plan).supersede_stale_runs(store);
 
-    std::vector<RunRecord> runs;
-    runs.reserve(known.runs().size());
-    for (const auto& [place, run] : known.runs()) runs.push_back(run);
-    store.add(runs);
+    store.add(known.unmerged_runs());
     store.hide_surplus();
     result_.merged_now = true;
   }
@@ -209,7 +259,7 @@ class SweepSubmitter {
       indices[(part - 1) / tasks_max * tasks_max].insert((part - 1) % tasks_max + 1);
 
     for (const auto& [offset, tasks] : indices) {
-      std::vector<std::string> words = job_options(campaign_.sweep.name, "slurm-%A_%a.log");
+      std::vector<std::string> words = job_options(campaign_.sweep.name, kTaskLogName);
       words.push_back("--array=" + ranges_of(tasks) + (next_.max_running ? fmt::format("%{}", next_.max_running) : ""));
       words.push_back("--wrap=" + shard_command(offset));
       // Slurm throttles each array by itself, so a limit holds only if arrays run one after the other.
@@ -236,9 +286,7 @@ class SweepSubmitter {
 
   /// The user's options come last, so that they override the defaults.
   std::vector<std::string> job_options(const std::string& name, const std::string& log) const {
-    std::string folder;  // Slurm replaces patterns such as `%j` anywhere in the path
-    for (const char c : next_.journals) folder.append(c == '%' ? 2 : 1, c);
-    std::vector<std::string> all{"--job-name=" + name, "--output=" + (fs::path(folder) / log).string(),
+    std::vector<std::string> all{"--job-name=" + name, "--output=" + log_pattern(next_.journals, log),
                                  "--open-mode=append", "--requeue"};
     for (std::string& word : sbatch_.words()) all.push_back(std::move(word));
     return all;
@@ -246,10 +294,11 @@ class SweepSubmitter {
 
   std::string shard_command(std::uint32_t offset) const {
     const std::string part = offset ? fmt::format("$((SLURM_ARRAY_TASK_ID + {}))", offset) : "$SLURM_ARRAY_TASK_ID";
-    std::string job = fmt::format(
-        R"(exec {} sweep run {} --shard "{}/{}" --journals {} --jobs "${{SLURM_CPUS_PER_TASK:-1}}" --campaign {})",
-        program_for_jobs(), shell_word(campaign_.sweep.file.string()), part, next_.parts, shell_word(next_.journals),
-        hash_);
+    // Slurm sets the first variable only for `--cpus-per-task`, but a task can also get a whole node.
+    const char* cpus = "${SLURM_CPUS_PER_TASK:-${SLURM_CPUS_ON_NODE:-1}}";
+    std::string job = fmt::format(R"(exec {} sweep run {} --shard "{}/{}" --journals {} --jobs "{}" --campaign {})",
+                                  program_for_jobs(), shell_word(campaign_.sweep.file.string()), part, next_.parts,
+                                  shell_word(next_.journals), cpus, hash_);
     if (fs::exists(options_.database)) job += " --db " + shell_word(options_.database.string());
     if (options_.confirm > 0) job += fmt::format(" --confirm {}", options_.confirm);
     if (options_.retry) job += " --retry";
@@ -310,7 +359,8 @@ class SweepSubmitter {
   Submission next_;
   SbatchOptions sbatch_{std::vector<std::string>()};
   std::string user_dependency_;
-  std::string cluster_;  ///< the cluster of the jobs so far
+  std::string inherited_note_;  ///< It lists the options if some come from the previous submission.
+  std::string cluster_;         ///< the cluster of the jobs so far
   QueuedParts queued_;
   SubmitResult result_;
 };

@@ -233,7 +233,7 @@ std::string run_point(const Campaign& campaign, SweepTask task) {
 }
 
 std::optional<RunRecord> with_metrics_of(const Campaign& campaign, RunRecord stored) {
-  const std::optional<SortedJson> results = unpack_results(std::exchange(stored.packed_results, {}));
+  const std::optional<SortedJson> results = unpack_results(stored.packed_results);
   if (!results) return std::nullopt;
   for (const MetricSpec& metric : campaign.sweep.metrics)
     for (const std::string& path : metric.paths())

@@ -10,9 +10,10 @@
 #include "process/interrupt.hpp"
 #include "run/trials/pooled_runs.hpp"
 #include "sweep/cluster/submission.hpp"
+#include "sweep/running/held_runs.hpp"
 #include "sweep/running/progress_tally.hpp"
+#include "sweep/running/reused_runs.hpp"
 #include "sweep/running/run_point.hpp"
-#include "sweep/settings/point_settings.hpp"
 #include "sweep/storage/known_runs.hpp"
 #include "sweep/storage/store.hpp"
 
@@ -56,10 +57,12 @@ class SweepRunner {
 
     while (true) {
       keep_busy();
-      if (interrupt_asked || workers_.idle()) break;
+      if (interrupt_asked || (workers_.idle() && held_.empty())) break;
       const std::vector<Workers::Ended> ended = workers_.wait();
+      if (interrupt_asked) break;            // The signal may also have reached the programs of these runs.
       if (!has_other_designs_) keep_busy();  // results are read and stored while the next runs are under way
       for (const Workers::Ended& each : ended) take(each);
+      held_.release(Clock::now(), batch_);
       if (Clock::now() - stored_at_ >= kStoredEvery || has_other_designs_) store_batch();
       state_.left = schedule_.left() + unsearched_points_ * campaign_.sweep.repetitions;
       callbacks_.progress(state_);
@@ -67,7 +70,7 @@ class SweepRunner {
 
     store_batch();
     if (store_) store_->hide_surplus();
-    state_.interrupted = interrupt_asked;
+    state_.interrupted = interrupt_asked || state_.interrupted_runs > 0;
     if (journal_ && !state_.interrupted) state_.journal = journal_->publish();
 
     for (const MetricSpec& metric : campaign_.sweep.metrics)
@@ -107,11 +110,15 @@ class SweepRunner {
     if (!options_.force) {
       if (!options_.database.empty()) known.read_database(options_.database);
       known.read_journals(find_journals(options_.journals, known.head(), shard));
+      known.read_other_metrics(points_, shard);
     }
 
     for (const auto& [place, run] : known.runs()) count_known(run);
     has_other_designs_ = known.has_other_designs();
-    if (schedule_.left() > 0) journal_.emplace(options_.journals, campaign_.plan, shard);
+
+    const std::vector<RunRecord> converted = known.converted_runs();
+    if (schedule_.left() > 0 || !converted.empty()) journal_.emplace(options_.journals, campaign_.plan, shard);
+    if (!converted.empty()) journal_->add(converted);
   }
 
   void count_known(const RunRecord& run) {
@@ -168,21 +175,7 @@ class SweepRunner {
   }
 
   std::optional<RunRecord> run_with_other_metrics(const Store& store, SweepTask task) {
-    std::optional<RunRecord> stored = store.with_whole_results(results_key_of(task));
-    if (!stored || inputs_.changed(stored->inputs)) return std::nullopt;
-    return with_metrics_of(campaign_, std::move(*stored));
-  }
-
-  std::string results_key_of(SweepTask task) const {
-    return results_key(campaign_.plan.provenance, campaign_.sweep.points[task.point],
-                       campaign_.seed(task.point, task.repetition));
-  }
-
-  void assign(RunRecord& run, SweepTask task) const {
-    run.point = task.point;
-    run.seed = campaign_.seed(task.point, task.repetition);
-    run.key = run_key(campaign_.plan.provenance, campaign_.sweep.points[task.point], run.seed);
-    run.results_key = results_key_of(task);
+    return converted_run(campaign_, store.with_whole_results(results_key_of(campaign_, task)), inputs_);
   }
 
   std::size_t number_of(SweepTask task) const { return task.repetition * campaign_.sweep.points.size() + task.point; }
@@ -198,27 +191,29 @@ class SweepRunner {
       if (!task) return;
 
       std::optional<RunRecord> run = equivalent_run(*task);
-      const bool needs_settings = task->repetition == 0;
-      if (!run || (needs_settings && run->settings.empty())) {
+      if (!run || !reuse_run(campaign_, *task, *run)) {
         workers_.add(number_of(*task));
         continue;
       }
 
-      run->settings =
-          needs_settings ? with_origins_at(campaign_, task->point, PointSettings::from_text(run->settings)).text() : "";
-      assign(*run, *task);
       write({*run});
       count_known(*run);
     }
   }
 
   void take(const Workers::Ended& ended) {
+    // A scheduler can signal a worker before this process, so the run stays missing even if no signal follows.
+    if (ended.interrupted) {
+      state_.interrupted_runs++;
+      return;
+    }
+
     const SweepTask task = task_of(ended.tag);
     std::map<std::string, std::string> missing;
     RunRecord run = record_of(ended, missing);
     if (const RunInput* input = inputs_.changed(run.inputs)) stop_for_change(inputs_.path_of(*input).string());
 
-    assign(run, task);
+    assign_run(campaign_, task, run);
     schedule_.done(task, campaign_.stop_value(run));
     state_.done++;
     count(run);
@@ -230,7 +225,11 @@ class SweepRunner {
         if (!was_found(name)) callbacks_.metric_missing_so_far(name, hint);
 
     if (run.wall_time_s > kStoredEvery.count()) stored_at_ = {};
-    batch_.push_back(std::move(run));
+    if (options_.shard && run.verdict != "pass") {
+      held_.hold(std::move(run), Clock::now());
+    } else {
+      batch_.push_back(std::move(run));
+    }
   }
 
   void store_batch() {
@@ -270,6 +269,7 @@ class SweepRunner {
   std::size_t unsearched_points_ = 0;                              ///< the points that the search can still need
   std::map<std::size_t, std::vector<RunRecord>> unsearched_runs_;  ///< the stored runs of the other points
   std::vector<RunRecord> batch_;
+  HeldRuns held_;
   Clock::time_point stored_at_;
   std::map<std::string, std::string> hints_;  ///< for metrics that some run did not have
   std::set<std::size_t> tried_;               ///< points that had a run in this call

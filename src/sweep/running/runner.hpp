@@ -35,7 +35,8 @@ struct SweepRunState {
   PrecisionTally precision;
   std::map<std::string, std::string> missing_metrics;  ///< hints for the metrics that no run has; set at the end
   std::filesystem::path journal;                       ///< published by a shard that had runs to do
-  bool interrupted = false;
+  std::uint64_t interrupted_runs = 0;  ///< SIGTERM, SIGINT or SIGHUP ended their workers, so they are not stored.
+  bool interrupted = false;            ///< The sweep or one of its runs was interrupted.
 };
 
 struct SweepRunCallbacks {

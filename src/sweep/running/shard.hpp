@@ -8,9 +8,8 @@
 
 namespace conclave {
 
-/// One of `count` equal parts of a sweep. It takes every count-th point if that divides the points evenly, and
-/// otherwise every count-th run. Both spread the expensive corners of a design. A stop rule needs all earlier results
-/// of a point, so a sweep with a stop rule is always divided by points.
+/// One of `count` equal parts of a sweep. It takes every count-th run, which spreads the expensive corners of a design.
+/// A stop rule needs all earlier results of a point, so a sweep with a stop rule is divided by points.
 struct Shard {
   std::uint32_t index = 1;  ///< counts from 1
   std::uint32_t count = 1;

@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/hash.hpp"
+#include "core/text/base64.hpp"
 #include "core/text/json.hpp"
 #include "scenario/files/file_kind.hpp"
 #include "scenario/files/input_files.hpp"
@@ -121,6 +122,10 @@ Json to_json(const RunRecord& run) {
   if (!run.advisories.empty()) line["advisories"] = run.advisories;
   if (!run.settings.empty()) line["settings"] = run.settings;
   for (const RunInput& input : run.inputs) line["inputs"].push_back(Json::array({input.path, input.hash}));
+  if (!run.packed_results.empty()) {
+    line["results_key"] = run.results_key;
+    line["packed_results"] = to_base64(run.packed_results);
+  }
   return line;
 }
 
@@ -150,6 +155,8 @@ RunRecord run_of(const Json& line) {
   run.notes = line.value("notes", std::vector<std::string>());
   run.advisories = line.value("advisories", "");
   run.settings = line.value("settings", "");
+  run.results_key = line.value("results_key", "");
+  run.packed_results = from_base64(line.value("packed_results", ""));
   for (const Json& input : line.value("inputs", Json::array())) run.inputs.push_back({input.at(0), input.at(1)});
   return run;
 }

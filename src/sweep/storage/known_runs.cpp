@@ -1,5 +1,7 @@
 #include "sweep/storage/known_runs.hpp"
 
+#include "sweep/running/reused_runs.hpp"
+#include "sweep/running/run_point.hpp"
 #include "sweep/statistics/point_groups.hpp"
 #include "sweep/storage/store.hpp"
 
@@ -16,6 +18,7 @@ void KnownRuns::read_database(const std::filesystem::path& file) {
   const SweepPlan stored = store.plan();
   plan_is_current_ = stored.provenance.campaign() == campaign_.plan.provenance.campaign() &&
                      stored.repetitions == campaign_.plan.repetitions && plan_difference(campaign_, stored).empty();
+  if (!plan_is_current_ || store.other_runs() > 0) database_of_others_ = file;
   store.each_run_of(campaign_.plan, [&](RunRecord&& run) {
     if (!inputs_.changed(run.inputs)) add(std::move(run));
   });
@@ -27,20 +30,65 @@ void KnownRuns::read_journals(const std::vector<std::filesystem::path>& files) {
     Journal journal = read_journal(file, &head_);
     if (!journal.plan) continue;
     const Provenance& from = journal.plan->provenance;
-    if (from.program != own.program || from.metrics != own.metrics) continue;
+    if (from.program != own.program) continue;
 
     for (RunRecord& run : journal.runs) {
       if (inputs_.changed(run.inputs)) continue;
+      if (from.metrics != own.metrics) {
+        const std::string key = run.results_key;
+        if (from.content == own.content && !key.empty()) of_other_metrics_.insert_or_assign(key, std::move(run));
+        continue;
+      }
+
       const auto point = from.content == own.content ? number_of(*journal.plan, run) : std::nullopt;
       if (point) {
         run.point = *point;
-        journals_have_more_ = add(std::move(run)) || journals_have_more_;
+        const Place place{run.point, run.seed};
+        if (add(std::move(run))) unmerged_.insert(place);
       } else if (!run.resolved.empty()) {
         const std::string resolved = run.resolved;
         of_other_designs_.insert_or_assign(resolved, std::move(run));
       }
     }
   }
+}
+
+void KnownRuns::read_other_metrics(const std::vector<std::size_t>& points, Shard shard) {
+  if (database_of_others_.empty() && of_other_metrics_.empty()) return;
+  std::optional<Store> store;
+  if (!database_of_others_.empty()) store.emplace(database_of_others_, Store::Access::read);
+
+  Schedule schedule(campaign_.sweep, points, shard);
+  for (const auto& [place, run] : runs_) mark_done(schedule, campaign_, run, false);
+
+  // The schedule gives the next run of a stop rule only after the earlier ones are done.
+  while (const std::optional<SweepTask> task = schedule.next()) {
+    const std::string key = results_key_of(campaign_, *task);
+    std::optional<RunRecord> run;
+    if (auto entry = of_other_metrics_.extract(key)) run = converted_run(campaign_, std::move(entry.mapped()), inputs_);
+    if (!run && store) run = converted_run(campaign_, store->with_whole_results(key), inputs_);
+    if (!run || !reuse_run(campaign_, *task, *run)) continue;
+
+    run->resolved = resolved_key(campaign_, *task);
+    schedule.done(*task, campaign_.stop_value(*run));
+    converted_.emplace(run->point, run->seed);
+    unmerged_.emplace(run->point, run->seed);
+    add(std::move(*run));
+  }
+  of_other_metrics_.clear();
+}
+
+void KnownRuns::read_all(const std::filesystem::path& database, const std::filesystem::path& journals) {
+  read_database(database);
+  read_journals(find_journals(journals, campaign_.sweep.name));
+  read_other_metrics(all_points(campaign_.sweep.points.size()), Shard{});
+}
+
+std::vector<RunRecord> KnownRuns::runs_at(const std::set<Place>& places) const {
+  std::vector<RunRecord> found;
+  found.reserve(places.size());
+  for (const Place& place : places) found.push_back(runs_.at(place));
+  return found;
 }
 
 bool KnownRuns::add(RunRecord&& run) {

@@ -52,7 +52,7 @@ struct RunRecord {
   std::vector<std::string> warnings{};
   std::vector<RunInput> inputs{};  ///< the run is valid only while these files have these hashes
   std::vector<std::string> notes{};
-  /// See trace/results/stored_results.hpp. Only a new run and Store::with_whole_results() have them; journals do not.
+  /// See trace/results/stored_results.hpp. A Store gives them only in with_whole_results(); older journals lack them.
   std::string packed_results{};
   std::string results_key{};  ///< see results_key()
   /// The kinds and values of `warnings` and `notes`, as advisories_json() writes them. Earlier versions stored none.

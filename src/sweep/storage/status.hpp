@@ -2,11 +2,13 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <set>
 #include <vector>
 
 #include "sweep/campaign.hpp"
+#include "sweep/cluster/slurm_log.hpp"
 #include "sweep/cluster/submission.hpp"
 #include "sweep/design/where.hpp"
 #include "sweep/running/precision_tally.hpp"
@@ -28,6 +30,10 @@ struct PartsStatus {
   bool cancelled = false;        ///< `sweep cancel` has ended the jobs, which explains the lost parts
   bool edited = false;           ///< the sweep or an input has changed since the submission
   bool needs_merge = false;      ///< the database lacks finished runs, and no merge job is queued
+  std::map<std::string, std::set<std::uint32_t>> waiting_for{};  ///< The waiting parts, by Slurm's reason.
+  std::string merge_waits_for{};             ///< Slurm's reason why the merge job waits, once all parts are done.
+  std::map<std::uint32_t, SlurmLog> logs{};  ///< The logs of the lost parts, unless they were cancelled or edited.
+  std::string other_folder{};                ///< The folder of sbatch's `--chdir`, if that is not the current one.
 };
 
 struct SweepStatus {
@@ -41,8 +47,8 @@ struct SweepStatus {
 
 SweepStatus status_of_database(const Store& store, const SweepPlan& plan, const Where& where);
 
-/// Also counts the runs in journals, and asks Slurm. Returns nothing if the jobs have ended and another build of the
-/// program has run them, because only the database has their state then. Throws UserError.
+/// Also counts the runs in journals, and asks Slurm unless all are merged. Returns nothing if the jobs have ended and
+/// another build of the program has run them, because only the database has their state then. Throws UserError.
 std::optional<SweepStatus> status_of_submission(const Campaign& campaign, const std::filesystem::path& database,
                                                 const Submission& submission, const Where& where);
 

@@ -8,11 +8,14 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <chrono>
 #include <cstring>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <thread>
 
 #include "core/text/json.hpp"
+#include "process/interrupt.hpp"
 #include "scenario/files/file_kind.hpp"
 #include "sweep/statistics/stop_rule.hpp"
 #include "sweep/storage/writer_lock.hpp"
@@ -27,8 +30,13 @@ using Json = nlohmann::json;
 
 /// "CNCL": tells our files from those of other programs.
 constexpr int kApplicationId = 0x434e434c;
-/// How long to wait for another process that reads.
+/// How long a reader waits for a commit.
 constexpr int kBusyMs = 10'000;
+/// A writer that waits for the exclusive lock keeps new readers out, so it pauses between short attempts.
+constexpr int kLockAttemptMs = 100;
+constexpr std::chrono::milliseconds kLockPause{200};
+/// A shorter wait is not worth a note.
+constexpr int kSilentLockAttempts = 5;
 
 constexpr const char* kTables = R"(
 CREATE TABLE meta (name TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT;
@@ -182,6 +190,8 @@ struct Store::Parts {
   bool has_settings = false;
   bool has_reworded_checks = false;
   bool has_states = false;  ///< the tables vacuous_checks and missed_expectations
+  bool has_whole_results = false;
+  bool has_announced_wait = false;
 
   /// Runs `work`, and tells its errors in terms of the file.
   template <class Work>
@@ -191,6 +201,46 @@ struct Store::Parts {
     } catch (const SQLite::Exception& error) {
       throw StoreError(explained(file, error));
     }
+  }
+
+  /// Repeats `work` until no reader blocks it. Without a write-ahead log, a reader can do that for any length of time.
+  /// `work` must take the exclusive lock before it has any effect.
+  template <class Work>
+  void after_readers(Work&& work) {
+    database->setBusyTimeout(kLockAttemptMs);
+    for (int attempt = 1;; attempt++) {
+      try {
+        work();
+        break;
+      } catch (const SQLite::Exception& error) {
+        if (error.getErrorCode() != SQLITE_BUSY) throw;
+      }
+
+      if (attempt >= kSilentLockAttempts) announce_wait();
+      std::this_thread::sleep_for(kLockPause);
+    }
+    database->setBusyTimeout(kBusyMs);
+  }
+
+  void announce_wait() {
+    if (interrupt_asked)
+      throw StoreError(
+          fmt::format("{}: interrupted while another process reads it; the stored runs are safe", file.string()));
+    if (has_announced_wait) return;
+
+    has_announced_wait = true;
+    fmt::print(stderr, "conclave: note: {}: waiting for another process to finish reading it\n", file.string());
+  }
+
+  /// Does all of `work` or none of it.
+  template <class Work>
+  void transact(Work&& work) {
+    guarded([&] {
+      std::optional<SQLite::Transaction> transaction;
+      after_readers([&] { transaction.emplace(*database, SQLite::TransactionBehavior::EXCLUSIVE); });
+      work();
+      transaction.value().commit();
+    });
   }
 
   std::size_t count(const char* query) const {
@@ -238,8 +288,8 @@ struct Store::Parts {
     database.emplace(file.string(), flags, kBusyMs);
     if (writing && !is_empty()) check_schema(false);  // before anything is written to a file of another program
     if (writing) {
-      database->exec(is_network_file_system(file.parent_path()) ? "PRAGMA journal_mode=DELETE"
-                                                                : "PRAGMA journal_mode=WAL");
+      const bool is_shared = is_network_file_system(file.parent_path());
+      after_readers([&] { database->exec(is_shared ? "PRAGMA journal_mode=DELETE" : "PRAGMA journal_mode=WAL"); });
       database->exec("PRAGMA synchronous=NORMAL; PRAGMA foreign_keys=ON");
     }
     check_schema(writing);
@@ -247,6 +297,7 @@ struct Store::Parts {
     const auto later_tables = {"run_results", "run_advisories", "missed_expectations", "run_settings"};
     if (writing && !std::ranges::all_of(later_tables, has_table)) migrate();
     has_settings = has_table("run_settings");
+    has_whole_results = has_table("run_results");
     has_states = has_table("missed_expectations");
     has_details = database->tableExists("run_inputs");
     has_run_notes = database->tableExists("run_notes");
@@ -256,20 +307,20 @@ struct Store::Parts {
   }
 
   void migrate() {
-    SQLite::Transaction transaction(*database);
-    database->exec(kNotes);
-    database->exec(kDetails);
-    transaction.commit();
+    transact([&] {
+      database->exec(kNotes);
+      database->exec(kDetails);
+    });
   }
 
   bool is_empty() const { return database->execAndGet("SELECT count(*) FROM sqlite_master").getInt() == 0; }
 
   void check_schema(bool writing) {
     if (is_empty() && writing) {
-      SQLite::Transaction transaction(*database);
-      database->exec(kTables);
-      database->exec(fmt::format("PRAGMA application_id={}; PRAGMA user_version={}", kApplicationId, kStoreSchema));
-      return transaction.commit();
+      return transact([&] {
+        database->exec(kTables);
+        database->exec(fmt::format("PRAGMA application_id={}; PRAGMA user_version={}", kApplicationId, kStoreSchema));
+      });
     }
     if (pragma("application_id") != kApplicationId)
       throw StoreError(
@@ -530,8 +581,7 @@ Store::~Store() {
 }
 
 void Store::plan(const SweepPlan& plan) {
-  parts_->guarded([&] {
-    SQLite::Transaction transaction(*parts_->database);
+  parts_->transact([&] {
     const Provenance& from = plan.provenance;
     for (const auto& [name, value] : {std::pair("sweep", plan.sweep),
                                       {"title", plan.title},
@@ -567,7 +617,6 @@ void Store::plan(const SweepPlan& plan) {
       insert.exec();
       insert.reset();
     }
-    transaction.commit();
   });
 }
 
@@ -632,11 +681,9 @@ void Store::save_copy_and_fail(const std::vector<RunRecord>& further_runs) {
 void Store::add(const std::vector<RunRecord>& runs) {
   if (runs.empty()) return;
   if (parts_->has_moved()) save_copy_and_fail(runs);
-  parts_->guarded([&] {
+  parts_->transact([&] {
     const std::string campaign = parts_->meta("campaign");
-    SQLite::Transaction transaction(*parts_->database);
     for (const RunRecord& run : runs) parts_->insert(run, campaign);
-    transaction.commit();
   });
 }
 
@@ -653,7 +700,7 @@ std::vector<RunInput> Store::run_inputs() const {
 }
 
 void Store::supersede_runs_using(const RunInput& input) {
-  parts_->guarded([&] {
+  parts_->transact([&] {
     SQLite::Statement change(
         *parts_->database, fmt::format("{}id IN (SELECT run FROM run_inputs WHERE path = ? AND hash = ?)", kSupersede));
     change.bind(1, input.path);
@@ -663,8 +710,7 @@ void Store::supersede_runs_using(const RunInput& input) {
 }
 
 void Store::supersede_points(const std::vector<std::size_t>& points) {
-  parts_->guarded([&] {
-    SQLite::Transaction transaction(*parts_->database);
+  parts_->transact([&] {
     SQLite::Statement change(
         *parts_->database,
         fmt::format("{}point IN (SELECT id FROM points WHERE ordinal IN (SELECT value FROM json_each(?)))",
@@ -672,17 +718,14 @@ void Store::supersede_points(const std::vector<std::size_t>& points) {
     change.bind(1, json_line(Json(points)));
     change.exec();
     parts_->database->exec("UPDATE notes SET resolved = ''; DELETE FROM run_results");
-    transaction.commit();
   });
 }
 
 void Store::hide_surplus() {
   const SweepPlan current = plan();
-  parts_->guarded([&] {
-    SQLite::Transaction transaction(*parts_->database);
+  parts_->transact([&] {
     parts_->database->exec("UPDATE notes SET surplus = 0 WHERE surplus = 1");
     if (current.until) parts_->hide_surplus(current);
-    transaction.commit();
   });
   require_file();
 }
@@ -747,6 +790,7 @@ std::vector<RunRecord> Store::with_results_of(const std::string& resolved) const
 
 std::optional<RunRecord> Store::with_whole_results(const std::string& results_key) const {
   std::optional<RunRecord> found;
+  if (!parts_->has_whole_results) return found;
   parts_->guarded([&] {
     SQLite::Statement query(*parts_->database, "SELECT run, packed FROM run_results WHERE key = ?");
     query.bind(1, results_key);

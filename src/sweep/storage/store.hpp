@@ -1,5 +1,6 @@
 // The results of a sweep in an SQLite file. One process writes it, others may read meanwhile. A run is there completely
-// or not at all, whenever the process is killed.
+// or not at all, whenever the process is killed. If a reader blocks the writer, that waits, and says so on standard
+// error.
 #pragma once
 
 #include <filesystem>

@@ -1,6 +1,7 @@
 """conclave sweep submit: a sweep on a real Slurm, and what becomes of it when a node dies."""
 
 import json
+import pathlib
 import re
 import subprocess
 import sys
@@ -82,6 +83,53 @@ class OnSlurm(Sweeps):
         self.assertIn(f"submitted {len(lost)} of 6 parts", self.sweep_command("submit", "sweep.yaml", "--retry"))
         self.wait_for_the_end()
         self.expect_every_point_once()
+
+    def start_long_parts(self, *options):
+        """Returns the ID of an array of three running tasks, each of which has stored a run and has several left."""
+        job = re.search(r"as job (\d+)", self.sweep_command("submit", "sweep.yaml", "--jobs", 3, "--", *options))[1]
+        wait_until(lambda: sum(each.read_bytes().count(b"\n") > 1 for each in self.folder.glob("results/*/.*.partial")) == 3,
+                   "a run of each part")
+        return job
+
+    def test_cancelled_requeued_and_timed_out_tasks_give_the_local_export(self):
+        job = self.start_long_parts("--time=10")
+        self.cluster.ask("scancel", f"{job}_1")
+        self.cluster.ask("scontrol", "requeue", f"{job}_2")
+        # Slurm looks at time limits only every 30 s, so the third task is frozen until then.
+        self.cluster.ask("scancel", "--signal=STOP", "--batch", f"{job}_3")
+        self.cluster.ask("scontrol", "update", f"jobid={job}_3", "endtime=now+1")
+
+        self.assertIn("part 2 waits, for Slurm's reason", self.wait_for_status("part 2 waits"))
+        wait_until(lambda: (f"{job}_2", "PENDING") in self.cluster.jobs(), "the requeued task")
+        self.cluster.ask("scontrol", "update", f"jobid={job}_2", "starttime=now")
+        self.wait_for_the_end()
+        self.assertEqual([1, 3], self.parts()["lost"])
+        self.assertRegex(self.sweep_command("status", "sweep.yaml"),
+                         rf"(?s)slurm-{job}_1.log\n[^\n]*CANCELLED AT.*slurm-{job}_3.log\n[^\n]*DUE TO TIME LIMIT")
+
+        self.assertIn("submitted 2 of 3 parts", self.sweep_command("submit", "sweep.yaml"))
+        self.wait_for_the_end()
+        self.expect_every_point_once()
+
+    def test_says_why_tasks_wait_and_refuses_an_option_that_they_cannot_get(self):
+        self.write("busy.yaml", TINY)
+        self.sweep_command("submit", "sweep.yaml", "--jobs", 2, "--", "--partition=short", "--time=2:00:00")
+        self.wait_for_status("parts 1-2 wait, for Slurm's reason PartitionTimeLimit")
+        self.sweep_command("submit", "sweep.yaml", "--", "--time=30", code=USAGE)
+        self.sweep_command("cancel", "sweep.yaml")
+        self.sweep_command("submit", "sweep.yaml", "--", "--time=30")
+        self.wait_for_the_end()
+        self.expect_every_point_once()
+
+    def test_a_task_with_a_whole_node_uses_its_cpus(self):
+        self.write("busy.yaml", ENDLESS)
+        self.sweep_command("submit", "sweep.yaml", "--jobs", 1, "--", "--exclusive")
+        self.addCleanup(self.wait_for_the_end)
+        self.addCleanup(self.sweep_command, "cancel", "sweep.yaml")
+        wait_until(lambda: any(".partial" in name for name in self.files()), "the task")
+        (journal,) = self.folder.glob("results/sweep.parts/.*.partial")
+        process = journal.name.split("-")[-2]
+        self.assertIn("\0--jobs\x002\0", pathlib.Path(f"/proc/{process}/cmdline").read_text())
 
     def test_is_taken_back(self):
         self.write("busy.yaml", ENDLESS)

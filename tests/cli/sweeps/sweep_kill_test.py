@@ -113,6 +113,51 @@ class Kill(Sweeps):
             run.communicate(timeout=TIME_LIMIT_S)
             self.assertEqual(["ok", "crashed", "ok", "ok"], [row["status"] for row in self.rows("--wide")])
 
+    def test_of_a_worker_by_a_request_to_end_stores_nothing_for_its_run(self):
+        for request in (signal.SIGTERM, signal.SIGINT, signal.SIGHUP):
+            shutil.rmtree(self.folder / "results", ignore_errors=True)
+            run = self.start_with_endless_run(environment={"CONCLAVE_PROCESS_PER_RUN": "1"})
+            time.sleep(0.2)  # it has given up the handlers of its parent
+            os.kill(runs_of(run)[0], request)
+            output, _ = run.communicate(timeout=TIME_LIMIT_S)
+            self.assertEqual(INTERRUPTED, run.returncode)
+            self.assertIn(b"a signal ended 1 run", output)
+            self.assertEqual({"ok": 3}, self.status()["by_status"])
+
+    def test_of_a_shard_just_after_a_run_has_failed_stores_nothing_for_that_run(self):
+        self.write("tiny.yaml", ENDLESS)
+        run = self.start("--shard", "1/1", "--jobs", "1")
+        wait_until(lambda: runs_of(run), "a run")
+        (first,) = runs_of(run)
+        os.kill(first, signal.SIGKILL)
+        wait_until(lambda: set(runs_of(run)) - {first}, "the next run")
+        run.terminate()
+        run.communicate(timeout=TIME_LIMIT_S)
+        (journal,) = self.folder.glob("results/.*.partial")
+        self.assertEqual(1, len(journal.read_text().splitlines()))
+
+    def test_by_a_reader_on_a_network_file_system_does_not_happen(self):
+        self.write("nfs.c", "#include <sys/statfs.h>\n"
+                            "int statfs(const char* path, struct statfs* status) { status->f_type = 0x6969; return 0; }\n")
+        subprocess.run(["cc", "-shared", "-fPIC", "-o", "nfs.so", "nfs.c"], cwd=self.folder, check=True)
+        on_nfs = {"LD_PRELOAD": str(self.folder / "nfs.so")}
+        self.run_sweep("--where", "count = 4", environment=on_nfs)
+        reader = sqlite3.connect(self.folder / "results/sweep.sqlite")
+        self.addCleanup(reader.close)
+        reader.executescript("BEGIN; SELECT count(*) FROM runs")
+
+        interrupted = self.start(environment=on_nfs)
+        self.assertIn(b"waiting for another process to finish reading", interrupted.stderr.readline())
+        interrupted.terminate()
+        self.assertEqual(INTERRUPTED, interrupted.wait(TIME_LIMIT_S))
+
+        run = self.start(environment=on_nfs)
+        self.assertIn(b"waiting", run.stderr.readline())
+        self.assertEqual(6, self.status()["runs"], "the writer keeps other readers out")
+        reader.rollback()
+        self.assertEqual((0, b""), (run.wait(TIME_LIMIT_S), run.stderr.read()))
+        self.assertEqual(12, self.status()["runs"])
+
     def test_of_the_database_is_an_error_and_its_runs_are_saved(self):
         database = self.folder / "results/sweep.sqlite"
         for remove in (lambda: shutil.rmtree(database.parent), database.unlink,

@@ -124,7 +124,7 @@ class Shards(Sweeps):
 
     def test_merged_without_the_others_say_what_is_missing(self):
         self.shard("1/4")
-        self.assertIn("3 of 4 points have no run yet", self.merge().stdout)
+        self.assertIn("1 of 4 points have no run yet", self.merge().stdout)
         for part in ("2/4", "3/4", "4/4"):
             self.shard(part)
         self.assertNotIn("no run yet", self.merge().stdout)
@@ -144,6 +144,16 @@ class Shards(Sweeps):
         self.assertEqual([3, 3], [int(re.search(r"(\d+) runs done", self.shard(part).stdout)[1]) for part in ("1/2", "2/2")])
         self.run_sweep()
         self.merge()
+        self.assertEqual(self.export(), self.export("merged.sqlite"))
+
+    def test_with_other_metrics_repeat_nothing(self):
+        self.write("sweep.yaml", SWEEP + "metrics: [sim_time_s]")
+        self.shard("1/1")
+        self.write("sweep.yaml", SWEEP + "metrics: [metrics.bytes_sent]")
+        for part in ("1/2", "2/2"):
+            self.assertRegex(self.shard(part).stdout, " 0 runs done.* 6 reused")
+        self.merge(*self.folder.glob("shards/*-of-2.*"))
+        self.run_sweep()
         self.assertEqual(self.export(), self.export("merged.sqlite"))
 
     def test_skip_what_a_database_has(self):

@@ -86,6 +86,83 @@ class Submit(RaftSweeps):
         self.run_queue()
         self.assertEqual((2, 2), (self.status()["runs"], self.status()["other_runs"]))
 
+    def edit_metrics(self, text=TWO):
+        self.write("sweep.yaml", "scenario: raft.yaml\n" + text + """
+metrics: { slowest: { path: metrics.latency_ns.max, unit: ms }, sent: metrics.messages_sent }""")
+
+    def expect_local_export(self, database="sweep.yaml"):
+        self.run_sweep("--db", "here.sqlite")
+        self.assertEqual(self.export("here.sqlite"), self.export(database))
+
+    def test_other_metrics_repeat_no_run(self):
+        self.command("submit", "--jobs", 2)
+        self.run_queue()
+        self.edit_metrics()
+        self.assertIn("2 done, 0 running, 0 waiting, 0 not submitted", self.command("status").stdout)
+        self.assertRegex(self.command("submit", "--jobs", 2, "--db", "new.sqlite").stdout, "nothing is missing\nmerged")
+        shutil.rmtree(self.folder / "results/sweep.parts")
+        self.assertRegex(self.command("submit").stdout, "nothing is missing\nmerged")
+        self.expect_local_export()
+        self.assertEqual(self.export(), self.export("new.sqlite"))
+
+    def test_other_metrics_and_a_new_point_submit_only_that(self):
+        self.run_sweep()
+        self.edit_metrics(TWO.replace("[3, 5]", "[3, 5, 7]"))
+        self.assertIn("--array=1-3", self.command("submit", "--jobs", 3, "--dry-run").stdout)
+        self.assertIn("submitted 1 of 3 parts", self.command("submit", "--jobs", 3).stdout)
+        self.run_queue()
+        self.expect_local_export()
+
+    def test_a_merge_keeps_the_whole_results_of_local_runs(self):
+        self.run_sweep("--where", "count = 3")
+        self.run_sweep("--shard", "2/2", "--journals", "results/sweep.parts")
+        self.assertIn("merged the finished runs", self.command("submit", "--jobs", 2).stdout)
+        self.edit_metrics()
+        self.assertIn(" 0 runs done", self.run_sweep().stdout)
+
+    def test_status_says_why_parts_wait(self):
+        self.command("submit", "--jobs", 2)
+        self.write("queue", "local 101 1 PENDING PartitionTimeLimit\nlocal 101 2 PENDING PartitionTimeLimit\n")
+        self.assertIn("parts 1-2 wait, for Slurm's reason PartitionTimeLimit", self.command("status").stdout)
+        self.assertEqual({"PartitionTimeLimit": [1, 2]}, self.parts()["waiting_for"])
+
+    def test_status_shows_the_logs_of_lost_parts(self):
+        self.command("submit", "--jobs", 2)
+        self.drop_queue()
+        self.write("results/sweep.parts/slurm-101_1.log", b"x" * 100_000 + b"\nlibsimgrid.so: cannot open \xff\n\n")
+        first, second = self.parts()["logs"]
+        self.assertEqual("libsimgrid.so: cannot open \ufffd", first["last_line"])
+        self.assertEqual(("results/sweep.parts/slurm-101_2.log", False), (second["path"], second["found"]))
+
+        self.command("submit", "--", "-o", "%x.%a.out", "--chdir=elsewhere")
+        self.drop_queue()
+        self.write("elsewhere/sweep.2.out", "conclave: error: sweep.yaml: no such file\n      = a hint\n")
+        self.assertRegex(self.command("status").stdout, r"part 1 is lost, and has no log elsewhere/sweep.1.out.*\n"
+                         r".* its log is elsewhere/sweep.2.out\n +conclave: error: sweep.yaml: no such file\n.*`--chdir`")
+
+    def test_a_finished_sweep_needs_no_slurm(self):
+        self.command("submit", "--jobs", 2)
+        for name in ("status", "submit"):
+            self.assertIn("Unable to contact", self.command(name, code=USAGE, CONTROLLER_IS_DOWN="1").stderr)
+        self.run_queue()
+        for without in ({"CONTROLLER_IS_DOWN": "1"}, {"PATH": str(self.folder)}):
+            self.assertIn("2 parts: 2 done", self.command("status", **without).stdout)
+            self.assertEqual("nothing is missing\n", self.command("submit", **without).stdout)
+        self.edit_metrics()
+        self.assertIn("not up to date", self.command("status", CONTROLLER_IS_DOWN="1").stdout)
+        self.assertIn("merged the finished runs", self.command("submit", CONTROLLER_IS_DOWN="1").stdout)
+
+    def test_a_changed_option_that_no_task_gets_is_refused(self):
+        self.command("submit", "--jobs", 2, "--", "--time=120", "--mem=1G")
+        self.command("submit", "--", "-t", "120")
+        for change in (("--", "--time=30"), ("--max-running", 1), ("--reset-options",)):
+            self.assertRegex(self.command("submit", *change, code=USAGE).stderr, r"no task would get `--.*\n.* sweep cancel ")
+
+        self.write("queue", "local 101 1 PENDING\n")
+        self.assertIn("`--time=30` does not apply to the 1 part in the queue", self.command("submit", "--", "--time=30").stderr)
+        self.run_queue()
+        self.assertIn("no run is missing", self.command("submit", "--", "--time=5", code=USAGE).stderr)
+
     def test_options_are_kept(self):
         self.command("submit", "--jobs", 2, "--", "--time=2:00:00", "--mem", "4G", "-A", "lab", "--dependency=afterok:7")
         self.drop_queue()
