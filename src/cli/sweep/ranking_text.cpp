@@ -127,7 +127,7 @@ std::string sweep_answer_text(const Store& store, const SweepPlan& plan, const W
   const nlohmann::ordered_json ranking = ranking_json(store, plan);
   if (!ranking.is_null() && where.empty()) return RankingText(ranking).text();
 
-  const ComparedPoints comparison = compare_points(store, plan, where);
+  const ComparedPoints comparison = compare_points(store, plan, where, TableReader::console);
   std::string answer = console_text(comparison);
   for (const std::string& line : comparison.advice) answer += line + "\n";
   for (const std::string& note : setting_notes(store, plan, where)) answer += note + "\n";

@@ -55,7 +55,7 @@ std::size_t write_settings_table(const SweepExportCommand& command, const Settin
 
 /// Prints the advice that the console has below its table. Throws UserError if there is no table.
 CaptionedTables exported_results(const Store& store, const SweepPlan& plan, const Where& where) {
-  ComparedPoints comparison = compare_points(store, plan, where);
+  ComparedPoints comparison = compare_points(store, plan, where, TableReader::paper);
   if (comparison.tables.empty()) throw UserError("there is no table: no selected run has a metric with a single value");
 
   for (const std::string& warning : plan.warnings) print_sweep_warning(warning);

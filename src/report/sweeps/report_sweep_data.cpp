@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <set>
@@ -17,6 +18,7 @@
 #include "sweep/design/axis.hpp"
 #include "sweep/design/equal_points.hpp"
 #include "sweep/design/paths.hpp"
+#include "sweep/references/formula.hpp"
 #include "sweep/running/precision_tally.hpp"
 #include "sweep/running/progress_tally.hpp"
 #include "sweep/sensitivity/ranking.hpp"
@@ -312,24 +314,49 @@ class SweepPages {
     return list;
   }
 
-  /// Each reference has a value in the stored unit, or null, for each point. References of one name in several sweeps
-  /// are joined.
-  Json references_of(const std::string& metric) const {
+  /// Each reference has a value in the stored unit and a deviation, or null, for each point. References of one name in
+  /// several sweeps are joined.
+  Json references_of(const MetricSamples& metric) const {
     Json list = Json::array();
     std::map<std::string, std::size_t> positions;
     for (const Part& sweep : sweeps_)
       for (const MetricReference& reference : sweep.plan.references) {
-        if (reference.metric != metric) continue;
+        if (reference.metric != metric.name) continue;
         const auto [position, is_new] = positions.try_emplace(reference.name, list.size());
         if (is_new)
-          list.push_back(
-              {{"name", reference.name}, {"is_formula", reference.is_formula}, {"values", Json::array_t(points_)}});
+          list.push_back({{"name", reference.name},
+                          {"is_formula", reference.is_formula},
+                          {"values", Json::array_t(points_)},
+                          {"deviations", Json::array_t(points_)},
+                          {"curves", Json::array()}});
 
-        Json& values = list[position->second]["values"];
-        for (std::size_t i = 0; i < sweep.plan.points.size(); i++)
-          if (const auto value = reference.at(sweep.plan.points[i])) values[sweep.first_point + i] = *value;
+        Json& joined = list[position->second];
+        for (std::size_t i = 0; i < sweep.plan.points.size(); i++) {
+          const std::optional<double> value = reference.at(sweep.plan.points[i]);
+          if (!value) continue;
+          const std::size_t point = sweep.first_point + i;
+          joined["values"][point] = *value;
+
+          const PointEstimate estimate = metric.at(point);
+          const std::optional<double> deviation = relative_deviation(estimate.mean, *value);
+          if (estimate.values > 0 && deviation) joined["deviations"][point] = *deviation;
+        }
+        for (FormulaCurve& curve : formula_curves(sweep.plan, reference))
+          joined["curves"].push_back(curve_json(std::move(curve), sweep.first_point));
       }
     return list;
+  }
+
+  static Json curve_json(FormulaCurve curve, std::size_t first_point) {
+    for (std::size_t& point : curve.points) point += first_point;
+    Json samples = Json::array();
+    for (const auto& [place, value] : curve.samples)
+      samples.push_back(Json::array({place, std::isfinite(value) ? Json(value) : Json()}));
+    return {{"parameter", curve.parameter},
+            {"points", curve.points},
+            {"places", curve.places},
+            {"samples", std::move(samples)},
+            {"is_approximate", curve.is_approximate}};
   }
 
   /// An estimate is [values, mean, half-width] in the stored unit, and then the ends of an interval that is not
@@ -355,7 +382,7 @@ class SweepPages {
                       {"entry_of", metric->entry_of},
                       {"is_time", step_times_.contains(metric->entry_of)},
                       {"is_duration", metric->is_duration()},
-                      {"references", references_of(metric->name)},
+                      {"references", references_of(*metric)},
                       {"estimates", std::move(estimates)}});
     }
     return list;

@@ -83,7 +83,8 @@ struct ParamType<Written<kPart>> {
       case Part::references:
         return R"({"type":"object","additionalProperties":{"type":"object","additionalProperties":{"anyOf":[)"
                R"({"type":["string","number"]},{"type":"object","required":["file"],"additionalProperties":false,)"
-               R"("properties":{"file":{"type":"string"}}}]}}})";
+               R"("properties":{"file":{"type":"string"}}},{"type":"object","minProperties":1,)"
+               R"("additionalProperties":{"type":["string","number"]}}]}}})";
       case Part::settings: return R"({"type":"object"})";
       case Part::blocks: return blocks_schema();
       case Part::points: return R"({"type":"array","items":{"type":"object","minProperties":1}})";
@@ -155,8 +156,8 @@ const ParamTable& sweep_params() {
           .add("labels", &SweepSection::labels, "texts for metrics and parameters in tables and figures")
           .add("references", &SweepSection::references,
                "expected values to show beside a metric, under names that you choose: a formula of the parameters, as "
-               "in `derive`, or `{ file: FILE }` for a table with a column for the metric and for each parameter that "
-               "it depends on")
+               "in `derive`; `{ DESIGN: formula }` for a formula for each design; or `{ file: FILE }` for a table with "
+               "a column for the metric and for each parameter that it depends on")
           .add("figures", &SweepSection::figures, "the figures that `conclave report` draws")
           .add("sensitivity", &SweepSection::sensitivity,
                "rank the settings that the points change one at a time; `conclave sweep sensitivity` writes it")

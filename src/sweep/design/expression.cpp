@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <cmath>
 
 #include "core/diagnostics.hpp"
@@ -19,7 +20,8 @@ namespace conclave {
 namespace {
 
 constexpr int kExpressionDepthMax = 32;
-constexpr std::array<std::string_view, 5> kUnaryFunctions{"floor", "ceil", "round", "sqrt", "log2"};
+constexpr std::array<std::string_view, 8> kUnaryFunctions{"floor", "ceil", "round", "sqrt",
+                                                          "exp",   "ln",   "log2",  "log10"};
 constexpr std::array<std::string_view, 2> kBinaryFunctions{"min", "max"};
 
 /// A value in the base unit of its kind. Integers and fractions are both of the kind `number`.
@@ -63,12 +65,39 @@ double snapped(double value) {
   return std::abs(value - std::round(value)) < kTolerance ? std::round(value) : value;
 }
 
+/// The exponent of a step such as `^2` or `^-1`; nothing for any other step.
+std::optional<int> whole_exponent_of(const std::string& step) {
+  constexpr int kExponentMax = 9;
+  int exponent = 0;
+  const char* end = step.data() + step.size();
+  if (!step.starts_with('^')) return std::nullopt;
+
+  const auto [rest, error] = std::from_chars(step.data() + 1, end, exponent);
+  const bool is_small = exponent >= -kExponentMax && exponent <= kExponentMax;
+  return error == std::errc() && rest == end && is_small ? std::optional(exponent) : std::nullopt;
+}
+
+Operand power_of(Operand base, Operand exponent) {
+  if (base.has_unit() || exponent.has_unit()) throw ExpressionError("`^` needs numbers without a unit");
+  const double value = std::pow(base.value, exponent.value);
+  if (!std::isfinite(value))
+    throw ExpressionError(fmt::format("{} to the power of {} is undefined", base.value, exponent.value));
+  return {exponent.value < 0 ? Quantity::Kind::number : base.kind, value};
+}
+
 Operand apply_unary(const std::string& name, Operand a) {
+  if (name == "-") return {a.kind, 0 - a.value};  // This avoids a negative zero.
+  if (const std::optional<int> exponent = whole_exponent_of(name))
+    return power_of(a, {.value = static_cast<double>(*exponent)});
+
   if (a.has_unit()) throw ExpressionError(fmt::format("`{}` needs a number without a unit", name));
   const double value = name == "floor"   ? std::floor(snapped(a.value))
                        : name == "ceil"  ? std::ceil(snapped(a.value))
                        : name == "round" ? std::round(a.value)
                        : name == "sqrt"  ? std::sqrt(a.value)
+                       : name == "exp"   ? std::exp(a.value)
+                       : name == "ln"    ? std::log(a.value)
+                       : name == "log10" ? std::log10(a.value)
                                          : std::log2(a.value);
   if (!std::isfinite(value)) throw ExpressionError(fmt::format("`{}` of {} is undefined", name, a.value));
   return {Quantity::Kind::number, value};
@@ -87,6 +116,7 @@ Operand divide(const std::string& name, Operand a, Operand b) {
 }
 
 Operand apply_binary(const std::string& name, Operand a, Operand b) {
+  if (name == "^") return power_of(a, b);
   if (name == "*") return multiply(a, b);
   if (name == "/" || name == "//") return divide(name, a, b);
 
@@ -122,11 +152,23 @@ struct Dimension {
 };
 
 Dimension apply_unary(const std::string& name, Dimension a) {
+  constexpr int kUnitExponentMax = 1000;
+  if (name == "-") return a;
+  if (const std::optional<int> exponent = whole_exponent_of(name)) {
+    if (std::max({std::abs(a.time), std::abs(a.bytes), std::abs(a.flops)}) > kUnitExponentMax)
+      throw ExpressionError("the power of a unit is too large");
+    return {a.time * *exponent, a.bytes * *exponent, a.flops * *exponent};
+  }
+
+  if (name == "sqrt" && a.time % 2 == 0 && a.bytes % 2 == 0 && a.flops % 2 == 0)
+    return {a.time / 2, a.bytes / 2, a.flops / 2};
   if (a != Dimension{}) throw ExpressionError(fmt::format("`{}` needs a number without a unit", name));
   return a;
 }
 
 Dimension apply_binary(const std::string& name, Dimension a, Dimension b) {
+  if (name == "^" && (a != Dimension{} || b != Dimension{}))
+    throw ExpressionError("`^` needs numbers without a unit, unless its exponent is a constant integer from -9 to 9");
   if (name == "*") return {a.time + b.time, a.bytes + b.bytes, a.flops + b.flops};
   if (name == "/" || (name == "//" && (a == b || b == Dimension{})))
     return {a.time - b.time, a.bytes - b.bytes, a.flops - b.flops};
@@ -141,7 +183,7 @@ struct MeasuredOperand {
 };
 
 MeasuredOperand apply_unary(const std::string& name, MeasuredOperand a) {
-  return {apply_unary(name, Operand{.value = a.value}).value, a.dimension};
+  return {apply_unary(name, Operand{.value = a.value}).value, apply_unary(name, a.dimension)};
 }
 
 MeasuredOperand apply_binary(const std::string& name, MeasuredOperand a, MeasuredOperand b) {
@@ -183,7 +225,7 @@ std::string unit_of_constant(const std::string& text) {
 
 }  // namespace
 
-/// Recursive descent: a sum of products of factors.
+/// Recursive descent: a sum of products of powers of factors.
 class Expression::Parser {
  public:
   /// Without `paths`, the operands are results.
@@ -222,10 +264,35 @@ class Expression::Parser {
   }
 
   void product(int depth) {
-    factor(depth);
+    signed_power(depth);
     while (const char* name = take("*") ? "*" : take("//") ? "//" : take("/") ? "/" : nullptr) {
-      factor(depth);
+      signed_power(depth);
       steps_.push_back({Step::Kind::binary, name});
+    }
+  }
+
+  /// As in mathematics, `-2^2` is -4, and `2^3^2` is 512. The limit on the length bounds the recursion.
+  void signed_power(int depth) {
+    if (take("-")) {
+      signed_power(depth);
+      steps_.push_back({Step::Kind::unary, "-"});
+      return;
+    }
+
+    factor(depth);
+    if (!take("^") && !take("**")) return;
+    const std::size_t start = steps_.size();
+    signed_power(depth);
+
+    // A constant integer exponent becomes part of the step, so that the result's unit follows from the base alone.
+    const bool is_negated = steps_.size() == start + 2 && steps_.back().text == "-";
+    const bool is_constant = steps_[start].kind == Step::Kind::constant && (is_negated || steps_.size() == start + 1);
+    const std::string step = (is_negated ? "^-" : "^") + steps_[start].text;
+    if (is_constant && whole_exponent_of(step)) {
+      steps_.resize(start);
+      steps_.push_back({Step::Kind::unary, step});
+    } else {
+      steps_.push_back({Step::Kind::binary, "^"});
     }
   }
 

@@ -48,7 +48,8 @@ MetricSpec metric_of(const std::string& name, const Value& path) {
   } catch (const ExpressionError& error) {
     // A name within a path can have any character, as the model `vendor/small` has.
     const auto has = [&](const char* sign) { return path.text.find(sign) != std::string::npos; };
-    if (has(" + ") || has(" - ") || has(" * ") || has(" / ") || !look_up_result(path.text).problem.empty())
+    if (has(" + ") || has(" - ") || has(" * ") || has(" / ") || has(" ^ ") ||
+        !look_up_result(path.text).problem.empty())
       metric.problem = error.what();
   }
 

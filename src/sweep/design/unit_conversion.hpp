@@ -10,8 +10,11 @@ namespace conclave {
 
 /// True for a unit such as `ms` or `tasks/min`, and false for `1`, `%` or a word such as `messages`.
 bool has_dimension(const std::string& unit);
-/// The size of the unit `to` in the unit `from`; nothing if they measure different things.
-std::optional<double> unit_factor(const std::string& from, const std::string& to);
+/// Spells a rate as scenarios do: `Mbit/s` becomes `Mbps`, `ops/sec` becomes `ops/s`, and `TPS` becomes `tx/s`. Any
+/// other unit is unchanged.
+std::string standard_rate_unit(const std::string& unit);
+/// The size of the second unit in the first; nothing if they measure different things.
+std::optional<double> unit_factor(const std::string& written_from, const std::string& written_to);
 /// The unit of Quantity::number().
 std::string base_unit(Quantity::Kind kind);
 

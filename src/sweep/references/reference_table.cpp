@@ -153,11 +153,8 @@ class ReferenceTable {
     if (error != std::errc() || !std::isfinite(value)) throw reject("a number");
 
     std::string unit = *suffix != '\0' ? suffix : cell.source->match.unit;
-    const auto bits = unit.ends_with("B/s") ? std::nullopt : standard_unit(QuantityKind::bandwidth, unit);
-    if (bits && unit_factor("B/s", wanted)) {
-      value *= unit_factor("bps", *bits).value_or(1) / 8;
-      unit = "B/s";
-    } else if (unit == "%") {
+    if (unit != wanted && unit_factor(standard_rate_unit(unit), wanted)) unit = standard_rate_unit(unit);
+    if (unit == "%") {
       value /= 100;
       unit.clear();
     } else if (*suffix != '\0' && !has_dimension(unit) && unit != wanted) {

@@ -4,15 +4,18 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "core/text/json.hpp"
 #include "core/text/wording.hpp"
 #include "scenario/files/input_files.hpp"
 #include "sweep/design/derived.hpp"
 #include "sweep/design/presentation.hpp"
-#include "sweep/design/unit_conversion.hpp"
+#include "sweep/references/formula.hpp"
 #include "sweep/references/reference_table.hpp"
+#include "sweep/statistics/point_groups.hpp"
 
 namespace conclave {
 
@@ -30,11 +33,7 @@ struct ReferenceFile {
 
 /// Throws ExpressionError if the formula and the metric measure different things.
 double in_unit_of(const MetricSpec& metric, const Expression::Measure& measure) {
-  if (measure.unit == metric.unit || (measure.unit == "1" && measure.value == 0)) return measure.value;
-
-  const bool is_convertible = measure.unit == "1" || has_dimension(measure.unit);
-  if (const auto factor = is_convertible ? unit_factor(measure.unit, metric.unit) : std::nullopt)
-    return measure.value / *factor;
+  if (const std::optional<double> value = measure_in_unit(measure, metric.unit)) return *value;
 
   const auto described = [](const std::string& unit) { return unit == "1" ? "no unit" : "the unit `" + unit + "`"; };
   throw ExpressionError(
@@ -51,15 +50,16 @@ void check_formula_share(const std::string& formula, const MetricSpec& metric, c
         fmt::format("found {:g}, expected a share of at most 1, or `%` in the formula, as in `95%`", measure.value));
 }
 
-/// Throws ExpressionError.
-ReferenceValues formula_values(const std::string& formula, const MetricSpec& metric, const Sweep& sweep,
-                               std::vector<std::string>& warnings) {
+/// An empty `design` selects all points. Throws ExpressionError.
+ReferenceValues formula_values(const std::string& formula, const std::string& design, const MetricSpec& metric,
+                               const Sweep& sweep, std::vector<std::string>& warnings) {
   const SweepOperands operands{sweep.paths, sweep.variants, sweep.fixed};
   const Expression expression = operands.parse(formula);
 
   ReferenceValues values;
   std::vector<const Point*> undefined;
   for (const Point& point : sweep.points) {
+    if (!design.empty() && design_of_point(point, sweep.paths) != design) continue;
     const auto measure = expression.measure(operands.at(point));
     if (!measure) continue;
 
@@ -77,44 +77,90 @@ ReferenceValues formula_values(const std::string& formula, const MetricSpec& met
   return values;
 }
 
-/// Returns no values after reporting an error.
-ReferenceValues reference_values(const Value::Entry& entry, const MetricSpec& metric, const Sweep& sweep,
-                                 const SweepPlan& plan, Diagnostics& diagnostics) {
-  const Value& written = entry.value;
+/// The formulas of a reference by their designs, as in MetricReference::formulas. A table has none.
+std::map<std::string, const Value*> written_formulas(const Value& written, const Sweep& sweep,
+                                                     Diagnostics& diagnostics) {
+  if (written.is_scalar()) return {{"", &written}};
+  if (!written.is_map() || written.find("file") || design_parameter(sweep.paths).empty()) return {};
+
+  std::set<std::string> known{"file"};
+  for (const Point& point : sweep.points) known.insert(design_of_point(point, sweep.paths));
+  for (const Variant& variant : sweep.variants)  // `exclude` may have removed all points of a design
+    if (variant.parameter == kDesignPath) known.insert(variant.value);
+  known.erase("");
+
+  std::map<std::string, const Value*> formulas;
+  for (const Value::Entry& entry : written.entries) {
+    if (!known.contains(entry.key)) {
+      diagnostics.error(entry.at, fmt::format("`{}` is neither a design nor `file`", entry.key),
+                        suggestion(entry.key, std::vector(known.begin(), known.end())));
+    } else if (!entry.value.is_scalar()) {
+      params_detail::wrong_type(entry.value, "a formula", diagnostics);
+    } else {
+      formulas.emplace(entry.key, &entry.value);
+    }
+  }
+  return formulas;
+}
+
+ReferenceValues table_values(const Value& written, const MetricSpec& metric, const Sweep& sweep, const SweepPlan& plan,
+                             FileReport& report, Diagnostics& diagnostics) {
   const std::size_t errors = diagnostics.count();
   ReferenceFile table;
   if (written.is_map()) {
     ReferenceFile::params().read(written, &table, diagnostics);
-  } else if (!written.is_scalar()) {
-    params_detail::wrong_type(written, "a formula, or `{ file: FILE }`", diagnostics);
+  } else {
+    params_detail::wrong_type(written, "a formula, `{ DESIGN: formula }` or `{ file: FILE }`", diagnostics);
   }
   if (diagnostics.count() > errors) return {};
 
-  ReferenceValues values;
-  FileReport report;
-  const auto warn = [&](const std::string& text) {
-    diagnostics.warn("input_file", fmt::format("the reference `{}` of `{}`: {}", entry.key, metric.name, text),
-                     {{"file", written.is_scalar() ? sweep.file.string() : table.file}});
-  };
-
   try {
-    values = written.is_scalar()
-                 ? formula_values(written.text, metric, sweep, report.warnings)
-                 : read_reference_table(*read_input(sweep.file.parent_path() / table.file).text, metric, plan, report);
-    if (values.empty()) warn("it has a value at no point");
-  } catch (const ExpressionError& error) {
-    diagnostics.error(
-        written.at, fmt::format("`{}`: {}", written.text, error.what()),
-        written.text.ends_with(".csv") ? fmt::format("for a table, write `{{ file: {} }}`", written.text) : "");
+    return read_reference_table(*read_input(sweep.file.parent_path() / table.file).text, metric, plan, report);
   } catch (const InputError& error) {
     diagnostics.error(written.at, error.what());
   } catch (const TableError& error) {
     diagnostics.error(written.at, fmt::format("{}: {}", table.file, error.what()));
   }
+  return {};
+}
 
+/// Returns the reference as the plan's presentation stores it. It is incomplete if errors were reported.
+nlohmann::ordered_json stored_reference(const Value::Entry& entry, const MetricSpec& metric, const Sweep& sweep,
+                                        const SweepPlan& plan, Diagnostics& diagnostics) {
+  const std::size_t errors = diagnostics.count();
+  const std::map<std::string, const Value*> formulas = written_formulas(entry.value, sweep, diagnostics);
+  nlohmann::ordered_json stored{{"metric", metric.name}, {"name", entry.key}, {"is_formula", !formulas.empty()}};
+
+  ReferenceValues values;
+  FileReport report;
+  if (formulas.empty() && diagnostics.count() == errors)
+    values = table_values(entry.value, metric, sweep, plan, report, diagnostics);
+
+  for (const auto& [design, formula] : formulas) {
+    stored["formulas"][design] = formula->text;
+    stored["unit"] = metric.unit;
+    try {
+      const ReferenceValues own = formula_values(formula->text, design, metric, sweep, report.warnings);
+      if (own.empty() && formulas.size() > 1) report.warnings.push_back("it has no value for the design " + design);
+      values.insert(values.end(), own.begin(), own.end());
+    } catch (const ExpressionError& error) {
+      diagnostics.error(
+          formula->at, fmt::format("`{}`: {}", formula->text, error.what()),
+          formula->text.ends_with(".csv") ? fmt::format("for a table, write `{{ file: {} }}`", formula->text) : "");
+    }
+  }
+
+  const Value* file = entry.value.find("file");
+  if (values.empty() && diagnostics.count() == errors)
+    report.warnings.insert(report.warnings.begin(), "it has a value at no point");
   for (const auto* texts : {&report.warnings, &report.notes})
-    for (const std::string& text : *texts) warn(text);
-  return values;
+    for (const std::string& text : *texts)
+      diagnostics.warn("input_file", fmt::format("the reference `{}` of `{}`: {}", entry.key, metric.name, text),
+                       {{"file", file ? file->text : sweep.file.string()}});
+
+  stored["values"] = values;
+  if (file) stored["file"] = file->text;
+  return stored;
 }
 
 /// Returns null after reporting an error.
@@ -149,13 +195,8 @@ void read_references(const Sweep& sweep, SweepPlan& plan, Diagnostics& diagnosti
     const MetricSpec* metric = referenced_metric(of_metric, sweep, diagnostics);
     if (!metric) continue;
 
-    for (const Value::Entry& entry : of_metric.value.entries) {
-      all.push_back({{"metric", metric->name},
-                     {"name", entry.key},
-                     {"is_formula", entry.value.is_scalar()},
-                     {"values", reference_values(entry, *metric, sweep, plan, diagnostics)}});
-      if (const Value* file = entry.value.find("file")) all.back()["file"] = file->text;
-    }
+    for (const Value::Entry& entry : of_metric.value.entries)
+      all.push_back(stored_reference(entry, *metric, sweep, plan, diagnostics));
   }
   if (!all.empty()) plan.present("references", all);
 }

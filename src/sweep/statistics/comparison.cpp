@@ -67,20 +67,22 @@ std::string metric_heading(const MetricSamples& metric, const std::string& unit)
   return metric.label + (unit.empty() ? "" : fmt::format(" [{}]", unit)) + (metric.median ? ", median over seeds" : "");
 }
 
-/// Returns a text such as `29 (+3.4%)`. There is no relative deviation from zero.
+/// Returns a text such as `29 (+3.4%)`.
 std::string reference_text(double expected, const PointEstimate& estimate, double factor) {
   std::string text = estimate_text({.values = 1, .mean = expected}, factor, false);
-  if (estimate.values == 0 || expected == 0) return text;
+  const std::optional<double> deviation = relative_deviation(estimate.mean, expected);
+  if (estimate.values == 0 || !deviation) return text;
 
-  const double percent = std::round(1000 * (estimate.mean - expected) / std::abs(expected)) / 10;
+  const double percent = std::round(1000 * *deviation) / 10;
   const int decimals = std::abs(percent) < 1000 ? 1 : 0;
   return text + (percent == 0 ? " (0.0%)" : fmt::format(" ({:+.{}f}%)", percent, decimals));
 }
 
 class SweepComparison {
  public:
-  explicit SweepComparison(const SweepSummary& summary)
-      : summary_(summary),
+  SweepComparison(const SweepSummary& summary, TableReader reader)
+      : is_limited_(reader == TableReader::console),
+        summary_(summary),
         plan_(summary.plan),
         statistics_(summary.statistics),
         selection_{plan_.points, plan_.paths, summary.points} {}
@@ -105,7 +107,7 @@ class SweepComparison {
       each = metrics.erase(each);
     }
 
-    const auto shown = std::span(metrics).first(std::min(metrics.size(), kComparedMetricsMax));
+    const auto shown = std::span(metrics).first(std::min(metrics.size(), limited(kComparedMetricsMax)));
     if (plan_.limit) {
       add_limit_table(shown);
     } else if (!metrics.empty() && plan_.sampled.empty()) {
@@ -121,6 +123,8 @@ class SweepComparison {
   }
 
  private:
+  std::size_t limited(std::size_t on_console) const { return is_limited_ ? on_console : SIZE_MAX; }
+
   std::string omitted_text(std::size_t metrics) const {
     std::vector<std::string> omitted;
     if (metrics > 0) omitted.push_back(counted(metrics, "metric"));
@@ -224,9 +228,10 @@ class SweepComparison {
   }
 
   void place(std::size_t point) {
-    const auto admits = [](std::vector<std::string>& list, const std::string& name, std::size_t most) {
-      if (std::ranges::count(list, name) == 0 && list.size() < most) list.push_back(name);
-      return std::ranges::count(list, name) > 0;
+    const auto admits = [this](std::vector<std::string>& list, std::set<std::string>& known, const std::string& name,
+                               std::size_t most) {
+      if (list.size() < limited(most) && known.insert(name).second) list.push_back(name);
+      return known.contains(name);
     };
     if (groups_max_ == 0) groups_max_ = std::max<std::size_t>(1, kComparedRowsMax / selection_.combinations({design_}));
 
@@ -236,8 +241,9 @@ class SweepComparison {
           fmt::format("{}{} = {}", group.empty() ? "" : ", ", statistics_.label(path, plan_.paths), value(point, path));
 
     const std::string design = value(point, design_), column = value(point, across_);
-    if (admits(designs_, design, kComparedRowsMax) && admits(columns_, column, kComparedColumnsMax) &&
-        admits(groups_, group, groups_max_))
+    if (admits(designs_, known_designs_, design, kComparedRowsMax) &&
+        admits(columns_, known_columns_, column, kComparedColumnsMax) &&
+        admits(groups_, known_groups_, group, groups_max_))
       cells_[{group, design, column}] = point;
   }
 
@@ -381,6 +387,7 @@ class SweepComparison {
     if (rows.size() > 1) result_.tables.push_back({"other main figures", std::move(rows)});
   }
 
+  const bool is_limited_;
   const SweepSummary& summary_;
   const SweepPlan& plan_;
   const PointStatistics& statistics_;
@@ -388,7 +395,8 @@ class SweepComparison {
   std::string design_, across_;      ///< the parameters of rows and columns; either may be empty
   std::vector<std::string> others_;  ///< each combination of their values is a group of rows
   std::vector<std::string> groups_, designs_, columns_;
-  std::vector<const MetricSamples*> further_;  ///< main figures that have no table yet
+  std::set<std::string> known_groups_, known_designs_, known_columns_;  ///< They have the same names, for searching.
+  std::vector<const MetricSamples*> further_;                           ///< main figures that have no table yet
   bool has_intervals_ = false;
   bool has_repetitions_ = false;  ///< Verdicts do not count, because they are equal in most sound studies.
   bool has_variation_ = false;
@@ -423,8 +431,8 @@ std::string estimate_text(const PointEstimate& estimate, double factor, bool wit
   return text;
 }
 
-ComparedPoints compare_points(const Store& store, const SweepPlan& plan, const Where& where) {
-  if (names_its_metrics(plan)) return SweepComparison(SweepSummary(store, plan, where)).compare();
+ComparedPoints compare_points(const Store& store, const SweepPlan& plan, const Where& where, TableReader reader) {
+  if (names_its_metrics(plan)) return SweepComparison(SweepSummary(store, plan, where), reader).compare();
 
   // The sweep has stored all numbers under their paths. Messages per unit are counted only on request, so their total
   // gets a table.
@@ -443,7 +451,7 @@ ComparedPoints compare_points(const Store& store, const SweepPlan& plan, const W
   SweepPlan shown = plan;
   shown.presentation = json_line(presentation);
   const SweepSummary summary(store, shown, where, paths);
-  return SweepComparison(summary).compare();
+  return SweepComparison(summary, reader).compare();
 }
 
 std::string point_table(const std::vector<MetricSamples>& metrics, const PointCaveats& caveats, bool complete) {

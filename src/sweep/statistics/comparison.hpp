@@ -2,6 +2,7 @@
 // differences to the first design; or its limits; or the effects of its sampled parameters.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -17,8 +18,12 @@ struct ComparedPoints : CaptionedTables {
   std::vector<std::string> advice;  ///< These lines address the user, so they belong in no caption.
 };
 
+/// The console has room for only some points and metrics. A paper gets all points, and all metrics that the sweep
+/// names.
+enum class TableReader : std::uint8_t { console, paper };
+
 /// The result has no tables if no selected run has a metric.
-ComparedPoints compare_points(const Store& store, const SweepPlan& plan, const Where& where);
+ComparedPoints compare_points(const Store& store, const SweepPlan& plan, const Where& where, TableReader reader);
 
 /// Returns `12.3 ± 1.4`, or `96.7 [83.3, 99.4]` if the interval is not symmetric. `factor` is the size of the unit to
 /// show.

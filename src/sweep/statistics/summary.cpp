@@ -23,6 +23,22 @@ void put_estimate(SummaryJson& object, const char* key, const std::string& prefi
   object[prefix + "high"] = estimate.interval ? SummaryJson(estimate.interval->high) : SummaryJson();
 }
 
+/// Every row gets the keys of all references, because the rows are also those of a CSV file.
+void put_references(SummaryJson& row, const SweepPlan& plan, const Point& point, const std::string& metric,
+                    double estimate) {
+  for (const MetricReference& reference : plan.references) {
+    const std::string value_key = "reference." + reference.name, deviation_key = "deviation." + reference.name;
+    row.emplace(value_key, nullptr);
+    row.emplace(deviation_key, nullptr);
+
+    const std::optional<double> expected = reference.metric == metric ? reference.at(point) : std::nullopt;
+    if (!expected) continue;
+    row[value_key] = *expected;
+    if (const std::optional<double> deviation = relative_deviation(estimate, *expected))
+      row[deviation_key] = *deviation;
+  }
+}
+
 }  // namespace
 
 std::map<std::size_t, std::size_t> baseline_points(const SweepPlan& plan, const std::vector<std::size_t>& points) {
@@ -120,6 +136,7 @@ SummaryJson SweepSummary::estimates_json(bool all) const {
       row["baseline"] = compared ? SummaryJson(baseline->second) : SummaryJson();
       row["pairs"] = paired.values;
       put_estimate(row, "difference", "difference_", paired);
+      put_references(row, plan, plan.points[point], metric->name, estimate.mean);
       rows.push_back(std::move(row));
     }
   }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <nlohmann/json.hpp>
 
 #include "core/text/json.hpp"
@@ -35,6 +36,10 @@ std::optional<double> MetricReference::at(const Point& point) const {
   return found == values.end() ? std::nullopt : std::optional(found->second);
 }
 
+std::optional<double> relative_deviation(double result, double expected) {
+  return expected == 0 ? std::nullopt : std::optional((result - expected) / std::abs(expected));
+}
+
 void SweepPlan::present(std::string text) {
   presentation = std::move(text);
   const auto parts = parse_json<nlohmann::ordered_json>(presentation.empty() ? "{}" : presentation);
@@ -46,6 +51,8 @@ void SweepPlan::present(std::string text) {
   references.clear();
   for (const auto& each : parts.value("references", nlohmann::ordered_json::array())) {
     references.push_back({each.at("metric"), each.at("name"), each.at("is_formula")});
+    references.back().formulas = each.value("formulas", std::map<std::string, std::string>());
+    references.back().unit = each.value("unit", "");
     for (const auto& entry : each.at("values")) references.back().values[entry.at(0).get<std::string>()] = entry.at(1);
   }
 }

@@ -29,9 +29,15 @@ struct MetricReference {
   std::string name;
   bool is_formula = false;
   std::map<std::string, double> values{};  ///< The keys are Point::key(), and the values have the metric's unit.
+  /// The texts of a formula by design, or one text for all under an empty key. Earlier versions stored none.
+  std::map<std::string, std::string> formulas{};
+  std::string unit{};  ///< It is the metric's unit, and is stored only with `formulas`.
 
   std::optional<double> at(const Point& point) const;
 };
+
+/// Returns (result - expected) / |expected|. There is no relative deviation from zero.
+std::optional<double> relative_deviation(double result, double expected);
 
 struct SweepPlan {
   std::string sweep;

@@ -17,6 +17,8 @@ namespace {
 constexpr std::size_t kLatexWidth = 88, kLatexLines = 44, kLatexGap = 2;
 /// A longer cell is broken into lines. The first column has the paths of settings, which cannot be broken.
 constexpr std::size_t kLatexNameWidth = 56, kLatexCellWidth = 30;
+/// LaTeX fails if too many floats wait for their pages.
+constexpr std::size_t kLatexQueuedFloatsMax = 12;
 
 /// Joins successive tables that have the same columns. Each heading becomes a row that spans them, or the name of
 /// the only row.
@@ -224,8 +226,10 @@ std::string latex_tables(const CaptionedTables& tables, const std::string& name)
   std::string out = "% Needs \\usepackage{booktabs}.\n";
   std::string caption =
       fmt::format("\\caption{{{}}}\n\\label{{tab:{}}}", latex_text(caption_sentences(tables.caption)), label);
-  for (const std::string& body : floats.bodies()) {
-    out += fmt::format("\\begin{{table}}[htbp]\n{}\n\\centering\\footnotesize\n{}\\end{{table}}\n", caption, body);
+  for (std::size_t i = 0; i < floats.bodies().size(); i++) {
+    if (i > 0 && i % kLatexQueuedFloatsMax == 0) out += "\\clearpage\n";
+    out += fmt::format("\\begin{{table*}}[htbp]\n{}\n\\centering\\footnotesize\n{}\\end{{table*}}\n", caption,
+                       floats.bodies()[i]);
     caption = fmt::format("\\caption{{Table~\\ref{{tab:{}}}, continued.}}", label);
   }
   return out;

@@ -10,7 +10,8 @@ namespace conclave {
 /// Returns pipe tables, followed by their caption. Both functions require at least one table.
 std::string markdown_tables(const CaptionedTables& tables);
 
-/// Returns `table` environments that need only the package `booktabs`. The first has the label `tab:NAME`.
+/// Returns `table*` environments, which span all columns of a page and need only the package `booktabs`. The first has
+/// the label `tab:NAME`.
 std::string latex_tables(const CaptionedTables& tables, const std::string& name);
 
 }  // namespace conclave

@@ -55,6 +55,10 @@ references: { sent: { theory: 8 / (1 - probability) } }
         self.assertEqual([2, 1], self.browser.run(drawn))
         self.browser.run("document.querySelector('[aria-labelledby=metrics] summary').click()")
         self.assertEqual([3, 1], self.browser.run(drawn))
+        for table in ("points", "slowest, sent against loss probability"):
+            row = next(csv.DictReader(io.StringIO(self.exported(table, "CSV"))))
+            self.assertEqual(["sent, theory", "sent, deviation from theory [%]"], list(row)[-2:])
+            self.assertAlmostEqual(100 * (float(row["sent"]) / 8 - 1), float(row["sent, deviation from theory [%]"]))
 
 
 if __name__ == "__main__":

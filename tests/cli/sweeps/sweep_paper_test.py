@@ -1,5 +1,6 @@
 """A sweep shows expected values beside its results, and writes its tables for a paper."""
 
+import json
 import re
 import subprocess
 import unittest
@@ -28,10 +29,19 @@ designs: { small: {}, large: { agents.replica.count: 7 } }
 parameters: [{ grid: { platform.star.latency: [1ms, 5ms] } }]
 metrics: { delay: performance.latency_ns.p50, rate: performance.completed_per_s, done: performance.completed_share }
 """
+MANY = SCENARIO.replace("requests: 3", "requests: 1") + """\
+parameters: [{ grid: { agents.client.workload.payload: { range: 1kB..10kB, step: 1kB }, seed: 101..117 } }]
+metrics: { messages: performance.messages_per_unit }
+"""
 SIGNS = SIZES + r"""
 title: '50% of $x & \input{y} #1 √n t₁ 10⁻³ ⌈n⌉ ∈ ∝ ✓ «a»'
 designs: { '[a]_b | <i>': {}, '*λ ~^"--': { faults: [{ behaviour: crash, agents: "replica[0..1]", at: 1500ms }] } }
 """
+
+
+def places_in(path):
+    numbers = [float(number) for number in re.findall(r"[\d.]+", path)]
+    return list(zip(numbers[::2], numbers[1::2]))
 
 
 class Paper(Sweeps):
@@ -64,9 +74,65 @@ class References(Paper):
         figure = xml.etree.ElementTree.parse(self.folder / "f.svg")
         theory, paper = figure.findall(".//*[@class='reference']")
         self.assertIn("stroke-dasharray", theory.attrib)
-        self.assertEqual(figure.find(".//{*}polyline").get("points").split(), re.findall(r"[\d.]+", theory.get("d")))
+        results, curve = places_in(figure.find(".//{*}polyline").get("points")), places_in(theory.get("d"))
+        self.assertLessEqual(set(results), set(curve))
         self.assertEqual(2, paper.get("d").count("M"))
         self.assertLessEqual({"simulated", "theory", "paper", "400"}, {each.text for each in figure.findall(".//{*}text")})
+
+    def drawn_formulas(self, sweep):
+        self.study(sweep)
+        said = self.expect(OK, self.conclave("report", "results/sweep.sqlite", "-o", "f.svg"))
+        return xml.etree.ElementTree.parse(self.folder / "f.svg").findall(".//*[@class='reference']"), said.stderr
+
+    def test_a_formula_is_a_curve_between_the_points(self):
+        (theory,), said = self.drawn_formulas(SIZES.replace("7, 10", "16") + "references: { messages: { theory: count^2 } }")
+        curve = places_in(theory.get("d"))
+        (left, bottom), (right, top) = curve[0], curve[-1]
+        self.assertGreater(len(curve), 10)
+        for x, y in curve:
+            self.assertAlmostEqual((4 + 12 * (x - left) / (right - left)) ** 2, 16 + 240 * (y - bottom) / (top - bottom), delta=1)
+        self.assertEqual("", said)
+
+    def test_a_curve_has_a_gap_at_a_pole_and_says_what_it_interpolates(self):
+        (theory,), _ = self.drawn_formulas(SIZES + "references: { messages: { theory: 100 / (8.4 - count) } }")
+        self.assertEqual(2, theory.get("d").count("M"))
+        _, said = self.drawn_formulas(SIZES + "derive: { agents.replica.pbft.f: (count - 1) // 3 }\n"
+                                              "references: { messages: { theory: f * count } }")
+        self.assertIn("the formula theory takes the other parameters to change linearly", said)
+
+    def test_each_design_can_have_its_own_formula(self):
+        sweep = DELAYS + "references: { delay: { model: { small: 10 * latency, large: 20 * latency }, own: { large: 1ms } } }"
+        self.assertEqual(3, len(self.drawn_formulas(sweep)[0]))
+        self.assertRegex(self.run_sweep().stdout,
+                         r"small .*\n +model +10 \S+ +50 .*\n +large .*\n.*\n +model +20 \S+ +100 .*\n +own ")
+        self.assertIn("did you mean `small`", self.study(sweep.replace("model: { small", "model: { smal"), USAGE).stderr)
+
+    def test_formulas_have_powers_and_exponentials(self):
+        table = self.study(DELAYS + """\
+references:
+  done: { retries: 1 - 0.2^(latency / 1ms), decay: exp(-latency / 5ms) }
+  delay: { norm: sqrt(latency^2 + (12ms)^2), doubling: ln(2) * latency, inverse: (100/s)^-1 }
+""").stdout
+        self.assertRegex(table,
+                         r"(?s)norm +12.04 \S+ +13 .*doubling +0.6931 .*inverse +10 .*retries +80 \S+ +99.97 .*decay +81.87 ")
+
+    def test_a_rate_of_bytes_can_be_shown_in_bits(self):
+        result = self.study(SCENARIO + """\
+metrics: { flow: { path: 1MB / sim_time_s * (sim_time_s / 1s), unit: Mbps } }
+references: { flow: { theory: 1250B / 1ms } }
+""")
+        self.assertRegex(result.stdout, r"theory +10 \(-20.0%\)")
+        self.assertEqual("", result.stderr)
+
+    def test_deviations_are_the_last_columns_and_keys(self):
+        self.study(SIZES)
+        before = self.export("sweep.yaml", "--summary").splitlines()
+        self.study(SIZES + REFERENCES)
+        further = ["reference.theory,deviation.theory,reference.paper,deviation.paper",
+                   "29,0,32,-0.09375", "92,0,,", "191,0,400,-0.5225"]
+        self.assertEqual([f"{old},{new}" for old, new in zip(before, further)], self.export("sweep.yaml", "--summary").splitlines())
+        first = json.loads(self.export("sweep.yaml", "--summary", "--format", "jsonl").splitlines()[0])
+        self.assertEqual((first, -0.09375), (self.status()["estimates"][0], first["deviation.paper"]))
 
     def test_units_are_converted_and_a_row_can_name_its_design(self):
         self.write("t.csv", "design,latency (us),delay (s),rate (1/min),done (%)\nlarge,5000,0.1,120,80\n")
@@ -109,6 +175,7 @@ references:
     def test_a_table_can_count_in_thousands_or_in_bits(self):
         sweep = SCENARIO + "metrics: { rate: performance.completed_per_s, flow: metrics.bytes_sent / sim_time_s }\n"
         for metric, unit, shown in (("rate", "req/s", 2), ("rate", "Msgs/s", 2), ("rate", "kops/s", 2000),
+                                    ("rate", "TPS", 2), ("rate", "ops/sec", 2), ("rate", "kTPS", 2000), ("flow", "Mb/s", 250000),
                                     ("flow", "Mbit/s", 250000), ("flow", "kB/s", 2000)):
             with self.subTest(unit):
                 self.write("t.csv", f"{metric} ({unit})\n2\n")
@@ -131,10 +198,10 @@ references:
             self.assertRegex(self.study(sweep + share).stdout, r"target +95 ")
 
     def test_a_wrong_unit_gets_the_expected_ones(self):
-        self.write("published.csv", "bandwidth (MB/s),messages\n12.5,50\n")
+        self.write("published.csv", "bandwidth (req/s),messages\n12.5,50\n")
         sweep = SIZES.replace("agents.replica.count: [4, 7, 10]", "platform.star.bandwidth: [100Mbps]")
         refused = self.study(sweep + "references: { messages: { paper: { file: published.csv } } }", USAGE).stderr
-        self.assertIn("`bps`, `kbps`, `Mbps`, `Gbps` instead of `MB/s`", refused)
+        self.assertIn("`bps`, `kbps`, `Mbps`, `Gbps`, `kB/s` instead of `req/s`", refused)
 
     def test_mistakes_are_named(self):
         file = "{ paper: { file: t.csv } }"
@@ -194,6 +261,14 @@ class Tables(Paper):
         self.assertLessEqual(settings.count("toprule"), 5)
         self.assertNotRegex(settings, r"(?m)^\S+( & \{--\})+ \\\\")
 
+    def test_they_have_all_points(self):
+        self.assertIn("not shown", self.study(MANY).stdout)
+        for name in ("markdown", "latex"):
+            table = self.export("sweep.yaml", "--format", name)
+            self.assertEqual(10 * 17, len(re.findall(r" 29\b", table)))
+            self.assertNotIn("Not shown", table)
+        self.assertNotIn("{table}", table)
+
     def test_the_caption_names_the_selection(self):
         self.study(SIZES)
         self.assertIn("Selection: count = 7.", self.export("sweep.yaml", "--format", "latex", "--where", "count = 7"))
@@ -203,11 +278,11 @@ class Tables(Paper):
         for options in (["markdown"], ["latex"], ["markdown", "--settings"]):
             self.assertIn("Runs per point: 2; first seed: 41.", self.export("sweep.yaml", "--format", *options))
 
-    def compiled(self, sweep):
+    def compiled(self, sweep, columns="twocolumn"):
         """Follows the manual, and returns the text of the PDF."""
         self.study(sweep)
         manual = (PROJECT / "docs/sweeps.md").read_text()
-        self.write("paper.tex", re.search(r"```latex\n(.*?)```", manual, re.DOTALL)[1])
+        self.write("paper.tex", re.search(r"```latex\n(.*?)```", manual, re.DOTALL)[1].replace("twocolumn", columns))
         self.expect(OK, self.conclave("report", "sweep.yaml", "-o", "cost.svg"))
         self.export("sweep.yaml", "--format", "latex", "-o", "results.tex")
         self.export("sweep.yaml", "--format", "latex", "--settings", "-o", "settings.tex")
@@ -226,8 +301,9 @@ class Tables(Paper):
 
     @only_in_full
     def test_wide_and_long_tables_fit_their_pages(self):
-        text = self.compiled(SIGNS.replace("[4, 7, 10]", "4..11") + REFERENCES + "hold: count = 11")
-        self.assertRegex(text, r"Table \d+, continued")
+        for columns in ("twocolumn", "onecolumn"):
+            text = self.compiled(SIGNS.replace("[4, 7, 10]", "4..13") + REFERENCES + "hold: count = 13", columns)
+            self.assertRegex(text, r"(?s)326 .*Table \d+, continued")
 
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 #include <numeric>
 
@@ -41,7 +42,18 @@ TEST_CASE("derived parameters follow the rules of arithmetic and keep their unit
                                                     {"ceil(count * 30%)", "3"},
                                                     {"ceil(log2(count))", "4"},
                                                     {"floor(sqrt(count))", "3"},
-                                                    {"round(count / 4)", "3"}};
+                                                    {"round(count / 4)", "3"},
+                                                    {"2 * count^2", "200"},
+                                                    {"2^3^2", "512"},
+                                                    {"2 ** count", "1024"},
+                                                    {"-2^2 + count", "6"},
+                                                    {"count^-1", "0.1"},
+                                                    {"count - -1", "11"},
+                                                    {"loss^2", "0.25%"},
+                                                    {"2^count * latency", "1.024s"},
+                                                    {"-latency + 3ms", "2ms"},
+                                                    {"round(ln(exp(count)))", "10"},
+                                                    {"log10(count)", "1"}};
   for (const auto& [expression, value] : expected) CHECK(derived_value(expression) == value);
 }
 
@@ -57,6 +69,13 @@ TEST_CASE("a derived parameter that has no value is an error with a position") {
                                                     {"stack + 1", "`pbft` is neither"},
                                                     {"cbrt(count)", "unknown function"},
                                                     {"log2(0)", "undefined"},
+                                                    {"ln(0)", "undefined"},
+                                                    {"(-1)^0.5", "undefined"},
+                                                    {"0^-1", "undefined"},
+                                                    {"count^", "at the end"},
+                                                    {"-count", "negative"},
+                                                    {"latency^2", "without a unit"},
+                                                    {"2^latency", "without a unit"},
                                                     {"999999999 * 999999999", "too large"},
                                                     {std::string(100, '(') + "1", "nested"}};
   for (const auto& entry : expected) {
@@ -105,6 +124,32 @@ TEST_CASE("shards share all runs, each once, and differ by one run at most") {
         }
         CHECK(seen.size() == points * repetitions);
       }
+    }
+  }
+}
+
+TEST_CASE("every shard gets its share of the points with the last value of the fastest parameter") {
+  for (const std::uint32_t repetitions : {1u, 6u}) {
+    const LoadedSweep loaded = load_sweep_text(
+        fmt::format("scenario: s.yaml\nparameters: [grid: {{ a: 1..4, n: [4, 7, 16, 31] }}]\nrepetitions: {}\n",
+                    repetitions),
+        "x.yaml");
+    const Sweep sweep = loaded.sweep.value_or(Sweep());
+    REQUIRE(sweep.points.size() == 16);
+
+    for (std::uint32_t shards = 1; shards <= 48; shards++) {
+      std::vector<std::uint32_t> all(shards), expensive(shards);
+      for (std::size_t point = 0; point < sweep.points.size(); point++)
+        for (std::uint32_t repetition = 0; repetition < repetitions; repetition++) {
+          const std::uint32_t shard = shard_of(sweep, shards, point, repetition);
+          CHECK(Shard{shard, shards}.share(sweep, point).has(repetition));
+          all[shard - 1]++;
+          expensive[shard - 1] += point % 4 == 3 ? 1 : 0;
+        }
+
+      CAPTURE(shards);
+      CHECK(std::ranges::max(all) - std::ranges::min(all) <= 1);
+      CHECK(std::ranges::max(expensive) <= (4 * repetitions + shards - 1) / shards + 1);
     }
   }
 }

@@ -1,8 +1,9 @@
 // The report of a sweep: its figure, its problems, and a row for each point.
 import { commandButton } from "./command.js";
 import { h, section } from "./dom.js";
-import { axesOf } from "./figure/axes.js";
+import { axesOf, exactly } from "./figure/axes.js";
 import { firstPlot } from "./figure/lines.js";
+import { referenceColumns } from "./figure/references.js";
 import { declaredFigure, figureSection, rankingFigure } from "./sweep_figure.js";
 import { problemSections } from "./sweep_problems.js";
 import { table } from "./table.js";
@@ -51,6 +52,7 @@ function pointsSection(sweep) {
     points.some((point) => point.precision) && { name: "stop rule", value: (point) => points[point].precision ?? "" },
     ...sweep.metrics.flatMap(metricColumns),
     { name: "reproduce", value: commandOf, show: (point) => commandButton(commandOf(point), command) },
+    ...referenceColumns(sweep.metrics).map((column) => ({ ...column, show: (point) => estimateText(exactly(column.value(point))) })),
   ].filter(Boolean), sweep.all, "points"));
 }
 

@@ -5,6 +5,7 @@ import { suitsLogarithm } from "./figure/axes.js";
 import { firstPlot, linesOf } from "./figure/lines.js";
 import { markup } from "./figure/markup.js";
 import { PAGE_COLOURS, PRINT_COLOURS, plot } from "./figure/plot.js";
+import { referenceColumns } from "./figure/references.js";
 import { tornado } from "./figure/tornado.js";
 import { LINES_MAX, choicesOf, viewOf } from "./figure/view.js";
 
@@ -29,14 +30,16 @@ function rowsOf({ parameters, points }, { lines, x, ys, colour }) {
   const metrics = colour ? [colour] : isMetric(x) && ys.every((y) => y.title !== x.title) ? [x, ...ys] : ys;
   const titles = ({ title }) => [title, `${title}, half-width of the 95% confidence interval`, `${title}, number of values`];
   const skewed = metrics.filter(({ estimates }) => estimates.some(({ half, low, high }) => half === null && low < high));
+  const references = referenceColumns(metrics);
   return [
     [...parameters.map(({ name }) => name), ...metrics.flatMap(titles), "saturated runs",
-      ...skewed.flatMap(({ title }) => [`${title}, low`, `${title}, high`])],
+      ...skewed.flatMap(({ title }) => [`${title}, low`, `${title}, high`]), ...references.map(({ name }) => name)],
     ...lines.flatMap((line) => line.points).map((point) => [
       ...parameters.map(({ texts }) => texts[point]),
       ...metrics.flatMap(({ estimates }) => [estimates[point].mean, estimates[point].half, estimates[point].size]),
       points[point].saturated_runs,
-      ...skewed.flatMap(({ estimates: { [point]: { mean, low, high } } }) => (mean === null ? [null, null] : [low, high]))])];
+      ...skewed.flatMap(({ estimates: { [point]: { mean, low, high } } }) => (mean === null ? [null, null] : [low, high])),
+      ...references.map(({ value }) => value(point))])];
 }
 
 const savedFigure = (sweep, view, picture) =>

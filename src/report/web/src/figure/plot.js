@@ -184,10 +184,17 @@ function referenceStyleOf({ isFormula, rank, style, points }, joins, colours) {
   return { pen, marker: REFERENCE_MARKERS[rank % REFERENCE_MARKERS.length] };
 }
 
+/** The line has a gap where the formula is undefined or outside the frame. A point without neighbours gets a short stroke. */
+function formulaPath({ curve }, across, up) {
+  const places = curve.map((point) =>
+    point && across.contains(point.x.mean) && up.contains(point.y.mean) && `${across.at(point.x.mean)} ${up.at(point.y.mean)}`);
+  return places.map((place, i) => (!place ? "" : places[i - 1] ? `L${place}` : `M${place}${places[i + 1] ? "" : "m-2 0h4"}`)).join("");
+}
+
 function referenceOf(reference, across, up, joins, colours) {
   const { pen, marker } = referenceStyleOf(reference, joins, colours);
   const places = reference.points.map(({ x, y }) => `${across.at(x.mean)} ${up.at(y.mean)}`);
-  const d = marker ? places.map((place) => `M${place}${marker}`).join("") : `M${places.join("L")}`;
+  const d = marker ? places.map((place) => `M${place}${marker}`).join("") : formulaPath(reference, across, up);
   return node("path", { class: "reference", d, ...pen }, node("title", {}, reference.name));
 }
 
@@ -240,7 +247,8 @@ function layoutOf({ xs, ys, panels }, width, height) {
     .flatMap((panel) => panel.lines.concat(panel.references)).flatMap((line) => line.points);
 
   const verticals = ys.map((y) => {
-    const up = scaleOf(y, pointsOf(y).map((point) => point.y), bottom, top);
+    const ofCurves = panels.filter((panel) => panel.y === y).flatMap((panel) => panel.references).flatMap(({ extent }) => extent);
+    const up = scaleOf(y, pointsOf(y).map((point) => point.y).concat(ofCurves), bottom, top);
     const title = wrapped(y.title, height + 16);
     return { up, title, margin: ROW * title.length + largest(up.marks.map(([, label]) => widthOf(label))) + 14 };
   });

@@ -109,7 +109,8 @@ export function viewOf(sweep, choices) {
   const panelOf = (point) => panels?.ranks[point];
   const parts = grouped(points, panelOf);
 
-  const omitted = [];
+  const [omitted, remarks] = [[], []];
+  const notes = { omit: (reason) => omitted.push(reason), remark: (sentence) => remarks.push(sentence) };
   const omission = ({ estimates, log, min, max }, point) => {
     const { mean } = estimates[point];
     if (mean === null) return "without a value";
@@ -131,7 +132,7 @@ export function viewOf(sweep, choices) {
     title: panels ? valueName(panels, part[0]) : (kind === "scatter" && correlationTitle(sweep, choices, across, y)) || undefined,
     faults: faultsOf(sweep, part, across),
     lines: linesIn(part).map((line) => ({ ...line, points: pointsIn(line.points, across, y) })),
-    references: curveOf || colour ? [] : referenceLines(sweep, linesIn(part), across, y, (reason) => omitted.push(reason)),
+    references: curveOf || colour ? [] : referenceLines(sweep, linesIn(part), { x: across, y, along }, notes),
   }))));
   const drawn = plots.flatMap((plot) => plot.lines).flatMap((line) => line.points);
 
@@ -139,6 +140,7 @@ export function viewOf(sweep, choices) {
     ...grouped(omitted, String).map((alike) => `Not drawn: ${counted(alike.length, "point")} ${alike[0]}.`),
     ...((colour ?? x).references ?? []).filter(({ name }) => !plots.some((plot) => plot.references.some((drawn) => drawn.name === name)))
       .map(({ name }) => `Not drawn: the reference ${name}, because ${(colour ?? x).label} is not on a y axis.`),
+    ...grouped(remarks, String).map(([sentence]) => sentence),
     chosen.length < lines.length && `The plot shows ${chosen.length} of ${count(lines.length)} lines.`,
     parts.length > PANEL_VALUES_MAX && `The panels show ${PANEL_VALUES_MAX} of ${count(parts.length)} values of ${panels.label}.`,
     omittedMetrics > 0 && `Not drawn: ${counted(omittedMetrics, "further metric")}.`,
