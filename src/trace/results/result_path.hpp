@@ -2,7 +2,8 @@
 //
 //   metrics.latency_ns.p50                           a value by its keys
 //   outcome.consensus.rounds[0].view                 an entry of a list
-//   median(outcome.consensus.rounds[].latency_ns)    one number of all entries: mean, median, min, max, sum, count, pNN
+//   median(outcome.consensus.rounds[].latency_ns)    one number of all entries: mean, median, min, max, sum, count,
+//                                                    stddev, pNN
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

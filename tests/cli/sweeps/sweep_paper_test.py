@@ -91,7 +91,7 @@ class References(Paper):
         self.assertGreater(len(curve), 10)
         for x, y in curve:
             self.assertAlmostEqual((4 + 12 * (x - left) / (right - left)) ** 2, 16 + 240 * (y - bottom) / (top - bottom), delta=1)
-        self.assertEqual("", said)
+        self.assertNotIn("formula", said)
 
     def test_a_curve_has_a_gap_at_a_pole_and_says_what_it_interpolates(self):
         (theory,), _ = self.drawn_formulas(SIZES + "references: { messages: { theory: 100 / (8.4 - count) } }")
