@@ -55,10 +55,14 @@ references: { sent: { theory: 8 / (1 - probability) } }
         self.assertEqual([2, 1], self.browser.run(drawn))
         self.browser.run("document.querySelector('[aria-labelledby=metrics] summary').click()")
         self.assertEqual([3, 1], self.browser.run(drawn))
-        for table in ("points", "slowest, sent against loss probability"):
-            row = next(csv.DictReader(io.StringIO(self.exported(table, "CSV"))))
-            self.assertEqual(["sent, theory", "sent, deviation from theory [%]"], list(row)[-2:])
-            self.assertAlmostEqual(100 * (float(row["sent"]) / 8 - 1), float(row["sent, deviation from theory [%]"]))
+        row = next(csv.DictReader(io.StringIO(self.exported("slowest, sent against loss probability", "CSV"))))
+        self.assertEqual(["sent, theory", "sent, deviation from theory [%]"], list(row)[-2:])
+        deviation = 100 * (float(row["sent"]) / 8 - 1)
+        self.assertAlmostEqual(deviation, float(row["sent, deviation from theory [%]"]))
+        cells = "[...document.querySelector('[aria-label=points] table').rows].map(row => row.lastChild.textContent)"
+        title, first, _ = self.browser.run(cells)
+        self.assertIn("sent, deviation from theory [%]", title)
+        self.assertAlmostEqual(deviation, float(first), places=1)
 
 
 if __name__ == "__main__":
