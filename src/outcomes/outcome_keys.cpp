@@ -174,6 +174,8 @@ std::vector<ResultKeys> delivery_result_keys() {
       {"durable{accepted not_accepted lost repeated}",
        "copies that durable layers stored, and that restarts lost or repeated"},
       {"asked{STATUS}", "answers to status queries"},
+      {"rules[]{messages sent transmissions delivered " + summary_keys("latency_ns") + "}",
+       "the messages that each rule of `messages` selected"},
       {"over_time{interval_ns written_per_s[] received_per_s[] repeated_per_s[] given_up_per_s[] in_flight[]}",
        "time series"},
       {"definitions{NAME$}", "how these figures are counted"},

@@ -17,6 +17,7 @@
 #include "scenario/files/input_files.hpp"
 #include "scenario/files/shipped.hpp"
 #include "scenario/groups/gossip_stacks.hpp"
+#include "scenario/groups/messages_section.hpp"
 #include "scenario/groups/overlay_section.hpp"
 #include "scenario/groups/places.hpp"
 #include "scenario/planned_times.hpp"
@@ -87,6 +88,7 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
   read_places(draft);
   read_overlays(draft);
   check_gossip_stacks(draft);
+  check_message_rules(draft);
   read_swarm(draft, swarm);
   read_faults(draft);
   check_groups(draft);

@@ -111,8 +111,7 @@ class CausalOrder final : public DeliveryChecker {
   };
 
   void on_submitted(const Event& event, const MessageSubmitted& submitted) {
-    if (!scope_.covers(event.agent, submitted.conversation))
-      return void(book_.submit(event.agent, submitted, {0, true}));
+    if (!scope_.covers(event.agent, submitted)) return void(book_.submit(event.agent, submitted, {0, true}));
     const auto unused = static_cast<std::uint32_t>(entries_.size());
     const std::uint32_t entry = entries_.try_emplace({event.agent, submitted.life}, unused).first->second;
     Clock& own = knows_[index(event.agent)];

@@ -29,7 +29,7 @@ class CommonOrder final : public DeliveryChecker {
 
   void observe(const Event& event) override {
     const auto* received = event.record->as<MessageReceived>();
-    if (!received || !judges(event.agent) || !judges(received->message.author)) return;
+    if (!received || received->is_best_effort || !judges(event.agent) || !judges(received->message.author)) return;
     Receiver& receiver = receivers_[event.agent];
     const MessageName& message = received->message;
     if (receiver.places[{message.author, message.life}].insert(message.number, receiver.order.size()).second)

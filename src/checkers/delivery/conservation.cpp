@@ -101,7 +101,7 @@ class Conservation final : public DeliveryChecker {
     });
     check_backlog(end.at);
     tally_.look_for_stop([this](Time at, const WorkAccount::Visit& visit) { each_owed(at, visit); }, end.at);
-    if (totals.submitted == 0 && !failed()) return with_cases({false, "no message was submitted", 0}, tally_.cases());
+    if (totals.submitted == 0 && !failed()) return with_cases({false, absence_text(), 0}, tally_.cases());
     if (late_ > 0) {
       Verdict first = first_late_.verdict({});
       first.values.emplace_back("count", late_);
@@ -137,6 +137,14 @@ class Conservation final : public DeliveryChecker {
     std::string_view how;
     EventPlace event;
   };
+
+  std::string absence_text() const {
+    bool has_best_effort = false;
+    work_->book().each([&](const MessageName&, AgentId, const MessageWork::Copy& copy) {
+      has_best_effort = has_best_effort || copy.is_best_effort;
+    });
+    return has_best_effort ? "no message was submitted that is not best effort" : "no message was submitted";
+  }
 
   static Subject subject(const WorkUnit& copy) {
     return {{copy.owner, copy.peer}, {{"message", copy.number}}, {copy.event}};
@@ -205,8 +213,10 @@ class Conservation final : public DeliveryChecker {
         copy, excuses_ ? tally_.deadline(copy, within_, copy.peer) : std::max(copy.offered, heal_at_) + within_);
   }
 
-  /// False if its sender or receiver was excused before it had ended or was overdue, unless a link dropped it.
+  /// False if it is best effort, or if its sender or receiver was excused before it had ended or was overdue, unless a
+  /// link dropped it.
   bool is_judged(const MessageName& message, AgentId to, const MessageWork::Copy& copy, Time end) {
+    if (copy.is_best_effort) return false;
     if (is_owed(message.author, to, {copy.submitted, copy.is_open() ? end : copy.submitted + copy.took})) return true;
     if (copy.is_open() && judges(message.author) && judges(to) && dropped_.is_lost(message, to, end)) return true;
     return is_owed(message.author, to, {copy.submitted, copy.submitted}) &&
@@ -216,6 +226,7 @@ class Conservation final : public DeliveryChecker {
   /// The copy is received or given up in this event. Only the first of the two must meet the deadline.
   void check_time(const Event& event, const MessageName& message, AgentId to, std::string_view how) {
     const std::optional<MessageWork::Copy>& before = work_->before();
+    if (before && before->is_best_effort) return;
     if (!before || !before->is_open() || !is_owed(message.author, to, {before->submitted, before->submitted})) return;
     if (event.time <= work_->unit_of(message, to, *before).offered + within_) return;
     const SlowCopy slow{message, to, *before, how, event};

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -149,12 +150,12 @@ class HeldCopies {
     lanes_.observe(event);
 
     const auto* submitted = event.record->as<MessageSubmitted>();
-    if (!submitted) return;
+    if (!submitted || is_unordered(submitted->order)) return;
     Position& position = positions_[{event.agent, submitted->life, submitted->number}];
-    if (policy.order == DeliveryOrder::dag && policy.labelled)
-      position.required = submitted->requires_before;
-    else
+    if (policy.order != DeliveryOrder::dag)
       position.lane = policy.order == DeliveryOrder::per_key ? submitted->key : submitted->conversation;
+    else if (policy.labelled || submitted->order == MessageOrder::partial)
+      position.required = submitted->requires_before;
   }
 
   bool applies_to(AgentId author) const { return policies_.of(author).after_dead_letter == AfterDeadLetter::hold; }
@@ -166,17 +167,19 @@ class HeldCopies {
     if (known == positions_.end()) return false;
     const Position& position = known->second;
 
-    bool blocked = position.lane && lanes_.has_gap(message, to, *position.lane);
-    for (const MessageName& required : position.required) blocked = blocked || missing_.contains({required, to});
-    if (given_up && position.lane) lanes_.add(message, to, *position.lane);
-    if ((given_up || blocked) && !position.lane) missing_.emplace(message, to);
+    const auto is_missing = [&](const MessageName& required) { return missing_.contains({required, to}); };
+    const bool blocked = position.required ? std::ranges::any_of(*position.required, is_missing)
+                                           : lanes_.has_gap(message, to, position.lane);
+    if (given_up) lanes_.add(message, to, position.lane);
+    if ((given_up || blocked) && position.required) missing_.emplace(message, to);
     return blocked;
   }
 
  private:
   struct Position {
-    std::optional<std::uint32_t> lane;  ///< It is empty if the order is that of the dependencies.
-    std::vector<MessageName> required;
+    std::uint32_t lane = 0;  ///< In the order of the dependencies, all messages have lane 0.
+    /// The message's dependencies. Without a list, it depends on all earlier messages of its lane.
+    std::optional<std::vector<MessageName>> required;
   };
 
   DeliveryPolicies policies_;

@@ -95,6 +95,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
   /// Visits the copies that were owed at their submission. Each counts from then, and is open until it arrives.
   void each_copy(const WorkAccount::Visit& visit) const {
     work_->book().each([&](const MessageName& message, AgentId to, MessageWork::Copy copy) {
+      if (copy.is_best_effort) return;
       if (!is_owed(message.author, to, {copy.submitted, copy.submitted})) return;
 
       copy.given_up = false;

@@ -32,16 +32,17 @@ class DependencyOrder final : public DeliveryChecker {
   void observe(const Event& event) override {
     if (!judges(event.agent)) return;
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
-      book_.submit(event.agent, *submitted, {.exempt = !scope_.covers(event.agent, submitted->conversation)});
+      book_.submit(event.agent, *submitted, {.exempt = !scope_.covers(event.agent, *submitted)});
       const MessageName name{event.agent, submitted->life, submitted->number};
       has_messages_ = true;
-      has_ordered_messages_ = has_ordered_messages_ || scope_.covers(event.agent, submitted->conversation);
+      has_selected_messages_ = has_selected_messages_ || submitted->rule;
+      has_ordered_messages_ = has_ordered_messages_ || scope_.covers(event.agent, *submitted);
       has_dependencies_ = has_dependencies_ || !submitted->requires_before.empty();
       if (!submitted->requires_before.empty()) required_.emplace(name, requirements_of(event.agent, *submitted));
     } else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered") {
       Copy* copy = book_.find({event.agent, settled->life, settled->number}, settled->to);
       if (copy) copy->given_up = true;
-      if (copy && !copy->received && judges(settled->to)) rule_.note_dead_letter(event.agent);
+      if (copy && !copy->received && !copy->exempt && judges(settled->to)) rule_.note_dead_letter(event.agent);
     } else if (const auto* received = event.record->as<MessageReceived>()) {
       on_received(event, received->message);
     }
@@ -55,6 +56,14 @@ class DependencyOrder final : public DeliveryChecker {
 
   Advisories advisories() const override {
     Advisories found;
+    if (has_selected_messages_) {
+      if (met_ + unmet_ + rule_.judged() == 0)
+        found.note("no_dependencies",
+                   "no message in partial order depended on another one to the same receiver; `id` and `after` of a "
+                   "rule of `messages` name the dependencies");
+      return found;
+    }
+
     if (has_messages_ && !has_ordered_messages_)
       found.note("no_dependencies",
                  "no message belonged to a conversation in partial order; `conversations` of `traffic` sets how many "
@@ -122,6 +131,7 @@ class DependencyOrder final : public DeliveryChecker {
   std::uint64_t unmet_ = 0;
   bool has_messages_ = false;
   bool has_ordered_messages_ = false;
+  bool has_selected_messages_ = false;  ///< a rule of `messages` has selected some
   bool has_dependencies_ = false;
 };
 

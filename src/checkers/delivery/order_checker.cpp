@@ -118,7 +118,7 @@ Verdict OrderChecker::conclude(const RunEnd&) {
 }
 
 void OrderChecker::on_submitted(AgentId author, const MessageSubmitted& message) {
-  const Lane lane{lane_of(message), !scope_.covers(author, message.conversation)};
+  const Lane lane{scope_.lane_in_order(author, message, lane_of(message)), !scope_.covers(author, message)};
   if (message.to.count == 1 && index(message.to.first) < last_.size())
     last_[index(message.to.first)].prefetch({author, lane.id, message.life});  // The receipt usually follows soon.
 

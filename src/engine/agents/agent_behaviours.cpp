@@ -4,11 +4,27 @@
 #include <string>
 
 #include "core/assert.hpp"
+#include "core/messages/rule_stack.hpp"
 #include "engine/platform/platform.hpp"
 #include "engine/setup/derived_options.hpp"
 #include "engine/windowed/windowed.hpp"
 
 namespace conclave {
+
+namespace {
+
+/// One name for each element of the honest plan. The hidden layer of `messages` has the name of the layer outside it,
+/// so the behaviours of the protocol's family lie inside it, and their messages follow the rules too.
+std::vector<std::string> element_names(const StackPlan& honest, const GroupSection& group) {
+  std::vector<std::string> names = group.stack;
+  if (honest.layers.size() == group.layers.size()) return names;
+
+  const std::size_t outside = RuleStack(group.stack).position().value_or(0);
+  names.insert(names.begin() + static_cast<std::ptrdiff_t>(outside), group.stack[outside == 0 ? 0 : outside - 1]);
+  return names;
+}
+
+}  // namespace
 
 AgentBehaviours::AgentBehaviours(Simulation& simulation)
     : by_agent_(simulation.scenario.roster.size()),
@@ -64,7 +80,8 @@ AgentBehaviours::Planned AgentBehaviours::plan(const Deployment& deployment, std
 
 StackPlan AgentBehaviours::stack(const StackPlan& honest, std::size_t position, const GroupSection& group,
                                  const std::vector<const BehaviourCatalog::Chosen*>& own, const MakeLayer& disk) const {
-  if (choices_[position].empty()) return with_behaviours(honest, group.stack, own, disk);
+  const std::vector<std::string> elements = element_names(honest, group);
+  if (choices_[position].empty()) return with_behaviours(honest, elements, own, disk);
 
   // Any element of the stack may be the one with a leader, and layers further out hide its messages.
   StackPlan observed{.protocol = honest.protocol, .layers = {}};
@@ -75,7 +92,7 @@ StackPlan AgentBehaviours::stack(const StackPlan& honest, std::size_t position, 
   }
 
   std::vector<std::string> names;  // An observer has the name of the element that it observes.
-  for (const std::string& name : group.stack) names.insert(names.end(), choices_[position].size() + 1, name);
+  for (const std::string& name : elements) names.insert(names.end(), choices_[position].size() + 1, name);
   if (observed.layers.size() + own.size() + (disk ? 1 : 0) > kLayersMax)
     throw PlatformError("faults: too many faults are about the leader of `" + group.name + "` at a given time");
   return with_behaviours(observed, names, own, disk);

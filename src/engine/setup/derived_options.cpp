@@ -7,6 +7,7 @@
 #include "core/derivation.hpp"
 #include "core/estimates/protocol_growth.hpp"
 #include "core/link_rule.hpp"
+#include "core/messages/message_rule.hpp"
 #include "engine/platform/platform.hpp"
 
 namespace conclave {
@@ -106,6 +107,7 @@ const DerivedOptions::Stack& DerivedOptions::stack(std::size_t group) const {
 const Value* DerivedOptions::find(std::string_view group, std::string_view component) const {
   const Group* found = scenario_.roster.find(group);
   if (!found) return nullptr;
+  if (component == kMessageRulesOption) return message_rules_section(scenario_.resolved);
   const auto position = static_cast<std::size_t>(found - scenario_.roster.groups().data());
   if (component == "disk" && scenario_.groups[position].disk)
     return scenario_.resolved.find("agents")->items[position].find(component);

@@ -5,6 +5,7 @@
 
 #include "core/catalog.hpp"
 #include "core/layer.hpp"
+#include "core/messages/rule_stack.hpp"
 
 namespace conclave {
 
@@ -35,7 +36,8 @@ void TimerProbe::attach(Scenario& scenario) {
     BehaviourFault fault;
     fault.behaviour.name = "timer_probe";
     fault.behaviour.options = Value::map();
-    fault.behaviour.make = [this, layers = group.layers.size()](const Deployment&) -> std::unique_ptr<Layer> {
+    const std::size_t layers = group.layers.size() + (rule_layer_position(scenario.resolved, group.stack) ? 1 : 0);
+    fault.behaviour.make = [this, layers](const Deployment&) -> std::unique_ptr<Layer> {
       return std::make_unique<Recorder>(*this, layers);
     };
     for (const AgentId id : scenario.roster.find(group.name)->agents) fault.agents.push_back(id);

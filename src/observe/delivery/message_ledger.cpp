@@ -15,7 +15,11 @@ bool MessageLedger::reads_record(const RecordType& kind) const {
 void MessageLedger::observe(const Event& event) {
   const Record& record = *event.record;
   if (const auto* submitted = record.as<MessageSubmitted>()) {
-    const Copy copy{.submitted = event.time, .event = event.number};
+    const Copy copy{.submitted = event.time,
+                    .event = event.number,
+                    .is_best_effort = submitted->order == MessageOrder::best_effort,
+                    .is_selected = submitted->rule.has_value(),
+                    .rule = submitted->rule.value_or(0)};
     has_entered_ = book_.submit(event.agent, *submitted, copy);
   } else if (const auto* received = record.as<MessageReceived>()) {
     on_received(event, *received);

@@ -24,7 +24,10 @@ class MessageLedger final : public Observer {
     std::uint64_t given_up : 1 = 0;
     std::uint64_t accepted : 1 = 0;  ///< Its sender has it on disk.
     std::uint64_t confirmed : 1 = 0;
-    std::uint64_t incarnation : 60 = 0;  ///< This is the receiver's incarnation() at the latest receipt.
+    std::uint64_t is_best_effort : 1 = 0;  ///< Nothing is promised of it but its integrity, and it is no work.
+    std::uint64_t is_selected : 1 = 0;     ///< A rule of `messages` has selected it.
+    std::uint64_t rule : 16 = 0;           ///< The position of that rule.
+    std::uint64_t incarnation : 42 = 0;    ///< This is the receiver's incarnation() at the latest receipt.
 
     bool is_open() const { return !received && !given_up; }
   };

@@ -16,6 +16,7 @@ const bool registered = add_phrases({
     {"message_accepted", "has its message {number} to {@to} on disk"},
     {"message_at_risk", "takes message {message.number} of {@message.author}, which a restart can now lose"},
     {"message_received", "delivers message {message.number} of {@message.author}"},
+    {"message_selected", "sends a {message} under rule {rule} of `messages`"},
     {"message_settled", "learns that its message {number} to {@to} is {state}"},
     {"message_submitted", "submits message {number}"},
     {"messages_discarded", "discards {count} waiting messages that {@from} has given up"},

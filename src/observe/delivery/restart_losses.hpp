@@ -64,7 +64,7 @@ class RestartLosses {
   std::uint64_t not_accepted() const {
     std::uint64_t count = 0;
     work_->book().each([&](const MessageName& message, AgentId, const MessageWork::Copy& copy) {
-      if (durable_[index(message.author)] && !copy.accepted && copy.is_open()) count++;
+      if (durable_[index(message.author)] && !copy.accepted && copy.is_open() && !copy.is_best_effort) count++;
     });
     return count;
   }
@@ -96,7 +96,7 @@ class RestartLosses {
 
   bool is_repeated_after_restart(const Event& event) const {
     const std::optional<MessageWork::Copy>& copy = work_->before();
-    if (!durable_[index(event.agent)] || !copy || !copy->received) return false;
+    if (!durable_[index(event.agent)] || !copy || !copy->received || copy->is_best_effort) return false;
     const TimeWindow since{copy->submitted + copy->took, event.time + Duration(1)};
     for (const Downtime& downtime : work_->timeline().downtimes(event.agent))
       if (downtime.work_kept != Downtime::WorkKept::all && since.contains(downtime.window.until)) return true;

@@ -25,6 +25,7 @@
 #include "observe/work_recorder.hpp"
 #include "outcomes/delivery/delivery_causes.hpp"
 #include "outcomes/delivery/retry_schedule.hpp"
+#include "outcomes/delivery/rule_results.hpp"
 #include "outcomes/rates.hpp"
 #include "outcomes/values.hpp"
 #include "words/delivery/events.hpp"
@@ -102,22 +103,26 @@ class DeliveryOutcome final : public Outcome, public CauseSource {
         work_(facts),
         causes_(facts, *work_),
         restarts_(facts, *work_),
+        rules_(facts, *work_),
         schedules_(RetrySchedule::of(facts)) {
     for (const Group& group : facts.roster.whole().groups())
       stacks_.insert(stacks_.end(), group.agents.count, SenderStack(group, facts.estimate));
   }
 
-  EventKinds interests() const override { return work_->interests(); }
+  EventKinds interests() const override { return work_->interests() | rules_.interests(); }
   std::vector<const WorkAccount*> work_accounts() const override { return {&work_->account()}; }
 
   bool reads_record(const RecordType& kind) const override {
     return work_.reads_record(kind) || restarts_.reads_record(kind) || DeliveryCauses::reads_record(kind) ||
+           RuleResults::reads_record(kind) ||
            is_kind_among<MessageSubmitted, MessageReceived, MessageSettled, Retransmitted, MessageAsked, DeadLettered,
                          SequenceViolation, DeliveryRefused, MessageHeld, MessagesDrained, GapSkipped, BufferLevel>(
                kind);
   }
 
   void observe(const Event& event) override {
+    if (rules_.applies()) rules_.observe(event);
+    if (event.kind == EventKind::sent) return;
     work_.observe(event);
     if (event.kind != EventKind::emitted) return;
     restarts_.observe(event);
@@ -134,67 +139,55 @@ class DeliveryOutcome final : public Outcome, public CauseSource {
   }
 
   OrderedJson value(const RunEnd& end) const override {
-    if (copies_ == 0 && dead_lettered_ + expired_ + retransmissions_ + refused_ == 0 && violations_.empty()) return {};
+    const bool has_events =
+        copies_ + dead_lettered_ + expired_ + retransmissions_ + refused_ > 0 || !violations_.empty();
+    if (!has_events && !rules_.applies()) return {};
     const CopyCounts counts = copy_counts();
-    return {{"messages", messages_},
-            {"sent", copies_},
-            {"delivered", delivered_},
-            {"duplicates", duplicates_},
-            {"retransmissions", knows_retransmissions() ? OrderedJson(retransmissions_) : OrderedJson()},
-            {"dead_lettered", dead_lettered_},
-            {"expired", expired_},
-            {"confirmed", confirmed_},
-            {"given_up", given_up_},
-            {"given_up_but_delivered", counts.given_up_but_delivered},
-            {"unsettled", counts.unsettled},
-            {"refused", refused_},
-            {"violations", violations_},
-            {"held", held_},
-            {"held_wait_ns", held_wait_.value()},
-            {"skipped", skipped_},
-            {"buffer_high_water", buffers_},
-            {"latency_ns", latency_value(end.at)},
-            {"complete_ns", complete().value()},
-            {"attempts", attempts_value(knows_retransmissions() ? counts.silent : 0)},
-            {"retry_schedules", schedules_value()},
-            {"durable", durable_value()},
-            {"asked", asked_},
-            {"over_time", over_time(end)},
-            {"definitions",
-             {{"sent",
-               "like the other counts and `over_time`, it covers the submitted copies of all agents; "
-               "`work.messages` and `latency_ns` cover the copies offered between honest ones"},
-              {"given_up", "by the sender, whether or not the copy was received"},
-              {"attempts",
-               "without `confirm` they follow from the retransmissions, which include those of an ordering layer's own "
-               "messages, so they are approximate after a dead letter or a restart"},
-              {"complete_ns", "from the submission of a message to the receipt of its last copy"}}}};
+    OrderedJson all = {
+        {"messages", messages_},
+        {"sent", copies_},
+        {"delivered", delivered_},
+        {"duplicates", duplicates_},
+        {"retransmissions", knows_retransmissions() ? OrderedJson(retransmissions_) : OrderedJson()},
+        {"dead_lettered", dead_lettered_},
+        {"expired", expired_},
+        {"confirmed", confirmed_},
+        {"given_up", given_up_},
+        {"given_up_but_delivered", counts.given_up_but_delivered},
+        {"unsettled", counts.unsettled},
+        {"refused", refused_},
+        {"violations", violations_},
+        {"held", held_},
+        {"held_wait_ns", held_wait_.value()},
+        {"skipped", skipped_},
+        {"buffer_high_water", buffers_},
+        {"latency_ns", latency_value(end.at)},
+        {"complete_ns", complete().value()},
+        {"attempts", attempts_value(knows_retransmissions() ? counts.silent : 0)},
+        {"retry_schedules", schedules_value()},
+        {"durable", durable_value()},
+        {"asked", asked_},
+        {"over_time", over_time(end)},
+        {"definitions",
+         {{"sent",
+           "like the other counts and `over_time`, it covers the submitted copies of all agents; "
+           "`work.messages` and `latency_ns` cover the copies offered between honest ones"},
+          {"given_up", "by the sender, whether or not the copy was received"},
+          {"attempts",
+           "without `confirm` they follow from the retransmissions, which include those of an ordering layer's own "
+           "messages, so they are approximate after a dead letter or a restart"},
+          {"complete_ns", "from the submission of a message to the receipt of its last copy"}}}};
+    if (rules_.applies()) all["rules"] = rules_.value();
+    return all;
   }
 
   std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
 
   SummaryFigures summary_figures(const RunEnd& end) const override {
-    if (copies_ == 0) return {};
-    SummaryFigures figures;
-    // Unlike the work, this includes the copies of Byzantine agents and those of the run's last instant.
-    figures.add(fmt::format("{} of {} delivered, counting all agents", delivered_, counted(copies_, "message")));
-    if (duplicates_ > 0) figures.add_key(counted(duplicates_, "duplicate delivery", "duplicate deliveries"));
-    if (retransmissions_ > 0) figures.add_key(counted(retransmissions_, "retransmission"));
-    if (given_up_ > 0) {
-      const std::uint64_t arrived = copy_counts().given_up_but_delivered;
-      figures.add_key(
-          fmt::format("{} given up{}", given_up_, arrived > 0 ? fmt::format(", of which {} arrived", arrived) : ""));
-    }
-    if (const DurationSummary latency = latency_until(end.at); latency.count > 0)
-      figures.add(fmt::format("latency {} median, {} worst", rounded(latency.p50), rounded(latency.max)));
-    if (restarts_.lost() + restarts_.repeated() > 0)
-      figures.add_key(fmt::format("{} lost and {} repeated by restarts", restarts_.lost(), restarts_.repeated()));
-    if (retransmissions_ == 0) return figures;
+    SummaryFigures figures = copies_ == 0 ? SummaryFigures() : figures_of_copies(end);
+    if (!rules_.applies()) return figures;
     figures.new_line();
-    if (const AttemptCounts counts = attempt_counts(copy_counts().silent); !counts.empty())
-      figures.add(fmt::format("at most {} per message", counted(counts.rbegin()->first, "attempt")));
-    for (const RetrySchedule& schedule : schedules_)
-      if (retrying_groups_.contains(schedule.group)) figures.add(schedule.summary());
+    rules_.summarise(figures);
     return figures;
   }
 
@@ -220,6 +213,30 @@ class DeliveryOutcome final : public Outcome, public CauseSource {
   /// `ended`: received or given up, whatever came first.
   enum Kind : std::size_t { kWritten, kReceived, kRepeated, kGivenUp, kEnded, kKinds };
 
+  SummaryFigures figures_of_copies(const RunEnd& end) const {
+    SummaryFigures figures;
+    // Unlike the work, this includes the copies of Byzantine agents and those of the run's last instant.
+    figures.add(fmt::format("{} of {} delivered, counting all agents", delivered_, counted(copies_, "message")));
+    if (duplicates_ > 0) figures.add_key(counted(duplicates_, "duplicate delivery", "duplicate deliveries"));
+    if (retransmissions_ > 0) figures.add_key(counted(retransmissions_, "retransmission"));
+    if (given_up_ > 0) {
+      const std::uint64_t arrived = copy_counts().given_up_but_delivered;
+      figures.add_key(
+          fmt::format("{} given up{}", given_up_, arrived > 0 ? fmt::format(", of which {} arrived", arrived) : ""));
+    }
+    if (const DurationSummary latency = latency_until(end.at); latency.count > 0)
+      figures.add(fmt::format("latency {} median, {} worst", rounded(latency.p50), rounded(latency.max)));
+    if (restarts_.lost() + restarts_.repeated() > 0)
+      figures.add_key(fmt::format("{} lost and {} repeated by restarts", restarts_.lost(), restarts_.repeated()));
+    if (retransmissions_ == 0) return figures;
+    figures.new_line();
+    if (const AttemptCounts counts = attempt_counts(copy_counts().silent); !counts.empty())
+      figures.add(fmt::format("at most {} per message", counted(counts.rbegin()->first, "attempt")));
+    for (const RetrySchedule& schedule : schedules_)
+      if (retrying_groups_.contains(schedule.group)) figures.add(schedule.summary());
+    return figures;
+  }
+
   /// Without any event `retransmitted`, the count is 0 only if every layer that can retransmit would have emitted one.
   bool knows_retransmissions() const {
     const auto may_hide = [this](const Group& group) {
@@ -233,7 +250,12 @@ class DeliveryOutcome final : public Outcome, public CauseSource {
     const std::uint64_t before = copies_;
     submitted.to.each(event.agent, [&](AgentId) { copies_++; });
     rates_.add(kWritten, event.time, copies_ - before);
-    causes_.submitted(event.agent, copies_ - before);
+    // Nobody waits for a best-effort copy, so it never counts as in flight.
+    if (submitted.order == MessageOrder::best_effort) {
+      rates_.add(kEnded, event.time, copies_ - before);
+    } else {
+      causes_.submitted(event.agent, copies_ - before);
+    }
   }
 
   void on_received(const Event& event) {
@@ -241,7 +263,7 @@ class DeliveryOutcome final : public Outcome, public CauseSource {
     if (!copy) return;
     rates_.add(kReceived, event.time);
     (copy->received ? duplicates_ : delivered_)++;
-    if (copy->is_open()) rates_.add(kEnded, event.time);
+    if (copy->is_open() && !copy->is_best_effort) rates_.add(kEnded, event.time);
   }
 
   void on_settled(const Event& event, const MessageSettled& settled) {
@@ -299,6 +321,7 @@ class DeliveryOutcome final : public Outcome, public CauseSource {
   CopyCounts copy_counts() const {
     CopyCounts counts;
     work_->book().each([&](const MessageName& message, AgentId, const Copy& copy) {
+      if (copy.is_best_effort) return;
       const SenderStack& sender = stacks_[index(message.author)];
       counts.silent += sender.silent && !copy.given_up;
       counts.unsettled += !copy.given_up && !copy.confirmed && (!copy.received || sender.confirms);
@@ -412,6 +435,7 @@ class DeliveryOutcome final : public Outcome, public CauseSource {
   WorkView<MessageWork> work_;
   DeliveryCauses causes_;
   RestartLosses restarts_;
+  RuleResults rules_;
   std::vector<RetrySchedule> schedules_;
   std::set<std::string_view> retrying_groups_;
   AttemptCounts settled_attempts_;

@@ -47,6 +47,13 @@ inline void transfer_in_bulk(const Transfer& wanted, Outbox& out) {
   out.transfer(wanted.key, wanted.to, wanted.bytes, share(std::move(bulk)));
 }
 
+/// Sends a message past this layer, in the same way.
+inline void send_in_bulk(const Send& wanted, Outbox& out) {
+  BulkEnvelope bulk;
+  bulk.body = wanted.body;
+  out.put(Send{wanted.to, share(std::move(bulk))});
+}
+
 /// The notice about a message as whoever is inside knows that message.
 inline RecordPtr unwrapped(const DeliveryNotice& notice, const RecordPtr& body) {
   DeliveryNotice inner = notice;

@@ -12,6 +12,7 @@ namespace {
 DeclaredType read_type(const Object& described) {
   DeclaredType type{static_cast<Form>(described["form"].as<std::uint8_t>())};
   for (const Object& part : elements_of(described["parts"].get())) type.parts.push_back(read_type(part));
+  type.names = described["names"].as<std::vector<std::string>>();
   return type;
 }
 

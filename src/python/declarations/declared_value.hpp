@@ -37,6 +37,7 @@ struct DeclaredType {
   Form form{};
   /// The element of an optional, list or set; the members of a tuple; the key and the value of a map.
   std::vector<DeclaredType> parts{};
+  std::vector<std::string> names{};  ///< the names of the members, if the tuple stands for a dataclass
 };
 
 /// The types that a value of the form `any` can have. Its tag is the position here plus 1, or 0 for None.

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/groups/group_stack.hpp"
+#include "core/messages/message_rule.hpp"
 #include "core/setting_scope.hpp"
 #include "core/stake.hpp"
 #include "core/text/assumption_text.hpp"
@@ -42,7 +43,8 @@ class StackAssumptions {
         result_(report.result),
         group_(roster_.groups().at(position)),
         stack_(stack_components(report.scenario.groups.at(position))),
-        settings_(report.scenario.resolved.find("agents")->items.at(position)) {}
+        settings_(report.scenario.resolved.find("agents")->items.at(position)),
+        has_best_effort_(has_best_effort_rule(report.scenario.resolved)) {}
 
   void add_broken(std::vector<std::string>& causes) const {
     bool is_retransmitted = false;
@@ -107,7 +109,11 @@ class StackAssumptions {
     switch (assumption.condition) {
       case Assumed::reliable_links: {
         std::string cut = lasting_cut();
-        return !cut.empty() || is_retransmitted ? cut : losses(component.info->traits.links != LinkAssumption::timely);
+        if (!cut.empty()) return cut;
+        if (!is_retransmitted)
+          return losses(component.info->traits.links != LinkAssumption::timely ? reliable_layer_remedy() : "");
+        const bool misses_messages = has_best_effort_ && component.info->kind == ProtocolKind::kName;
+        return misses_messages ? losses("a rule of `messages` makes some messages best effort") : "";
       }
       case Assumed::connected_group:
         if (!connectivity_.divides(group_.agents, whole_run())) return {};
@@ -133,14 +139,14 @@ class StackAssumptions {
     return fmt::format("members of `{}` were still cut off from each other at the end", group_.name);
   }
 
-  std::string losses(bool can_retransmission_help) const {
+  std::string losses(const std::string& remark) const {
     std::uint64_t lost = 0;
     for (const DropReason reason : {DropReason::loss, DropReason::partition, DropReason::link_off, DropReason::range})
       lost += result_.metrics.messages_dropped[static_cast<std::size_t>(reason)];
     const std::string fact =
         lost > 0 ? "the network lost " + counted(lost, "message")
                  : members_that([&](AgentId id) { return is_lossy_agent(roster_, id); }, "omitted messages");
-    return can_retransmission_help && !fact.empty() ? fact + "; " + reliable_layer_remedy() : fact;
+    return !remark.empty() && !fact.empty() ? fact + "; " + remark : fact;
   }
 
   std::string coordinator_fault(std::uint32_t rank) const {
@@ -167,6 +173,7 @@ class StackAssumptions {
   const Group& group_;
   const std::vector<StackComponent> stack_;
   const SettingScope settings_;
+  const bool has_best_effort_;
 };
 
 /// Returns a note only if all agents of the group are attackers.

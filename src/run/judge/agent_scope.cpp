@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/faults/fault_events.hpp"
+#include "core/messages/message_rule.hpp"
 #include "core/setting_scope.hpp"
 #include "core/text/wording.hpp"
 #include "scenario/groups/stack_components.hpp"
@@ -21,14 +22,21 @@ std::size_t position_in_scenario(const Scenario& scenario, const Group& group) {
 bool stack_needs_reliable_links(const Scenario& scenario, const Group& agents) {
   const std::size_t group = position_in_scenario(scenario, agents);
   const SettingScope settings(scenario.resolved.find("agents")->items.at(group));
-  for (const StackComponent& component : stack_components(scenario.groups.at(group))) {
+  const std::vector<StackComponent> stack = stack_components(scenario.groups.at(group));
+  const auto assumes_links = [&settings](const StackComponent& component) {
     const Traits& traits = component.info->traits;
-    if (traits.stack.role == StackRole::reliability) return false;
+    return traits.links != LinkAssumption::lossy &&
+           SettingScope(*component.options, nullptr, &settings).holds(traits.links_if);
+  };
+
+  for (const StackComponent& component : stack) {
+    const Traits& traits = component.info->traits;
+    // A best-effort message skips all layers, so only the protocol can miss it.
+    if (traits.stack.role == StackRole::reliability)
+      return assumes_links(stack.back()) && has_best_effort_rule(scenario.resolved);
     if (traits.stack.role == StackRole::dissemination || traits.delivery.retransmissions == Retransmissions::none)
       return true;
-    if (traits.links != LinkAssumption::lossy &&
-        SettingScope(*component.options, nullptr, &settings).holds(traits.links_if))
-      return true;
+    if (assumes_links(component)) return true;
   }
   return false;
 }

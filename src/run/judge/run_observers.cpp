@@ -122,6 +122,7 @@ RunObservers::RunObservers(const Scenario& scenario, Run& run, ResultDetail& det
   warning_sources_ = std::make_unique<const WarningSources>(scenario, observers);
   user_work_ = &work_.source<UserWork>(facts_);
   event_work_ = make_event_work(scenario, facts_);
+  rule_coverage_ = std::make_unique<RuleCoverage>(scenario, observers);
   advice_ = std::make_unique<RunAdvice>(scenario, facts_, observers);
   if (std::ranges::any_of(scenario.groups, stores_on_disk)) {
     disks_ = std::make_unique<DiskObserver>();
@@ -136,6 +137,7 @@ void RunObservers::close(Report& report) {
   scope_.finish(report.result.end.at);
   for (const WorkAccount* account : all_accounts(outcomes_, *user_work_, event_work_)) account->close();
   add_setup_advisories(scenario_, run_, coverage_, report);
+  if (!report.result.end.interrupted) add_advisories(rule_coverage_->advisories(), report);
 }
 
 void RunObservers::conclude_checks(Report& report) {

@@ -40,6 +40,7 @@
 #include "run/judge/checker_set.hpp"
 #include "run/judge/early_ends.hpp"
 #include "run/judge/fault_coverage.hpp"
+#include "run/judge/rule_coverage.hpp"
 #include "run/judge/run_outcomes.hpp"
 #include "run/judge/run_work.hpp"
 #include "run/results/instance_outcomes.hpp"
@@ -89,6 +90,7 @@ class RunObservers {
   std::unique_ptr<const WarningSources> warning_sources_;
   const UserWork* user_work_ = nullptr;
   std::vector<const EventWork*> event_work_;
+  std::unique_ptr<RuleCoverage> rule_coverage_;
   std::unique_ptr<RunAdvice> advice_;
   std::unique_ptr<DiskObserver> disks_;  ///< It is null unless a group stores on a disk.
   std::unique_ptr<PerformanceMeter> performance_;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/faults/fault_traits.hpp"
+#include "core/messages/message_selected.hpp"
 #include "core/offers.hpp"
 #include "scenario/faults/link_loss.hpp"
 
@@ -67,6 +68,7 @@ void SettledEnd::consult(const Observer& observer) {
 }
 
 void SettledEnd::observe(const Event& event) {
+  if (event.kind == EventKind::emitted && event.record->as<MessageSelected>()) return;
   timeline_.observe(event);
   last_event_ = event.time;
 }

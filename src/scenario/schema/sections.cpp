@@ -30,6 +30,8 @@ constexpr Limits<std::uint32_t> kSomeHosts{.least = 1, .most = kHostsMax};
 
 constexpr std::string_view kUploadMeaning = "bandwidth of each access link from its host; replaces `bandwidth`";
 constexpr std::string_view kDownloadMeaning = "bandwidth of each access link towards its host; replaces `bandwidth`";
+constexpr std::string_view kMessagesMeaning =
+    "rules that give messages their guarantee, conversation and order; the first that selects a message applies";
 
 /// A table in which some keys have no fixed default and yet are optional, because the loader derives them.
 class WithDerivedKeys final : public ParamTable {
@@ -389,6 +391,7 @@ const ParamTable& ScenarioSection::params() {
                "event loop, which does not affect the results; automatic picks the fastest applicable one, and exact "
                "is the reference")
           .require("agents", &ScenarioSection::agents, "groups of agents")
+          .add("messages", &ScenarioSection::messages, kMessagesMeaning)
           .add("faults", &ScenarioSection::faults,
                "faults to inject: behaviours of agents, and link rules with the keys of `link_faults`")
           .add("swarm", &ScenarioSection::swarm,

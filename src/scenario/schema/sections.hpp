@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/messages/message_rule.hpp"
 #include "core/params.hpp"
 #include "scenario/explore_section.hpp"
 #include "scenario/faults/fault_count.hpp"
@@ -163,6 +164,7 @@ struct ScenarioSection {
   ProcessorSharing processors = ProcessorSharing::own;
   ExecutorChoice executor = ExecutorChoice::automatic;
   OpenList<GroupEntry> agents;
+  std::optional<std::vector<MessageRule>> messages;
   OpenList<FaultEntry> faults;
   std::optional<SwarmSection> swarm;
   std::vector<OutageSection> outages;

@@ -8,11 +8,13 @@
 #include <algorithm>
 #include <compare>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "core/ids.hpp"
+#include "core/messages/rule_support.hpp"
 #include "core/outbox.hpp"
 #include "core/record.hpp"
 
@@ -74,6 +76,9 @@ struct MessageSubmitted : RecordOf<MessageSubmitted> {
   std::uint32_t conversation = 0;  ///< the conversation within which the author wants order
   std::uint32_t key = 0;           ///< `per_key` orders only the messages that have the same key
   std::vector<MessageName> requires_before;
+  /// The position of the rule of `messages` that has selected the message, and its choice. Neither is encoded.
+  std::optional<std::uint16_t> rule{};
+  MessageOrder order = MessageOrder::of_stack;
   static void fields(auto& self, auto& field) {
     field("life", self.life);
     field("number", self.number);
@@ -91,6 +96,7 @@ struct MessageReceived : RecordOf<MessageReceived> {
   static constexpr bool kDecision = true;
   MessageName message;
   std::uint64_t content = 0;
+  bool is_best_effort = false;  ///< a rule of `messages` has let the message skip all layers; not encoded
   static void fields(auto& self, auto& field) {
     field("message", self.message);
     field("content", self.content);

@@ -75,7 +75,8 @@ struct DeliveryHeld : RecordOf<DeliveryHeld> {
   }
 };
 
-/// Bulk data, which the network itself delivers once or not at all.
+/// A message that passes a layer untouched: bulk data, which the network itself delivers once or not at all, or a
+/// message for which a rule of `messages` skips that layer.
 struct BulkEnvelope : RecordOf<BulkEnvelope> {
   static constexpr std::string_view kName = "bulk_envelope";
   RecordPtr body;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "words/delivery/events.hpp"
@@ -44,6 +45,36 @@ struct WitnessSeal : RecordOf<WitnessSeal> {
     field("life", self.life);
     field("number", self.number);
     field("content", self.content);
+    field("body", self.body);
+  }
+};
+
+/// What a rule of `messages` tells the delivery layers about one message.
+struct RuleLabel {
+  std::uint16_t rule = 0;  ///< the rule's position
+  MessageOrder order = MessageOrder::of_stack;
+  std::uint32_t conversation = 0;
+
+  // Only the sender's layers read the remaining members, so they are not encoded.
+  std::uint32_t key = 0;
+  std::uint64_t number = 0;  ///< dependencies refer to the message by this number, which ascends for each sender
+  /// The messages that must precede this one in partial order. Without a list, those are all earlier messages.
+  std::optional<std::vector<MessageName>> dependencies{};
+  static void fields(auto& self, auto& field) {
+    field("rule", self.rule);
+    field("order", self.order);
+    field("conversation", self.conversation);
+  }
+};
+
+/// A message that a rule has selected. The label is a structure, so a fault's `when.fields` never matches its members.
+struct LabelledMessage : RecordOf<LabelledMessage> {
+  static constexpr std::string_view kName = "labelled_message";
+  static constexpr bool kReservedTag = true;
+  RuleLabel label;
+  RecordPtr body;
+  static void fields(auto& self, auto& field) {
+    field("label", self.label);
     field("body", self.body);
   }
 };

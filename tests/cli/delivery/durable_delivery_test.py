@@ -131,7 +131,8 @@ class DurableDeliveryTest(DeliveryTest):
                     group["exactly_once"].update(record="after_step", acknowledge="before_sync")
                     group[layer] = {"after_dead_letter": "hold"}
                 if answers:
-                    scenario["agents"][1]["traffic"] = {"to": "producer", "answers": "100%"}
+                    scenario["agents"][1]["traffic"] = {"to": "producer", "answers": "100%", "keys": 2}
+                scenario["agents"][0]["traffic"]["keys"] = 2
                 unused = {one["values"]["option"] for one in self.simulate(scenario)["advisories"] if one["kind"] == "no_effect"}
                 self.assertEqual(set() if answers else {f"agents.consumer.{layer}.after_dead_letter",
                                                         "agents.producer.exactly_once.acknowledge",

@@ -257,6 +257,7 @@ const bool registered =
                     .idle_when_silent = true,
                     .known_peers = true,
                     .assumptions = kCausalAssumptions}}) &&
+    declare_rule_support("causal", {.causal = true}) &&
     declare_promises("causal", {.checks = "causal_order if stack is traffic|witness", .timers = "again, patience"});
 
 }  // namespace

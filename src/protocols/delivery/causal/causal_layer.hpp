@@ -149,6 +149,7 @@ class CausalLayer final : public Layer {
   std::deque<Unsent> unsent_;
   std::vector<RecordPtr> notices_;  ///< dead-letter notices for messages that found `unsent_` full
   Time patience_armed_ = kNever;
+  bool was_last_unordered_ = false;  ///< the latest message has skipped this layer, so it is not in `unsent_`
 };
 
 }  // namespace conclave

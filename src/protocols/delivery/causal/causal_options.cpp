@@ -8,6 +8,7 @@
 #include "core/estimates/layer_holds.hpp"
 #include "core/estimates/protocol_growth.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/messages/rule_support.hpp"
 #include "core/roster.hpp"
 #include "core/setting_scope.hpp"
 #include "core/variants.hpp"
@@ -61,7 +62,8 @@ LayerHold hold_of_conversations(const Deployment& deployment) {
   const Value* written = version_options(deployment.estimate, deployment.group.name, "conversations");
   const Value* orders = written ? written->find("orders") : nullptr;
   const auto is_causal = [](const Value& order) { return order.text == "causal"; };
-  if (!orders || (!is_causal(*orders) && std::ranges::none_of(orders->items, is_causal)))
+  const bool is_listed = orders && (is_causal(*orders) || std::ranges::any_of(orders->items, is_causal));
+  if (!is_listed && !rules_ask_for(deployment.estimate, deployment.group, MessageOrder::causal))
     return {.stall_round_trips = kRepairRoundTrips};
 
   CausalOptions options;

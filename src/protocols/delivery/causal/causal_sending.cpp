@@ -29,6 +29,7 @@
 #include <utility>
 
 #include "protocols/delivery/causal/causal_layer.hpp"
+#include "protocols/delivery/label.hpp"
 
 namespace conclave {
 namespace {
@@ -47,9 +48,12 @@ void CausalLayer::on_effect(const View& view, const Effect& wanted, Outbox& out)
   if (to_itself(*send, view.self)) {
     // A query for the token of the last message must follow that message.
     const auto* query = send->body->as<DeliveryQuery>();
-    if (query && query->token == 0 && !unsent_.empty()) return unsent_.push_back({*send});
+    if (query && query->token == 0 && !unsent_.empty() && !was_last_unordered_) return unsent_.push_back({*send});
     return out.put(wanted);
   }
+
+  was_last_unordered_ = skips_order(*send->body);
+  if (was_last_unordered_) return send_in_bulk(*send, out);
 
   inner_order_.note_sent(*send->body);
   expire_awaited(view);

@@ -79,8 +79,9 @@ class Conversations final : public Layer, public RefusalReader {
       static const auto table =
           Params<Options>()
               .add("orders", &Options::orders,
-                   "the order of conversations 0, 1, 2 and so on; the last entry applies to all further ones. "
-                   "`partial`, `dependencies` and `dag` are the same order")
+                   "the order of conversations 0, 1, 2 and so on; the last entry applies to all further ones, and to "
+                   "those that a rule of `messages` names without an `order`. `partial`, `dependencies` and `dag` are "
+                   "the same order")
               .add("again", &Options::again,
                    "the option `again` of `causal` and `dag`. If not given, it is raised to two round trips",
                    {.least = Duration(1)})
@@ -116,9 +117,18 @@ class Conversations final : public Layer, public RefusalReader {
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_again(options.again, deployment, derivation);
-    if (std::ranges::count(options.orders, ConversationOrder::causal) > 0)
+    const auto is_asked_for = [&](MessageOrder order) {
+      return rules_ask_for(deployment.estimate, deployment.group, order);
+    };
+    if (std::ranges::count(options.orders, ConversationOrder::causal) > 0 || is_asked_for(MessageOrder::causal))
       derive_causal_algorithm(options.algorithm, deployment, derivation);
     if (!options.algorithm) options.algorithm = default_causal_algorithm(deployment);
+
+    constexpr std::array kOrders = {MessageOrder::strict, MessageOrder::causal, MessageOrder::partial,
+                                    MessageOrder::none};
+    if (std::ranges::none_of(kOrders, is_asked_for) && !rules_name_conversations(deployment.estimate, deployment.group))
+      note_unlabelled_messages(deployment, "conversations", "puts all messages into one conversation",
+                               "{ kinds: [order], conversation: customer }", derivation);
   }
 
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
@@ -142,7 +152,7 @@ class Conversations final : public Layer, public RefusalReader {
       const Message inner{message->from, notice ? unwrapped(*notice, envelope->body) : envelope->body};
       const auto order = static_cast<std::uint32_t>(envelope->order);
       order < kLayers.size() ? consult(view, order, inner, out) : forward(view, inner, out);
-    } else if (const auto* bulk = body.as<BulkEnvelope>(); bulk && bulk->body) {
+    } else if (const auto* bulk = body.as<BulkEnvelope>(); bulk && bulk->body && !notice) {
       forward(view, Message{message->from, bulk->body}, out);
     } else if (message->from == view.self) {
       forward(view, input, out);
@@ -155,9 +165,8 @@ class Conversations final : public Layer, public RefusalReader {
     if (const auto* transfer = std::get_if<Transfer>(&wanted)) return transfer_in_bulk(*transfer, out);
     const auto* send = std::get_if<Send>(&wanted);
     if (!send || to_itself(*send, view.self)) return out.put(wanted);
-    const auto* item = send->body->as<TrafficItem>();
-    const std::size_t conversation = item ? item->conversation : 0;
-    const ConversationOrder order = orders_[std::min(conversation, orders_.size() - 1)];
+    if (skips_order(*send->body)) return send_in_bulk(*send, out);
+    const ConversationOrder order = order_of(label_of(*send->body));
     if (order == ConversationOrder::none) {
       inner_order_.note_sent(*send->body);
       return out.put(enveloped(order, *send));
@@ -181,6 +190,13 @@ class Conversations final : public Layer, public RefusalReader {
   };
   /// Where in a timer's id its line stands: layers name timers by agents.
   static constexpr int kLineShift = 56;
+
+  ConversationOrder order_of(const LabelView& label) const {
+    if (label.order == MessageOrder::strict) return ConversationOrder::strict;
+    if (label.order == MessageOrder::causal) return ConversationOrder::causal;
+    if (label.order == MessageOrder::partial) return ConversationOrder::dependencies;
+    return orders_[std::min<std::size_t>(label.conversation, orders_.size() - 1)];
+  }
 
   /// What concerns all orders: each hears its part of it. False if it is something else.
   bool tell_lines(const View& view, const RecordPtr& body, Outbox& out) {
@@ -262,7 +278,8 @@ const bool registered =
          .about =
              "Sends each message through `fifo`, `causal`, `per_key`, `dag` or none of them, according to the order of "
              "its "
-             "conversation. Messages without a conversation belong to conversation 0. Use it inside `exactly_once`.",
+             "conversation. A rule of `messages` can choose a message's conversation and its order. Other messages "
+             "belong to conversation 0. Use it inside `exactly_once`.",
          .example =
              "- { group: peer, count: 4, stack: [exactly_once, conversations, traffic], conversations: { orders: "
              "[strict, causal, none] }, traffic: { conversations: 3 } }",
@@ -270,11 +287,15 @@ const bool registered =
                     .stack = {.role = StackRole::order, .envelope = "conversations"},
                     .idle_when_silent = true,
                     .known_peers = true}}) &&
+    declare_rule_support("conversations", {.strict = true, .causal = true, .partial = true, .by_conversation = true}) &&
     declare_promises(
         "conversations",
-        {.checks = "fifo_order if orders is strict and stack is traffic|witness, causal_order if orders is causal and "
-                   "stack is traffic|witness, key_order if orders is per_key and stack is traffic|witness, "
-                   "dependency_order if orders is dependencies and stack is traffic|witness",
+        {.checks = "fifo_order if orders is strict and stack is traffic|witness or messages.order is strict and stack "
+                   "is traffic|witness, causal_order if orders is causal and stack is traffic|witness or "
+                   "messages.order is causal and stack is traffic|witness, key_order if orders is per_key and stack is "
+                   "traffic|witness, dependency_order if orders is dependencies and stack is traffic|witness or "
+                   "messages.order is partial and stack is traffic|witness or messages.after is given and stack is "
+                   "traffic|witness",
          .timers = "again"});
 
 }  // namespace

@@ -85,6 +85,9 @@ class Dag final : public Layer {
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_again(options.again, deployment, derivation);
     note_unused_dead_letter_policy(options.after_dead_letter, deployment, derivation);
+    if (!rules_ask_for(deployment.estimate, deployment.group, MessageOrder::partial))
+      note_unlabelled_messages(deployment, "", "lets each message wait for all earlier ones",
+                               "{ id: number, after: needs }", derivation);
   }
 
  protected:
@@ -115,8 +118,9 @@ class Dag final : public Layer {
     if (const auto* transfer = std::get_if<Transfer>(&wanted)) return transfer_in_bulk(*transfer, out);
     const auto* send = std::get_if<Send>(&wanted);
     if (!send || to_itself(*send, view.self)) return out.put(wanted);
+    if (skips_order(*send->body)) return send_in_bulk(*send, out);
     inner_order_.note_sent(*send->body);
-    const auto* item = send->body->as<TrafficItem>();
+    const LabelView label = label_of(*send->body);
     const auto wrap = [&](Key key) {
       auto envelope = std::make_shared<DagEnvelope>();
       envelope->epoch = epoch_;
@@ -126,9 +130,9 @@ class Dag final : public Layer {
       envelope->body = send->body;
       return envelope;
     };
-    if (send->to.is_one()) return out.send(send->to.only(), wrap(number(view.self, send->to.only(), item, out)));
+    if (send->to.is_one()) return out.send(send->to.only(), wrap(number(view.self, send->to.only(), label, out)));
     copies_.clear();
-    send->to.each(view.self, [&](AgentId to, std::uint32_t) { copies_.add(to, number(view.self, to, item, out)); });
+    send->to.each(view.self, [&](AgentId to, std::uint32_t) { copies_.add(to, number(view.self, to, label, out)); });
     copies_.send(
         *send, true, [&](const Key& key, AgentId) { return wrap(key); }, out);
   }
@@ -162,16 +166,16 @@ class Dag final : public Layer {
   };
 
   /// Numbers a message for one receiver, and says what it requires by number.
-  Key number(AgentId self, AgentId to, const TrafficItem* item, Outbox& out) {
+  Key number(AgentId self, AgentId to, const LabelView& label, Outbox& out) {
     Outgoing& stream = outgoing_.get(index(to), [] { return Outgoing(); });
     Key key{.sequence = ++stream.last, .all_up_to = 0, .requires_before = {}};
     positions_.store(self, {StoredSet::numbered, to, 0, epoch_, key.sequence, key.sequence + 1}, out);
     SequenceBuffer<std::uint64_t>& named = stream.named;
     const std::uint64_t before = named.empty() ? 0 : named[named.next() - 1];
     // Without a label it is ordered after everything, rather than not at all.
-    if (!item) key.all_up_to = key.sequence - 1;
-    if (item)
-      for (const MessageName& required : item->requires_before) {
+    if (!label.dependencies) key.all_up_to = key.sequence - 1;
+    if (label.dependencies)
+      for (const MessageName& required : *label.dependencies) {
         const bool own = required.author == self && required.life == life_;
         const std::uint64_t known = own ? find(named, required.number) : 0;
         // A message for another receiver must not tie this one to unrelated dead letters, which are never skipped.
@@ -179,7 +183,7 @@ class Dag final : public Layer {
         if (for_another && options_.after_dead_letter != AfterDeadLetter::skip) continue;
         known > 0 ? key.requires_before.push_back(known) : void(key.all_up_to = named.first() - 1);
       }
-    named.push(item ? item->number : before);
+    named.push(label.number != 0 ? label.number : before);
     if (named.size() > options_.history) {
       stream.forgotten = named[named.first()];
       named.pop();
@@ -427,8 +431,9 @@ const bool registered =
          .summary = "delivers a message after the messages that it names as dependencies",
          .about =
              "Buffers a message until its dependencies have been delivered. A message without dependencies never "
-             "waits. A message without a label depends on all earlier ones. Use it inside `exactly_once`. By default, "
-             "a dependency that was given up is skipped.",
+             "waits. The keys `id` and `after` of a rule of `messages` name the dependencies, and a message without a "
+             "label depends on all earlier ones. Use it inside `exactly_once`. By default, a dependency that was given "
+             "up is skipped.",
          .example = "- { group: peer, count: 4, stack: [exactly_once, dag, traffic], traffic: { requires: 50% } }",
          .traits = {.reads = "nothing",
                     .stack = {.role = StackRole::order, .envelope = "dag"},
@@ -437,6 +442,7 @@ const bool registered =
                     .known_peers = true,
                     .delivery = {.resumes = ResumedOrder::by_dependencies},
                     .assumptions = kDagAssumptions}}) &&
+    declare_rule_support("dag", {.partial = true}) &&
     declare_promises("dag", {.checks = "dependency_order if stack is traffic|witness", .timers = "again"});
 
 }  // namespace

@@ -26,10 +26,7 @@ class Fifo final : public SequencedLayer {
       : SequencedLayer("held in sequence", options, deployment) {}
 
  protected:
-  std::uint32_t lane_of(const Record& body) const override {
-    const auto* item = body.as<TrafficItem>();
-    return item ? item->conversation : 0;
-  }
+  std::uint32_t lane_of(const Record& body) const override { return label_of(body).conversation; }
 };
 
 const bool registered =
@@ -40,7 +37,7 @@ const bool registered =
          .about =
              "Numbers messages per conversation and receiver, and buffers those that arrive early. Without a reliable "
              "layer outside, it requests missing messages by NAK and skips those that the sender no longer has. "
-             "Messages without a conversation share one.",
+             "A rule of `messages` names the conversations, and other messages share one.",
          .example = "- { group: replica, count: 4, stack: [exactly_once, fifo, pbft] }",
          .traits = {.reads = "nothing",
                     .links = LinkAssumption::reliable,
@@ -48,6 +45,7 @@ const bool registered =
                     .idle_when_silent = true,
                     .known_peers = true,
                     .delivery = {.resumes = ResumedOrder::by_sender}}}) &&
+    declare_rule_support("fifo", {.strict = true, .by_conversation = true}) &&
     declare_promises("fifo", {.checks = "fifo_order if stack is traffic|witness", .timers = "patience, retry"});
 
 }  // namespace

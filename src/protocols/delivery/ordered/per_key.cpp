@@ -18,11 +18,15 @@ class PerKey final : public SequencedLayer {
   };
   PerKey(const Options& options, const Deployment& deployment) : SequencedLayer("held by key", options, deployment) {}
 
- protected:
-  std::uint32_t lane_of(const Record& body) const override {
-    const auto* item = body.as<TrafficItem>();
-    return item ? item->key : 0;
+  static void derive(SequencedOptions& options, const Deployment& deployment, Derivation& derivation) {
+    SequencedLayer::derive(options, deployment, derivation);
+    if (!rules_name_conversations(deployment.estimate, deployment.group))
+      note_unlabelled_messages(deployment, "keys", "orders all messages together", "{ conversation: customer }",
+                               derivation);
   }
+
+ protected:
+  std::uint32_t lane_of(const Record& body) const override { return label_of(body).key; }
 };
 
 const bool registered =
@@ -30,9 +34,8 @@ const bool registered =
         {.name = "per_key",
          .family = "delivery",
          .summary = "delivers the messages of each sender and key in the order in which they were sent",
-         .about =
-             "Like `fifo`, but orders only messages with the same key. Messages without a key have key 0, so they are "
-             "ordered among themselves.",
+         .about = "Like `fifo`, but orders only messages with the same key. The `conversation` of a rule of `messages` "
+                  "gives a message its key. Other messages have key 0, so they are ordered among themselves.",
          .example = "- { group: peer, count: 4, stack: [exactly_once, per_key, traffic], traffic: { keys: 8 } }",
          .traits = {.reads = "nothing",
                     .links = LinkAssumption::reliable,
@@ -40,6 +43,7 @@ const bool registered =
                     .idle_when_silent = true,
                     .known_peers = true,
                     .delivery = {.resumes = ResumedOrder::by_key}}}) &&
+    declare_rule_support("per_key", {.strict = true, .by_conversation = true}) &&
     declare_promises("per_key", {.checks = "key_order if stack is traffic|witness", .timers = "patience, retry"});
 
 }  // namespace

@@ -5,6 +5,7 @@
 // 1 / (1 - q) times. Of those that are given up after A attempts, r^A with r = 1 - (1 - p)(1 - q), all but p^A had
 // arrived: their sender believes that they were lost. Nobody can spare it that error: the last answer may be lost.
 
+#include "core/messages/rule_support.hpp"
 #include "core/promises.hpp"
 #include "protocols/delivery/reliable/reliable_layer.hpp"
 
@@ -35,6 +36,7 @@ const bool registered =
          .example = "- { group: replica, count: 4, stack: [at_least_once, pbft] }",
          .persists = true,
          .traits = reliable_traits(/*delivers_duplicates=*/true)}) &&
+    declare_rule_support("at_least_once", {}) &&
     declare_promises("at_least_once",
                      {.checks = "conservation if stack is traffic|witness, bounded_buffers if stack is "
                                 "traffic|witness, sender_belief if confirm is true and stack is traffic|witness",

@@ -11,6 +11,7 @@
 #include "core/promises.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/dedup_window.hpp"
+#include "protocols/delivery/label.hpp"
 #include "protocols/delivery/reports.hpp"
 #include "words/delivery/events.hpp"
 
@@ -46,6 +47,7 @@ class AtMostOnce final : public Layer {
     if (const auto* transfer = std::get_if<Transfer>(&wanted)) return transfer_in_bulk(*transfer, out);
     const auto* send = std::get_if<Send>(&wanted);
     if (!send || to_itself(*send, view.self)) return out.put(wanted);
+    if (is_best_effort(*send->body)) return send_in_bulk(*send, out);
     copies_.clear();
     send->to.each(view.self, [&](AgentId to, std::uint32_t) { copies_.add(to, ++sent_[to]); });
     const auto wrap = [&](std::uint64_t sequence, AgentId) {
@@ -104,6 +106,7 @@ const bool registered =
                     .idle_when_silent = true,
                     .known_peers = true,
                     .delivery = {.retransmissions = Retransmissions::none}}}) &&
+    declare_rule_support("at_most_once", {}) &&
     declare_promises("at_most_once", {.checks = "no_duplication if stack is traffic|witness"});
 
 }  // namespace

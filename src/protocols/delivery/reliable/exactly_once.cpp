@@ -13,6 +13,7 @@
 //   without a disk nobody can do better; with `durable`, a restart from disk loses and repeats nothing
 // Not promised: any order. Put `fifo` or `causal` inside.
 
+#include "core/messages/rule_support.hpp"
 #include "core/promises.hpp"
 #include "protocols/delivery/reliable/reliable_layer.hpp"
 
@@ -51,6 +52,7 @@ const bool registered =
          .example = "- { group: replica, count: 4, stack: [exactly_once, pbft], exactly_once: { timeout: 50ms } }",
          .persists = true,
          .traits = reliable_traits(/*delivers_duplicates=*/false)}) &&
+    declare_rule_support("exactly_once", {}) &&
     declare_promises(
         "exactly_once",
         {.checks =

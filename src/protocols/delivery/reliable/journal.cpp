@@ -20,6 +20,12 @@ bool is_of_handler(const Effect& effect) {
   return emitted_as<HandlerStarted>(effect) || emitted_as<HandlerReturned>(effect);
 }
 
+/// A best-effort message is not stored, so its delivery is no part of a transaction.
+bool is_stored_delivery(const Effect& effect) {
+  const auto* delivery = emitted_as<MessageReceived>(effect);
+  return delivery && !delivery->is_best_effort;
+}
+
 /// Removes the events of the handlers that start and return within the step, and gives the others their delivery.
 std::vector<Effect> with_waiting_handlers(std::span<const Effect> effects) {
   std::set<std::uint64_t> returning;
@@ -29,7 +35,7 @@ std::vector<Effect> with_waiting_handlers(std::span<const Effect> effects) {
   std::vector<Effect> kept;
   RecordPtr delivery;
   for (const Effect& effect : effects) {
-    if (emitted_as<MessageReceived>(effect)) delivery = std::get<Emit>(effect).event;
+    if (is_stored_delivery(effect)) delivery = std::get<Emit>(effect).event;
     const auto* returned = emitted_as<HandlerReturned>(effect);
     if (const auto* started = emitted_as<HandlerStarted>(effect)) {
       HandlerStarted named = *started;
@@ -110,14 +116,14 @@ std::vector<StoredRange> DeliveryJournal::ranges() const {
 
 /// True for an event that states something which a power failure before the sync would undo.
 bool DeliveryJournal::is_transactional(const Effect& effect) const {
-  if (emitted_as<MessageReceived>(effect)) return policy_.record == RecordAt::with_step;
+  if (is_stored_delivery(effect)) return policy_.record == RecordAt::with_step;
   if (is_of_handler(effect)) return policy_.record != RecordAt::before_step;
   return emitted_as<MessageAccepted>(effect) || emitted_as<MessageSettled>(effect) || emitted_as<DeadLettered>(effect);
 }
 
 /// A message that was recorded before its step is lost unless that step ends.
 bool DeliveryJournal::needs_finished_step(const Effect& effect) const {
-  return policy_.record == RecordAt::before_step && (emitted_as<MessageReceived>(effect) || is_of_handler(effect));
+  return policy_.record == RecordAt::before_step && (is_stored_delivery(effect) || is_of_handler(effect));
 }
 
 /// An envelope is sent only after its message is durable. But its floor tells the receiver that earlier messages were

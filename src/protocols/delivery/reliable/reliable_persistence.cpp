@@ -91,8 +91,8 @@ void ReliableLayer::store_floor(AgentId from, Incoming& incoming, std::uint64_t 
 /// Does the work of hand_over() for a durable layer.
 bool ReliableLayer::hand_over_durably(const View& view, const Place& place, const RecordPtr& body, Outbox& out) {
   const auto [from, sequence] = place;
-  // An ordering layer must record its position first, so it defers the delivery itself.
-  if (journal_->policy().record == RecordAt::before_step && !ordered_) {
+  // An ordering layer must record its position first, so it defers the delivery of its messages itself.
+  if (journal_->policy().record == RecordAt::before_step && (!ordered_ || body->as<BulkEnvelope>())) {
     report_risk(from, *body, out);
     journal_->after_sync().deliveries.emplace_back(from, body);
   } else {

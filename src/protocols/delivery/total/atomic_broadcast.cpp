@@ -38,6 +38,7 @@
 #include "core/groups/group_stack.hpp"
 #include "core/promises.hpp"
 #include "protocols/consensus/client_load.hpp"
+#include "protocols/delivery/label.hpp"
 #include "protocols/delivery/reports.hpp"
 
 namespace conclave::atomic {
@@ -119,6 +120,7 @@ void AtomicBroadcast::on_effect(const View& view, const Effect& wanted, Outbox& 
     const RecordPtr answer = without_token(*send);
     return answer ? forward(view, Message{view.self, answer}, out) : out.put(wanted);
   }
+  if (is_best_effort(*send->body)) return send_in_bulk(*send, out);
   inner_order_.note_sent(*send->body);
   written_.push_back({{Addressees::of(send->to), send->body}, sizes_.size_of(*send->body)});
   written_bytes_ += written_.back().bytes;
@@ -305,6 +307,7 @@ const bool registered =
                     .idle_when_silent = true,
                     .known_peers = true,
                     .assumptions = kAtomicBroadcastAssumptions}}) &&
+    declare_rule_support("atomic_broadcast", {}) &&
     declare_promises("atomic_broadcast",
                      {.checks = "common_order if stack is traffic|witness", .timers = "election_timeout, retry"});
 

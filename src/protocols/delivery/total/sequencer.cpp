@@ -183,6 +183,7 @@ class Sequencer final : public Layer {
       const RecordPtr answer = without_token(*send);
       return answer ? forward(view, Message{view.self, answer}, out) : out.put(wanted);
     }
+    if (is_best_effort(*send->body)) return send_in_bulk(*send, out);
     const Addressees to = Addressees::of(send->to);
     number_++;
     inner_order_.note_sent(*send->body);
@@ -519,6 +520,7 @@ const bool registered =
                     .idle_when_silent = true,
                     .known_peers = true,
                     .assumptions = kSequencerAssumptions}}) &&
+    declare_rule_support("sequencer", {}) &&
     declare_promises("sequencer", {.checks = "common_order if stack is traffic|witness", .timers = "again"});
 
 }  // namespace

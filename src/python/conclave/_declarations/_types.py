@@ -36,6 +36,7 @@ class Record:
 class FieldType(NamedTuple):
     form: Form
     parts: tuple[Any, ...] = ()
+    names: tuple[str, ...] = ()  # the names of the parts, if the type is a dataclass
 
 
 _ANY = FieldType(Form.ANY)
@@ -91,7 +92,8 @@ def field_type(annotation: object, outer: tuple[object, ...] = ()) -> FieldType:
     if is_dataclass(origin):
         if origin in outer:
             raise TypeError(f"{annotation!r} contains itself: declare it with @conclave.message instead")
-        return FieldType(Form.TUPLE, tuple(field_type(each, (*outer, origin)) for each in dataclass_fields(origin).values()))
+        members = dataclass_fields(origin)
+        return FieldType(Form.TUPLE, tuple(field_type(each, (*outer, origin)) for each in members.values()), tuple(members))
 
     parts = tuple(field_type(each, outer) for each in arguments if each is not Ellipsis)
     if origin is tuple and parts and Ellipsis not in arguments:

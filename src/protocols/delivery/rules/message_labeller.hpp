@@ -1,0 +1,66 @@
+// Applies the rules of `messages` to the messages of one sender, and remembers the messages that `id` has named.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/messages/message_selected.hpp"
+#include "core/messages/rule_stack.hpp"
+#include "protocols/delivery/rules/message_selector.hpp"
+#include "words/delivery/named_messages.hpp"
+
+namespace conclave {
+
+/// A rule without the keys that no layer of one stack reads. The checkers thus expect no order that the stack lacks.
+struct StackRule {
+  StackRule(const MessageRule& rule, const RuleStack& stack);
+
+  MessageSelector selector;
+  MessageOrder order;
+  MessageOrder without_conversation;  ///< the order of a message whose conversation has no value
+  std::optional<RecordPath> conversation;
+  std::optional<RecordPath> id;
+  std::optional<RecordPath> after;
+};
+
+class MessageLabeller {
+ public:
+  using Rules = std::shared_ptr<const std::vector<StackRule>>;
+
+  struct Labelling {
+    RuleLabel label;
+    MessageSelected event;  ///< the caller fills in the receivers
+  };
+
+  /// `life` is the time at which this incarnation of the sender started, in nanoseconds.
+  MessageLabeller(Rules rules, AgentId self, std::uint64_t life) : rules_(std::move(rules)), self_(self), life_(life) {}
+
+  /// Returns nothing if no rule selects the message. Otherwise it also copies the label into `submitted`, which is the
+  /// event that names the message for the checkers, or null.
+  std::optional<Labelling> label(const RecordPtr& message, MessageSubmitted* submitted);
+
+ private:
+  /// The names of a message that has an `id`.
+  struct Names {
+    std::uint64_t for_layers = 0;
+    std::uint64_t for_checkers = 0;  ///< the value is 0 if no event names the message
+  };
+
+  void choose_order(const StackRule& rule, const RecordPtr& message, Labelling& result, MessageSubmitted* submitted);
+  void link_dependencies(const StackRule& rule, const RecordPtr& message, const std::string& conversation,
+                         Labelling& result, MessageSubmitted* submitted);
+
+  Rules rules_;
+  AgentId self_;
+  std::uint64_t life_;
+  std::uint64_t last_number_ = 0;
+  /// The latest message with each conversation and `id`. Any later message may name it, so none is ever removed.
+  std::map<std::pair<std::string, std::string>, Names> named_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,65 @@
+"""The searches and swarms of the delivery layers pass with random rules in `messages`."""
+
+import random
+import re
+import unittest
+
+import sizes
+from support import CliTest, OK, PROJECT
+
+SEARCHES = ["at_most_once", "at_least_once", "exactly_once", "exactly_once_durable", "exactly_once_multicast",
+            "exactly_once_receipts", "fifo", "fifo_recovery", "dag", "causal", "causal_broadcast", "conversations", "sequencer",
+            "atomic_broadcast"]
+SWARM = PROJECT / "scenarios/swarm/exactly_once.yaml"
+ORDERS = {"fifo": ["strict"], "per_key": ["strict"], "dag": ["partial"], "causal": ["causal"],
+          "conversations": ["strict", "causal", "partial"]}
+
+
+def random_rules(draw, layers):
+    """Rules for some of the first messages of each sender of `traffic`, and one for all others."""
+    def choice():
+        keys = [f"conversation: {draw.choice(['key', 'conversation', 'generation', 'life'])}"] if draw.random() < 0.5 else []
+        orders = [order for layer in layers for order in ORDERS.get(layer, [])]
+        if orders and draw.random() < 0.6:
+            keys.append(f"order: {draw.choice(orders)}")
+        if "order: partial" in keys and draw.random() < 0.7:
+            keys.append(f"id: {draw.choice(['number', 'key', 'generation'])}, after: {draw.choice(['key', 'generation'])}")
+        return keys
+
+    is_total = bool({"sequencer", "atomic_broadcast"} & set(layers))
+    rules = []
+    for number in draw.sample(range(1, 9), draw.randint(1, 4)):
+        keys = ["delivery: best_effort"] if is_total else draw.choice([["delivery: best_effort"], ["order: none"], choice()])
+        rules.append([f"when: {{ fields: {{ number: {number} }} }}", *keys])
+    rules.append(["kinds: [traffic_item]", *([] if is_total else choice())])
+    return "messages=[" + ", ".join("{ " + ", ".join(rule) + " }" for rule in rules) + "]"
+
+
+class RandomRulesTest(CliTest):
+    @sizes.in_both_sizes
+    def test_searches_find_nothing(self):
+        for name in SEARCHES:
+            file = PROJECT / f"docs/templates/searches/{name}.yaml"
+            layers = re.search(r"stack: \[(.*?)\]", file.read_text())[1].split(", ")
+            for seed in range(sizes.count(1, 6)):
+                rules = random_rules(random.Random(f"{name} {seed}"), layers)
+                with self.subTest(name, rules=rules):
+                    self.expect(OK, self.conclave("explore", file, "--set", rules, "--schedules", sizes.count(100, 500),
+                                                  "--jobs", "1"))
+
+    @sizes.in_both_sizes
+    def test_swarms_find_nothing(self):
+        checks = {"": [], "fifo": ["fifo_order"], "per_key": ["key_order"], "dag": ["dependency_order"]}
+        for layer, check in checks.items():
+            layers = ["exactly_once", *filter(None, [layer])]
+            for seed in range(sizes.count(1, 8)):
+                rules = random_rules(random.Random(f"{layer} {seed}"), layers)
+                settings = [rules, f"agents.peer.stack=[{', '.join(layers)}, traffic]", "agents.peer.traffic.keys=3",
+                            "agents.peer.traffic.requires=50%", *(f"checks[+]={name}" for name in check)]
+                with self.subTest(layer, rules=rules):
+                    self.expect(OK, self.conclave("swarm", SWARM, "--first", 20 * seed + 1, "--seeds", 20, "--jobs", "1",
+                                                  *(word for setting in settings for word in ("--set", setting))))
+
+
+if __name__ == "__main__":
+    unittest.main()
