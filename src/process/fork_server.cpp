@@ -10,6 +10,7 @@
 #include <csignal>
 #include <cstdio>
 #include <limits>
+#include <optional>
 #include <stdexcept>
 #include <system_error>
 #include <utility>
@@ -42,12 +43,10 @@ void write_report(int file, const Workers::Ended& ended, bool started) {
   write_all(file, std::string(reinterpret_cast<const char*>(&head), sizeof head) + ended.output + ended.crash);
 }
 
-Workers::Ended read_report(int file) {
-  const auto read = [file](void* to, std::size_t bytes) {
-    if (!read_all(file, to, bytes)) throw std::runtime_error("a process that starts the runs has been killed");
-  };
+/// Returns nothing if the server has died.
+std::optional<Workers::Ended> read_report(int file) {
   ReportHead head{};
-  read(&head, sizeof head);
+  if (!read_all(file, &head, sizeof head)) return std::nullopt;
 
   Workers::Ended ended{head.number,
                        std::string(head.output_bytes, 0),
@@ -57,15 +56,38 @@ Workers::Ended read_report(int file) {
                        head.out_of_memory,
                        head.wall_time_s,
                        head.interrupted};
-  read(ended.output.data(), head.output_bytes);
-  read(ended.crash.data(), head.crash_bytes);
+  if (!read_all(file, ended.output.data(), head.output_bytes) || !read_all(file, ended.crash.data(), head.crash_bytes))
+    return std::nullopt;
   if (!head.started) throw std::runtime_error(ended.crash);
   return ended;
 }
 
+/// Passes the request to end that has killed a server on to this process. Throws if it died of anything else.
+void pass_on_interrupt(pid_t server) {
+  siginfo_t death{};
+  while (::waitid(P_PID, static_cast<id_t>(server), &death, WEXITED | WNOWAIT) < 0 && errno == EINTR) {
+  }
+
+  const int signal = death.si_code == CLD_KILLED ? death.si_status : 0;
+  if (!interrupt_asked && (signal == SIGINT || signal == SIGTERM || signal == SIGHUP)) std::raise(signal);
+  if (!interrupt_asked) throw std::runtime_error("a process that starts the runs has been killed");
+}
+
+/// The preparation can install a handler of SIGINT that exits with a code, which would hide the signal from the parent.
+void prepare_server(const ForkServerPool::Work& work) {
+  sigset_t interrupt, before;
+  ::sigemptyset(&interrupt);
+  ::sigaddset(&interrupt, SIGINT);
+  ::pthread_sigmask(SIG_BLOCK, &interrupt, &before);
+
+  work.prepare();
+  std::signal(SIGINT, SIG_DFL);
+  ::pthread_sigmask(SIG_SETMASK, &before, nullptr);
+}
+
 [[noreturn]] void serve(const ForkServerPool::Work& work, int queue, int reports) {
   try {
-    work.prepare();
+    prepare_server(work);
     ReusedWorker worker(work.jobs);
     for (std::size_t number = 0; read_all(queue, &number, sizeof number) && number != kNoMoreJobs;)
       write_report(reports, worker.run(number), true);
@@ -146,9 +168,15 @@ std::vector<Workers::Ended> ForkServerPool::wait() {
     throw std::system_error(errno, std::generic_category(), "cannot wait for a run");
 
   std::vector<Workers::Ended> ended;
-  for (const pollfd& file : files) {
-    if (file.revents == 0) continue;
-    ended.push_back(read_report(file.fd));
+  for (std::size_t i = 0; i < files.size(); i++) {
+    if (files[i].revents == 0) continue;
+    std::optional<Workers::Ended> report = read_report(files[i].fd);
+    if (!report) {
+      pass_on_interrupt(servers_[i].process);
+      break;
+    }
+
+    ended.push_back(std::move(*report));
     under_way_--;
     const double jobs = kAheadSeconds * static_cast<double>(servers_.size()) / ended.back().wall_time_s;
     ahead_ = static_cast<std::size_t>(std::min(jobs, kAheadMost));

@@ -91,6 +91,16 @@ class Kill(Sweeps):
         self.assertIn(b"a process that starts the runs has been killed", errors)
         wait_until(lambda: not any(is_alive(pid) for pid in pids), "its runs to end with it")
 
+    def test_of_what_starts_its_runs_by_sigint_is_an_interruption(self):
+        self.write("tiny.yaml", ENDLESS)
+        run = self.start("--jobs", "1")
+        wait_until(lambda: runs_of(run), "a run")
+        os.kill(children(run.pid)[0], signal.SIGINT)
+        output, errors = run.communicate(timeout=TIME_LIMIT_S)
+        self.assertEqual((INTERRUPTED, b""), (run.returncode, errors))
+        self.assertIn(b"run it again to go on", output)
+        self.assertEqual(0, self.status()["runs"])
+
     def start_with_endless_run(self, *arguments, **options):
         """Returns the sweep once the run before the endless one is stored. Two more follow it."""
         self.write("tiny.yaml", ENDLESS + "crypto: { signatures: modelled }\n")
