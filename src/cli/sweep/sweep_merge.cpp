@@ -4,6 +4,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
+#include "core/text/wording.hpp"
 #include "run/results/files/output_guard.hpp"
 #include "sweep/storage/merge.hpp"
 
@@ -22,6 +23,9 @@ int execute(const SweepMergeCommand& command) {
   check_output(command.database, OutputKind::database, files, "the first argument");
   const MergeResult merged = merge_journals(command.database, files, command.campaign);
   fmt::print("{} runs of {} journals are in {}\n", merged.runs, merged.journals, command.database);
+  if (merged.superseded_journals > 0)
+    fmt::print("left out {} with earlier `metrics`; the database has these runs with the current ones\n",
+               counted(merged.superseded_journals, "journal"));
   if (merged.points_without_runs > 0)
     fmt::print("{} of {} points have no run yet\n", merged.points_without_runs, merged.points);
   for (const std::string& problem : merged.problems) fmt::print(stderr, "conclave: error: {}\n", problem);

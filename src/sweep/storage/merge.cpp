@@ -4,6 +4,9 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
+#include <set>
+#include <utility>
 
 #include "sweep/storage/journal.hpp"
 #include "sweep/storage/run_inputs.hpp"
@@ -67,6 +70,31 @@ void renumber(Journal& journal, const PointNumbers& numbers) {
   for (RunRecord& run : journal.runs) run.point = numbers.at(points[run.point].key());
 }
 
+/// The points and seeds at which a database has a run.
+class StoredRuns {
+ public:
+  StoredRuns(const Store& store, const SweepPlan& plan) : plan_(plan), numbers_(numbered(plan.points)) {
+    store.each_run([&](RunRecord&& run) { places_.emplace(run.point, run.seed); }, true);
+  }
+
+  /// Counts the journal's runs that the database's plan asks for, but that the database lacks.
+  std::size_t count_missing(const Journal& journal) const {
+    std::size_t missing = 0;
+    for (const RunRecord& run : journal.runs) {
+      if (run.point >= journal.plan->points.size()) continue;
+      const auto number = numbers_.find(journal.plan->points[run.point].key());
+      if (number == numbers_.end() || !plan_.repetition_of(number->second, run.seed)) continue;
+      if (!places_.contains({number->second, run.seed})) missing++;
+    }
+    return missing;
+  }
+
+ private:
+  const SweepPlan& plan_;
+  PointNumbers numbers_;
+  std::set<std::pair<std::size_t, std::uint64_t>> places_;
+};
+
 class JournalMerger {
  public:
   JournalMerger(const fs::path& database, const std::string& campaign)
@@ -85,6 +113,7 @@ class JournalMerger {
 
     if (plan_ != former) store_.plan(*plan_);
     store_runs(*plan_);
+    report_other_campaigns(*plan_);
     result_.points = plan_->points.size();
     result_.points_without_runs = store_.points_without_runs();
     return result_;
@@ -118,10 +147,7 @@ class JournalMerger {
 
     PointNumbers numbers;
     for (auto& [file, journal] : journals_) {
-      if (journal.plan->provenance.campaign() != campaign_) {
-        result_.problems.push_back(foreign_journal(file, journal.plan->provenance, plan.provenance));
-        continue;
-      }
+      if (!is_current(journal)) continue;
       if (journal.plan != plan_ && numbers.empty()) numbers = numbered(plan.points);
       if (journal.plan != plan_) renumber(journal, numbers);
       if (chosen_) std::erase_if(journal.runs, [&](const RunRecord& run) { return inputs.changed(run.inputs); });
@@ -130,6 +156,37 @@ class JournalMerger {
       result_.journals++;
     }
     store_.hide_surplus();
+  }
+
+  bool is_current(const Journal& journal) const { return journal.plan->provenance.campaign() == campaign_; }
+
+  /// Counts the journals that an edit of `metrics` has superseded. Any other journal of another campaign is a problem.
+  void report_other_campaigns(const SweepPlan& plan) {
+    std::size_t last_current = 0;
+    for (std::size_t i = 0; i < journals_.size(); i++)
+      if (is_current(journals_[i].second)) last_current = i;
+
+    std::optional<StoredRuns> stored;
+    for (std::size_t i = 0; i < journals_.size(); i++) {
+      const auto& [file, journal] = journals_[i];
+      if (is_current(journal)) continue;
+
+      const Provenance& from = journal.plan->provenance;
+      if (i > last_current || from.program != plan.provenance.program || from.content != plan.provenance.content) {
+        result_.problems.push_back(foreign_journal(file, from, plan.provenance));
+        continue;
+      }
+
+      if (!stored) stored.emplace(store_, plan);
+      if (const std::size_t missing = stored->count_missing(journal); missing > 0) {
+        result_.problems.push_back(
+            fmt::format("{}: this journal keeps earlier metrics, and the database lacks {} of its runs\n"
+                        "      = run its shard again, which reuses them, and then merge again",
+                        file.string(), missing));
+      } else {
+        result_.superseded_journals++;
+      }
+    }
   }
 
   Store store_;

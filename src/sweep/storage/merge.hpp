@@ -12,14 +12,16 @@ struct MergeResult {
   std::size_t journals = 0;
   std::size_t points = 0;
   std::size_t points_without_runs = 0;
-  std::vector<std::string> problems;  ///< journals and lines that were left out
+  std::vector<std::string> problems;    ///< journals and lines that were left out
+  std::size_t superseded_journals = 0;  ///< These keep earlier metrics of runs that the database has.
 };
 
 /// The given files, and the journals in the given folders, sorted by age.
 std::vector<std::filesystem::path> journals_in(const std::vector<std::string>& given);
 
 /// Without `campaign`, the journals must belong to the database's campaign, or to that of the newest journal if the
-/// database is new. Their plans are united.
+/// database is new. Their plans are united. A journal with other metrics is no problem if a later one belongs to the
+/// campaign, and the database then has all of its runs that the plan asks for.
 ///
 /// With `campaign`, journals of other campaigns are skipped. The plan of its newest journal replaces that of the
 /// database, whose earlier runs are kept. Runs whose input files have changed are left out.

@@ -150,11 +150,20 @@ class Shards(Sweeps):
         self.write("sweep.yaml", SWEEP + "metrics: [sim_time_s]")
         self.shard("1/1")
         self.write("sweep.yaml", SWEEP + "metrics: [metrics.bytes_sent]")
-        for part in ("1/2", "2/2"):
-            self.assertRegex(self.shard(part).stdout, " 0 runs done.* 6 reused")
-        self.merge(*self.folder.glob("shards/*-of-2.*"))
+        self.assertRegex(self.shard("1/2").stdout, " 0 runs done.* 6 reused")
+        self.assertIn("earlier metrics, and the database lacks 6 of its runs", self.merge(code=USAGE).stderr)
+        self.assertRegex(self.shard("2/2").stdout, " 0 runs done.* 6 reused")
+        self.assertIn("left out 1 journal with earlier `metrics`", self.merge().stdout)
         self.run_sweep()
         self.assertEqual(self.export(), self.export("merged.sqlite"))
+
+    def test_with_later_metrics_than_the_database_are_not_left_out_quietly(self):
+        self.write("sweep.yaml", SWEEP + "metrics: [sim_time_s]")
+        self.shard("1/1")
+        self.merge()
+        self.write("sweep.yaml", SWEEP + "metrics: [metrics.bytes_sent]")
+        self.shard("1/1")
+        self.assertRegex(self.merge(code=USAGE).stderr, "(?s)it keeps other metrics.*--campaign")
 
     def test_skip_what_a_database_has(self):
         self.run_sweep("--where", "count = 4")
