@@ -6,6 +6,7 @@
 #include <array>
 #include <charconv>
 #include <cmath>
+#include <cstdint>
 
 #include "core/diagnostics.hpp"
 #include "core/results/metric_catalogue.hpp"
@@ -32,7 +33,18 @@ struct Operand {
   bool has_unit() const { return kind != Quantity::Kind::number && kind != Quantity::Kind::probability; }
 };
 
+/// The exact value of a fraction such as `1/3`, which a quantity would round. Nothing for any other text.
+std::optional<double> fraction_value(const std::string& text) {
+  const std::size_t slash = text.find('/');
+  if (slash == std::string::npos || !parse_quantity(text)) return std::nullopt;
+
+  const auto above = parse_quantity(text.substr(0, slash)), below = parse_quantity(text.substr(slash + 1));
+  return above && below ? std::optional(above->number() / below->number()) : std::nullopt;
+}
+
 Operand read_operand(const std::string& text) {
+  if (const std::optional<double> fraction = fraction_value(text)) return {Quantity::Kind::probability, *fraction};
+
   const std::optional<Quantity> quantity = parse_quantity(text);
   if (quantity)
     return {quantity->kind == Quantity::Kind::integer ? Quantity::Kind::number : quantity->kind, quantity->number()};
@@ -240,6 +252,9 @@ class Expression::Parser {
   }
 
  private:
+  /// A divisor or an exponent ends before the next division, whereas a multiplier can be a fraction such as `1/3`.
+  enum class Role : std::uint8_t { multiplier, divisor, exponent };
+
   [[noreturn]] void fail(std::string_view expected) const {
     throw ExpressionError(rest_.empty() ? fmt::format("expected {} at the end", expected)
                                         : fmt::format("expected {}, found `{}`", expected, rest_));
@@ -264,25 +279,25 @@ class Expression::Parser {
   }
 
   void product(int depth) {
-    signed_power(depth);
+    signed_power(depth, Role::multiplier);
     while (const char* name = take("*") ? "*" : take("//") ? "//" : take("/") ? "/" : nullptr) {
-      signed_power(depth);
+      signed_power(depth, *name == '*' ? Role::multiplier : Role::divisor);
       steps_.push_back({Step::Kind::binary, name});
     }
   }
 
   /// As in mathematics, `-2^2` is -4, and `2^3^2` is 512. The limit on the length bounds the recursion.
-  void signed_power(int depth) {
+  void signed_power(int depth, Role role) {
     if (take("-")) {
-      signed_power(depth);
+      signed_power(depth, role);
       steps_.push_back({Step::Kind::unary, "-"});
       return;
     }
 
-    factor(depth);
+    factor(depth, role);
     if (!take("^") && !take("**")) return;
     const std::size_t start = steps_.size();
-    signed_power(depth);
+    signed_power(depth, Role::exponent);
 
     // A constant integer exponent becomes part of the step, so that the result's unit follows from the base alone.
     const bool is_negated = steps_.size() == start + 2 && steps_.back().text == "-";
@@ -296,7 +311,7 @@ class Expression::Parser {
     }
   }
 
-  void factor(int depth) {
+  void factor(int depth, Role role) {
     if (take("(")) {
       sum(depth + 1);
       if (!take(")")) fail("`)`");
@@ -307,19 +322,24 @@ class Expression::Parser {
     if (word.empty()) fail(paths_ ? "a number, a parameter or `(`" : "a number, a path or `(`");
     if (take("(")) return call(word, depth);
     if (is_digit(word.front())) {
-      const std::string constant = word + take_rate_unit();
+      const std::string constant = word + take_denominator(word, role);
       read_operand(constant);
       return steps_.push_back({Step::Kind::constant, constant});
     }
     operand(word);
   }
 
-  /// Takes `/s`, `/min` or `/h`, unless that is a division by a parameter or a function.
-  std::string take_rate_unit() {
+  /// Takes `/s`, `/min` or `/h`, unless that is a division by a parameter or a function. It also takes the `/3` of
+  /// `1/3`, which makes the constant a share, but only where a division would give the same value.
+  std::string take_denominator(const std::string& numerator, Role role) {
     const std::string_view before = rest_;
     if (paths_ && take("/")) {
-      const std::string unit = take_word();
-      if (parse_quantity("1/" + unit) && !resolve(unit) && !take("(")) return "/" + unit;
+      const std::string word = take_word();
+      if (word.empty() || !is_digit(word.front())) {
+        if (parse_quantity("1/" + word) && !resolve(word) && !take("(")) return "/" + word;
+      } else if (role == Role::multiplier && fraction_value(numerator + "/" + word) && !take("^") && !take("**")) {
+        return "/" + word;
+      }
     }
 
     rest_ = before;
@@ -413,11 +433,21 @@ std::optional<Entry> Expression::run(const Read& read) const {
 }
 
 std::optional<std::string> Expression::evaluate(const Lookup& lookup) const {
-  const auto result = run<Operand>([&](const std::string& name, bool constant) {
+  bool has_share = false;
+  auto result = run<Operand>([&](const std::string& name, bool constant) -> std::optional<Operand> {
     const std::string* text = constant ? &name : lookup(name);
-    return text ? std::optional(read_operand(*text)) : std::nullopt;
+    if (!text) return std::nullopt;
+
+    const Operand operand = read_operand(*text);
+    if (operand.kind == Quantity::Kind::probability && !(constant && fraction_value(name))) has_share = true;
+    return operand;
   });
-  return result ? std::optional(result_text(*result)) : std::nullopt;
+  if (!result) return std::nullopt;
+
+  // A fraction alone does not limit the result to 100%, so `2/3 * count` can be any number.
+  if (result->kind == Quantity::Kind::probability && result->value > 1 && !has_share)
+    result = Operand{.value = snapped(result->value)};
+  return result_text(*result);
 }
 
 std::optional<Expression::Measure> Expression::measure(const Lookup& lookup) const {

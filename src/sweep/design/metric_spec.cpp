@@ -75,7 +75,7 @@ void apply_metric_unit(MetricSpec& metric, const std::string& unit, Diagnostics&
       known == "1" && metric.shape != MetricShape::verdict && std::ranges::any_of(metric.paths(), is_own);
   if (factor && !by_hand && !unknown && metric.shape != MetricShape::histogram) {
     metric.factor = *factor;
-  } else if (factor || has_dimension(unit) || unit == "%") {
+  } else if (factor || has_dimension(unit) || unit == "%" || is_physical_unit(known) || is_physical_unit(unit)) {
     diagnostics.warn("renamed_unit",
                      fmt::format("`unit: {}` only renames the unit of `{}`, because {}", unit, metric.name,
                                  !factor   ? fmt::format("{} cannot be converted to it", known)

@@ -10,6 +10,10 @@ namespace conclave {
 
 /// True for a unit such as `ms` or `tasks/min`, and false for `1`, `%` or a word such as `messages`.
 bool has_dimension(const std::string& unit);
+/// True for any known spelling of a size, a time or a bandwidth, such as `kbit`, `msec` or `MBps`.
+bool is_physical_unit(const std::string& unit);
+/// Returns 1 for `req` and 1000 for `kops`. Returns nothing for an unknown word, which could stand for any factor.
+std::optional<double> counting_factor(const std::string& word);
 /// Spells a rate as scenarios do: `Mbit/s` becomes `Mbps`, `ops/sec` becomes `ops/s`, and `TPS` becomes `tx/s`. Any
 /// other unit is unchanged.
 std::string standard_rate_unit(const std::string& unit);

@@ -31,21 +31,6 @@ QuantityKind column_kind(const std::string& unit, bool is_share) {
   return QuantityKind::amount;
 }
 
-/// Returns 1 for `req` and 1000 for `kops`. Returns nothing for an unknown word, which could stand for any factor.
-std::optional<double> counting_factor(const std::string& word) {
-  static const std::set<std::string> kThings{"",    "op",          "operation", "req",     "request", "tx",
-                                             "txn", "transaction", "msg",       "message", "task",    "job"};
-  static const std::map<std::string, double> kPrefixes{{"", 1}, {"k", 1e3}, {"K", 1e3}, {"M", 1e6}, {"G", 1e9}};
-
-  for (const auto& [prefix, factor] : kPrefixes) {
-    if (!word.starts_with(prefix)) continue;
-    std::string thing = folded(word.substr(prefix.size()));
-    if (thing.size() > 1 && thing.ends_with('s')) thing.pop_back();
-    if (kThings.contains(thing)) return factor;
-  }
-  return std::nullopt;
-}
-
 /// Says what is expected of a cell whose unit `found` cannot be converted to `wanted`. `found` may be empty.
 std::string expected_unit_text(const std::string& found, const std::string& wanted) {
   if (!has_dimension(wanted)) return "no unit";
@@ -167,9 +152,10 @@ class ReferenceTable {
     if (!factor && value != 0) throw reject(expected_unit_text(unit, wanted));
 
     const std::string word = unit.substr(0, unit.find('/'));
-    if (word != "1" && word != wanted.substr(0, wanted.find('/')) && !has_dimension(word)) {
+    const bool is_converted = has_dimension(word) || (is_physical_unit(unit) && is_physical_unit(wanted));
+    if (word != "1" && word != wanted.substr(0, wanted.find('/')) && !is_converted) {
       if (const std::optional<double> count = counting_factor(word)) {
-        value *= *count;
+        if (!has_dimension(unit)) value *= *count;  // The factor of a rate includes its count.
       } else if (unknown_words_.insert(word).second) {
         report_.warnings.push_back(
             fmt::format("line {}: `{}` is no known unit, so it counts as 1", cell.at.line, word));

@@ -116,6 +116,49 @@ references:
         self.assertRegex(table,
                          r"(?s)norm +12.04 \S+ +13 .*doubling +0.6931 .*inverse +10 .*retries +80 \S+ +99.97 .*decay +81.87 ")
 
+    def test_a_slash_before_a_digit_divides(self):
+        sweep = SCENARIO + "parameters: [{ grid: { agents.replica.count: [4] } }]\nmetrics: { n: performance.offered }\n"
+        expected = {"count^2/2": 8, "2/3^2": 2 / 9, "count/2/3": 2 / 3, "1.5/2^count": 1.5 / 16, "count^-1/2": 1 / 8,
+                    "count//2/2": 1, "1/2**count": 1 / 16, "3/2": 1.5, "1KiB/4/1B": 256, "10/100ms*1s": 100, "10/s*2s": 20,
+                    "ceil(2/3*(count-1))": 2}
+        formulas = {f"f{i}": formula for i, formula in enumerate(expected)}
+        self.study(sweep + f"references: {{ n: {json.dumps(formulas)} }}")
+        (row,) = self.status()["estimates"]
+        for name, formula in formulas.items():
+            self.assertAlmostEqual(expected[formula], row[f"reference.{name}"], msg=formula)
+
+    def test_a_derived_fraction_is_a_share_only_up_to_one(self):
+        for formula, value in (("count^2/2", "8"), ("1/3", "33.333333%"), ("1 - 1/4", "75%"), ("3/4*count", "3"),
+                               ("1KiB/4", "256B"), ("10/s", "10/s")):
+            self.write("sweep.yaml", SIZES.replace("4, 7, 10", "4") + f"derive: {{ title: {formula} }}")
+            self.assertIn(f'"title":"{value}"', self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml", "--json")).stdout)
+
+    def test_a_unit_is_converted_or_reported(self):
+        size, time, rate = "metrics.bytes_sent", "performance.latency_ns.p50", "performance.completed_per_s"
+        flow = "metrics.bytes_sent / sim_time_s"
+        converted = [(size, "bit", 8), (size, "kbit", 8e-3), (size, "bytes", 1), (size, "kB/request", 1e-3),
+                     (time, "msec", 1e-6), (flow, "MBps", 1e-6), (flow, "Mibps", 8 / 2**20), (flow, "kbit/min", 0.48),
+                     (rate, "kops/s", 1e-3), (rate, "kTPS", 1e-3), (rate, "req/s", 1), (rate, "votes/s", 1), (rate, "Hz", 1)]
+        reported = [(size, "kb", 1), (size, "packets", 1), (time, "ticks", 1), (flow, "baud", 1), (rate, "MBps", 1)]
+        metrics = {path: path for path in (size, time, rate, flow)}
+        metrics |= {f"{path} in {unit}": {"path": path, "unit": unit} for path, unit, _ in converted + reported}
+        warnings = self.study(SCENARIO + f"metrics: {json.dumps(metrics)}").stderr
+
+        self.assertCountEqual([f"{path} in {unit}" for path, unit, _ in reported],
+                              re.findall("only renames the unit of `(.*?)`", warnings))
+        values = {row["metric"]: row["estimate"] for row in self.status()["estimates"]}
+        for path, unit, factor in converted + reported:
+            self.assertAlmostEqual(1, values[f"{path} in {unit}"] / values[path] / factor, msg=unit)
+
+    def test_references_follow_a_converted_unit(self):
+        self.write("t.csv", "rate (req/s),size (kB)\n3000,2\n")
+        result = self.study(SCENARIO + """\
+metrics: { rate: { path: performance.completed_per_s, unit: kops/s }, size: { path: metrics.bytes_sent, unit: kbit } }
+references: { rate: { a: 2000/s, b: { file: t.csv } }, size: { c: 1kB, d: { file: t.csv } } }
+""")
+        self.assertRegex(result.stdout, r"(?s) a +2 .* b +3 .* c +8 .* d +16 ")
+        self.assertNotIn("known unit", result.stderr)
+
     def test_a_rate_of_bytes_can_be_shown_in_bits(self):
         result = self.study(SCENARIO + """\
 metrics: { flow: { path: 1MB / sim_time_s * (sim_time_s / 1s), unit: Mbps } }
