@@ -45,6 +45,8 @@ class Witness final : public Layer {
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
     const auto* send = std::get_if<Send>(&wanted);
     if (!send || (send->to.is_one() && send->to.only() == view.self)) return out.put(wanted);
+    // The event could not tell the broadcast of a group's only member from a message to that member.
+    if (!send->to.as_list() && send->to.as_range().count == 1 && send->to.count(view.self) == 0) return out.put(wanted);
     WitnessSeal seal;
     seal.life = life_;
     seal.number = ++number_;

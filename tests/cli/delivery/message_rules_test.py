@@ -330,6 +330,43 @@ class OrderTest(RulesTest):
                 self.assertEqual([10, 510, 10, 490] + [10] * 8, self.latencies_ms())
                 self.assertEqual(12, self.check(result, "dependency_order")["cases"]["held"])
 
+    def test_a_step_that_is_sent_to_each_receiver_separately_holds_its_dependants_at_each(self):
+        self.write("loop.py", """
+import conclave
+
+
+@conclave.message(name="step")
+class Step:
+    number: int
+    needs: list[int]
+
+
+@conclave.protocol("loop", traits=conclave.Traits(promises=[]))
+class Loop(conclave.Agent):
+    def on_request(self, number, payload_bytes):
+        self.broadcast(Step(0, []))  # The producer is alone in its group.
+        for step in (Step(1, []), Step(2, [1])):
+            for receiver in self.group("consumer"):
+                self.send(receiver, step)
+
+    @conclave.on(Step)
+    def on_step(self, sender, step):
+        print(f"{self.id} got {step.number}")
+""")
+        scenario = self.write("loop.yaml", """
+edition: 4
+python: [loop.py]
+messages: [{ kinds: [step], id: number, after: needs }]
+agents:
+  - { group: producer, stack: [exactly_once, dag, witness, loop], workload: { requests: 1 } }
+  - { group: consumer, count: 2, stack: [exactly_once, dag, witness, loop] }
+faults: [{ link: loss, receivers: "consumer[0]", when: { fields: { number: 1 } }, kinds: [step], until: 1ms }]
+stop_at: 200s
+""")
+        done = self.expect(OK, self.conclave("run", scenario))
+        printed = done.stdout + done.stderr
+        self.assertLess(printed.index("1 got 1"), printed.index("1 got 2"))
+
     def test_a_dead_letter_holds_only_its_dependants_and_the_messages_without_a_rule(self):
         sender = ", exactly_once: { timeout: 500ms, attempts: 1 }, dag: { after_dead_letter: hold }"
         rules = ", ".join(f"{{ when: {{ fields: {{ job: {job} }} }}, conversation: job, id: number, after: needs }}"

@@ -53,8 +53,8 @@ StackRule::StackRule(const MessageRule& rule, const RuleStack& stack)
   if (rule.conversation && (stack.orders_by_conversation() || id || after)) conversation.emplace(*rule.conversation);
 }
 
-std::optional<MessageLabeller::Labelling> MessageLabeller::label(const RecordPtr& message,
-                                                                 MessageSubmitted* submitted) {
+std::optional<MessageLabeller::Labelling> MessageLabeller::label(const RecordPtr& message, MessageSubmitted* submitted,
+                                                                 AgentId receiver) {
   const auto rule =
       std::ranges::find_if(*rules_, [&](const StackRule& each) { return each.selector.selects(*message); });
   if (rule == rules_->end()) return std::nullopt;
@@ -72,7 +72,7 @@ std::optional<MessageLabeller::Labelling> MessageLabeller::label(const RecordPtr
     label.number = item->number;
     label.dependencies = item->requires_before;
   }
-  choose_order(*rule, message, result, submitted);
+  choose_order(*rule, message, receiver, result, submitted);
 
   result.event.rule = label.rule;
   result.event.message = message->innermost().type->name;
@@ -86,7 +86,7 @@ std::optional<MessageLabeller::Labelling> MessageLabeller::label(const RecordPtr
   return result;
 }
 
-void MessageLabeller::choose_order(const StackRule& rule, const RecordPtr& message, Labelling& result,
+void MessageLabeller::choose_order(const StackRule& rule, const RecordPtr& message, AgentId receiver, Labelling& result,
                                    MessageSubmitted* submitted) {
   RuleLabel& label = result.label;
   std::string conversation;
@@ -102,10 +102,10 @@ void MessageLabeller::choose_order(const StackRule& rule, const RecordPtr& messa
 
   if (rule.conversation || label.order != MessageOrder::of_stack) label.key = label.conversation;
   if (label.order == MessageOrder::partial && !label.dependencies) label.dependencies.emplace();
-  if (rule.id || rule.after) link_dependencies(rule, message, conversation, result, submitted);
+  if (rule.id || rule.after) link_dependencies(rule, message, receiver, conversation, result, submitted);
 }
 
-void MessageLabeller::link_dependencies(const StackRule& rule, const RecordPtr& message,
+void MessageLabeller::link_dependencies(const StackRule& rule, const RecordPtr& message, AgentId receiver,
                                         const std::string& conversation, Labelling& result,
                                         MessageSubmitted* submitted) {
   std::vector<MessageName>& dependencies = result.label.dependencies.emplace();
@@ -121,15 +121,18 @@ void MessageLabeller::link_dependencies(const StackRule& rule, const RecordPtr& 
       continue;
     }
 
-    dependencies.push_back({self_, life_, known->second.for_layers});
-    if (submitted && known->second.for_checkers != 0)
-      submitted->requires_before.push_back({self_, submitted->life, known->second.for_checkers});
+    for (const auto& [to, names] : known->second) {
+      if (receiver != kNobody && to != kNobody && to != receiver) continue;
+      dependencies.push_back({self_, life_, names.for_layers});
+      if (submitted && names.for_checkers != 0)
+        submitted->requires_before.push_back({self_, submitted->life, names.for_checkers});
+    }
   }
 
   // The message is entered last, so that it cannot depend on itself.
   const Value id = rule.id ? read_rule_field(rule, *rule.id, "id", message, result.event) : Value();
   if (!is_empty_content(id))
-    named_[{conversation, content_text(id)}] = {result.label.number, submitted ? submitted->number : 0};
+    named_[{conversation, content_text(id)}][receiver] = {result.label.number, submitted ? submitted->number : 0};
 }
 
 }  // namespace conclave

@@ -41,8 +41,8 @@ class MessageLabeller {
   MessageLabeller(Rules rules, AgentId self, std::uint64_t life) : rules_(std::move(rules)), self_(self), life_(life) {}
 
   /// Returns nothing if no rule selects the message. Otherwise it also copies the label into `submitted`, which is the
-  /// event that names the message for the checkers, or null.
-  std::optional<Labelling> label(const RecordPtr& message, MessageSubmitted* submitted);
+  /// event that names the message for the checkers, or null. `receiver` is kNobody if there are several.
+  std::optional<Labelling> label(const RecordPtr& message, MessageSubmitted* submitted, AgentId receiver = kNobody);
 
  private:
   /// The names of a message that has an `id`.
@@ -51,16 +51,18 @@ class MessageLabeller {
     std::uint64_t for_checkers = 0;  ///< the value is 0 if no event names the message
   };
 
-  void choose_order(const StackRule& rule, const RecordPtr& message, Labelling& result, MessageSubmitted* submitted);
-  void link_dependencies(const StackRule& rule, const RecordPtr& message, const std::string& conversation,
-                         Labelling& result, MessageSubmitted* submitted);
+  void choose_order(const StackRule& rule, const RecordPtr& message, AgentId receiver, Labelling& result,
+                    MessageSubmitted* submitted);
+  void link_dependencies(const StackRule& rule, const RecordPtr& message, AgentId receiver,
+                         const std::string& conversation, Labelling& result, MessageSubmitted* submitted);
 
   Rules rules_;
   AgentId self_;
   std::uint64_t life_;
   std::uint64_t last_number_ = 0;
-  /// The latest message with each conversation and `id`. Any later message may name it, so none is ever removed.
-  std::map<std::pair<std::string, std::string>, Names> named_;
+  /// For each conversation and `id`, the latest message to each receiver, and under kNobody the latest to several. A
+  /// protocol may send one step to its receivers one by one. Any later message may name an `id`, so none is removed.
+  std::map<std::pair<std::string, std::string>, std::map<AgentId, Names>> named_;
 };
 
 }  // namespace conclave

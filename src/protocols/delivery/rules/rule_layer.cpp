@@ -89,7 +89,8 @@ class RuleLayer final : public Layer {
     // A behaviour inside can send a named message after its event. A label would then contradict that event.
     const bool has_passed_checkers = !submission_ && (seal || send.body->as<TrafficItem>());
     std::optional<MessageLabeller::Labelling> labelling;
-    if (!has_passed_checkers) labelling = labeller_->label(content, submission_ ? &*submission_ : nullptr);
+    const AgentId receiver = send.to.is_one() ? send.to.only() : kNobody;
+    if (!has_passed_checkers) labelling = labeller_->label(content, submission_ ? &*submission_ : nullptr, receiver);
 
     release_submission(out);
     was_last_best_effort_ = labelling && labelling->label.order == MessageOrder::best_effort;
