@@ -64,6 +64,10 @@ class Ends(ExcuseTest):
         report = self.simulate(self.HIERARCHY, {**self.ROOT_CRASH, "at": "29900ms"}, stop_at="30s")
         self.assertEqual(8, check(report, "tree")["cases"]["held"])
 
+    def test_that_crash_does_not_excuse_a_missed_deadline(self):
+        self.assert_violates("tree", self.HIERARCHY, {"link": "loss", "senders": "member[5]", "from": "22s"},
+                             {**self.ROOT_CRASH, "at": "59900ms"}, stop_at="60s")
+
     def test_copies_on_their_way_show_no_lack_of_recovery(self):
         agents = stream("exactly_once", load={"rate": "50/s", "duration": "20s"})
         report = self.simulate(agents, cut_off("consumer", "5s", until="13s"),
