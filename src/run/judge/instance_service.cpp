@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/component.hpp"
+#include "core/faults/agent_excuses.hpp"
 #include "observe/served_work.hpp"
 #include "observe/service_stop.hpp"
 #include "run/judge/evidence.hpp"
@@ -41,11 +42,28 @@ std::vector<TimeWindow> fault_periods_of_service(const OwedService& owed, std::s
   return periods;
 }
 
+/// True if attackers withhold messages, and a copy between two other agents that are up has not arrived.
+bool lacks_copy_between_others(const WorkAccount& copies, const AgentExcuses& withholding, Time end) {
+  if (copies.kind().parties != WorkParties::owner_and_peer || &copies.owed() == &copies) return false;
+
+  const auto takes_part = [&](AgentId id) { return !withholding.for_event(id, end) && !copies.faults().down(id, end); };
+  bool found = false;
+  copies.owed().each_listed(end, [&](const WorkUnit& copy) {
+    found = found || (!copy.served() && copy.peer != kNobody && takes_part(copy.owner) && takes_part(copy.peer));
+  });
+  return found;
+}
+
 void count_service_stop(const OwedService& owed, std::span<const FaultOnset> onsets, const WorkAccount& all,
                         const Roster& roster, Time end, Verdict& verdict) {
   const FaultTimeline& faults = all.faults();
+  const AgentExcuses withholding(faults.roster(), Standing::withholding);
+  const bool do_others_wait = lacks_copy_between_others(all, withholding, end);
   const WorkAccount account({}, faults, [&](Time at, const WorkAccount::Visit& visit) {
     all.owed().each_listed(at, [&](const WorkUnit& unit) {
+      // A silent sequencer still receives everything, which is no service to the agents that wait.
+      if (do_others_wait && unit.served() && withholding.for_event(unit.peer, unit.ended).is_permanent) return;
+
       if (unit.owner == kNobody || owed.groups.size() == roster.groups().size()) return visit(unit);
       if (std::ranges::binary_search(owed.groups, position_of_agents_group(roster, unit.owner))) visit(unit);
     });

@@ -57,6 +57,16 @@ class Deadlines(ExcuseTest):
         report = self.simulate(peers, {"behaviour": "silent", "agents": "peer[0]", "from": "3s"}, stop_at="20s", code=CHECK_FAILED)
         self.assertEqual("fail", check(report, "conservation")["verdict"])
 
+    def test_that_also_holds_without_a_promise_of_liveness(self):
+        peers = [{"group": "peer", "count": 3, "stack": ["sequencer", "traffic"], "traffic": {"pattern": "all"},
+                  "workload": {"requests": 10, "every": "200ms"}}]
+        for start in "0s", "500ms":
+            with self.subTest(start):
+                report = self.simulate(peers, {"behaviour": "silent", "agents": "peer[0]", "from": start}, code=CHECK_FAILED)
+                self.assertIn("no waiting work has completed", str(report["checks"]))
+
+        self.simulate(peers, {"behaviour": "silent", "agents": "peer[1]", "from": "500ms"})
+
 
 class Causes(ExcuseTest):
     def test_a_silent_replica_counts_against_the_fault_model_only_meanwhile(self):
