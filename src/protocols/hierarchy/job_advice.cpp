@@ -60,7 +60,9 @@ void check_job_skills(const JobSection& job, const Value& written, const Group& 
   const std::string path = fmt::format("agents.{}.{}.job", deployment.group.name, deployment.group.protocol);
   const std::set<std::string> sold = sold_skills(deployment.estimate, members);
   if (roles->items.empty()) {
-    if (!std::ranges::includes(sold, skills.written))
+    // If the skills select only some rows of the auctioneer, the run has a note on the sales without one.
+    const auto selects_row = [&](const std::string& skill) { return sold.contains(skill); };
+    if (!skills.written.empty() && std::ranges::none_of(skills.written, selects_row))
       diagnostics.note(
           kNoEffect,
           fmt::format("`{}` has a `skill`, which has no effect because `{}` has no `roles`", path, members.name),

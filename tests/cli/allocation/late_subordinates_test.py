@@ -55,6 +55,18 @@ class LateSubordinates(AllocationTest):
                 self.assertEqual(8, report["work"]["job_tasks"]["completed"])
                 self.assertLess(latency_s(report), 145)
 
+    def test_under_fallback_manager_late_holders_get_the_tasks(self):
+        options = {"roles": [{"skill": "weld"}], "fallback": "manager", "profiles": [{"first": 0, "abilities": [100, 0]}]}
+        report = self.run_document(late_workers(5 * ["1Gf"], options))
+        self.assertEqual(["dropped"], ends_at(report, "member[0]"))
+        self.assertLess(latency_s(report), 145)
+
+    def test_a_new_manager_keeps_its_tasks_if_its_workers_are_as_busy(self):
+        options = {"structure": "flat", "message_cost": "100us", "overload": "50ms", "calm": "2s", "timeout": "2s", "lease": "3s"}
+        document = short_hierarchy(60, {**options, "heartbeat": "100ms"}, {"tasks": 118, "work": "1Gf"}, {"requests": 1})
+        document["agents"][0]["handling"] = "1500us"
+        self.assertLess(latency_s(self.run_document(document)), 3)
+
     def test_the_tasks_fail_once_no_able_member_can_come(self):
         options = {"roles": [{"skill": "weld", "fallback": "report"}],
                    "profiles": [{"first": 0, "count": 5, "abilities": [100, 10]}]}

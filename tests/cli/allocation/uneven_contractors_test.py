@@ -47,6 +47,16 @@ class UnevenContractors(AllocationTest):
         self.assertGreater(max(latencies[:5]), 0.3e9)
         self.assertLess(max(latencies[-10:]), 0.3e9)
 
+    def test_deadlines_blame_a_seller_that_stalls_but_not_one_with_a_slow_contractor(self):
+        stall = {"behaviour": "stall", "agents": "member[2]"}
+        for faults, accusations in ([], 0), ([stall], 1):
+            with self.subTest(faults):
+                document = firm(3, {"structure": "flat", "enforce_deadlines": True}, {"tasks": 12, "work": "1Gf"},
+                                {"requests": 2, "every": "40s"}, group("contractor", 2, "bidder", host_speed=["100Mf", "1Gf"]),
+                                faults=faults)
+                waste = self.run_document(document)["outcome"]["hierarchy"]["waste"]
+                self.assertEqual((accusations, 0), (waste["accusations"], waste["false_accusations"]))
+
     def test_the_skill_of_a_task_selects_its_row(self):
         roles = {"roles": [{"skill": "bulk"}, {"skill": "audit"}]}
         by_name = {"skill": "bulk"}, {"skill": "audit"}
@@ -57,6 +67,12 @@ class UnevenContractors(AllocationTest):
                 self.assertEqual([], notes(report, "tasks_in_turn") + notes(report, "no_effect"))
                 auction = report["outcome"]["auction"]
                 self.assertEqual(2 * [20 * 90 + 20 * 60], [auction["welfare"], auction["optimum"]])
+
+    def test_skills_are_without_effect_only_if_none_selects_a_row(self):
+        for skill, expected in ("audit", 0), ("check", 1):
+            with self.subTest(skill):
+                report = self.run_document(audits({"skill": "other"}, {"skill": skill}))
+                self.assertEqual(expected, len(notes(report, "no_effect")))
 
     def test_other_tasks_take_the_rows_in_turn_with_a_note(self):
         for second, in_turn in ({}, 40), ({"skill": "audit"}, 20):

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/groups/group_stack.hpp"
+#include "core/variants.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/root/role_rules.hpp"
 #include "protocols/models/caller/model_caller.hpp"
@@ -31,6 +32,22 @@ std::uint32_t usable_cores(const MemberOptions& options, const Profile& profile)
   return options.all_cores ? std::min(profile.machine.cores, kCoresMax) : 1;
 }
 
+/// The speed of the slowest host among the bidders of the layer `auctioned`, or 0 if none is known.
+std::uint64_t slowest_contractor(const Deployment& deployment) {
+  const Value* layer = version_options(deployment.estimate, deployment.group.name, "auctioned");
+  const Value* auctioneer = layer ? layer->find("auctioneer") : nullptr;
+  const Value* bidders = auctioneer && auctioneer->is_map() ? auctioneer->find("bidders") : nullptr;
+  if (!bidders) return 0;
+
+  std::uint64_t slowest = 0;
+  for (const Value& name : bidders->is_list() ? bidders->items : std::vector{*bidders}) {
+    const Group* group = deployment.roster.find(name.text);
+    const std::uint64_t speed = group ? deployment.estimate.of(group->agents).speed.flops : 0;
+    if (speed > 0 && (slowest == 0 || speed < slowest)) slowest = speed;
+  }
+  return slowest;
+}
+
 Team::Rules team_rules(const MemberOptions& options, const Profile& profile, Scheduler& scheduler, AgentRange electors,
                        const Deployment& deployment) {
   // A manager's estimates leave out auctions, so it would queue sold tasks at near workers to save a far shorter route.
@@ -50,7 +67,8 @@ Team::Rules team_rules(const MemberOptions& options, const Profile& profile, Sch
           .speculate_after = options.speculate_after,
           .electors = electors,
           .network = works_itself ? &deployment.estimate : nullptr,
-          .restores_speeds = works_itself};
+          .restores_speeds = works_itself,
+          .slowest_contractor = options.task_timeout > Duration() ? slowest_contractor(deployment) : 0};
 }
 
 }  // namespace

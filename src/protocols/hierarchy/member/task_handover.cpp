@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "protocols/hierarchy/member/detail/task_flow.hpp"
+#include "protocols/hierarchy/root/role_rules.hpp"
 
 namespace conclave {
 
@@ -12,6 +13,17 @@ namespace {
 
 /// A window that never limits, because no job has more tasks.
 constexpr std::uint32_t kNoWindow = kTasksMax;
+
+/// Returns the order by which a team with these `skills` can get one of its manager's own tasks. A task that has fallen
+/// to the manager goes only to a holder of its role, so the result is null while the team has none.
+OrderPtr order_for_team(const OrderPtr& own, std::uint32_t skills) {
+  if (own->kind != OrderKind::by_manager) return own;
+  if (!has_kind(skills, own->task.kind)) return nullptr;
+
+  HierarchyDelegate order = *own;
+  order.kind = OrderKind::by_role;
+  return share(std::move(order));
+}
 
 }  // namespace
 
@@ -68,8 +80,10 @@ bool TaskFlow::pass_on_own_tasks(const View& view, Outbox& out) {
 
   bool has_passed = false;
   std::vector<TaskName> moved;
-  for (const auto& [order, has_started, left] : labour_.outlook(view.now)) {
-    if (order->kind == OrderKind::by_manager || copied_tasks_.contains(order->name)) continue;
+  const std::uint32_t skills = team_.skills();
+  for (const auto& [own, has_started, left] : labour_.outlook(view.now)) {
+    const OrderPtr order = order_for_team(own, skills);
+    if (!order || copied_tasks_.contains(order->name)) continue;
     if ((has_started && !options_.speculate) || !team_.would_end_sooner(view, *order, left)) continue;
 
     if (has_started) {

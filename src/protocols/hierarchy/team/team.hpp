@@ -86,6 +86,8 @@ class Team {
     /// The times of tasks correct their workers' speeds, which later return to the declared ones. It is false if the
     /// workers sell their tasks, and then no speed is corrected.
     bool restores_speeds = true;
+    /// The speed of the slowest agent to which the workers sell their tasks, or 0. Offences allow for its time.
+    std::uint64_t slowest_contractor = 0;
   };
   /// `transfer` names the transfers of its orders.
   Team(const Rules& rules, std::uint32_t transfer)
@@ -360,6 +362,7 @@ class Team {
   void note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch);
   void adopt(const View& view, AgentId agent, const OrderPtr& order);
   static Duration work_around(const Report& report, const TaskAssignment& given);
+  Duration at_slowest_contractor(AgentId worker, Duration expected) const;
   std::size_t overdue_copies(const HierarchyDelegate& order) const;
   Time sizes_known_until(const View& view) const;
   Workforce::Choice soonest_in(const View& view, const HierarchyDelegate& order,

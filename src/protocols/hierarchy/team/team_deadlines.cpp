@@ -13,6 +13,8 @@
 // Model calls can wait for a provider for any time, and no other result shows for how long. So a task with calls can be
 // overdue, but the time in which the team has one counts towards no offence.
 //
+// A sold task is overdue like any other, but an offence only if even the slowest contractor cannot explain the delay.
+//
 // DeadlineModel computes the times that are allowed.
 
 #include <algorithm>
@@ -35,6 +37,17 @@ Duration Team::work_around(const Report& report, const TaskAssignment& given) {
   const bool by_role = given.order->kind == OrderKind::by_role && given.order->task.kind != kNoSkill;
   const std::uint32_t able = by_role ? count_at(report.by_kind, given.order->task.kind) : report.workers;
   return std::max(given.takes, report.given.work_since(given) / std::max<std::int64_t>(1, able));
+}
+
+/// The time of work that is `expected` at the worker's own speed, if the worker sells it to the slowest contractor. It
+/// is never less than `expected`.
+Duration Team::at_slowest_contractor(AgentId worker, Duration expected) const {
+  if (rules_.slowest_contractor == 0 || !workforce_.has(worker)) return expected;
+  const std::uint64_t own_speed = workforce_.kind(worker).speed;
+  if (own_speed <= rules_.slowest_contractor) return expected;
+
+  const double slowdown = static_cast<double>(own_speed) / static_cast<double>(rules_.slowest_contractor);
+  return Duration(static_cast<std::int64_t>(std::min(static_cast<double>(expected.count()) * slowdown, 1e18)));
 }
 
 bool Team::has_overtaken_transfer(Time now, AgentId worker) const {
@@ -109,7 +122,8 @@ std::vector<TaskName> Team::take_offences(const View& view, AgentId agent, Durat
   HierarchyRecall recall;
   recall.epoch = epoch;
   for (const auto& [name, late] : report.overdue) {
-    const Duration allowed = deadlines_.offence_after(late, report.branch(), work_around(report, late), levels, most);
+    const Duration work = at_slowest_contractor(late.worker, work_around(report, late));
+    const Duration allowed = deadlines_.offence_after(late, report.branch(), work, levels, most);
     const Time excused_until = std::max({late.since, report.other_work_seen, deadlines_.calls_excuse_until()});
     if (until - excused_until > allowed && !details_of(late.order->task).calls) recall.names.push_back(name);
   }

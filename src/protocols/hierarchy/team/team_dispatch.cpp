@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/estimate.hpp"
 #include "core/user_error.hpp"
 #include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/hierarchy/team/team.hpp"
@@ -294,7 +295,17 @@ bool Team::waits_at_worker(const Report& report, const TaskAssignment& given) co
 }
 
 bool Team::would_end_sooner(const View& view, const HierarchyDelegate& order, Duration left) {
-  return has_worker_for(order) && saves_enough(soonest(view, order, kNobody, false), view.now, left);
+  if (!has_worker_for(order)) return false;
+  Workforce::Choice choice = soonest(view, order, kNobody, false);
+  if (choice.worker == kNobody) return false;
+
+  // The tasks that the branch has from an earlier manager are not booked, but come first. Their sizes are unknown here,
+  // so each counts like this one.
+  const Report& report = reports_.at(agent(choice.branch));
+  const auto is_unbooked = [&](TaskName name) { return !report.given.contains(name); };
+  const auto unbooked = static_cast<std::uint64_t>(std::ranges::count_if(report.inherited, is_unbooked));
+  choice.done += std::min(left, repeated(choice.takes, unbooked / std::max(1u, report.workers)));
+  return saves_enough(choice, view.now, left);
 }
 
 void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
@@ -350,6 +361,7 @@ void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Wo
                             .due = choice.done,
                             .slots = choice.slots};
   deadlines_.note_assigned(assignment);
+  deadlines_.note_possible_time(at_slowest_contractor(choice.worker, choice.takes));
   report.given.assign(std::move(assignment));
 
   lowest_priority_ = std::min(lowest_priority_, priority_of(*order));

@@ -5,6 +5,7 @@
 // It only computes times. Team compares them with its assignments and acts (team_deadlines.cpp).
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -48,6 +49,8 @@ class DeadlineModel {
   void note_assigned(const TaskAssignment& assignment);
   void note_ended(const TaskAssignment& assignment);
   void note_overdue(const TaskAssignment& assignment);
+  /// A sound subordinate may need this long for an assigned task, whatever its expected time is.
+  void note_possible_time(Duration time) { longest_task_ = std::max(longest_task_, time); }
   /// Some worker has completed the task in the time `elapsed`, possibly by another manager's order.
   void note_result(TaskName name, Duration elapsed);
   /// The subordinate of this assignment has completed it in the time `elapsed`.
@@ -60,7 +63,7 @@ class DeadlineModel {
 
   // These functions return what the model has learned.
 
-  /// The longest time that a task was expected to take, or has taken.
+  /// The longest time that a task was expected to take, may take, or has taken.
   Duration longest_task() const { return longest_task_; }
   /// The value for TaskAssignment::ended_bytes_at_start.
   std::uint64_t ended_bytes() const { return ended_bytes_; }
