@@ -17,10 +17,10 @@ struct Errand {
   AgentId agent{};  ///< who asked
   AgentId to{};     ///< who receives
   WorkKey work;
-  CopyId id;  ///< of a message or transfer
+  CopyId id;       ///< of a message or transfer
   RecordPtr body;  ///< the message, the note of a computation, or the WorkControl
   WorldRequest request;
-  Fate fate{};  ///< of a message or transfer
+  Fate fate{};               ///< of a message or transfer
   std::uint64_t serial = 0;  ///< ascends in the order of effects
   State state = State::scheduled;
   std::vector<std::uint32_t> paused_by{};  ///< layers
@@ -36,11 +36,12 @@ struct Incoming {
   std::uint32_t incarnation = 0;     ///< of the process that asked for the work
 };
 
-/// A copy that is still arriving, because a limit slows it more than its sender has reckoned.
+/// A copy that is still arriving, because a limit slows it more than its sender has reckoned, or that waits for a turn
+/// in which its link is down.
 struct PostponedCopy {
   CopyId id;
   RecordPtr body;
-  std::optional<Inflow> inflow;  ///< It is empty only in a slot that was never used.
+  std::optional<Inflow> inflow;  ///< It is empty if an outage loses the copy in the queue.
 };
 
 /// A message at its receiver: what its last events tell.

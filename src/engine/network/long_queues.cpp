@@ -70,10 +70,14 @@ std::optional<Advisory> long_queue_note(const Simulation& simulation) {
 
   const std::string link = name_of_queue(simulation, *wait);
   const Duration length = std::min(wait->length, kLongestDuration);
+
+  // Under TCP only a fat pipe has a queue for one route, and no other connection waits in it.
+  const bool is_shared = wait->place != LongQueues::Place::route;
+  const std::string advice = is_shared ? advice_on_queues(simulation.scenario.network) : "";
   return Advisory("long_queue",
                   fmt::format("{} held {} of data, where a real system would have dropped messages or blocked their "
                               "senders{}",
-                              link, rounded(length), advice_on_queues(simulation.scenario.network)),
+                              link, rounded(length), advice),
                   {{"links", std::vector{link}}, {"wait_ns", length}});
 }
 

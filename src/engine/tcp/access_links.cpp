@@ -42,7 +42,7 @@ void TcpTransport::enter_downlink(Agent& to, Burst&& burst) {
   if (const auto crash = emptied.lower_bound(burst.number); crash != emptied.end() && burst.left > crash->second)
     burst.lost = DropReason::host_off;
 
-  if (burst.lost || !to.running || is_local(to, burst.from)) {
+  if (burst.lost || burst.is_cut || !to.running || is_local(to, burst.from)) {
     const Reception reception{burst.head};
     return receive(to, std::move(burst), reception);
   }
@@ -96,6 +96,7 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
     return depart(agent, std::move(burst), grant.start);
   }
 
+  if (off_during(simulation_.outages.downlinks, agent.host, grant.start, burst.tail)) burst.cut();
   simulation_.note_downlink_wait(agent, waited);
   agent.copies_accepted += burst.messages.size();
   agent.receiving.busy += takes;
@@ -113,6 +114,7 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
 void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
   const bool stream = burst.connection != Burst::kDatagram;
   if (stream) {
+    if (!simulation_.outages.links.empty()) reassemble(to, burst);
     std::vector<TcpSender>& senders = network_.endpoint(to.id).senders;
     auto sender = senders.begin() + position_of_peer(senders, burst.from, &TcpSender::id);
     if (sender == senders.end() || sender->id != burst.from) sender = senders.insert(sender, {burst.from});
@@ -139,7 +141,7 @@ void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
   burst.queued += reception.waited;
 
   const Duration back = simulation_.routes.latency(to.host, simulation_.destinations[index(burst.from)].host);
-  Fate fate = judge_acknowledgement(simulation_, burst, back);
+  Fate fate = burst.is_cut ? Fate() : judge_acknowledgement(simulation_, burst, back);
   if (simulation_.changing_links.any() && !is_local(to, burst.from)) {
     const Destination& there = simulation_.destinations[index(burst.from)];
     const ChangingLinks::Ends ends{to.host, simulation_.routes.zone[to.host], there.host, there.zone};
@@ -150,6 +152,33 @@ void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
   const QueueEntry acknowledgement =
       tcp_entry(TcpEvent::acknowledgement, burst.head + back + fate.delay, burst.from, index(to.id), burst.number);
   driver_.post(acknowledgement, std::move(burst));
+}
+
+/// Keeps back the burst's messages if an outage has left a gap before them, and adds those whose gap it fills.
+void TcpTransport::reassemble(Agent& to, Burst& burst) {
+  auto& reassemblies = network_.endpoint(to.id).reassemblies;
+  const std::pair connection(burst.from, burst.connection);
+  if (burst.lost || (!burst.is_cut && !reassemblies.contains(connection))) return;
+
+  Reassembly& reassembly = reassemblies[connection];
+  const auto waited = std::chrono::round<std::chrono::microseconds>(reassembly.accept(burst));
+  counters().repair_wait_us += static_cast<std::uint64_t>(waited.count());
+  drop_if_abandoned(to, reassembly);
+  if (!reassembly.has_gap() && !reassembly.abandoned()) reassemblies.erase(connection);
+}
+
+void TcpTransport::on_abandoned(Agent& to, const Burst& report) {
+  auto& reassemblies = network_.endpoint(to.id).reassemblies;
+  const auto found = reassemblies.find({report.from, report.connection});
+  if (found == reassemblies.end()) return;
+  found->second.abandon(report.lost.value_or(DropReason::link_off));
+  drop_if_abandoned(to, found->second);
+}
+
+void TcpTransport::drop_if_abandoned(Agent& to, Reassembly& reassembly) {
+  if (!reassembly.abandoned()) return;
+  for (const TcpMessage& message : reassembly.take_waiting())
+    driver_.deliver(to, {message.id, message.body}, reassembly.abandoned());
 }
 
 void TcpTransport::on_delivery(Agent& to, const Burst& burst) {

@@ -49,6 +49,7 @@ enum class TcpEvent : std::uint8_t {
   delivery,
   acknowledgement,
   reset,
+  abandoned,
   // The following events have no burst.
   timer,
   read,
@@ -100,6 +101,7 @@ struct Burst {
   std::uint32_t hops_left = 0;
   std::uint32_t receiver_outages = 0;  ///< the number of the receiver's outages before the connection opened
 
+  std::uint64_t lost_segments = 0;  ///< Bit i is set if segment i was lost when the burst left its sender.
   std::uint16_t segments = 1;
   std::uint16_t arrived = 1;       ///< the number of segments that are not lost
   std::uint16_t last_arrived = 0;  ///< the index of the last segment that is not lost
@@ -108,11 +110,26 @@ struct Burst {
   bool retransmission = false;
   bool advances = false;  ///< the burst extends the bytes that the receiver has in order
   bool departed = false;  ///< the burst has passed the sender's link
+  /// True if an outage has lost the burst in a queue. It goes on without its bytes, to inform both ends of the loss.
+  bool is_cut = false;
   /// The reason why the burst's messages are dropped, or why its acknowledgement does not reach the sender.
   std::optional<DropReason> lost{};
   std::vector<TcpMessage> messages{};  ///< the messages that this burst completes at the receiver
 
   std::uint64_t first_segment_bytes() const { return std::min(bytes, kSegmentBytes + kSegmentHeaderBytes); }
+  StreamRange range_of_segment(std::uint32_t position) const {
+    const std::uint64_t first = range.first + position * kSegmentBytes;
+    return {first, std::min(range.end, first + kSegmentBytes)};
+  }
+  /// Loses the burst at a link that is down. It uses no further link.
+  void cut() {
+    hops_left = 0;
+    if (connection != kDatagram) {
+      is_cut = true;
+    } else if (!lost) {
+      lost = DropReason::link_off;
+    }
+  }
   /// Advances `head` and `tail` over a link that starts sending at `start`. The link needs `all` for the whole burst,
   /// and `first` for its first segment.
   void cross(Time start, Duration all, Duration first) {

@@ -190,6 +190,7 @@ void TcpConnection::depart(Burst& burst, const SegmentLosses& losses, TcpMetrics
 
   burst.arrived = burst.segments;
   burst.last_arrived = static_cast<std::uint16_t>(burst.segments - 1);
+  burst.lost_segments = losses.mask;
   if (losses.mask != 0) note_holes(burst, losses);
   metrics.segments += burst.segments;
   metrics.lost_segments += static_cast<std::uint64_t>(burst.segments - burst.arrived);
@@ -198,6 +199,7 @@ void TcpConnection::depart(Burst& burst, const SegmentLosses& losses, TcpMetrics
   burst.advances = complete > before || burst.range.size() == 0;
   while (!messages_.empty() && messages_.front().end <= complete) {
     metrics.repair_wait_us += whole_microseconds(burst.sent - messages_.front().released);
+    completed_ = messages_.front().end;
     burst.messages.push_back(messages_.pop());
   }
 }
@@ -211,14 +213,22 @@ void TcpConnection::note_holes(Burst& burst, const SegmentLosses& losses) {
       continue;
     }
 
-    const std::uint64_t first = burst.range.first + i * kSegmentBytes;
-    const StreamRange range{first, std::min(burst.range.end, first + kSegmentBytes)};
+    const StreamRange range = burst.range_of_segment(i);
     if (i == 0 || !losses.has(i - 1)) state.holes.push_back({burst.number, i, 0, range, losses.left});
     state.holes.back().segments++;
     state.holes.back().range.end = range.end;
     state.missing.add(range);
     burst.arrived--;
   }
+}
+
+void TcpConnection::note_cut(const Burst& burst) {
+  Burst rest = burst;
+  note_holes(rest, {~burst.lost_segments, DropReason::link_off, burst.left});
+  repair_->was_cut = true;
+
+  // Later bursts can have been lost already when they left.
+  std::ranges::sort(repair_->holes, {}, [](const Hole& hole) { return std::pair(hole.burst, hole.position); });
 }
 
 /// Updates the estimate of the round trip. Each segment of the burst would have been one sample.

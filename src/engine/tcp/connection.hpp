@@ -3,7 +3,8 @@
 // The sender learns which segments of a burst are lost when the burst leaves. So it knows which messages the burst
 // completes in order, and the receiver needs no reassembly. The sender reacts to a loss only when TCP would notice it:
 // by three later segments, by RACK or a tail loss probe (RFC 8985), or by the retransmission timeout (RFC 6298).
-// Only a connection that has lost something has a deadline, so there are no spurious retransmissions.
+// Only a connection that has lost something has a deadline, so there are no spurious retransmissions. An outage can
+// also lose a burst in a later queue; reassembly.hpp describes that exception.
 //
 // A burst is thin if it leaves at most half of the initial window in flight, all of it thin, on a connection that has
 // never lost anything. Such a window limits nothing and does not grow. So the round trips of thin bursts are not
@@ -75,6 +76,8 @@ class TcpConnection {
   void adopt(Time now, std::uint64_t bytes, Burst& burst);
   /// Fills a numbered burst with the next bytes to send. Returns false if there are none or they must wait.
   bool fill(Time now, Burst& burst);
+  /// True if bursts have completed all messages with bytes in this range.
+  bool has_completed(StreamRange range) const { return range.end <= completed_; }
   /// Calls visit(message) for each message with bytes in a range that the receiver lacks.
   template <class Visit>
   void each_message_in(StreamRange range, Visit&& visit) const {
@@ -87,6 +90,10 @@ class TcpConnection {
   /// their numbers.
   void depart(Burst& burst, const SegmentLosses& losses, TcpMetrics& metrics);
   void acknowledge(Time now, const Burst& burst);
+  /// Records that a burst was lost in a queue. Call it instead of acknowledge().
+  void note_cut(const Burst& burst);
+  /// True if that has ever happened, so that messages may be waiting at the receiver.
+  bool was_cut() const { return repair_ && repair_->was_cut; }
   /// The receiver has read the awaited message of this number.
   void note_read(Time now, std::uint64_t number);
 
@@ -122,6 +129,7 @@ class TcpConnection {
     Duration stalled{};  ///< the total duration of all earlier backoffs
     bool recovering = false;
     bool probed = false;
+    bool was_cut = false;
     bool forced = false;  ///< one segment is to be sent whatever the window
     DropReason reason = DropReason::loss;
   };
@@ -159,6 +167,7 @@ class TcpConnection {
   std::uint64_t written_ = 0;       ///< bytes written by the agent
   std::uint64_t sent_ = 0;          ///< bytes assigned to bursts
   std::uint64_t left_ = 0;          ///< bytes that have passed the sender's link
+  std::uint64_t completed_ = 0;     ///< the end of the last message that a burst has completed
   std::uint64_t acknowledged_ = 0;  ///< the end of the furthest acknowledged burst
   std::uint64_t thick_end_ = 0;     ///< the end of the last burst that was not thin
   std::uint64_t round_end_ = 0;     ///< the first acknowledgement beyond this offset begins a round of HyStart

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/tcp/segment_faults.hpp"
 #include "engine/tcp/tcp_network.hpp"
 
 namespace conclave {
@@ -87,6 +88,9 @@ void TcpCoreLinks::carry(std::uint32_t trunk, Time now, const BurstQueue::Grant&
   burst.cross(grant.start, takes, rate.crossing(burst.first_segment_bytes(), begins));
   burst.hop++;
   burst.hops_left--;
+  if (!simulation_.outages.links.empty() &&
+      is_cut_at_trunk(simulation_, burst, simulation_.routes.trunks[trunk], begins, burst.tail + lead_))
+    burst.cut();
 
   const QueueEntry next = burst.advance();
   if (burst.connection == Burst::kBypassing && burst.hops_left == 0) simulation_.tcp->note_crossed(burst, scheduler);

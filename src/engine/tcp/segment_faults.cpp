@@ -1,6 +1,7 @@
 #include "engine/tcp/segment_faults.hpp"
 
 #include <algorithm>
+#include <string>
 
 #include "engine/network/wire.hpp"
 
@@ -22,17 +23,30 @@ std::optional<DropReason> lost_to_outage(const Simulation& simulation, AgentId f
   return loss(simulation, sender, receiver, passage);
 }
 
+/// An outage names either the trunk itself, or the pair of links that it is a half of.
+bool is_down(const OutageSchedule& outages, const Trunk& trunk, Time from, Time until) {
+  const auto is_named = [&](const std::string& name) {
+    const auto found = outages.links.find(name);
+    return found != outages.links.end() && off_during(found->second, from, until);
+  };
+  const std::string& link = trunk.link;
+  const bool is_half = link.ends_with("_UP") || link.ends_with("_DOWN");
+  return is_named(link) || (is_half && is_named(link.substr(0, link.rfind('_'))));
+}
+
 /// A rule that selects any message in a segment applies to the segment.
 Fate judge_segment(const Simulation& simulation, const TcpConnection& connection, const Burst& burst,
                    std::uint32_t position, Time leaves, Time left) {
   const LinkFaults& faults = simulation.link_faults;
   const LinkFaults::Packet packet{packet_key(burst.from, burst.number, position), burst.retransmission};
-  if (burst.range.size() == 0)
+
+  // A probe has no message. The messages of a burst that was lost in a queue are no longer at the sender.
+  const StreamRange range = burst.range_of_segment(position);
+  if (range.size() == 0 || connection.has_completed(range))
     return faults.judge(nullptr, {burst.from, burst.to, 0, burst.sent, leaves, left}, packet);
 
-  const std::uint64_t first = burst.range.first + position * kSegmentBytes;
   Fate worst;
-  connection.each_message_in({first, std::min(first + kSegmentBytes, burst.range.end)}, [&](const TcpMessage& message) {
+  connection.each_message_in(range, [&](const TcpMessage& message) {
     const Fate fate = faults.judge(message.body.get(), message.id.envelope(burst.to, leaves, left), packet);
     if (fate.lost || (!worst.lost && fate.delay > worst.delay)) worst.sources = fate.sources;
     worst.delay = std::max(worst.delay, fate.delay);
@@ -88,6 +102,24 @@ Fate judge_datagram(const Simulation& simulation, const Burst& burst, Time start
   const Passage passage{burst.sent, start, burst.tail, burst.tail + latency};
   if (const auto off = lost_to_outage(simulation, burst.from, burst.to, passage)) return {.lost = off};
   return fate;
+}
+
+bool is_cut_at_trunk(const Simulation& simulation, const Burst& burst, const Trunk& trunk, Time from, Time until) {
+  return is_down(simulation.outages, trunk, from, until) || is_cut_at_fat_pipe(simulation, burst, from, until);
+}
+
+/// A fat pipe is no trunk, so its outage is one of the route that no trunk explains.
+bool is_cut_at_fat_pipe(const Simulation& simulation, const Burst& burst, Time from, Time until) {
+  const std::uint32_t from_zone = simulation.destinations[index(burst.from)].zone;
+  const std::uint32_t to_zone = simulation.destinations[index(burst.to)].zone;
+  const auto route = simulation.outages.core_links.find({from_zone, to_zone});
+  if (route == simulation.outages.core_links.end() || !off_during(route->second, from, until)) return false;
+
+  const RouteTable& routes = simulation.routes;
+  return routes.trunks.empty() ||
+         std::ranges::none_of(routes.trunks_on_the_way(from_zone, to_zone), [&](std::uint32_t trunk) {
+           return is_down(simulation.outages, routes.trunks[trunk], from, until);
+         });
 }
 
 bool is_spared(const LinkFaults& faults, const PlannedBurst& burst) {

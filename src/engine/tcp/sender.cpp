@@ -1,7 +1,9 @@
 // The sender's side: sockets, their timers, and the departure of bursts.
 
 #include <algorithm>
+#include <span>
 #include <utility>
+#include <vector>
 
 #include "engine/tcp/segment_faults.hpp"
 #include "engine/tcp/transport.hpp"
@@ -28,6 +30,50 @@ void note_wait(const Simulation& simulation, Agent& from, const TcpMessage& copy
   from.sending.waited += (start - sent) / copy.copies;
   from.copies_waited.add(std::min(start, simulation.stop_at) - sent);
 }
+
+/// The rate over time at which the fat pipes of a route carry one connection.
+class Pace {
+ public:
+  /// Borrows the simulation, the path and the rates of the route's changing links. `best` is the rate of its core.
+  Pace(const Simulation& simulation, const TcpPath& path, std::span<const LinkRate> profiles, SerialisationRate best)
+      : simulation_(simulation), path_(path), profiles_(profiles), best_(best) {}
+
+  /// How long bytes take that begin to cross at this time. They continue at each new rate.
+  Duration crossing(std::uint64_t bytes, Time begins) const {
+    LinkRate::Period period = at(begins);
+    Time ends = begins + period.rate.of(bytes);
+    if (bytes >= LinkRate::kIndivisibleBytes) return ends - begins;
+
+    std::uint64_t parts = bytes * SerialisationRate::kPartsOfByte;
+    for (Time time = begins; ends > period.until;) {
+      parts -= std::min(parts, period.rate.parts_in(period.until - time));
+      time = period.until;
+      const SerialisationRate before = std::exchange(period, at(time)).rate;
+      if (period.rate != before) ends = time + period.rate.of_parts(parts);
+    }
+    return ends - begins;
+  }
+
+ private:
+  LinkRate::Period at(Time time) const {
+    LinkRate::Period slowest{SerialisationRate::instant(), kNever};
+    for (const LinkRate& profile : profiles_) {
+      const LinkRate::Period period = profile.at(time);
+      slowest = {slower(slowest.rate, period.rate), std::min(slowest.until, period.until)};
+    }
+
+    // A shared link applies its profile in its own queue, so only a fat pipe sets the pace.
+    SerialisationRate applied = best_;
+    for (const CoreHop& hop : path_.hops)
+      applied = slower(applied, simulation_.changing_links.rate_of(simulation_.routes.trunks[hop.trunk]).at(time).rate);
+    return {slower(applied, slowest.rate) == applied ? path_.pace : slowest.rate, slowest.until};
+  }
+
+  const Simulation& simulation_;
+  const TcpPath& path_;
+  std::span<const LinkRate> profiles_;
+  SerialisationRate best_;
+};
 
 }  // namespace
 
@@ -90,7 +136,18 @@ void TcpTransport::close(Agent& from, AgentId to, DropReason reason, std::uint64
     for (const TcpMessage& message : lost)
       network_.note_fate(message.id, to, {.lost = reason, .sources = sockets.find(to)->lost_to});
   deliver_later(from, to, std::move(lost), reason);
+  if (connection.was_cut()) report_abandoned(from, to, sockets.find(to)->id, reason);
   sockets.erase(to);
+}
+
+/// Lets the receiver drop the messages that wait behind a gap in a closed connection.
+void TcpTransport::report_abandoned(Agent& from, AgentId to, std::uint64_t connection, DropReason reason) {
+  Burst report{.from = from.id, .to = to, .number = ++network_.endpoint(from.id).bursts, .connection = connection};
+  report.lost = reason;
+
+  const Time at = sending_time(from) + network_.path(from, to).latency;
+  const QueueEntry entry = tcp_entry(TcpEvent::abandoned, at, to, index(from.id), report.number);
+  driver_.post(entry, std::move(report));
 }
 
 /// Schedules messages that use no link: those to the sender itself, and those that are dropped at the sender. The
@@ -134,10 +191,18 @@ void TcpTransport::arm(const Agent& from, AgentId to, TcpSocket& socket) {
 
 void TcpTransport::on_acknowledgement(Agent& from, const Burst& burst) {
   TcpSocket* found = find_live(from, burst.to, now_);
-  if (!found || found->id != burst.connection) return;
+  if (!found || found->id != burst.connection) {
+    if (burst.is_cut) report_abandoned(from, burst.to, burst.connection, DropReason::link_off);
+    return;
+  }
 
-  if (burst.retransmission && !burst.lost) network_.endpoint(from.id).excess_loss.on_repaired(burst.arrived);
-  found->connection.acknowledge(now_, burst);
+  if (burst.is_cut) {
+    found->connection.note_cut(burst);
+    found->lost_to = {};
+  } else {
+    if (burst.retransmission && !burst.lost) network_.endpoint(from.id).excess_loss.on_repaired(burst.arrived);
+    found->connection.acknowledge(now_, burst);
+  }
   continue_or_forget(from, burst.to, *found);
 }
 
@@ -240,29 +305,34 @@ void TcpTransport::depart_datagram(Agent& from, Burst&& burst, Time start, const
 /// Sends a burst from the sender's link to the next one.
 void TcpTransport::set_out(const Agent& from, Burst&& burst, const TcpPath& path, Duration delay, Time& held_until) {
   const RouteTable& routes = simulation_.routes;
-  SerialisationRate pace = path.pace;
-  if (!path.local && simulation_.changing_links.any()) {
-    const Destination& there = simulation_.destinations[index(burst.to)];
-    const ChangingLinks::Way way =
-        simulation_.changing_links.way({from.host, routes.zone[from.host], there.host, there.zone}, burst.head);
-    delay += way.longer;
-
-    // A shared link applies its profile in its own queue, so only a fat pipe sets the pace.
-    SerialisationRate applied = routes.between(from.host, there.host).rate;
-    for (const CoreHop& hop : path.hops)
-      applied = slower(applied, simulation_.changing_links.rate_of(routes.trunks[hop.trunk]).at(burst.head).rate);
-    if (slower(applied, way.rate) != applied) pace = way.rate;
+  const Destination& there = simulation_.destinations[index(burst.to)];
+  const bool is_changing = !path.local && simulation_.changing_links.any();
+  if (is_changing) {
+    const ChangingLinks::Ends ends{from.host, routes.zone[from.host], there.host, there.zone};
+    delay += simulation_.changing_links.way(ends, burst.head).longer;
   }
-
   burst.delay(delay);
-  const Time start = std::max(burst.head, held_until);
-  const Duration takes = pace.of(burst.bytes);
-  burst.cross(start, takes, pace.of(burst.first_segment_bytes()));
+
+  const Time reached = burst.head, start = std::max(reached, held_until);
+  Duration takes = path.pace.of(burst.bytes), first = path.pace.of(burst.first_segment_bytes());
+  if (is_changing) {
+    thread_local std::vector<LinkRate> profiles;  // It only saves an allocation for each burst.
+    simulation_.changing_links.read_rates_between(routes.zone[from.host], there.zone, profiles);
+    const Pace pace(simulation_, path, profiles, routes.between(from.host, there.host).rate);
+    takes = pace.crossing(burst.bytes, start);
+    first = pace.crossing(burst.first_segment_bytes(), start);
+  }
+  burst.cross(start, takes, first);
   held_until = std::min(start + takes, kFarFuture);
 
+  if (takes > Duration::zero()) {
+    simulation_.long_queues.add(from.id, {start - reached, LongQueues::Place::route, from.id, index(burst.to)});
+    if (is_cut_at_fat_pipe(simulation_, burst, start, burst.tail)) burst.cut();
+  }
+
   burst.ahead = path.latency;
-  if (!path.hops.empty() && !burst.lost) {
-    const Duration to_core = network_.core().until_first_hop(from.host, simulation_.destinations[index(burst.to)].host);
+  if (!path.hops.empty() && !burst.lost && !burst.is_cut) {
+    const Duration to_core = network_.core().until_first_hop(from.host, there.host);
     burst.delay(to_core);
     burst.ahead -= to_core;
     burst.hop = path.hops.data();

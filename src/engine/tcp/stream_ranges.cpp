@@ -1,5 +1,6 @@
 #include "engine/tcp/stream_ranges.hpp"
 
+#include <algorithm>
 #include <iterator>
 
 #include "core/assert.hpp"
@@ -33,6 +34,15 @@ void StreamRanges::remove(StreamRange range) {
   if (holder->second > range.end) ends_.emplace_hint(next, range.end, holder->second);
   holder->second = range.first;
   if (holder->first == range.first) ends_.erase(holder);
+}
+
+void StreamRanges::subtract(StreamRange range) {
+  while (range.size() > 0) {
+    const auto next = ends_.lower_bound(range.end);
+    if (next == ends_.begin() || std::prev(next)->second <= range.first) return;
+    const auto [first, end] = *std::prev(next);
+    remove({std::max(first, range.first), std::min(end, range.end)});
+  }
 }
 
 }  // namespace conclave

@@ -18,6 +18,8 @@ class StreamRanges {
   void add(StreamRange range);
   /// Requires that all of the bytes are in the set.
   void remove(StreamRange range);
+  /// Removes those of the bytes that are in the set.
+  void subtract(StreamRange range);
 
  private:
   /// Each entry maps the first byte of a range to its end. No two ranges touch.

@@ -102,6 +102,7 @@ void TcpNetwork::conclude(TcpMetrics& metrics) const {
       metrics.queued += socket.connection.queued_messages();
       metrics.stalled += socket.connection.deadline() != kNever ? 1 : 0;
     });
+    for (const auto& [connection, reassembly] : endpoint.reassemblies) metrics.queued += reassembly.waiting_messages();
   }
 }
 

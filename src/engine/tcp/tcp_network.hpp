@@ -17,6 +17,7 @@
 #include "engine/tcp/core_links.hpp"
 #include "engine/tcp/direct_sends.hpp"
 #include "engine/tcp/peer_table.hpp"
+#include "engine/tcp/reassembly.hpp"
 #include "engine/tcp/recent_loss.hpp"
 
 namespace conclave {
@@ -74,6 +75,8 @@ struct TcpEndpoint {
   /// The time of each crash that has lost the queue, by the number of the last burst before it.
   std::map<std::uint64_t, Time> emptied{};
   RecentSegmentLoss excess_loss{};
+  /// The incoming connections that have lost a burst in a queue, by sender and connection.
+  std::map<std::pair<AgentId, std::uint64_t>, Reassembly> reassemblies{};
 };
 
 class TcpNetwork {

@@ -66,6 +66,7 @@ void TcpTransport::handle(const QueueEntry& entry, Burst&& burst) {
     case TcpEvent::delivery: return on_delivery(agent, burst);
     case TcpEvent::acknowledgement: return on_acknowledgement(agent, burst);
     case TcpEvent::reset: return on_reset(agent, burst);
+    case TcpEvent::abandoned: return on_abandoned(agent, burst);
     case TcpEvent::read: return on_read(agent, AgentId{entry.source}, entry.number);
     case TcpEvent::timer: return on_timer(agent, AgentId{entry.source});
     case TcpEvent::uplink_turn: return on_turn(agent, true);

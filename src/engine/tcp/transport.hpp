@@ -136,6 +136,7 @@ class TcpTransport final : private ConnectionsView {
   void on_read(Agent& from, AgentId to, std::uint64_t number);
   void continue_or_forget(Agent& from, AgentId to, TcpSocket& socket);
   void on_timer(Agent& from, AgentId to);
+  void report_abandoned(Agent& from, AgentId to, std::uint64_t connection, DropReason reason);
   void depart(Agent& from, Burst&& burst, Time start);
   void depart_datagram(Agent& from, Burst&& burst, Time start, const TcpPath& path);
   void set_out(const Agent& from, Burst&& burst, const TcpPath& path, Duration delay, Time& held_until);
@@ -148,6 +149,9 @@ class TcpTransport final : private ConnectionsView {
   void ask_for_turn(const Agent& agent, bool outwards);
   void cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& burst);
   void receive(Agent& to, Burst&& burst, Reception reception);
+  void reassemble(Agent& to, Burst& burst);
+  void on_abandoned(Agent& to, const Burst& report);
+  void drop_if_abandoned(Agent& to, Reassembly& reassembly);
   void on_delivery(Agent& to, const Burst& burst);
   bool was_for_earlier_process(const Agent& to, const TcpMessage& message);
 

@@ -4,7 +4,7 @@ import json
 import unittest
 
 from slow_links_test import FAR_RECEIVER, NEAR, RECEIVER, REGIONS, SLOW_STAR, SlowLinks, limit, sender
-from support import USAGE
+from support import CHECK_FAILED, USAGE
 
 FILE = "{ file: p.xml }"
 FLOWS = "{ model: flow }"
@@ -150,6 +150,78 @@ class CoreLinks(LinkRules):
         for rate, took_s in (("4Mbps", 13), ("16Mbps", 4), ("100Mbps", 3)):
             result = self.simulate(*groups, platform=platform, faults=limit(f"{rate}, agents: a, from: 1s"), stop_at="60s")
             self.assertAlmostEqual(took_s, result["metrics"]["latency_ns"]["max"] / 1e9, delta=0.06)
+
+
+class OutagesOfQueues(LinkRules):
+    """Ten messages of 100 kB queue at a link that needs 0.1 s for each, or 0.104 s under TCP."""
+
+    def places(self):
+        self.write_zone(2, link("pipe", more='sharing_policy="FATPIPE"'), route(0, 1, "pipe"))
+        ten = sender(payload="100kB", burst=10)
+        return (("link: near~far", (sender(payload="100kB", burst=10, more=NEAR), FAR_RECEIVER), {"platform": REGIONS}),
+                ("link: host-1.link", (ten, SLOW_RECEIVER), {}),
+                ("link: pipe", (ten, RECEIVER), {"platform": FILE}))
+
+    def metrics(self, groups, **sections):
+        exact, windowed = (self.simulate(*groups, executor=name, checks="[]", **sections) for name in ("exact", "windowed"))
+        self.assertEqual(exact["fingerprint"], windowed["fingerprint"])
+        return exact["metrics"]
+
+    def test_only_the_messages_before_a_lasting_outage_arrive(self):
+        host = "host: host-1", (sender(payload="100kB", burst=10), SLOW_RECEIVER), {"code": CHECK_FAILED}
+        for where, groups, sections in (*self.places(), host):
+            for network in ("{}", "{ transport: tcp, user_timeout: 2s }"):
+                with self.subTest(where=where, network=network):
+                    metrics = self.metrics(groups, network=network, outages=f"[{{ {where}, at: 600ms }}]", **sections)
+                    self.assertEqual(5, metrics["messages_delivered"])
+                    self.assertEqual(5, metrics["messages_dropped"])
+
+    def test_broadcasts_lose_only_the_turns_that_fall_into_an_outage(self):
+        groups = sender(payload="100kB", more="count: 10"), "{ group: b, count: 20, stack: [traffic] }"
+        for sections in ({"platform": "{ star: { upload: 10Gbps, download: 8Mbps } }"}, {"faults": limit("8Mbps, agents: b")}):
+            metrics = self.metrics(groups, outages="[{ link: host-10.link, at: 350ms, until: 550ms }]", **sections)
+            self.assertEqual(200 - 3, metrics["messages_delivered"])
+
+    def test_tcp_repeats_what_an_outage_has_lost_and_keeps_the_order(self):
+        for where, groups, sections in self.places():
+            for queue in ("fifo", "fair"):
+                with self.subTest(where=where, queue=queue):
+                    metrics = self.metrics(groups, network=f"{{ transport: tcp, queue: {queue} }}",
+                                           outages=f"[{{ {where}, at: 300ms, until: 400ms }}]", **sections)
+                    self.assertEqual(10, metrics["messages_delivered"])
+                    self.assertTrue(self.is_in_order())
+
+                    # The link loses the outage, and at most a burst of 66 ms at each of its ends.
+                    self.assertTrue(1.036 + 0.1 < metrics["latency_ns"]["max"] / 1e9 < 1.036 + 0.1 + 2 * 0.066 + 0.05)
+
+
+class FatPipes(LinkRules):
+    def over_tcp(self, payload, more=""):
+        self.write_zone(2, link("first", "1Gbps"), link("pipe", more=f'sharing_policy="FATPIPE" {more}'), link("last", "1Gbps"),
+                        route(0, 1, "first", "pipe", "last"))
+        return self.simulate(sender(payload=payload), RECEIVER, platform=FILE, network="{ transport: tcp }")
+
+    def test_tcp_follows_a_profile_at_once(self):
+        # With its headers the message has 1.036 MB, of which 0.5 MB cross before the change.
+        for bytes_per_second in (250_000, 4_000_000):
+            self.write("rate.txt", f"0.5 {bytes_per_second}\n")
+            took_s = self.over_tcp("1MB", 'bandwidth_file="rate.txt"')["metrics"]["latency_ns"]["max"] / 1e9
+            self.assertAlmostEqual(0.5 + 536_000 / bytes_per_second, took_s, delta=0.02)
+
+    def test_a_long_queue_of_tcp_gets_a_note(self):
+        (note,) = self.advisories(self.over_tcp("5MB"), "long_queue")
+        self.assertIn("the route from a[0] to b[0]", note["text"])
+        self.assertNotIn("fair", note["text"])
+        self.assertFalse(self.advisories(self.over_tcp("900kB"), "long_queue"))
+
+    def test_cm02_weighs_flows_there_too(self):
+        self.write_zone(3, link("pipe", more='sharing_policy="FATPIPE"'), link("long", "1Gbps", "9ms"),
+                        route(0, 1, "pipe"), route(0, 2, "pipe", "long"))
+        groups = sender(), "{ group: b, count: 2, stack: [traffic] }"
+        self.assert_longest(1.01, self.simulate(*groups, platform=FILE, network=FLOWS))
+
+        # The far flow has a tenth of the rate until the near one ends.
+        self.assert_longest(1.9, self.simulate(*groups, platform=FILE, network="{ model: flow, fluid: CM02 }"))
 
 
 class PlatformFiles(LinkRules):

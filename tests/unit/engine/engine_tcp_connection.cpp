@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/tcp/connection.hpp"
+#include "engine/tcp/reassembly.hpp"
 
 namespace conclave {
 namespace {
@@ -242,6 +243,27 @@ TEST_CASE("tcp: a receiver that keeps up limits nothing below its largest window
   }
   CHECK(roomy.rounds() == BurstSizes{10, 20, 40, 80, 160, 320, 640, 1280});
   CHECK(tight.rounds().at(7) == 200);
+}
+
+TEST_CASE("tcp: messages behind a burst that was lost in a queue wait until each of its segments has arrived") {
+  // Returns how many messages a burst of the segments [first, end) releases. A new burst completes one message.
+  Reassembly reassembly;
+  const auto released = [&](std::uint64_t first, std::uint64_t end, Burst burst) {
+    burst.range = {first * kSegmentBytes, end * kSegmentBytes};
+    burst.segments = static_cast<std::uint16_t>(end - first);
+    if (!burst.retransmission) burst.messages.push_back({.id = {}, .body = {}, .end = burst.range.end});
+    reassembly.accept(burst);
+    return burst.messages.size();
+  };
+
+  CHECK(released(2, 5, {.is_cut = true}) == 0);
+  CHECK(released(0, 2, {}) == 1);
+  CHECK(released(5, 6, {}) == 0);
+  CHECK(released(2, 5, {.retransmission = true, .is_cut = true}) == 0);
+  CHECK(released(2, 5, {.lost_segments = 0b010, .retransmission = true}) == 0);
+  CHECK(reassembly.waiting_messages() == 2);
+  CHECK(released(3, 4, {.retransmission = true}) == 2);
+  CHECK_FALSE(reassembly.has_gap());
 }
 
 }  // namespace
