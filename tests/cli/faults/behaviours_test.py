@@ -10,7 +10,7 @@ import re
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from consensus_protocols import PROTOCOLS
+from consensus_protocols import PROTOCOLS, with_option
 from sizes import FULL, count, in_both_sizes, sample
 from support import CHECK_FAILED, OK, CliTest
 
@@ -20,7 +20,7 @@ seed: 7
 platform: {{ star: {{ hosts: 9, latency: 500us }} }}
 stop_at: 6s
 agents:
-  - {{ group: replica, count: 7, stack: [{protocol}]{workload}{disk} }}
+  - {{ group: replica, count: 7, stack: [{protocol}]{workload}{disk}{context} }}
 {clients}faults:
   - {{ behaviour: crash, agents: "{crashed}", at: {crash_at} }}
   - {example}
@@ -35,10 +35,16 @@ NO_OCCASION = {
     ("forge_view_change", "raft"): "only a candidate asks for a new term, and it is another replica here",
     ("forge_view_change", "tendermint"): "Tendermint has no message that asks for the next round",
     ("forge_view_change", "mysticeti"): "Mysticeti has no view change",
+    ("forge_view_change", "simplex"): "its example corrupts digests, and a vote to nullify has none",
     ("forge_view_change", "bracha"): NO_VIEWS,
+    ("ignore_context", "raft"): "Raft has no context",
+    ("ignore_context", "bracha"): "Bracha's broadcast has no context",
     ("impatient", "bracha"): NO_VIEWS,
     ("isolate", "bracha"): "its example selects the leader, and Bracha's broadcast has none",
     ("late_votes", "bracha"): NO_VIEWS,
+    ("second_self", "bracha"): NO_VIEWS,
+    **{("second_self", protocol): "its example names view 0, and this protocol begins with 1"
+       for protocol in ("hotstuff", "simplex", "mysticeti", "raft")},
     ("silent_views", "bracha"): NO_VIEWS,
 }
 # The first betrays what other protocols have agreed on (scenarios/pipeline), and the second needs the streams of Python.
@@ -165,7 +171,10 @@ class Behaviours(CliTest):
     def missed_in_consensus(self, behaviour, protocol):
         alone = protocol == "bracha"  # its replicas broadcast what they are asked for themselves
         example = self.example(behaviour).replace("client[", "replica[" if alone else "client[")
-        scenario = STAGE.format(protocol=protocol, example=example, clients="" if alone else CLIENTS,
+        has_context = behaviour == "ignore_context" and protocol in with_option("context")
+        context = f", {protocol}: {{ context: {{ payload_max: {{ bytes: 10B }} }} }}" if has_context else ""
+        clients = CLIENTS.replace("every: 50ms", "every: 50ms, payload: 100B") if has_context else CLIENTS
+        scenario = STAGE.format(protocol=protocol, example=example, clients="" if alone else clients, context=context,
                                 crashed="replica[1]" if '"replica[0]"' in example else "replica[0]",
                                 crash_at="5s" if '"replica[leader]"' in example else "300ms",  # or it would select the dead leader
                                 workload=f", {WORKLOAD}" if alone else "",
