@@ -50,7 +50,8 @@ endfunction()
 function(conclave_finds_files program share)
   add_custom_command(TARGET ${program} POST_BUILD
     COMMAND ${CMAKE_COMMAND} -E make_directory $<TARGET_FILE_DIR:${program}>/share
-    COMMAND ${CMAKE_COMMAND} -E create_symlink ${share} $<TARGET_FILE_DIR:${program}>/share/conclave
+    # Unlike CMake's command, this one succeeds if another program of the folder makes the same link at the same time.
+    COMMAND ln -sfn ${share} $<TARGET_FILE_DIR:${program}>/share/conclave
     VERBATIM)
 endfunction()
 

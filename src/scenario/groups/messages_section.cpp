@@ -179,21 +179,23 @@ class RuleEffects {
 
     // A sweep may vary `delivery` or `order` in a rule that has the other keys too.
     const MessageOrder order = rule.asked_order();
-    if (rule.is_best_effort()) note("order", "a best-effort message has no order");
+    if (rule.is_best_effort()) note_unused("order", "a best-effort message has no order");
     if (rule.is_best_effort() || order == MessageOrder::none) {
-      for (const std::string_view key : {"conversation", "id", "after"}) note(key, "the rule's messages have no order");
-      if (!rule.is_best_effort() && !any_stack(&RuleStack::has_order)) note("order", "no stack has an ordering layer");
+      for (const std::string_view key : {"conversation", "id", "after"})
+        note_unused(key, "the rule's messages have no order");
+      if (!rule.is_best_effort() && !any_stack(&RuleStack::has_order))
+        note_unused("order", "no stack has an ordering layer");
       return;
     }
 
-    if (!is_offered(order)) note("order", "no layer declares that it offers this order");
+    if (!is_offered(order)) note_unused("order", "no layer declares that it offers this order");
     const bool links_messages = (rule.id || rule.after) && order == MessageOrder::partial && is_offered(order);
     if (!links_messages)
       for (const std::string_view key : {"id", "after"})
-        note(key, order == MessageOrder::partial ? "it needs a stack with " + offering_layers(order)
-                                                 : "the rule's order is not `partial`");
+        note_unused(key, order == MessageOrder::partial ? "it needs a stack with " + offering_layers(order)
+                                                        : "the rule's order is not `partial`");
     if (!links_messages && !any_stack(&RuleStack::orders_by_conversation))
-      note("conversation", "it needs a stack with " + offering_layers(MessageOrder::strict));
+      note_unused("conversation", "it needs a stack with " + offering_layers(MessageOrder::strict));
   }
 
  private:

@@ -38,10 +38,10 @@ class Source(unittest.TestCase):
         bare = re.compile(r"diagnostics_?\.(warn|note)\(\s*(fmt::|std::|\"[^\"]* )"
                           r"|(report|result|scenario)\.(warnings|notes)\.(push|emplace)_back\(\s*(fmt::|\"[^\"]* )"
                           r"|std::vector<std::string> (warnings|notes)\([^)]*\) const override(?! \{ return \{\}; \})")
-        # DataFiles gives a kind to the texts in the report of a file that has been read.
+        # DataFiles gives a kind to the texts in the report of a file that has been read. A sweep prints those of its references.
         found = [f"{file.relative_to(PROJECT)}: {match[0]}" for file in sorted((PROJECT / "src").rglob("*.[ch]pp"))
                  for match in bare.finditer(file.read_text(encoding="utf-8"))
-                 if match[3] != "report" or file.relative_to(PROJECT).parts[1] not in ("scenario", "import")]
+                 if match[3] != "report" or file.relative_to(PROJECT).parts[1] not in ("scenario", "import", "sweep")]
         self.assertEqual([], found, "give each a kind, and list it in src/cli/explain/advisory_kinds.cpp")
 
 
