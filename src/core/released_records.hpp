@@ -527,7 +527,7 @@ Self* self_of(const volatile conclave::RecordOf<Self>* record);
 /// `Self` of its RecordOf, so it is the same for `const Kind`, and for a derived type that keeps the name.
 template <class Kind>
 constexpr bool is_namesake() {
-  if constexpr (requires(Kind* record) { conclave_released_records::self_of(record); }) {
+  if constexpr (requires(Kind * record) { conclave_released_records::self_of(record); }) {
     using Self = std::remove_pointer_t<decltype(conclave_released_records::self_of(static_cast<Kind*>(nullptr)))>;
     if (std::string_view(Self::kName) == Kind::kName) return kIsNamesake<Self>;
   }

@@ -100,8 +100,9 @@ std::uint64_t changed_copies(AgentId sender, const Effect& wanted, std::span<con
   CopyComparison is_same;
   std::size_t kept = 0;
   for (const AddressedCopy& copy : expected) {
-    const auto to_receiver = std::ranges::equal_range(found, copy.to, {}, &AddressedCopy::to);
-    kept += std::ranges::any_of(to_receiver, [&](const AddressedCopy& other) { return is_same(copy, other); });
+    const auto first = std::ranges::lower_bound(found, copy.to, {}, &AddressedCopy::to);
+    const auto last = std::ranges::upper_bound(found, copy.to, {}, &AddressedCopy::to);
+    kept += std::any_of(first, last, [&](const AddressedCopy& other) { return is_same(copy, other); });
   }
   return std::max(expected.size(), found.size()) - kept;
 }

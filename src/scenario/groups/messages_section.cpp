@@ -173,7 +173,7 @@ class RuleEffects {
   }
 
   void note_unread_keys(const MessageRule& rule, const Value& written, const std::string& path) {
-    const auto note = [&](std::string_view key, const std::string& reason) {
+    const auto note_unused = [&](std::string_view key, const std::string& reason) {
       if (written.find(key)) note_unread(fmt::format("{}.{}", path, key), reason);
     };
 
