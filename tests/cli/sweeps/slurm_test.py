@@ -92,11 +92,14 @@ class OnSlurm(Sweeps):
         return job
 
     def test_cancelled_requeued_and_timed_out_tasks_give_the_local_export(self):
+        # On a busy machine, Slurm needs more than a second to deliver a signal. No task may end before that.
+        self.write("busy.yaml", BUSY.replace("8000", "16000").replace("stop_at: 10s", "stop_at: 80s"))
         job = self.start_long_parts("--time=10")
-        self.cluster.ask("scancel", f"{job}_1")
-        self.cluster.ask("scontrol", "requeue", f"{job}_2")
+
         # Slurm looks at time limits only every 30 s, so the third task is frozen until then.
         self.cluster.ask("scancel", "--signal=STOP", "--batch", f"{job}_3")
+        self.cluster.ask("scancel", f"{job}_1")
+        self.cluster.ask("scontrol", "requeue", f"{job}_2")
         self.cluster.ask("scontrol", "update", f"jobid={job}_3", "endtime=now+1")
 
         self.assertIn("part 2 waits, for Slurm's reason", self.wait_for_status("part 2 waits"))
