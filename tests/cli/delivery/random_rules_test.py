@@ -5,7 +5,7 @@ import re
 import unittest
 
 import sizes
-from support import CliTest, OK, PROJECT
+from support import CHECK_FAILED, CliTest, OK, PROJECT
 
 SEARCHES = ["at_most_once", "at_least_once", "exactly_once", "exactly_once_durable", "exactly_once_multicast",
             "exactly_once_receipts", "fifo", "fifo_recovery", "dag", "causal", "causal_broadcast", "conversations", "sequencer",
@@ -13,12 +13,13 @@ SEARCHES = ["at_most_once", "at_least_once", "exactly_once", "exactly_once_durab
 SWARM = PROJECT / "scenarios/swarm/exactly_once.yaml"
 ORDERS = {"fifo": ["strict"], "per_key": ["strict"], "dag": ["partial"], "causal": ["causal"],
           "conversations": ["strict", "causal", "partial"]}
+CONVERSATIONS = ["key", "conversation", "generation", "life"]
 
 
-def random_rules(draw, layers):
+def random_rules(draw, layers, conversations=CONVERSATIONS):
     """Rules for some of the first messages of each sender of `traffic`, and one for all others."""
     def choice():
-        keys = [f"conversation: {draw.choice(['key', 'conversation', 'generation', 'life'])}"] if draw.random() < 0.5 else []
+        keys = [f"conversation: {draw.choice(conversations)}"] if draw.random() < 0.5 else []
         orders = [order for layer in layers for order in ORDERS.get(layer, [])]
         if orders and draw.random() < 0.6:
             keys.append(f"order: {draw.choice(orders)}")
@@ -41,24 +42,35 @@ class RandomRulesTest(CliTest):
         for name in SEARCHES:
             file = PROJECT / f"docs/templates/searches/{name}.yaml"
             layers = re.search(r"stack: \[(.*?)\]", file.read_text())[1].split(", ")
+            # Its buffer has room for the gaps of four conversations. With one, it also fails without rules.
+            conversations = ["conversation"] if name == "fifo_recovery" else CONVERSATIONS
             for seed in range(sizes.count(1, 6)):
-                rules = random_rules(random.Random(f"{name} {seed}"), layers)
+                rules = random_rules(random.Random(f"{name} {seed}"), layers, conversations)
                 with self.subTest(name, rules=rules):
                     self.expect(OK, self.conclave("explore", file, "--set", rules, "--schedules", sizes.count(100, 500),
                                                   "--jobs", "1"))
 
+    def failing_seeds(self, first, settings):
+        options = [word for setting in settings for word in ("--set", setting)]
+        done = self.conclave("swarm", SWARM, "--first", first, "--seeds", 20, "--jobs", "1", *options)
+        seeds = set(re.findall(r"✘ .* seed (\d+)", done.stdout))
+        self.expect(CHECK_FAILED if seeds else OK, done)
+        return seeds
+
     @sizes.in_both_sizes
-    def test_swarms_find_nothing(self):
+    def test_swarms_find_nothing_that_they_do_not_find_without_rules(self):
+        """The swarm's deadline is computed for its own stack and workload. With others, a slow peer can miss it."""
         checks = {"": [], "fifo": ["fifo_order"], "per_key": ["key_order"], "dag": ["dependency_order"]}
         for layer, check in checks.items():
             layers = ["exactly_once", *filter(None, [layer])]
             for seed in range(sizes.count(1, 8)):
                 rules = random_rules(random.Random(f"{layer} {seed}"), layers)
-                settings = [rules, f"agents.peer.stack=[{', '.join(layers)}, traffic]", "agents.peer.traffic.keys=3",
+                settings = [f"agents.peer.stack=[{', '.join(layers)}, traffic]", "agents.peer.traffic.keys=3",
                             "agents.peer.traffic.requires=50%", *(f"checks[+]={name}" for name in check)]
                 with self.subTest(layer, rules=rules):
-                    self.expect(OK, self.conclave("swarm", SWARM, "--first", 20 * seed + 1, "--seeds", 20, "--jobs", "1",
-                                                  *(word for setting in settings for word in ("--set", setting))))
+                    failing = self.failing_seeds(20 * seed + 1, [rules, *settings])
+                    if failing:
+                        self.assertLessEqual(failing, self.failing_seeds(20 * seed + 1, settings))
 
 
 if __name__ == "__main__":
