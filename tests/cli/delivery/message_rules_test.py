@@ -223,6 +223,7 @@ class GuaranteeTest(RulesTest):
     def test_each_message_chooses_its_guarantee_and_its_conversation(self):
         result = self.traced(self.scenario(f"{QOS_0}, {{ conversation: thread }}", faults=FIRST_THREE_LOST), "--strict")
         self.assertEqual([510, 510, None, 480, 10, 10, 450, 10, 10], self.latencies_ms())
+        self.assertEqual([], self.advice(result, "note", "shared_variable"))
 
         delivery = result["outcome"]["delivery"]
         self.assertEqual([(3, 3, 2), (6, 8, 6)], [(r["sent"], r["transmissions"], r["delivered"]) for r in delivery["rules"]])

@@ -56,10 +56,11 @@ class Declared(Record):
 
 
 def _conversions_of(kind: Any) -> list[Conversion]:
-    if "_conversions" not in vars(kind):
+    # The name has two underscores, or else the cache would be reported as a variable that agents share.
+    if "__conversions__" not in vars(kind):
         hints = typing.get_type_hints(kind._written, include_extras=True)
-        kind._conversions = [conversion_of(hints.get(name)) for name in kind._fields]
-    conversions: list[Conversion] = kind._conversions
+        kind.__conversions__ = [conversion_of(hints.get(name)) for name in kind._fields]
+    conversions: list[Conversion] = kind.__conversions__
     return conversions
 
 
