@@ -29,6 +29,10 @@ FAULTS = [
     {"link": "loss", "probability": "20%", "when": {"role": "vote", "view": 0}}, {"link": "duplicate", "probability": "20%"},
     {"link": "jitter", "mean": "1ms"}]
 RELIABLE = {"agents.replica.stack": ["exactly_once", "unison"], "agents.client.stack": ["exactly_once", "consensus_client"]}
+LOSS = [{"link": "loss", "probability": "10%"}]
+ORDERED = {"agents.replica.stack": ["exactly_once", "fifo", "unison"],
+           "agents.client.stack": ["exactly_once", "fifo", "consensus_client"]}
+RULES = [[], [{"kinds": ["unison_vote"], "delivery": "best_effort"}], [{"when": {"role": "vote"}, "conversation": "slot"}]]
 
 
 def run(program, folder, settings):
@@ -46,7 +50,7 @@ def run(program, folder, settings):
 class SameFingerprint(unittest.TestCase):
     def test_under_faults(self):
         cases = [{"faults": []}, *({"faults": [each]} for each in FAULTS),
-                 {**RELIABLE, "faults": [{"link": "loss", "probability": "10%"}]},
+                 {**RELIABLE, "faults": LOSS}, *({**ORDERED, "faults": LOSS, "messages": rules} for rules in RULES),
                  {"agents.replica.count": 70, "crypto.signatures": "modelled", "faults": FAULTS[:1]}]
         fingerprints = set()
         for settings in cases:
@@ -55,7 +59,7 @@ class SameFingerprint(unittest.TestCase):
                 self.assertEqual(compiled["fingerprint"], python["fingerprint"])
                 self.assertEqual(compiled["checks"], python["checks"][:-1])
                 fingerprints.add(python["fingerprint"])
-        self.assertEqual(len(cases), len(fingerprints))  # every fault has had an effect
+        self.assertEqual(len(cases), len(fingerprints))  # every fault and rule has had an effect
 
 
 if __name__ == "__main__":

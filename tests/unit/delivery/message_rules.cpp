@@ -12,6 +12,7 @@
 #include "core/optional_part.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/rules/message_labeller.hpp"
+#include "protocols/delivery/rules/message_selector.hpp"
 #include "words/maelstrom/messages.hpp"
 
 namespace conclave {
@@ -58,6 +59,20 @@ MessageLabeller labeller_with(const MessageRule& rule, const std::string& layer)
 
 RecordPtr parcel_to(const std::string& town, std::uint64_t number = 0, std::vector<std::uint64_t> needs = {}) {
   return share(RuledParcel{.number = number, .needs = std::move(needs), .to = ParcelAddress{town, {}}});
+}
+
+TEST_CASE("a selector needs its kind and all its fields, and reads the field that a rule names") {
+  RuleCondition when;
+  when.fields = FieldValues{{{"to.town", "Ulm"}, {"number", "5"}}};
+  const MessageSelector selector({.kinds = {{"ruled_parcel"}}, .when = when});
+
+  CHECK(selector.selects(*parcel_to("Ulm", 5)));
+  CHECK(!selector.selects(*parcel_to("Ulm", 6)));
+  CHECK(!selector.selects(RuledParcel{.number = 5}));
+  CHECK(!MessageSelector({.kinds = {{"traffic_item"}}}).selects(*parcel_to("Ulm", 5)));
+
+  CHECK(selector.read(*parcel_to("Ulm", 5), RecordPath("number")).value().text == "5");
+  CHECK(!selector.read(*parcel_to("Ulm", 5), RecordPath("to.floor")));
 }
 
 TEST_CASE("a field path leads through optional values, structures, maps and records") {
