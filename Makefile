@@ -261,6 +261,7 @@ envelope: build ## generated scenarios at default options (SCENARIOS=10000), law
 	@/usr/bin/python3 tests/envelope/zones.py $(BUILD)/conclave --jobs $(JOBS)
 	@for system in raft auction hierarchy; do \
 	  /usr/bin/python3 tests/envelope/zones.py $(BUILD)/conclave --family $$system --size 1000 --outage 30 --count 6 --jobs $(JOBS) || exit 1; done
+	@/usr/bin/python3 tests/envelope/links.py $(BUILD)/conclave
 	@/usr/bin/python3 tests/envelope/late_protocols.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/predictions.py $(BUILD)/conclave
 	@/usr/bin/python3 tests/envelope/uneven.py $(BUILD)/conclave

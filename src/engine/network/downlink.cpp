@@ -10,6 +10,16 @@ Downlink::Stretch Downlink::pass_apart(Stretch latest, Duration takes, Time last
   return latest_;
 }
 
+Duration Downlink::busy_between(Time from, Time until) const {
+  const auto overlap = [&](const Stretch& stretch) {
+    return std::max(Duration::zero(), std::min(stretch.until, until) - std::max(stretch.from, from));
+  };
+
+  Duration busy = overlap(latest_);
+  for (const Stretch& stretch : earlier_) busy += overlap(stretch);
+  return busy;
+}
+
 void Downlink::make_room(Time before, std::size_t least) {
   const std::size_t size = earlier_.size();
   const auto over = [before](const Stretch& stretch) { return stretch.until < before; };

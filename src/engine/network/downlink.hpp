@@ -36,6 +36,9 @@ class Downlink {
  public:
   /// When all messages accepted so far have passed the link.
   Time free_at() const { return latest_.until; }
+  /// For how long these messages occupy the link between two times. Requires that a message which is still arriving
+  /// has its first bit at `from` or earlier.
+  Duration busy_between(Time from, Time until) const;
 
   /// Announces a message that takes this long from its first bit to its last.
   void expect(Duration arriving) { longest_expected_ = std::max(longest_expected_, arriving); }

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "engine/network/downlink.hpp"
 #include "engine/network/link_rate.hpp"
@@ -28,6 +29,12 @@ class Inflow {
     Time through;   ///< When the link has carried the whole copy.
     Duration busy;  ///< The time for which the copy occupies the link.
   };
+  /// The bytes that cross a link in a period of constant rates.
+  struct Part {
+    Time begins;
+    Time ends;
+    std::uint64_t bytes;
+  };
 
   /// `sender` is the rate of the sender's link, which matters only if the feed is uneven.
   Inflow(std::uint64_t bytes, Time first_bit, const Feed& feed, const LinkRate& sender)
@@ -36,6 +43,8 @@ class Inflow {
   Time first_bit() const { return first_bit_; }
   /// When an idle link of this rate has carried the whole copy.
   Time last_bit(const LinkRate& rate) const;
+  /// Replaces `parts` by those in which the copy crosses an idle link of this rate.
+  void divide_on_idle_link(const LinkRate& rate, std::vector<Part>& parts) const;
 
   /// Lets the link accept the copy, as Downlink::pass() does. Requires that the feed has ended by `now`.
   Passed pass(Downlink& link, const LinkRate& rate, Time now, Duration reach) const;

@@ -31,7 +31,9 @@ void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Depart
 
   const auto add_copies = [&](std::uint32_t to, std::uint32_t copies) {
     const std::vector<std::uint32_t>& trunks = routes.trunks_on_the_way(zone, to);
-    if (!trunks.empty()) add_to_zone(simulation, from, {to, trunks, copies, departure.bytes, {begins, ends}});
+    if (trunks.empty()) return;
+    const bool counts_for_flows = simulation.traffic && departure.bytes <= kOnePacketBytes;
+    add_to_zone(simulation, from, {to, trunks, copies, departure.bytes, {begins, ends}, counts_for_flows});
   };
 
   if (departure.to.is_one() || departure.to.as_list()) {
@@ -93,7 +95,8 @@ void TrunkCrossings::add_at_changing_rates(Simulation& simulation, const Agent& 
 
     const Time enters = std::max(time, free);
     free = std::max(until == ends ? through : until, enters + core.of(part));
-    add_part(simulation, from, {copies.zone, copies.trunks, 1, part, {time, until}}, {enters, free});
+    add_part(simulation, from, {copies.zone, copies.trunks, 1, part, {time, until}, copies.counts_for_flows},
+             {enters, free});
     time = until;
   }
 }
@@ -102,9 +105,9 @@ void TrunkCrossings::add_at_changing_rates(Simulation& simulation, const Agent& 
                                                             const CopiesToZone& part, TimeWindow crossing) {
   auto [begins, ends] = crossing;
   std::uint64_t bytes = part.count * part.bytes_each;
-  if (simulation.traffic)
+  if (part.counts_for_flows)
     for (const std::uint32_t trunk : part.trunks)
-      simulation.traffic->over(trunk).add(begins, ends, bytes, simulation.traffic->now);
+      simulation.traffic->over(trunk).add({begins, ends, bytes}, simulation.traffic->now);
 
   // Only what has left the host before its outage reaches the trunks.
   if (const Time outage = simulation.next_outage(from); outage < ends) {

@@ -44,7 +44,8 @@ class TrunkCrossings {
     std::span<const std::uint32_t> trunks;
     std::uint32_t count;
     std::uint64_t bytes_each;
-    TimeWindow leaving;  ///< When they pass the sender's access link.
+    TimeWindow leaving;     ///< When they pass the sender's access link.
+    bool counts_for_flows;  ///< True if they are to be added to the simulation's MessageTraffic here.
   };
 
   const Audience& audience(const Simulation& simulation, const AgentRange& to);

@@ -34,7 +34,7 @@ class FlowLinks {
 
   /// Registers a flow that begins now. Pass the result to give_back() when the flow ends. It has the numbers
   /// by which the simulation's FlowMeter knows the links.
-  Places take(const std::vector<simgrid::s4u::Link*>& route, const StartFlow& flow, Time now);
+  Places take(const std::vector<simgrid::s4u::Link*>& route, const StartFlow& flow, Duration latency, Time now);
   void give_back(const Places& places);
   /// Applies the bandwidth limits of the agents' links after they have changed.
   void hold_to_limits(Time now);
@@ -64,6 +64,7 @@ class FlowLinks {
     bool is_trunk = false;  ///< True if a whole route table lists it as a trunk.
 
     Time begun{};           ///< when the newest flow began
+    Duration latency{};     ///< the longest latency of the flows since the link was last without one
     Duration shortest{};    ///< the lower bound on the target length of a slice, from the newest flow
     Time since{}, until{};  ///< the current slice
     double carried = 0;     ///< the bytes of messages up to `since`
@@ -81,6 +82,7 @@ class FlowLinks {
   void find_trunk(Link& link) const;
   void limit(std::uint32_t place, Time now);
   double backlog(const Link& link, Time now) const;
+  double overlap_of_arrivals(const Link& link, std::uint32_t host, Time now) const;
   void begin(std::uint32_t place, Time now);
   void slice(std::uint32_t place, Time now);
   void want_told(std::uint32_t place);

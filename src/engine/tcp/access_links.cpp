@@ -86,7 +86,7 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
 
   if (simulation_.traffic && (outwards || !routes.on_demand())) {
     LinkTraffic& traffic = (outwards ? simulation_.traffic->up : simulation_.traffic->down)[agent.host];
-    traffic.add(grant.start, grant.start + takes, burst.bytes, now_);
+    traffic.add({grant.start, grant.start + takes, burst.bytes}, now_);
   }
 
   if (outwards) {

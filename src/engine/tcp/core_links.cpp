@@ -81,7 +81,7 @@ void TcpCoreLinks::carry(std::uint32_t trunk, Time now, const BurstQueue::Grant&
 
   queue.occupy(grant, burst, takes);
   loads_.add({trunk, burst.bytes, begins, begins + takes});
-  if (simulation_.traffic) simulation_.traffic->over(trunk).add(begins, begins + takes, burst.bytes, now);
+  if (simulation_.traffic) simulation_.traffic->over(trunk).add({begins, begins + takes, burst.bytes}, now);
 
   burst.queued += grant.start - burst.head;
   simulation_.long_queues.add(kNobody, {grant.start - burst.head, LongQueues::Place::trunk, kNobody, trunk});

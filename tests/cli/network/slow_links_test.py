@@ -13,6 +13,7 @@ RECEIVER = "{ group: b, stack: [traffic] }"
 SLOW_STAR = "{ star: { bandwidth: 8Mbps } }"
 REGIONS = "{ regions: { names: [near, far], round_trips: [[2ms, 10ms], [10ms, 2ms]], core_bandwidth: 8Mbps } }"
 NEAR = "hosts: [near]"
+NEAR_HOST = "hosts: [near-0]"
 FAR_RECEIVER = "{ group: b, hosts: [far], stack: [traffic] }"
 OWNER = "{ group: owner, stack: [job_owner], job_owner: { job: { tasks: 8, work: 50Mf, bytes: 2MB } }, workload: { requests: 1 } }"
 PLATFORM_FILE = """\
@@ -134,11 +135,15 @@ class Capacity(SlowLinks):
         advised = self.simulate(*groups, platform="{ file: p.xml }", network="{ model: flow }", strict="true")
         self.assert_longest(2, advised)
 
-    def test_a_flow_that_begins_within_a_burst_warns_if_both_exceed_the_link(self):
+    def test_a_flow_that_begins_within_a_burst_yields_to_all_of_it(self):
         groups = sender("large", start="80ms"), sender("small", "90kB", more="count: 20"), RECEIVER
-        result = self.simulate(*groups, platform=SLOW_STAR, network="{ flow_above: 100kB }")
-        self.assertTrue(self.advisories(result, "overloaded_host_link"))
-        self.assert_longest(2.72, self.simulate(*groups, platform=SLOW_STAR, network="{ model: flow }", strict="true"))
+        for network in ("{ flow_above: 100kB }", "{ model: flow }"):
+            self.assert_longest(2.72, self.simulate(*groups, platform=SLOW_STAR, network=network, strict="true"))
+
+    def test_a_flow_on_a_long_route_yields_to_a_message_once(self):
+        regions = "{ regions: { names: [near, far], round_trips: [[2ms, 400ms], [400ms, 2ms]], bandwidth: 8Mbps } }"
+        groups = sender("large", more=NEAR_HOST), sender("small", "90kB", start="300ms", more=NEAR_HOST), FAR_RECEIVER
+        self.assert_longest(0.2 + 1.09, self.simulate(*groups, platform=regions, network="{ flow_above: 100kB }"))
 
     def test_a_core_link_is_overloaded_by_what_remains_when_a_limit_ends(self):
         senders = sender(more=f"count: 4, {NEAR}")

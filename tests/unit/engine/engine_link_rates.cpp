@@ -10,6 +10,7 @@
 #include "engine/network/duplex_load.hpp"
 #include "engine/network/flow_meter.hpp"
 #include "engine/network/inflow.hpp"
+#include "engine/network/link_traffic.hpp"
 #include "engine/network/short_arrivals.hpp"
 #include "engine/network/wait_total.hpp"
 
@@ -156,4 +157,43 @@ TEST_CASE("flows in progress count at the capacity of their time") {
   CHECK(meter.core_uses().at(0).busy.total_s == doctest::Approx(3).scale(0));
   CHECK(meter.core_uses().at(0).busy_s.peak(1) == doctest::Approx(1).scale(0));
   CHECK(meter.contention().at("core").back().window.until == Time(3s));
+}
+
+TEST_CASE("a copy crosses an idle link as fast as it is fed, and catches up after a limit") {
+  const std::vector<BandwidthCut> cuts{{Time(0s), Time(500ms), megabytes_per_second(0.2)}};
+  std::vector<Inflow::Part> parts;
+  even_megabyte().divide_on_idle_link(LinkRate(megabytes_per_second(4), cuts), parts);
+
+  REQUIRE(parts.size() == 2);
+  CHECK(parts[0].ends == Time(500ms));
+  CHECK(parts[0].bytes == 100'000);
+  CHECK(parts[1].ends == Time(1s));
+  CHECK(parts[1].bytes == 900'000);
+}
+
+TEST_CASE("a message counts later by the latency of the flows, but by no more than its own") {
+  LinkTraffic traffic;
+  traffic.add({Time(0s), Time(1s), kMegabyte, 2s}, kStartOfRun);
+  CHECK(traffic.carried_by(Time(500ms)) == 500'000);
+
+  traffic.set_flow_latency(250ms);
+  CHECK(traffic.carried_by(Time(500ms)) == 250'000);
+
+  traffic.set_flow_latency(5s);
+  CHECK(traffic.carried(Time(2500ms)) == 500'000);
+  CHECK(traffic.carried(Time(3s)) == 1'000'000);
+}
+
+TEST_CASE("the unfinished messages of a link are cut off at the present, and leave out single packets") {
+  LinkTraffic traffic;
+  traffic.add({Time(0s), Time(4s), kMegabyte}, kStartOfRun);
+  traffic.add({Time(1s), Time(3s), kMegabyte}, kStartOfRun);
+  traffic.add({Time(1s), Time(3s), kOnePacketBytes}, kStartOfRun);
+  traffic.add({Time(0s), Time(1s), kMegabyte}, kStartOfRun);
+
+  const std::vector<LinkTraffic::Crossing> parts = traffic.unfinished_parts(Time(2s));
+  REQUIRE(parts.size() == 2);
+  CHECK(parts[0].begins == Time(1s));
+  CHECK(parts[0].bytes == 500'000);
+  CHECK(parts[1].bytes == 500'000);
 }
