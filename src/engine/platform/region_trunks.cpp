@@ -46,7 +46,7 @@ void add_region_trunks(const RegionsPlatform& regions, const std::vector<simgrid
 
   for (std::size_t pair = 0; pair < table.trunks_between.size(); pair++)
     for (const std::uint32_t trunk : table.trunks_between[pair])
-      table.trunks[trunk].has_one_sender = agents[pair / table.zones] == 1;
+      table.trunks[trunk].has_one_queue = agents[pair / table.zones] == 1;
 }
 
 }  // namespace conclave

@@ -145,6 +145,7 @@ class Builder {
     } while (checks_hosts_ && split_where_wrong());
     note_link_uses(uses);
     note_trunks();
+    note_queued_trunks();
     note_wireless(up_, table_);
     note_wireless(down_, table_);
     find_smallest_latency();
@@ -368,6 +369,33 @@ class Builder {
         table_.trunks_between[core.from * table_.zones + core.to].push_back(trunk->second);
       }
     }
+  }
+
+  /// A host with whole routes still queues at a link with which all its routes begin, or all end. If no other route has
+  /// that link, its messages cannot overload it.
+  void note_queued_trunks() {
+    using HostEnd = std::pair<std::uint32_t, bool>;  // The flag is true for the sending end.
+    std::map<std::uint32_t, std::optional<HostEnd>> queues;
+
+    for (const CoreLinks& core : core_links_) {
+      for (const sg::Link* link : core.links) {
+        if (is_fat_pipe(link)) continue;
+        const Zone& from = zones_[core.from];
+        const Zone& to = zones_[core.to];
+
+        std::optional<HostEnd> queue;
+        if (!from.has_access_links && link == core.links.front() && table_.ends.at(from.hosts[0]).up.has_queue()) {
+          queue = {from.hosts[0], true};
+        } else if (!to.has_access_links && link == core.links.back() && table_.ends.at(to.hosts[0]).down.has_queue()) {
+          queue = {to.hosts[0], false};
+        }
+
+        const auto known = queues.try_emplace(table_.trunk_places.at(link->get_name()), queue).first;
+        if (known->second != queue) known->second.reset();
+      }
+    }
+
+    for (const auto& [trunk, queue] : queues) table_.trunks[trunk].has_one_queue = queue.has_value();
   }
 
   void find_smallest_latency() {
