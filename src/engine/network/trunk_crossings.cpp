@@ -107,7 +107,7 @@ void TrunkCrossings::add_at_changing_rates(Simulation& simulation, const Agent& 
   std::uint64_t bytes = part.count * part.bytes_each;
   if (part.counts_for_flows)
     for (const std::uint32_t trunk : part.trunks)
-      simulation.traffic->over(trunk).add({begins, ends, bytes}, simulation.traffic->now);
+      simulation.traffic->over(trunk).add({begins, ends, bytes, {from.id, ends}}, simulation.traffic->now);
 
   // Only what has left the host before its outage reaches the trunks.
   if (const Time outage = simulation.next_outage(from); outage < ends) {

@@ -145,6 +145,32 @@ class Capacity(SlowLinks):
         groups = sender("large", more=NEAR_HOST), sender("small", "90kB", start="300ms", more=NEAR_HOST), FAR_RECEIVER
         self.assert_longest(0.2 + 1.09, self.simulate(*groups, platform=regions, network="{ flow_above: 100kB }"))
 
+    def test_a_flow_does_not_yield_to_messages_that_were_lost_with_their_sender(self):
+        groups = sender("small", "50kB", burst=100, more=NEAR), sender("large", more=NEAR), FAR_RECEIVER
+        for stop in ({"faults": "[{ behaviour: crash, agents: small, at: 500ms, queued: lost }]"},
+                     {"outages": "[{ host: near-0, at: 500ms }]"}):
+            self.assert_longest(1.505, self.simulate(*groups, platform=REGIONS, network="{ flow_above: 100kB }", **stop))
+
+    def test_the_links_of_a_host_are_independent_if_some_route_is_missing(self):
+        self.write("p.xml", PLATFORM_FILE.format(host="/><host id='host-2' speed='1Gf'", routes="""
+            <link id="other" bandwidth="8Mbps" latency="500us"/>
+            <route src="host-0" dst="host-1"><link_ctn id="slow"/></route>
+            <route src="host-0" dst="host-2"><link_ctn id="other"/></route>"""))
+        in_turn = sender(burst=2).replace("pattern: all", "pattern: turn")
+        self.assert_longest(1, self.simulate(in_turn, "{ group: b, count: 2, stack: [traffic] }", platform="{ file: p.xml }"))
+
+    def test_the_only_link_of_a_receiver_is_not_overloaded_if_its_routes_differ(self):
+        self.write("p.xml", PLATFORM_FILE.format(host="/><host id='host-2' speed='1Gf'", routes="""
+            <link id="other" bandwidth="1Gbps" latency="2ms"/><link id="switch" bandwidth="1Gbps" latency="3ms"/>
+            <link id="only" bandwidth="8Mbps" latency="500us" sharing_policy="SPLITDUPLEX"/>
+            <route src="host-0" dst="host-1"><link_ctn id="fast"/><link_ctn id="other"/></route>
+            <route src="host-0" dst="host-2"><link_ctn id="fast"/><link_ctn id="only" direction="DOWN"/></route>
+            <route src="host-1" dst="host-2">
+              <link_ctn id="other"/><link_ctn id="switch"/><link_ctn id="only" direction="DOWN"/></route>"""))
+        result = self.simulate(sender(more="count: 2"), RECEIVER, platform="{ file: p.xml }")
+        self.assert_longest(2, result)
+        self.assertFalse(self.advisories(result, "overloaded_link"))
+
     def test_a_core_link_is_overloaded_by_what_remains_when_a_limit_ends(self):
         senders = sender(more=f"count: 4, {NEAR}")
         for options, is_overloaded in (("80kbps, until: 10s", True), ("1600kbps, until: 4999ms", False)):

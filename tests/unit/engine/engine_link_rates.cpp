@@ -173,7 +173,7 @@ TEST_CASE("a copy crosses an idle link as fast as it is fed, and catches up afte
 
 TEST_CASE("a message counts later by the latency of the flows, but by no more than its own") {
   LinkTraffic traffic;
-  traffic.add({Time(0s), Time(1s), kMegabyte, 2s}, kStartOfRun);
+  traffic.add({Time(0s), Time(1s), kMegabyte, {kNobody, Time(1s)}, 2s}, kStartOfRun);
   CHECK(traffic.carried_by(Time(500ms)) == 500'000);
 
   traffic.set_flow_latency(250ms);
@@ -196,4 +196,15 @@ TEST_CASE("the unfinished messages of a link are cut off at the present, and lea
   CHECK(parts[0].begins == Time(1s));
   CHECK(parts[0].bytes == 500'000);
   CHECK(parts[1].bytes == 500'000);
+}
+
+TEST_CASE("a stopping agent takes back the messages that have not left it") {
+  LinkTraffic traffic;
+  traffic.add({Time(0s), Time(4s), kMegabyte, {agent(1), Time(500ms)}}, kStartOfRun);
+  traffic.add({Time(0s), Time(2s), kMegabyte, {agent(1), Time(2s)}}, kStartOfRun);
+  traffic.add({Time(2s), Time(3s), kMegabyte, {agent(1), Time(3s)}}, kStartOfRun);
+  traffic.add({Time(2s), Time(3s), kMegabyte, {agent(2), Time(3s)}}, kStartOfRun);
+
+  traffic.withdraw(agent(1), Time(1s));
+  CHECK(traffic.carried(Time(5s)) == 2'500'000);
 }
