@@ -207,7 +207,8 @@ void warn_about_unused_options(const MaelstromCommand& command, const MaelstromT
 
 /// The link faults are generated, so a warning about one line does not help. A nemesis that never acted is reported.
 void warn_about_nemeses(const MaelstromTest& test, const Scenario& scenario, Report& report) {
-  std::erase_if(report.warnings, [](const Advisory& warning) { return warning.kind == kIdleLinkFault; });
+  std::erase_if(report.setup_advisories.warnings,
+                [](const Advisory& warning) { return warning.kind == kIdleLinkFault; });
   for (const std::string& fault : test.faults) {
     const std::string_view rule = maelstrom_link_rule(fault);
     bool acted = rule.empty();  // a behaviour has its own warning
@@ -215,7 +216,7 @@ void warn_about_nemeses(const MaelstromTest& test, const Scenario& scenario, Rep
       acted = acted || (scenario.link_faults[i].rule.name == rule && !report.result.first_link_effects[i].empty());
     if (acted) continue;
 
-    report.warnings.push_back(
+    report.amendments.warnings.push_back(
         {"idle_nemesis",
          fmt::format(
              "the nemesis `{}` never acted: {}; it does not affect links to clients or to services such as `lin-kv`",
@@ -223,7 +224,8 @@ void warn_about_nemeses(const MaelstromTest& test, const Scenario& scenario, Rep
              test.nodes < 2 ? "there is only one node" : "no message between nodes was affected while it was active"),
          {{"nemesis", fault}}});
   }
-  if (test.rate == 0) report.warnings.emplace_back("no_operations", "with --rate 0 the clients start no operations");
+  if (test.rate == 0)
+    report.amendments.warnings.emplace_back("no_operations", "with --rate 0 the clients start no operations");
 }
 
 std::filesystem::path test_folder(const MaelstromCommand& command, const MaelstromTest& test) {
@@ -257,16 +259,18 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
   recording.amend = [&](Report& report) {
     warn_about_nemeses(test, scenario, report);
     if (second) check_determinism(report, *second);
-    leave_causes_untested(report, fmt::format("this command repeats no runs; `{} run {}` does", program_name(),
-                                              shell_word((folder / "scenario.yaml").string())));
+    if (report.verdict() == "fail")
+      report.explanation.cause_test =
+          untested_causes(fmt::format("this command repeats no runs; `{} run {}` does", program_name(),
+                                      shell_word((folder / "scenario.yaml").string())));
   };
 
   Report report = record_run(scenario, run, recording, std::move(options));
-  logs.publish(report.folder);
+  logs.publish(report.provenance.folder);
   progress.clear();
 
-  report.command = repeat_command(command, test);
-  report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
+  report.provenance.command = repeat_command(command, test);
+  report.provenance.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
   fmt::print("{}", command.json ? json_line(report_value(report)) + "\n"
                                 : report_text(report, run.placement(), colour_allowed(stdout)));
   if (report.result.end.interrupted) return kExitInterrupted;

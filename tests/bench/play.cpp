@@ -65,7 +65,7 @@ Played play(const std::string& yaml, const std::filesystem::path& trace, unsigne
   played.loop_seconds = loop.seconds();
   played.result = report.result;
   case_state().events = events_in(report.result.metrics.value());
-  for (const CheckResult& check : report.checks)
+  for (const CheckResult& check : report.verdicts.checks)
     if (!check.verdict.holds) throw std::runtime_error(check.name + ": " + check.verdict.detail);
   return played;
 }

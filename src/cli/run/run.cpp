@@ -93,9 +93,10 @@ void add_cost_note(const RunCommand& command, Report& report) {
   const bool drops_trace = !chosen && !has_external_programs(scenario);
   std::optional<Advisory> note = edition_note(report, ed25519_signatures_made(), drops_trace);
   if (note && !scenario.signatures_given)
-    std::erase_if(report.notes, [](const Advisory& other) { return other.kind == kSigningCost; });
+    std::erase_if(report.explanation.advisories.notes,
+                  [](const Advisory& other) { return other.kind == kSigningCost; });
   if (!note && !command.json) note = trace_size_note(report);
-  if (note) report.notes.push_back(std::move(*note));
+  if (note) report.amendments.notes.push_back(std::move(*note));
 }
 
 /// Only `conclave test` fails on these, because a run may have another seed or other settings than they assume.
@@ -110,9 +111,9 @@ void note_unmet_values(std::ifstream& outcome, Report& report) {
   report.expectations = judge_expectations(report, results);
   for (const ExpectationResult& each : report.expectations)
     if (!each.met() && each.name.starts_with(kValueExpectation))
-      report.notes.push_back({"unmet_expectation",
-                              each.detail() + "; `conclave test` fails on this",
-                              {{"path", each.name.substr(kValueExpectation.size())}}});
+      report.amendments.notes.push_back({"unmet_expectation",
+                                         each.detail() + "; `conclave test` fails on this",
+                                         {{"path", each.name.substr(kValueExpectation.size())}}});
 }
 
 std::string repeat_command(const RunCommand& command, const Scenario& scenario) {
@@ -136,56 +137,96 @@ void print_or_throw(const std::string& text) {
   if (!written || std::fflush(stdout) != 0) throw OutputError("standard output", "cannot write the results", errno);
 }
 
+/// Prints what the user should know before a long run begins.
+void announce_growth(const RunCommand& command, const Run& run) {
+  for (const Advisory& note : run.option_notes())
+    if (note.kind == kProtocolGrowth) fmt::print(stderr, "{}: note: {}\n", command.file, note.text);
+}
+
+Recording recording_of(const RunCommand& command, const Scenario& scenario) {
+  Recording recording{results_folder(command, scenario), trace_of(command, scenario)};
+  recording.finds_settled_point = !scenario.resolved.find("edition") && !scenario.resolved.find("stop_early");
+  if (command.tables) recording.keep_tables();
+  return recording;
+}
+
+/// Also warns if `--threads` has no effect.
+RunOptions run_options_of(const RunCommand& command, const RunPlan& plan, const Recording& recording) {
+  if (command.threads > 1 && plan.executor == "exact")
+    fmt::print(stderr, "conclave: warning: --threads has no effect, because the exact executor runs ({})\n",
+               plan.executor_reason);
+
+  RunOptions options{.threads = command.threads};
+  options.aside = recording.trace != Recording::Trace::none && usable_cores() > command.threads;
+  return options;
+}
+
+/// The parts of a run that are still needed after it has been recorded.
+struct RecordedRunParts {
+  CauseTester& causes;
+  NodeLogs& logs;
+  std::optional<std::string> second{};  ///< With `--twice`, this is the fingerprint of the other run.
+  std::ifstream outcome{};
+};
+
+/// Runs and records the scenario. Meanwhile it shows the progress, and then a failure whose causes are being tested.
+Report record_with_progress(const RunCommand& command, const Scenario& scenario, Run& run, RecordedRunParts& parts) {
+  Recording recording = recording_of(command, scenario);
+  RunOptions options = run_options_of(command, run.plan(), recording);
+  RunProgressLine progress(scenario, run, options);
+  if (!parts.logs.empty()) options.observers.push_back(&parts.logs);
+
+  FailurePreview preview;
+  recording.causes = &parts.causes;
+  recording.amend = [&](Report& report) {
+    if (parts.second) check_determinism(report, *parts.second);
+    progress.clear();
+    if (parts.causes.will_repeat(report)) preview.show(report);
+  };
+
+  Report report = record_streamed_run(scenario, run, recording, std::move(options), parts.outcome);
+  preview.clear();
+  parts.logs.publish(report.provenance.folder);
+  return report;
+}
+
+void print_report(const RunCommand& command, const Report& report, const Run& run, std::istream& outcome) {
+  if (!command.json) {
+    print_or_throw(report_text(report, run.placement(), colour_allowed(stdout), command.verbose));
+    return;
+  }
+
+  for (const Advisory& warning : report.result.warnings)
+    fmt::print(stderr, "{}: warning: {}\n", command.file, warning.text);
+  Output out = Output::to_standard_output();
+  print_streamed_report(report, outcome, out);
+  out.close();
+}
+
 /// Runs a valid scenario on a valid platform. Throws PlatformError and OutputError.
 int run_and_print(const RunCommand& command, const GivenScenario& given, const Scenario& scenario, NodeLogs& logs) {
   CauseTester causes(scenario, command.cause_runs.budget(CauseBudget()));
   auto wall_start = std::chrono::steady_clock::now();
   Run run(scenario);
-  for (const Advisory& note : run.option_notes())
-    if (note.kind == kProtocolGrowth) fmt::print(stderr, "{}: note: {}\n", command.file, note.text);
-  std::optional<std::string> second;
+  announce_growth(command, run);
+
+  RecordedRunParts parts{causes, logs};
   if (command.twice) {
-    second = second_fingerprint(scenario.seed, given.input());
-    if (!second) return kExitInterrupted;
+    parts.second = second_fingerprint(scenario.seed, given.input());
+    if (!parts.second) return kExitInterrupted;
     wall_start = std::chrono::steady_clock::now();
   }
-  if (command.threads > 1 && run.plan().executor == "exact")
-    fmt::print(stderr, "conclave: warning: --threads has no effect, because the exact executor runs ({})\n",
-               run.plan().executor_reason);
-  RunOptions options{.threads = command.threads};
-  Recording recording{results_folder(command, scenario), trace_of(command, scenario)};
-  recording.finds_settled_point = !scenario.resolved.find("edition") && !scenario.resolved.find("stop_early");
-  options.aside = recording.trace != Recording::Trace::none && usable_cores() > command.threads;
-  RunProgressLine progress(scenario, run, options);
-  if (!logs.empty()) options.observers.push_back(&logs);
-  FailurePreview preview;
-  recording.amend = [&](Report& report) {
-    if (second) check_determinism(report, *second);
-    progress.clear();
-    if (causes.will_repeat(report)) preview.show(report);
-  };
-  recording.causes = &causes;
-  if (command.tables) recording.keep_tables();
-  std::ifstream outcome;
-  Report report = record_streamed_run(scenario, run, recording, std::move(options), outcome);
-  preview.clear();
-  logs.publish(report.folder);
-  report.command = repeat_command(command, scenario);
-  report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
-  report.wall_time_s -= causes.wall_time_s();
-  note_unmet_values(outcome, report);
+
+  Report report = record_with_progress(command, scenario, run, parts);
+  const std::chrono::duration<double> wall_time = std::chrono::steady_clock::now() - wall_start;
+  report.provenance.wall_time_s = wall_time.count() - causes.wall_time_s();
+  report.provenance.command = repeat_command(command, scenario);
+  note_unmet_values(parts.outcome, report);
   add_cost_note(command, report);
-  if (command.json) {
-    for (const Advisory& warning : report.result.warnings)
-      fmt::print(stderr, "{}: warning: {}\n", command.file, warning.text);
-    Output out = Output::to_standard_output();
-    print_streamed_report(report, outcome, out);
-    out.close();
-  } else {
-    print_or_throw(report_text(report, run.placement(), colour_allowed(stdout), command.verbose));
-  }
+
+  print_report(command, report, run, parts.outcome);
   if (report.result.end.interrupted) return kExitInterrupted;
-  if (second) print_determinism(report, *second, command.json);
+  if (parts.second) print_determinism(report, *parts.second, command.json);
   is_about_to_exit = true;
   return report.passed() ? kExitOk : kExitCheckFailed;
 }

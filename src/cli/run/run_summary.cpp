@@ -20,6 +20,7 @@
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "report/wrapped_line.hpp"
+#include "run/causes/cause_summary.hpp"
 #include "run/causes/run_causes.hpp"
 #include "run/judge/strict_check.hpp"
 #include "run/results/usage/resource_names.hpp"
@@ -128,7 +129,7 @@ SummaryFigures network_figures(const Report& report, const Placement& placement,
 
   figures.new_line();
   if (!queueing.empty()) figures.add(queueing);
-  if (const ResourceUse use = report.bottleneck(); use.kind != ResourceUse::Kind::disk)
+  if (const ResourceUse use = report.measurements.bottleneck; use.kind != ResourceUse::Kind::disk)
     add_bottleneck(use, report, placement, figures);
   return figures;
 }
@@ -144,8 +145,8 @@ SummaryFigures disk_figures(const DiskUse& disk, const Report& report, const Pla
 SummaryFigures energy_figures(const Report& report) {
   SummaryFigures figures;
   figures.add_key(rounded_number(total_joules(report.result.metrics.energy), 6) + " J");
-  if (const auto each = report.performance.find("joules_per_unit");
-      each != report.performance.end() && each->is_number())
+  if (const auto each = report.measurements.performance.find("joules_per_unit");
+      each != report.measurements.performance.end() && each->is_number())
     figures.add_key(rounded_number(each->get<double>(), 6) + " J per completed unit");
   return figures;
 }
@@ -214,6 +215,18 @@ class SummaryLines {
   std::vector<std::string> paths_;
 };
 
+/// The verdict of the run without faults is left out if a check of this run shows the same text.
+std::string cause_test_text(const CauseTest& test, const Verdicts& verdicts, const SummaryLines& lines) {
+  std::string out;
+  for (const CauseTestLine& line : cause_summary(test.findings)) {
+    const auto shows_it = [&](const CheckResult& check) { return verdict_of(check).text() == line.verdict; };
+    const bool is_new = line.verdict && std::ranges::none_of(verdicts.checks, shows_it);
+    out += lines.prose("    " + line.label + ": ",
+                       shown_finding(is_new ? line.clause + ": " + *line.verdict : line.clause));
+  }
+  return out;
+}
+
 /// Warnings, the cause test, and the evidence that it has not superseded.
 std::string findings_text(const Report& report, const SummaryLines& lines, const Style& style, bool full) {
   std::string out;
@@ -221,20 +234,13 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
   for (const Advisory& warning : report.all_warnings())
     out += lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, shown_finding(warning.text),
                          LineBreaks::between_words);
-  const auto of_test = [&](const char* key) {
-    return report.cause_test.contains(key) ? report.cause_test.at(key).get<std::vector<std::string>>()
-                                           : std::vector<std::string>();
-  };
-  for (std::string line : of_test("summary")) {
-    for (const CheckResult& check : report.checks)
-      if (const std::string shown = ": " + verdict_of(check).text(); line.ends_with(shown))
-        line.resize(line.size() - shown.size());
-    const std::size_t clause = line.find(": ") + 2;
-    out += lines.prose("    " + line.substr(0, clause), shown_finding(line.substr(clause)));
-  }
-  const std::vector<std::string> superseded = of_test("superseded_causes");
-  std::vector<std::string> causes = report.causes;
-  std::erase_if(causes, [&](const std::string& cause) { return std::ranges::count(superseded, cause) > 0; });
+
+  const std::optional<CauseTest>& test = report.explanation.cause_test;
+  if (test) out += cause_test_text(*test, report.verdicts, lines);
+
+  std::vector<std::string> causes;
+  for (const RunCause& cause : report.explanation.causes)
+    if (!test || !test->supersedes(cause)) causes.push_back(cause.sentence());
   if (!full && causes.size() > kCausesShown) {
     causes[kCausesShown - 1] += fmt::format(" · {} more with --verbose", causes.size() - kCausesShown);
     causes.resize(kCausesShown);
@@ -245,7 +251,7 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
 
 std::string notes_text(const Report& report, const SummaryLines& lines) {
   std::string out;
-  for (const Advisory& note : report.notes)
+  for (const Advisory& note : report.notes())
     if (note.kind != kAssumedValues) out += lines.prose("    note: ", shown_finding(note.text));
   return out;
 }
@@ -256,7 +262,7 @@ std::string verdict_text(const Report& report, const Style& style) {
   const std::string word = verdict == "pass" ? "PASS" : verdict == "fail" ? "FAIL" : "INTERRUPTED";
   const std::size_t count = report.all_warnings().size();
   const std::string warnings = count == 0 ? "" : " with " + counted(count, "warning");
-  const std::string reproduce = "reproduce: " + report.command;
+  const std::string reproduce = "reproduce: " + report.provenance.command;
   const std::string_view gap = "   ";
   const bool own_line = word.size() + warnings.size() + gap.size() + reproduce.size() > kConsoleColumns &&
                         reproduce.size() <= kConsoleColumns;
@@ -273,9 +279,9 @@ class RunSummary {
         lines_(scenario_),
         style_(colour),
         full_(full) {
-    for (const CheckResult& check : report.checks)
+    for (const CheckResult& check : report.verdicts.checks)
       if (has_own_line(check)) width_ = std::max(width_, check.name.size());
-    for (const WorkCount& work : report.work) width_ = std::max(width_, work.kind.size());
+    for (const WorkCount& work : report.measurements.work) width_ = std::max(width_, work.kind.size());
   }
 
   /// Checks, figures and advice. The findings of a run that did not pass stay with the checks that they explain.
@@ -307,19 +313,20 @@ class RunSummary {
   std::string setting() const {
     const RunPlan& plan = report_.plan;
     std::string rest;
-    if (report_.agents_per_host_max > 1) rest = fmt::format(" (up to {} share a host)", report_.agents_per_host_max);
+    if (report_.placement.agents_per_host_max > 1)
+      rest = fmt::format(" (up to {} share a host)", report_.placement.agents_per_host_max);
     if (!full_) rest += " · more with --verbose";
     if (full_ && scenario_.roster.size() >= kAgentsForExecutor)
       rest += fmt::format(" · {} executor ({})", plan.executor, plan.executor_reason);
     std::string text = lines_.wrapped(
         "", 0,
         fmt::format("{}, seed {}: {} on {}{}", scenario_.file.string(), scenario_.seed,
-                    counted(scenario_.roster.size(), "agent"), counted(report_.hosts_in_use, "host"), rest),
+                    counted(scenario_.roster.size(), "agent"), counted(report_.placement.hosts_in_use, "host"), rest),
         LineBreaks::between_items);
     const NetworkSection &chosen = scenario_.network, usual;
     if (full_ && (chosen.model != usual.model || chosen.fluid != usual.fluid || chosen.flow_above || chosen.tcp()))
       text += wrapped_line("", 0, fmt::format("network: {}; SimGrid {}", plan.network, plan.simgrid_version));
-    for (const Advisory& note : report_.notes)
+    for (const Advisory& note : report_.notes())
       if (note.kind == kAssumedValues && !text_named(note.values, "shown").empty())
         text += lines_.prose("assumed: ", std::string(text_named(note.values, "shown")));
     return text;
@@ -335,9 +342,9 @@ class RunSummary {
 
   /// Untested checks come last, because they are usually the consequence of another failure.
   std::string own_checks() const {
-    std::string out = report_.checks.empty() ? no_checks_line() : "", untested;
-    for (std::size_t i = 0; i < report_.checks.size(); i++) {
-      const CheckResult& check = report_.checks[i];
+    std::string out = report_.verdicts.checks.empty() ? no_checks_line() : "", untested;
+    for (std::size_t i = 0; i < report_.verdicts.checks.size(); i++) {
+      const CheckResult& check = report_.verdicts.checks[i];
       if (has_own_line(check)) (check.state() == CheckState::vacuous ? untested : out) += check_lines(check, i);
     }
     return out + untested;
@@ -346,13 +353,11 @@ class RunSummary {
   /// An exception in a checker fails two checks with one text, and `strict` quotes a warning that has its own line.
   std::string without_repetition(const CheckVerdict& listed, std::size_t position) const {
     if (listed.state != CheckState::violated) return listed.shown();
-    for (const CheckResult& earlier : std::span(report_.checks).first(position))
+    for (const CheckResult& earlier : std::span(report_.verdicts.checks).first(position))
       if (earlier.verdict.detail == listed.detail) return fmt::format("the same as `{}`", earlier.name);
-    for (const Advisory& warning : report_.all_warnings())
-      if (listed.name == kStrictCheck && listed.detail.ends_with(warning.text))
-        return fmt::format("{}`{}`, see below", listed.detail.substr(0, listed.detail.size() - warning.text.size()),
-                           warning.kind);
-    return listed.shown();
+    const std::string reference =
+        listed.name == kStrictCheck ? strict_reference(report_.verdicts.checks[position].verdict) : "";
+    return reference.empty() ? listed.shown() : reference;
   }
 
   std::string deadline_remark(const CheckResult& check, std::size_t position) const {
@@ -396,7 +401,7 @@ class RunSummary {
     constexpr std::size_t kNamedMax = 12;
     std::vector<std::string> names;
     std::size_t count = 0;
-    for (const CheckResult& check : report_.checks) {
+    for (const CheckResult& check : report_.verdicts.checks) {
       if (has_own_line(check) || check.vacuity == Vacuity::no_case) continue;
       count++;
       if (std::ranges::find(names, check.name) == names.end()) names.push_back(check.name);
@@ -414,7 +419,7 @@ class RunSummary {
 
   std::string checks_without_case() const {
     std::string out;
-    for (const CheckResult& check : report_.checks) {
+    for (const CheckResult& check : report_.verdicts.checks) {
       if (check.vacuity != Vacuity::no_case) continue;
       if (full_ || is_mostly_unjudged(check.verdict) || !could_not_apply(check.name, scenario_.resolved))
         out += lines_.prose("  - untested: ", fmt::format("{}: {}", check.name, verdict_of(check).text()));
@@ -440,10 +445,11 @@ class RunSummary {
   std::string figures() const {
     std::string out;
     for (const InstanceLine& line : work_rows(report_, full_)) out += row(line.name, line.text);
-    for (const OutcomeResult& outcome : report_.outcomes) out += row(outcome.family, outcome.summary);
-    for (const InstanceLine& line : instance_lines(report_.instances, full_)) out += row(line.name, line.text);
+    for (const OutcomeResult& outcome : report_.measurements.outcomes) out += row(outcome.family, outcome.summary);
+    for (const InstanceLine& line : instance_lines(report_.measurements.instances, full_))
+      out += row(line.name, line.text);
     std::string series_lines;
-    for (const auto& [work, series] : report_.over_time.items())
+    for (const auto& [work, series] : report_.measurements.over_time.items())
       if (full_ && !series.contains("same_as"))
         series_lines += fmt::format("{}: {}\n", kind_in_words(work), series_text(series));
     out += row("over time", series_lines);
@@ -451,22 +457,22 @@ class RunSummary {
     const auto has_messages = [](const nlohmann::ordered_json& fault) { return fault.at("messages") > 0; };
     if (report_.passed() || std::any_of(report_.fault_counts.begin(), report_.fault_counts.end(), has_messages))
       out += row("faults", injected_faults());
-    if (full_) out += row("derived", join_text(report_.long_timers, " · "));
-    out += row("placement", placement_text(report_.group_zones, full_));
+    if (full_) out += row("derived", join_text(report_.explanation.long_timers, " · "));
+    out += row("placement", placement_text(report_.placement.group_zones, full_));
     out += row("network", network_figures(report_, placement_, width_ + 6));
     const Metrics& metrics = report_.result.metrics;
     if (metrics.tcp) out += row("tcp", tcp_text(metrics));
-    if (report_.disk) out += row("disk", disk_figures(*report_.disk, report_, placement_));
+    if (report_.measurements.disk) out += row("disk", disk_figures(*report_.measurements.disk, report_, placement_));
     if (!metrics.energy.empty()) out += row("energy", energy_figures(report_));
     SummaryFigures time;
     time.add_key(fmt::format("{} simulated in {:.3f} s", rounded(report_.result.last_event.time_since_epoch()),
-                             report_.wall_time_s));
-    time.add(per_second(metrics.messages_delivered, report_.wall_time_s) + " deliveries/s");
+                             report_.provenance.wall_time_s));
+    time.add(per_second(metrics.messages_delivered, report_.provenance.wall_time_s) + " deliveries/s");
     if (report_.result.settled_at != kNever) time.add_key("ended when all work had settled");
     if (report_.result.end_moved && !has_derived_end(scenario_)) time.add_key("ended by `stop_after_work`");
     if (report_.result.trace_omitted) time.add_key("no trace; --trace keeps it");
     out += row("time", time) + row("fingerprint", report_.result.fingerprint.text());
-    return out + fmt::format("    {:<{}}  {}\n", "results", width_, as_typed(report_.folder));
+    return out + fmt::format("    {:<{}}  {}\n", "results", width_, as_typed(report_.provenance.folder));
   }
 
   const Report& report_;

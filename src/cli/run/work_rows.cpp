@@ -36,7 +36,7 @@ bool is_ordinary_gap(Duration gap, const nlohmann::ordered_json& latency, double
 
 /// True if the stop rule has found that the service of this work has stopped.
 bool has_stopped(const Report& report, const WorkCount& work) {
-  return std::ranges::any_of(report.warnings, [&](const Advisory& warning) {
+  return std::ranges::any_of(report.measurements.advisories.warnings, [&](const Advisory& warning) {
     const auto names_stop = [](const auto& value) { return value.name == "stopped_ns"; };
     return warning.kind == "incomplete_work" && text_named(warning.values, "work") == work.kind &&
            std::ranges::any_of(warning.values, names_stop);
@@ -59,11 +59,12 @@ void add_gap_cell(const Report& report, const WorkCount& work, const nlohmann::o
   row.cells.push_back(gap_text(gap, from));
   // The length of such a gap depends on the end of the run, which can be long after its last event.
   if (has_stopped(report, work) && work.open() > work.excused &&
-      from + gap >= duration_at(report.work_timing.at(work.kind), "active_until_ns"))
+      from + gap >= duration_at(report.measurements.work_timing.at(work.kind), "active_until_ns"))
     row.remarks.emplace_back("service never resumed");
 
   const Duration later = duration_at(timing, "later_gap_ns");
-  const bool is_measured = report.performance.is_null() || report.performance.value("kind", "") == work.kind;
+  const bool is_measured =
+      report.measurements.performance.is_null() || report.measurements.performance.value("kind", "") == work.kind;
   if (!report.injected_faults.empty() && (full || is_measured) && is_shown(later) && rounded(later) != rounded(gap))
     row.remarks.push_back("longest gap after the first completion " +
                           gap_text(later, duration_at(timing, "later_gap_from_ns")));
@@ -91,16 +92,18 @@ WorkRow work_row(const Report& report, const WorkCount& work, bool full) {
                                    {work.excused, "excused, because their agents withheld messages"}})
     if (count > 0) row.remarks.push_back(fmt::format("{} {}", count, how));
 
-  if (const auto left = report.never_offered.find(work.kind); left != report.never_offered.end())
+  if (const auto left = report.measurements.never_offered.find(work.kind);
+      left != report.measurements.never_offered.end())
     row.remarks.push_back(counted(left->second, "request") + " never offered");
 
-  if (!report.work_timing.contains(work.kind)) return row;
-  if (const auto& whole_run = report.work_timing.at(work.kind); whole_run.contains("left_out"))
+  if (!report.measurements.work_timing.contains(work.kind)) return row;
+  if (const auto& whole_run = report.measurements.work_timing.at(work.kind); whole_run.contains("left_out"))
     add_left_out_remarks(whole_run.at("left_out"), work, full, row);
 
   const auto& steps = report.scenario.over_time;
-  const bool is_steady = !full && steps && steps->after > Duration::zero() && report.over_time.contains(work.kind);
-  const auto& timing = (is_steady ? report.over_time : report.work_timing).at(work.kind);
+  const bool is_steady =
+      !full && steps && steps->after > Duration::zero() && report.measurements.over_time.contains(work.kind);
+  const auto& timing = (is_steady ? report.measurements.over_time : report.measurements.work_timing).at(work.kind);
   const auto &latency = timing.at("latency_ns"), &rate = timing.at(is_steady ? "done_per_s" : "completed_per_s");
   const bool is_empty = latency.at("count") == 0 || rate.is_null();
   if (is_steady && is_empty) row.remarks.push_back("nothing to measure from " + rounded(steps->after));
@@ -123,11 +126,11 @@ WorkRow work_row(const Report& report, const WorkCount& work, bool full) {
 }  // namespace
 
 std::vector<InstanceLine> work_rows(const Report& report, bool full) {
-  if (report.work.empty()) return {};
+  if (report.measurements.work.empty()) return {};
   std::vector<WorkRow> rows{
       {"work", {"completed", "throughput", "mean latency", "median", "p99", "worst", "longest gap in service"}}};
   std::size_t columns = 0;
-  for (const WorkCount& work : report.work)
+  for (const WorkCount& work : report.measurements.work)
     columns = std::max(columns, rows.emplace_back(work_row(report, work, full)).cells.size());
   rows.front().cells.resize(columns);
 

@@ -12,7 +12,7 @@ bool BundleStreamTasks::observe(const Event& event) {
 
 BundleStreamTasks::Totals BundleStreamTasks::totals(Time end) const {
   Totals totals;
-  each(end, [&](std::string_view, const WorkUnit& unit) { totals.tasks += unit.count; });
+  each(end, [&](const RunCause&, const WorkUnit& unit) { totals.tasks += unit.count; });
 
   for (const auto& [first, group] : log_.groups())
     for (const auto& [number, task] : group.tasks) {
@@ -42,7 +42,7 @@ void BundleStreamTasks::each(Time end, const Visit& visit) const {
         served.add(origin, numbering.request(number));
         unit.offered = offers_.offered(origin, numbering.request(number));
       }
-      const std::string_view cause = cause_of(task, end, unit);
+      const RunCause cause = cause_of(task, end, unit);
       visit(cause, unit);
     }
 
@@ -50,13 +50,13 @@ void BundleStreamTasks::each(Time end, const Visit& visit) const {
       offers_.each_unserved(group.agents[rank], served, 1, end, [&](WorkUnit unit) {
         unit.number = numbering.task(rank, unit.number);
         unit.part = position;
-        visit(lost_by_owner(unit, faults_, end) ? "reached an agent while it was down" : "", unit);
+        visit({lost_by_owner(unit, faults_, end) ? "reached an agent while it was down" : "", RunCause::symptom}, unit);
       });
   }
 }
 
 /// Also sets the end and the worker of the unit.
-std::string_view BundleStreamTasks::cause_of(const BundleStreamLog::Task& task, Time end, WorkUnit& unit) const {
+RunCause BundleStreamTasks::cause_of(const BundleStreamLog::Task& task, Time end, WorkUnit& unit) const {
   if (task.done != kNever) {
     unit.peer = task.done_by;
     unit.end(task.done, true);
@@ -65,17 +65,19 @@ std::string_view BundleStreamTasks::cause_of(const BundleStreamLog::Task& task, 
 
   if (task.refused != kNever) {
     unit.end(task.refused, false);
-    return "arrived while 10,000 others were unfinished";
+    return {"arrived while 10,000 others were unfinished", RunCause::symptom};
   }
 
   if (!task.wins.empty() && task.wins.back().left == kNever) {
     unit.peer = task.wins.back().won.agent;
-    return faults_.down(unit.peer, end) ? "stayed with an agent that is down; see `reallocate` and `silence`" : "";
+    if (!faults_.down(unit.peer, end)) return {};
+    return {"stayed with an agent that is down; see `reallocate` and `silence`", RunCause::symptom};
   }
 
   const auto is_running = [&](const EventPlace& wanted) { return !faults_.down(wanted.agent, end); };
-  return std::ranges::any_of(task.wanted, is_running) ? "still waited for an agent (`capacity`, `quorum`)"
-                                                      : "had no running agent with a bid (`value`, `costs`)";
+  if (std::ranges::any_of(task.wanted, is_running))
+    return {"still waited for an agent", RunCause::symptom, {"capacity", "quorum"}};
+  return {"had no running agent with a bid", RunCause::symptom, {"value", "costs"}};
 }
 
 }  // namespace conclave

@@ -3,9 +3,9 @@
 
 #include <cstdint>
 #include <functional>
-#include <string_view>
 
 #include "observe/auction/bundle_stream_log.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/offer_log.hpp"
 #include "observe/served_work.hpp"
 
@@ -17,8 +17,8 @@ class BundleStreamTasks {
     std::uint64_t tasks = 0, taken = 0, twice = 0, done = 0, reallocated = 0, repeated_executions = 0;
     Millionths value = 0, done_value = 0;
   };
-  /// The cause completes "3 tasks ", and is empty for a task that is done or in progress.
-  using Visit = std::function<void(std::string_view cause, const WorkUnit& unit)>;
+  /// The cause's text completes "3 tasks ", and is empty for a task that is done or in progress.
+  using Visit = std::function<void(const RunCause& cause, const WorkUnit& unit)>;
 
   /// Borrows the timeline.
   BundleStreamTasks(const RunFacts& facts, const FaultTimeline& faults)
@@ -37,7 +37,7 @@ class BundleStreamTasks {
   void each(Time end, const Visit& visit) const;
 
  private:
-  std::string_view cause_of(const BundleStreamLog::Task& task, Time end, WorkUnit& unit) const;
+  RunCause cause_of(const BundleStreamLog::Task& task, Time end, WorkUnit& unit) const;
 
   const Roster& roster_;
   const ServingAgents members_;

@@ -139,14 +139,14 @@ class CodedOutcome final : public Outcome, public CauseSource {
     return figures;
   }
 
-  RunCauses find_causes(const RunEnd&, std::string_view) const override {
+  RunCauses find_causes(const RunEnd&, const CauseOptions&) const override {
     RunCauses found;
     const auto short_of_quorum = std::ranges::count(
         reach_.broadcasts(), false, [](const BroadcastReach& each) { return each.stake[kQuorumMark].has_value(); });
     if (short_of_quorum > 0)
-      found.push_back(
-          {fmt::format("{} coded broadcasts reached no quorum of their group (`needed`, `repair`)", short_of_quorum),
-           RunCause::symptom});
+      found.push_back({fmt::format("{} coded broadcasts reached no quorum of their group", short_of_quorum),
+                       RunCause::symptom,
+                       {"needed", "repair"}});
 
     if (!limits_.empty()) found.push_back({limits_text()});
     return found;

@@ -51,13 +51,14 @@ void add_change_figures(const MemberChanges& changes, Time end, SummaryFigures& 
   figures.add(text);
 }
 
-std::vector<std::string> stuck_changes(const MemberChanges& changes, Time end) {
-  std::vector<std::string> causes;
+RunCauses stuck_changes(const MemberChanges& changes, Time end) {
+  RunCauses causes;
   std::set<std::uint64_t> groups;
   changes.account().each(end, [&](const WorkUnit& change) {
     if (change.state == WorkState::open && groups.insert(change.part).second)
-      causes.push_back(fmt::format("change {} of `{}` awaits {}", change.number, changes.group_of(change).name,
-                                   changes.wait_of(change, end).text));
+      causes.push_back({fmt::format("change {} of `{}` awaits {}", change.number, changes.group_of(change).name,
+                                    changes.wait_of(change, end).text),
+                        RunCause::symptom});
   });
   return causes;
 }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/summary_figures.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/consensus/member_changes.hpp"
 
 namespace conclave {
@@ -14,6 +15,6 @@ namespace conclave {
 nlohmann::ordered_json change_results(const MemberChanges& changes, const Roster& roster, Time end);
 void add_change_figures(const MemberChanges& changes, Time end, SummaryFigures& figures);
 /// Says what the first open change of each group awaits.
-std::vector<std::string> stuck_changes(const MemberChanges& changes, Time end);
+RunCauses stuck_changes(const MemberChanges& changes, Time end);
 
 }  // namespace conclave

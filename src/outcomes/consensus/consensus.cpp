@@ -242,15 +242,15 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
     return notes;
   }
 
-  std::vector<std::string> delay_causes(const RunEnd& end) const override {
-    std::vector<std::string> causes = stuck_changes(*changes_, end.at);
+  RunCauses find_delay_causes(const RunEnd& end) const override {
+    RunCauses causes = stuck_changes(*changes_, end.at);
     if (!causes.empty() && rounds_decided_ > 0) return causes;
-    for (std::string& cause : diagnosis_.late_first_leaders(workload_.account(), end.at))
+    for (RunCause& cause : diagnosis_.late_first_leaders(workload_.account(), end.at))
       causes.push_back(std::move(cause));
     return causes;
   }
 
-  RunCauses find_causes(const RunEnd& end, std::string_view) const override {
+  RunCauses find_causes(const RunEnd& end, const CauseOptions&) const override {
     if (empty() && workload_.account().count(end.at).offered == 0) return {};
     RunCauses causes = diagnosis_.causes(workload_.account(), end.at);
     std::map<std::string, std::size_t> refusals;
@@ -259,8 +259,10 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
     for (const auto& [digest, reason] : refused_)
       if (requests_.refused() == 0 || open.contains(digest)) refusals[reason]++;  // An answered request is no cause.
     for (const auto& [reason, count] : refusals)
-      causes.push_back({fmt::format("the replicas rejected {} of {} issued requests: {} (`context`)", count,
-                                    requests_.issued(), reason)});
+      causes.push_back(
+          {fmt::format("the replicas rejected {} of {} issued requests: {}", count, requests_.issued(), reason),
+           RunCause::reason,
+           {"context"}});
     for (RunCause& cause : batch_limits_.causes()) causes.push_back(std::move(cause));
     for (RunCause& cause : workload_.causes(end.at)) causes.push_back(std::move(cause));
     return causes;

@@ -153,7 +153,7 @@ RunCauses ConsensusDiagnosis::causes(const WorkAccount& requests, Time end) cons
   return causes;
 }
 
-std::vector<std::string> ConsensusDiagnosis::late_first_leaders(const WorkAccount& requests, Time end) const {
+RunCauses ConsensusDiagnosis::late_first_leaders(const WorkAccount& requests, Time end) const {
   Time first_offer = end;
   Duration longest_wait{};
   requests.each(end, [&](const WorkUnit& request) {
@@ -161,7 +161,7 @@ std::vector<std::string> ConsensusDiagnosis::late_first_leaders(const WorkAccoun
     longest_wait = std::max(longest_wait, std::min(request.ended, end) - request.offered);
   });
 
-  std::vector<std::string> causes;
+  RunCauses causes;
   for (const auto& [first, replicas] : groups_) {
     const Group& group = roster_.group_of(first);
     // Elections that all failed have causes of their own.
@@ -169,9 +169,10 @@ std::vector<std::string> ConsensusDiagnosis::late_first_leaders(const WorkAccoun
                             ? replicas.elections.empty() && !replica_traits(group).leader_timeout_spread.empty()
                             : !replicas.elections.empty();
     if (!waited || 2 * (std::min(replicas.led_from, end) - first_offer) <= longest_wait) continue;
-    causes.push_back(fmt::format("no leader of `{}` was elected until {} (`{}`)", group.name,
-                                 replicas.led_from == kNever ? "the end" : rounded(replicas.led_from - kStartOfRun),
-                                 leader_timeout_option(estimate_, group)));
+    causes.push_back({fmt::format("no leader of `{}` was elected until {}", group.name,
+                                  replicas.led_from == kNever ? "the end" : rounded(replicas.led_from - kStartOfRun)),
+                      RunCause::symptom,
+                      {CauseOption(leader_timeout_option(estimate_, group))}});
   }
   return causes;
 }
@@ -248,9 +249,10 @@ void ConsensusDiagnosis::add_lost_states(const Group& group, const Configuration
   const std::uint64_t amnesiacs =
       weight_in(group, members, [&](AgentId id) { return timeline_.lost_state(id, members.window); });
   if (amnesiacs > 0 && (tolerates_only_crashes(group) || byzantine + amnesiacs > tolerated(group, members)))
-    causes.push_back({fmt::format("{} restarted without state, which exceeds the fault model of {} (`state`)",
+    causes.push_back({fmt::format("{} restarted without state, which exceeds the fault model of {}",
                                   replicas_text(group, members, amnesiacs), group.protocol),
-                      RunCause::assumption});
+                      RunCause::assumption,
+                      {"state"}});
 }
 
 bool ConsensusDiagnosis::explain_lost_quorum(const Group& group, TimeWindow wait, Time end, RunCauses& causes) const {
@@ -287,10 +289,12 @@ void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& 
   const Duration timeout = leader_timeout(estimate_, group);
   if (replicas.elections.empty()) {
     if (const std::size_t views = replicas.timed_out.size(); views > 0)
-      causes.push_back({fmt::format("{} {}{} of `{}` timed out (`{}`)", views,
-                                    replica_traits(group).rounds_per_slot ? "round" : "view", views == 1 ? "" : "s",
-                                    group.name, option),
-                        RunCause::symptom, timeout});
+      causes.push_back(
+          {fmt::format("{} {}{} of `{}` timed out", views, replica_traits(group).rounds_per_slot ? "round" : "view",
+                       views == 1 ? "" : "s", group.name),
+           RunCause::symptom,
+           {CauseOption(option)},
+           timeout});
     return;
   }
 
@@ -303,10 +307,11 @@ void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& 
 
   const std::string_view spread = replica_traits(group).leader_timeout_spread;
   const bool always_splits = split == replicas.elections.size() && !spread.empty();
-  causes.push_back(
-      {fmt::format("`{}` held {}, of which {} found a leader and {} ended with split votes (`{}`)", group.name,
-                   counted(replicas.elections.size(), "election"), won, split, always_splits ? spread : option),
-       RunCause::symptom, timeout});
+  causes.push_back({fmt::format("`{}` held {}, of which {} found a leader and {} ended with split votes", group.name,
+                                counted(replicas.elections.size(), "election"), won, split),
+                    RunCause::symptom,
+                    {CauseOption(always_splits ? spread : option)},
+                    timeout});
 }
 
 /// A member is behind if it has been up, and has lacked a slot that others executed, for two leader timeouts.

@@ -30,7 +30,7 @@ class ConsensusDiagnosis {
   /// The causes that lie with the replicas.
   RunCauses causes(const WorkAccount& requests, Time end) const;
   /// Names each group whose first election took at least half as long as the longest wait of a request.
-  std::vector<std::string> late_first_leaders(const WorkAccount& requests, Time end) const;
+  RunCauses late_first_leaders(const WorkAccount& requests, Time end) const;
   /// The weight of faulty replicas that the group is configured to tolerate. Without stake that is their number.
   std::uint64_t tolerated(const Group& group, const ConfigurationPeriod& members) const;
   /// Says that a protocol for crashes has Byzantine members, or returns an empty text. `verb` is "are" or "were".

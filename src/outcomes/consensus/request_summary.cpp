@@ -124,10 +124,11 @@ RunCauses RequestSummary::causes(Time end) const {
     }
   });
   if (waited + waiting > 0)
-    causes.push_back({fmt::format("{} of {} requests queued in their client for up to {}{} (`outstanding`, `every`)",
-                                  waited + waiting, all.offered, rounded(longest),
-                                  waiting > 0 ? fmt::format(", and {} of them were never issued", waiting) : ""),
-                      RunCause::limit});
+    causes.push_back(
+        {fmt::format("{} of {} requests queued in their client for up to {}{}", waited + waiting, all.offered,
+                     rounded(longest), waiting > 0 ? fmt::format(", and {} of them were never issued", waiting) : ""),
+         RunCause::limit,
+         {"outstanding", "every"}});
   return causes;
 }
 

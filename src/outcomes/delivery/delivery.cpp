@@ -191,13 +191,14 @@ class DeliveryOutcome final : public Outcome, public CauseSource {
     return figures;
   }
 
-  RunCauses find_causes(const RunEnd& end, std::string_view) const override {
+  RunCauses find_causes(const RunEnd& end, const CauseOptions&) const override {
     RunCauses clauses = causes_.clauses(end.at);
     if (const std::uint64_t lost = restarts_.lost(); lost > 0)
       clauses.push_back(
-          {fmt::format("a receiver restarted after it had acknowledged or recorded {} that it had not delivered "
-                       "(`acknowledge`, `record`)",
-                       counted(lost, "message"))});
+          {fmt::format("a receiver restarted after it had acknowledged or recorded {} that it had not delivered",
+                       counted(lost, "message")),
+           RunCause::reason,
+           {"acknowledge", "record"}});
     return clauses;
   }
 

@@ -25,28 +25,33 @@ constexpr double kRetransmittedShare = 0.5;
 constexpr std::uint64_t kRetransmissionsLeast = 10;
 
 constexpr std::string_view kUnansweredReason = "no answer to any attempt";
-/// The reasons in events, each with its explanation and the option concerned.
-constexpr std::pair<std::string_view, std::string_view> kExplainedReasons[] = {
-    {kUnansweredReason, "no attempt was acknowledged (`attempts`)"},
-    {"its deadline has passed", "they expired (`deadline`)"},
-    {"the retry budget is used up", "the retry budget was used up (`budget`)"},
-    {"the buffer is full", "the sender's buffer was full (`buffer`)"},
-    {kFollowsDeadLetter, "they are ordered after a dead letter (`after_dead_letter`)"},
-    {"its sender has given it up", "their sender had given them up or no longer had them (`attempts`, `history`)"},
-    {"nobody answers", "no NAK was answered (`naks`)"},
-    {"no member has them any more", "no member of the group had them any more (`history`)"},
-    {"not in an envelope: its sender has no such layer", "sender and receiver have different layers (`stack`)"}};
 
-std::string_view explained(std::string_view reason) {
-  for (const auto& [known, explanation] : kExplainedReasons)
-    if (known == reason) return explanation;
-  return reason;
+/// Returns the explanation of a reason in an event, with the options concerned.
+RunCause explained(std::string_view reason) {
+  const auto because = [](const char* text, CauseOptions options) {
+    return RunCause{text, RunCause::reason, std::move(options)};
+  };
+  static const std::map<std::string_view, RunCause> kExplanations{
+      {kUnansweredReason, because("no attempt was acknowledged", {"attempts"})},
+      {"its deadline has passed", because("they expired", {"deadline"})},
+      {"the retry budget is used up", because("the retry budget was used up", {"budget"})},
+      {"the buffer is full", because("the sender's buffer was full", {"buffer"})},
+      {kFollowsDeadLetter, because("they are ordered after a dead letter", {"after_dead_letter"})},
+      {"its sender has given it up",
+       because("their sender had given them up or no longer had them", {"attempts", "history"})},
+      {"nobody answers", because("no NAK was answered", {"naks"})},
+      {"no member has them any more", because("no member of the group had them any more", {"history"})},
+      {"not in an envelope: its sender has no such layer",
+       because("sender and receiver have different layers", {"stack"})}};
+
+  const auto known = kExplanations.find(reason);
+  return known == kExplanations.end() ? RunCause{std::string(reason)} : known->second;
 }
 
 void add_by_reason(const std::map<std::string, std::uint64_t>& counts, std::string_view verb, RunCauses& clauses) {
   for (const auto& [reason, count] : counts)
-    clauses.push_back({fmt::format("{} {} {} because {}", counted(count, "transmission"), count == 1 ? "was" : "were",
-                                   verb, explained(reason))});
+    clauses.push_back(explained(reason).completing(
+        fmt::format("{} {} {} because ", counted(count, "transmission"), count == 1 ? "was" : "were", verb)));
 }
 
 }  // namespace
@@ -93,7 +98,8 @@ void DeliveryCauses::given_up(AgentId author, const MessageSettled& settled) {
 /// A receiver without state starts at the first number again, and so skips what it had received before.
 void DeliveryCauses::on_gap(AgentId receiver, const GapSkipped& gap) {
   const bool starts_again = gap.first <= 1 && work_->timeline().lost_state(receiver, {});
-  skipped_.emplace(starts_again ? "their receiver had restarted without state (`state`)" : explained(gap.reason));
+  skipped_.emplace(starts_again ? RunCause{"their receiver had restarted without state", RunCause::reason, {"state"}}
+                                : explained(gap.reason));
 }
 
 bool DeliveryCauses::reads_record(const RecordType& kind) {
@@ -149,10 +155,9 @@ void DeliveryCauses::add_retransmissions(RunCauses& clauses) const {
 
   if (repeated < kRetransmissionsLeast) return;
   if (const double share = static_cast<double>(repeated) / static_cast<double>(all); share >= kRetransmittedShare)
-    clauses.push_back(
-        {fmt::format("{:.0f}% of the {} transmissions were retransmissions (`timeout`, `congestion_control`)",
-                     share * 100, all),
-         RunCause::symptom});
+    clauses.push_back({fmt::format("{:.0f}% of the {} transmissions were retransmissions", share * 100, all),
+                       RunCause::symptom,
+                       {"timeout", "congestion_control"}});
 }
 
 DeliveryCauses::MissingCopies DeliveryCauses::missing_copies(Time end) const {
@@ -209,9 +214,10 @@ void DeliveryCauses::add_lost_majority(const Group& group, Time end, RunCauses& 
     if (layer->traits.stack.role == StackRole::total_order)
       clauses.push_back(
           {fmt::format("{} of {} `{}` restarted without state, and no later message was delivered: {} needs a majority "
-                       "that has kept or regained its state (`state`)",
+                       "that has kept or regained its state",
                        restarted.size(), group.agents.count, group.name, layer->name),
-           RunCause::assumption});
+           RunCause::assumption,
+           {"state"}});
 }
 
 /// Causal order blocks if a sender stays down when only some receivers have its messages. This names the first receiver
@@ -251,30 +257,31 @@ RunCauses DeliveryCauses::clauses(Time end) const {
   const bool gaps_matter = clauses.empty() && !missing.all_due_to_downtime();
   if (held_ > drained_ && missing.sender_failed > 0) add_missing_predecessor(end, clauses);
 
-  const auto add = [&](std::uint64_t count, std::string_view rest, std::string_view unit = "message") {
-    if (count > 0) clauses.push_back({fmt::format("{} {}s {}", count, unit, rest)});
+  const auto add = [&](std::uint64_t count, const RunCause& rest, std::string_view unit = "message") {
+    if (count > 0) clauses.push_back(rest.completing(fmt::format("{} {}s ", count, unit)));
   };
-  std::multimap<std::uint64_t, std::string, std::greater<>> by_count{
-      {missing.receiver_down, "are addressed to agents that were down at the end"},
-      {missing.cut_off, "are addressed to agents that were cut off from their sender at the end"},
-      {missing.sender_failed, "were still undelivered when their sender went down or lost its state"},
-      {missing.offered_while_down, "were lost because the workload offered them while their sender was down"},
-      {missing.not_submitted, "were offered by the workload, but their sender never submitted them"}};
+  std::multimap<std::uint64_t, RunCause, std::greater<>> by_count{
+      {missing.receiver_down, {"are addressed to agents that were down at the end"}},
+      {missing.cut_off, {"are addressed to agents that were cut off from their sender at the end"}},
+      {missing.sender_failed, {"were still undelivered when their sender went down or lost its state"}},
+      {missing.offered_while_down, {"were lost because the workload offered them while their sender was down"}},
+      {missing.not_submitted, {"were offered by the workload, but their sender never submitted them"}}};
   for (const auto& [reason, count] : missing.given_up)
-    by_count.emplace(count, fmt::format("never arrived: {}", explained(reason)));
+    by_count.emplace(count, explained(reason).completing("never arrived: "));
   for (const auto& [count, rest] : by_count) add(count, rest);
 
   // The events of a layer also count its control messages and repeated copies, so these are not called messages.
   add_by_reason(dead_letters_, "given up", clauses);
   if (gaps_matter)
-    for (const std::string& reason : skipped_)
-      clauses.push_back({"an ordering layer skipped sequence numbers because " + reason});
+    for (const RunCause& reason : skipped_)
+      clauses.push_back(reason.completing("an ordering layer skipped sequence numbers because "));
   add_by_reason(refused_, "rejected", clauses);
 
-  add(too_old_, "were discarded because they arrived after their number had been skipped (`window`, `naks`)",
+  add(too_old_,
+      {"were discarded because they arrived after their number had been skipped", RunCause::reason, {"window", "naks"}},
       "transmission");
-  add(no_room_, "found no room at their receiver (`buffer`, `window`)", "transmission");
-  add(held_ - std::min(held_, drained_), "arrived, but an ordering layer buffered them and never released them",
+  add(no_room_, {"found no room at their receiver", RunCause::reason, {"buffer", "window"}}, "transmission");
+  add(held_ - std::min(held_, drained_), {"arrived, but an ordering layer buffered them and never released them"},
       "transmission");
   add_retransmissions(clauses);
   return clauses;

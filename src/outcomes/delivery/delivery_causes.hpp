@@ -64,7 +64,7 @@ class DeliveryCauses {
   std::map<std::tuple<AgentId, AgentId, std::string>, std::string> reasons_;
   /// The copies that were given up only because of an earlier dead letter, by sender and token.
   std::set<std::pair<AgentId, std::uint64_t>> dependants_;
-  std::set<std::string> skipped_;  ///< The explanations of the gaps that ordering layers have skipped.
+  std::set<RunCause> skipped_;  ///< The explanations of the gaps that ordering layers have skipped.
   std::map<std::string, std::uint64_t> refused_;
   std::uint64_t too_old_ = 0;
   std::uint64_t no_room_ = 0;

@@ -168,7 +168,7 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
     return figures;
   }
 
-  RunCauses find_causes(const RunEnd& end, std::string_view settings) const override {
+  RunCauses find_causes(const RunEnd& end, const CauseOptions& settings) const override {
     const GossipSpread& all = spread(end);
     RunCauses found;
     if (const std::uint64_t skipped = work_.lost_unpublished(end.at); skipped > 0)
@@ -177,12 +177,13 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
       found.push_back({fmt::format("{} gossip messages reached nobody before their origin went down", lost)});
 
     if (all.first_missed != kNobody)
-      found.push_back({fmt::format("{} of {} receipts by live peers are missing, the first at {} ({})",
-                                   all.live - all.latencies.size(), all.live, roster_.name(all.first_missed), settings),
-                       RunCause::symptom});
+      found.push_back({fmt::format("{} of {} receipts by live peers are missing, the first at {}",
+                                   all.live - all.latencies.size(), all.live, roster_.name(all.first_missed)),
+                       RunCause::symptom, settings});
 
     if (evicted_ > 0)
-      found.push_back({fmt::format("peers evicted {} messages from full buffers (`buffer`)", evicted_)});
+      found.push_back(
+          {fmt::format("peers evicted {} messages from full buffers", evicted_), RunCause::reason, {"buffer"}});
     if (rejected_ > 0) found.push_back({fmt::format("peers rejected {} malformed or forged transmissions", rejected_)});
     if (!limits_.empty()) found.push_back({limits_text()});
     return found;

@@ -326,7 +326,7 @@ class HierarchyOutcome final : public Outcome,
   std::vector<const WorkAccount*> work_accounts() const override {
     return {&progress_.jobs(), &progress_.tasks(), &executions_.account()};
   }
-  RunCauses find_causes(const RunEnd& end, std::string_view) const override { return progress_.causes(end); }
+  RunCauses find_causes(const RunEnd& end, const CauseOptions&) const override { return progress_.causes(end); }
   std::vector<Advisory> notes(const RunEnd& end) const override { return progress_.notes(end.at); }
 
  private:

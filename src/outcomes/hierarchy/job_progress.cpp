@@ -321,34 +321,42 @@ void JobProgress::explain_failures(RunCauses& causes) const {
   std::vector<std::string> roles;
   roles.reserve(vacancies_.size());
   for (const auto& [role, why] : vacancies_) roles.push_back(fmt::format("`{}`", role));
-  const std::map<std::string_view, std::string> texts{
+  const auto failure = [](std::string text, CauseOptions options) {
+    return RunCause{std::move(text), RunCause::reason, std::move(options)};
+  };
+  const std::map<std::string_view, RunCause> explanations{
       {kRoleVacant,
-       fmt::format("failed because no member could take the role {} (`roles`, `fallback`)", join_text(roles, " or "))},
-      {kRetriesExhausted, "failed in every attempt (`retries`)"},
-      {kFailedEveryAttempt, "failed in their last attempt (`fails`, `attempts`)"},
-      {kCallsFailedEveryAttempt, "failed because a model call of their last attempt failed (`caller`, `attempts`)"},
-      {kBudgetExhausted, "failed because a budget did not cover their next model call (`budget`, `spending_limit`)"},
-      {kRejectedEveryAttempt, "were rejected in their last attempt (`review`, `attempts`)"},
+       failure("failed because no member could take the role " + join_text(roles, " or "), {"roles", "fallback"})},
+      {kRetriesExhausted, failure("failed in every attempt", {"retries"})},
+      {kFailedEveryAttempt, failure("failed in their last attempt", {"fails", "attempts"})},
+      {kCallsFailedEveryAttempt,
+       failure("failed because a model call of their last attempt failed", {"caller", "attempts"})},
+      {kBudgetExhausted,
+       failure("failed because a budget did not cover their next model call", {"budget", "spending_limit"})},
+      {kRejectedEveryAttempt, failure("were rejected in their last attempt", {"review", "attempts"})},
       {kCreationLimitReached,
-       "failed because their job had reached its limit on created tasks (`created_most`); a job whose tasks create 1 "
-       "or more tasks on average may never end"},
-      {kJobAbandoned, "were stopped because another task of the same job had failed (`on_failure`)"},
-      {kWorkerLossLimitReached, fmt::format("failed after losing too many workers; {} (`worker_loss_limit`, `timeout`)",
-                                            policies_.lost_workers_text())},
-      {kPredecessorFailed, "failed because a predecessor had failed"}};
+       {"failed because their job had reached its limit on created tasks (`created_most`); a job whose tasks create 1 "
+        "or more tasks on average may never end"}},
+      {kJobAbandoned, failure("were stopped because another task of the same job had failed", {"on_failure"})},
+      {kWorkerLossLimitReached,
+       failure(fmt::format("failed after losing too many workers; {}", policies_.lost_workers_text()),
+               {"worker_loss_limit", "timeout"})},
+      {kPredecessorFailed, {"failed because a predecessor had failed"}}};
+
   for (const auto& [reason, tasks] : failures_) {
-    const auto known = texts.find(reason);
-    causes.push_back({fmt::format("{} tasks {}", tasks, known == texts.end() ? "failed: " + reason : known->second)});
+    const auto known = explanations.find(reason);
+    const RunCause cause = known == explanations.end() ? RunCause{"failed: " + reason} : known->second;
+    causes.push_back(cause.completing(fmt::format("{} tasks ", tasks)));
   }
 }
 
 void JobProgress::explain_unplaceable(RunCauses& causes) const {
   if (unplaceable_.empty()) return;
   const TaskUnplaceable& first = unplaceable_.begin()->second;
-  causes.push_back({fmt::format(
-      "{} tasks fitted no worker, such as task {} with `cores: {}` and `memory: {}` (`all_cores` and `memory` of the "
-      "members, `workers` of the job)",
-      unplaceable_.size(), first.task, first.cores, text(ByteCount{first.memory}))});
+  causes.push_back({fmt::format("{} tasks fitted no worker, such as task {} with `cores: {}` and `memory: {}`",
+                                unplaceable_.size(), first.task, first.cores, text(ByteCount{first.memory})),
+                    RunCause::reason,
+                    {{"all_cores", " and `memory` of the members"}, {"workers", " of the job"}}});
 }
 
 void JobProgress::explain_open_jobs(const RunEnd& end, RunCauses& causes) const {
@@ -375,29 +383,29 @@ void JobProgress::explain_open_jobs(const RunEnd& end, RunCauses& causes) const 
     }
   }
 
-  const auto add_jobs = [&](std::uint64_t count, std::string_view text) {
-    if (count > 0) causes.push_back({fmt::format("{} {}", counted(count, "job"), text), RunCause::symptom});
+  const auto add_jobs = [&](std::uint64_t count, std::string_view text, const CauseOptions& options = {}) {
+    if (count > 0) causes.push_back({fmt::format("{} {}", counted(count, "job"), text), RunCause::symptom, options});
   };
   add_jobs(owner_down, "failed because the owner was down or lost its state");
   add_jobs(queued, "still waited for a busy owner");
-  add_jobs(unreported, "had ended, but the report had not reached the owner (`retry` of the owner)");
+  add_jobs(unreported, "had ended, but the report had not reached the owner", {CauseOption("retry", " of the owner")});
   add_jobs(waiting, "had not been started by any root");
-  add_jobs(running, "had a predicted end after the run (`stop_at`)");
+  add_jobs(running, "had a predicted end after the run", {"stop_at"});
 
   // Managers that enforce deadlines replace overdue tasks, so they lacked only the time for that.
   const bool is_enforced = std::ranges::any_of(roster_.groups(), [&](const Group& group) {
     return option_in<bool>(estimate_.options(group.name, group.protocol), "enforce_deadlines") == true;
   });
   if (overdue > 0 && end.at - last_result_ > std::chrono::seconds(1))
-    causes.push_back(
-        {fmt::format("{} tasks were overdue, {} of them started, and no result had arrived since {} ({})", overdue,
-                     started, rounded(last_result_ - kStartOfRun),
-                     is_enforced ? "`within` of `completion`, `stop_at`" : "`enforce_deadlines`, `task_timeout`"),
-         is_enforced ? RunCause::limit : RunCause::symptom});
+    causes.push_back({fmt::format("{} tasks were overdue, {} of them started, and no result had arrived since {}",
+                                  overdue, started, rounded(last_result_ - kStartOfRun)),
+                      is_enforced ? RunCause::limit : RunCause::symptom,
+                      is_enforced ? CauseOptions{{"within", " of `completion`"}, "stop_at"}
+                                  : CauseOptions{"enforce_deadlines", "task_timeout"}});
   if (open_jobs_most_ > 2)
-    causes.push_back({fmt::format("up to {} jobs were open at once and shared the workers (`every` of the workload)",
-                                  open_jobs_most_),
-                      RunCause::symptom});
+    causes.push_back({fmt::format("up to {} jobs were open at once and shared the workers", open_jobs_most_),
+                      RunCause::symptom,
+                      {CauseOption("every", " of the workload")}});
 }
 
 void JobProgress::explain_organisation(const RunEnd& end, RunCauses& causes) const {
@@ -407,9 +415,9 @@ void JobProgress::explain_organisation(const RunEnd& end, RunCauses& causes) con
                       RunCause::assumption});
   const bool rooted = root_ != kNobody && placed_.at(root_) && !timeline().down(root_, end.at);
   if (electing_since_ && !rooted)
-    causes.push_back({fmt::format("no root has been elected since {} (`electors`, `election`)",
-                                  rounded(*electing_since_ - kStartOfRun)),
-                      RunCause::symptom});
+    causes.push_back({fmt::format("no root has been elected since {}", rounded(*electing_since_ - kStartOfRun)),
+                      RunCause::symptom,
+                      {"electors", "election"}});
 
   for (const Group& group : roster_.groups()) {
     const std::optional<Electorate> electors = Electorate::of(group, estimate_);
@@ -417,12 +425,12 @@ void JobProgress::explain_organisation(const RunEnd& end, RunCauses& causes) con
     if (!electors || estimate_.options(group.name, group.protocol)->find("job")) continue;
     const TimeWindow gap = electors->longest_shortage(timeline(), end.at);
     if (gap.until - gap.from > std::chrono::seconds(1))
-      causes.push_back(
-          {fmt::format("too few electors of `{}` were up from {} until {}, because a root needs {} of {} (`electors`)",
-                       group.name, rounded(gap.from - kStartOfRun),
-                       gap.until == end.at ? "the end" : rounded(gap.until - kStartOfRun), electors->needed,
-                       electors->agents.count),
-           RunCause::assumption});
+      causes.push_back({fmt::format("too few electors of `{}` were up from {} until {}, because a root needs {} of {}",
+                                    group.name, rounded(gap.from - kStartOfRun),
+                                    gap.until == end.at ? "the end" : rounded(gap.until - kStartOfRun),
+                                    electors->needed, electors->agents.count),
+                        RunCause::assumption,
+                        {"electors"}});
   }
 
   if (live_suspects_ > 0)
@@ -436,8 +444,9 @@ void JobProgress::explain_organisation(const RunEnd& end, RunCauses& causes) con
     causes.push_back({fmt::format("{} of {} members were up but outside the tree at the end", outside, placed_.size()),
                       RunCause::symptom});
   if (results_lost_ > 0)
-    causes.push_back(
-        {fmt::format("{} results were lost with their workers and computed again (`data`)", results_lost_)});
+    causes.push_back({fmt::format("{} results were lost with their workers and computed again", results_lost_),
+                      RunCause::reason,
+                      {"data"}});
 }
 
 }  // namespace conclave

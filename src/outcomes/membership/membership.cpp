@@ -18,6 +18,7 @@
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/work/derived_end.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/keyed_units.hpp"
 #include "observe/membership/model.hpp"
 #include "observe/work_account.hpp"
@@ -60,7 +61,7 @@ OrderedJson duration_statistics(const DurationSummary& summary) {
   return {{"count", all["count"]}, {"mean", all["mean"]}, {"median", all["p50"]}, {"max", all["max"]}};
 }
 
-class MembershipOutcome final : public Outcome, public DelayedEffects, private MembershipModel {
+class MembershipOutcome final : public Outcome, public CauseSource, public DelayedEffects, private MembershipModel {
  public:
   MembershipOutcome(const NoOptions&, const RunFacts& facts)
       : MembershipModel(facts),
@@ -182,24 +183,27 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
     return due;
   }
 
-  std::vector<std::string> causes(const RunEnd& end) const override {
-    std::vector<std::string> found;
+  RunCauses find_causes(const RunEnd& end, const CauseOptions&) const override {
+    RunCauses found;
     if (!detections_.empty()) {
       const auto& [member, detection] = *detections_.begin();
       const Cluster& cluster = cluster_of(member);
-      found.push_back(fmt::format("{} went down {} before the end, and a suspicion lasts up to {} (`stop_at`)",
-                                  roster().name(member), rounded(end.at - failures_[detection.failure].at),
-                                  rounded(cluster.options.suspicion_lasts(cluster.agents.count, 0))));
+      found.push_back({fmt::format("{} went down {} before the end, and a suspicion lasts up to {}",
+                                   roster().name(member), rounded(end.at - failures_[detection.failure].at),
+                                   rounded(cluster.options.suspicion_lasts(cluster.agents.count, 0))),
+                       RunCause::reason,
+                       {"stop_at"}});
     }
 
     if (const std::uint64_t listed = live_listed_dead(); listed > 0) {
       const auto never_reconnects = [](const Cluster& cluster) {
         return cluster.options.reconnect_interval == Duration::zero();
       };
-      found.push_back(fmt::format("{} still listed as dead at the end{}", counted(listed, "live member"),
-                                  std::ranges::any_of(clusters(), never_reconnects)
-                                      ? ", and members do not contact the dead (`reconnect_interval`)"
-                                      : ""));
+      const std::string text = counted(listed, "live member") + " still listed as dead at the end";
+      if (std::ranges::any_of(clusters(), never_reconnects))
+        found.push_back({text + ", and members do not contact the dead", RunCause::reason, {"reconnect_interval"}});
+      else
+        found.push_back({text});
     }
     return found;
   }

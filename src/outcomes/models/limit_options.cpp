@@ -1,7 +1,5 @@
 #include "outcomes/models/limit_options.hpp"
 
-#include <fmt/format.h>
-
 #include "core/groups/group_stack.hpp"
 #include "words/models/events.hpp"
 
@@ -28,13 +26,17 @@ void RateLimitOptions::observe(const Event& event) {
   if (provider->options.limits.count_refused || (model && model->limits.count_refused)) refusals_counted_ = true;
 }
 
-std::string RateLimitOptions::text(CallResult reason) const {
+CauseOptions RateLimitOptions::of(CallResult reason) const {
   if (!is_rate_limit(reason) || reason == CallResult::concurrency) return {};
-  const bool counted = refusals_counted_ && reason == CallResult::requests;
-  const bool ignored = with_ignored_retry_time_.contains(reason);
-  return fmt::format(" ({}{}`retries`, {}`pace`)", counted ? "`count_refused`, " : "",
-                     ignored ? "`balance`, `backoff`, " : "",
-                     !ignored && without_retry_time_.contains(reason) ? "`retry_after`, " : "");
+
+  CauseOptions options;
+  if (refusals_counted_ && reason == CallResult::requests) options.emplace_back("count_refused");
+  const bool is_ignored = with_ignored_retry_time_.contains(reason);
+  if (is_ignored) options.insert(options.end(), {"balance", "backoff"});
+  options.emplace_back("retries");
+  if (!is_ignored && without_retry_time_.contains(reason)) options.emplace_back("retry_after");
+  options.emplace_back("pace");
+  return options;
 }
 
 }  // namespace conclave

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <set>
-#include <string>
 
+#include "observe/cause_source.hpp"
 #include "observe/models/providers.hpp"
 
 namespace conclave {
@@ -15,8 +15,8 @@ class RateLimitOptions {
 
   /// Requires an emitted event.
   void observe(const Event& event);
-  /// Returns a text such as " (`retries`, `pace`)". It is empty if the reason is no limit on a rate.
-  std::string text(CallResult reason) const;
+  /// Returns options such as `retries` and `pace`, or none if the reason is no limit on a rate.
+  CauseOptions of(CallResult reason) const;
 
  private:
   const Roster& roster_;

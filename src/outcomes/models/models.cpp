@@ -11,6 +11,7 @@
 #include "core/results/result_detail.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/work_recorder.hpp"
 #include "outcomes/models/conversation_log.hpp"
 #include "outcomes/models/correctness.hpp"
@@ -28,8 +29,8 @@ constexpr std::array<std::string_view, kCallResults> kFailureCauses{
     "the limit on `requests` refused their last attempt",
     "the limit on `input_tokens` refused their last attempt",
     "the limit on `output_tokens` refused their last attempt",
-    "the limit on `concurrency` refused their last attempt (`retries`, `outstanding`)",
-    "their last attempt met a server error or a restart (`retries`, `fallbacks`)",
+    "the limit on `concurrency` refused their last attempt",
+    "their last attempt met a server error or a restart",
     "a call exceeded `context_window`, or a whole period's limit on tokens",
     "the provider had reached its `spending_limit`",
     "a call named an unknown model or impossible token counts",
@@ -39,7 +40,7 @@ constexpr std::array<std::string_view, kCallResults> kFailureCauses{
     "",
     "the limit on `tokens` refused their last attempt"};
 
-class ModelsOutcome final : public Outcome {
+class ModelsOutcome final : public Outcome, public CauseSource {
  public:
   ModelsOutcome(const NoOptions&, const RunFacts& facts)
       : work_(facts), usage_(facts), conversations_(*work_), correctness_(facts), limit_options_(facts) {}
@@ -123,13 +124,14 @@ class ModelsOutcome final : public Outcome {
     return {&work_->requests(), &work_->conversations()};
   }
 
-  std::vector<std::string> causes(const RunEnd& end) const override {
-    std::vector<std::string> found = model_task_causes(*work_, end.at);
+  RunCauses find_causes(const RunEnd& end, const CauseOptions&) const override {
+    RunCauses found = model_task_causes(*work_, end.at);
     for (std::size_t i = 0; i < kCallResults; i++) {
       const std::uint64_t failed = conversations_.results()[static_cast<CallResult>(i)];
       if (failed > 0 && !kFailureCauses[i].empty())
-        found.push_back(fmt::format("{} of {} conversations failed because {}{}", failed, conversations_.begun(),
-                                    kFailureCauses[i], limit_options_.text(static_cast<CallResult>(i))));
+        found.push_back(
+            {fmt::format("{} of {} conversations failed because {}", failed, conversations_.begun(), kFailureCauses[i]),
+             RunCause::reason, options_against(static_cast<CallResult>(i))});
     }
     add_open_causes(end, found);
     return found;
@@ -180,7 +182,13 @@ class ModelsOutcome final : public Outcome {
   }
 
   /// Adds the states of the conversations that have not ended, unless their callers have crashed.
-  void add_open_causes(const RunEnd& end, std::vector<std::string>& found) const {
+  CauseOptions options_against(CallResult failure) const {
+    if (failure == CallResult::concurrency) return {"retries", "outstanding"};
+    if (failure == CallResult::error) return {"retries", "fallbacks"};
+    return limit_options_.of(failure);
+  }
+
+  void add_open_causes(const RunEnd& end, RunCauses& found) const {
     const auto is_lost = [&](AgentId id, Time since) {
       return work_->timeline().down(id, end.at) || work_->timeline().lost_state(id, {since, kNever});
     };
@@ -203,14 +211,16 @@ class ModelsOutcome final : public Outcome {
       }
     });
 
-    const auto add = [&](std::uint64_t count, std::string_view state) {
-      if (count > 0) found.push_back(fmt::format("{} of {} conversations {}", count, conversations_.begun(), state));
+    const auto add = [&](std::uint64_t count, std::string_view state, const CauseOptions& options) {
+      if (count > 0)
+        found.push_back({fmt::format("{} of {} conversations {}", count, conversations_.begun(), state),
+                         RunCause::reason, options});
     };
-    add(in_progress, "had a call in progress at the end (`stop_at`)");
-    add(unanswered, "awaited a lost or delayed message at the end (`timeout`, `stop_at`)");
-    add(backing_off, "were waiting to retry at the end (`stop_at`)");
-    add(in_tool, "were waiting for a tool at the end (`tool_time`, `stop_at`)");
-    add(paced, "were held back by their caller at the end (`pace`, `stop_at`)");
+    add(in_progress, "had a call in progress at the end", {"stop_at"});
+    add(unanswered, "awaited a lost or delayed message at the end", {"timeout", "stop_at"});
+    add(backing_off, "were waiting to retry at the end", {"stop_at"});
+    add(in_tool, "were waiting for a tool at the end", {"tool_time", "stop_at"});
+    add(paced, "were held back by their caller at the end", {"pace", "stop_at"});
   }
 
   WorkView<ConversationWork> work_;

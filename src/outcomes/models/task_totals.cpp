@@ -73,7 +73,7 @@ std::vector<Advisory> model_task_notes(const TaskLog& tasks, const TotalCost& al
   return found.notes;
 }
 
-std::vector<std::string> model_task_causes(const ConversationWork& work, Time end) {
+RunCauses model_task_causes(const ConversationWork& work, Time end) {
   const TaskLog& tasks = work.tasks();
   std::set<std::uint64_t> calling;
   work.tracker().each_conversation([&](const TrackedConversation& open) {
@@ -90,15 +90,18 @@ std::vector<std::string> model_task_causes(const ConversationWork& work, Time en
   });
 
   constexpr std::size_t kReasonLengthMax = 80;
-  std::vector<std::string> found;
+  RunCauses found;
   for (const auto& [reason, count] : tasks.own_reasons())
-    found.push_back(fmt::format(
-        "{} of {} tasks were abandoned by their agents {}", count, all,
-        reason.empty() ? "for other reasons" : fmt::format("with the reason `{}`", cut_off(reason, kReasonLengthMax))));
+    found.push_back(
+        {fmt::format("{} of {} tasks were abandoned by their agents {}", count, all,
+                     reason.empty() ? "for other reasons"
+                                    : fmt::format("with the reason `{}`", cut_off(reason, kReasonLengthMax)))});
   if (idle > 0)
-    found.push_back(fmt::format(
-        "{} of {} tasks had no conversation at the end, and were neither accepted nor abandoned (`stop_at`)", idle,
-        all));
+    found.push_back(
+        {fmt::format("{} of {} tasks had no conversation at the end, and were neither accepted nor abandoned", idle,
+                     all),
+         RunCause::reason,
+         {"stop_at"}});
   return found;
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/advisory.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/models/conversation_work.hpp"
 #include "outcomes/models/call_totals.hpp"
 
@@ -33,6 +34,6 @@ struct ModelTaskTotals {
 std::vector<Advisory> model_task_notes(const TaskLog& tasks, const TotalCost& all, bool priced);
 
 /// Explains why tasks in the work ledger are undone, apart from their conversations.
-std::vector<std::string> model_task_causes(const ConversationWork& work, Time end);
+RunCauses model_task_causes(const ConversationWork& work, Time end);
 
 }  // namespace conclave

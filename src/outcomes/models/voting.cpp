@@ -107,11 +107,12 @@ class VotingOutcome final : public Outcome, public CauseSource {
     return figures;
   }
 
-  RunCauses find_causes(const RunEnd& end, std::string_view) const override {
+  RunCauses find_causes(const RunEnd& end, const CauseOptions&) const override {
     RunCauses causes;
     if (abstained_ > 0)
-      causes.push_back(
-          {fmt::format("{} votes were abstentions, because a conversation failed (`caller`)", abstained_)});
+      causes.push_back({fmt::format("{} votes were abstentions, because a conversation failed", abstained_),
+                        RunCause::reason,
+                        {"caller"}});
     if (late_ > 0) causes.push_back({fmt::format("{} votes had not arrived at the `deadline`", late_)});
     if (ended(kNoTally) > 0)
       causes.push_back(
@@ -119,9 +120,9 @@ class VotingOutcome final : public Outcome, public CauseSource {
                        "open polls",
                        ended(kNoTally))});
     if (const std::uint64_t open = polls_.empty() ? 0 : account_.count(end.at).open(); open > 0)
-      causes.push_back(
-          {fmt::format("{} polls still waited for votes or replicas (`deadline`, `early`, `stop_at`)", open),
-           RunCause::symptom});
+      causes.push_back({fmt::format("{} polls still waited for votes or replicas", open),
+                        RunCause::symptom,
+                        {"deadline", "early", "stop_at"}});
     return causes;
   }
 

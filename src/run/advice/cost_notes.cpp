@@ -30,8 +30,8 @@ constexpr double kGainNoted = 1.5;
 
 }  // namespace
 
-std::optional<Advisory> signing_note(const Report& report, std::uint64_t signatures) {
-  if (signatures < kSignaturesNoted || signatures * kMessagesPerSignature < report.result.metrics.messages_sent)
+std::optional<Advisory> signing_note(const RunResult& result, std::uint64_t signatures) {
+  if (signatures < kSignaturesNoted || signatures * kMessagesPerSignature < result.metrics.messages_sent)
     return std::nullopt;
   return Advisory(kSigningCost,
                   fmt::format("making {} Ed25519 signatures is a large part of this run's CPU time; `crypto: {{ "
@@ -74,7 +74,8 @@ std::optional<Advisory> edition_note(const Report& report, std::uint64_t signatu
 
 std::optional<Advisory> trace_size_note(const Report& report) {
   std::error_code missing;
-  const std::uintmax_t bytes = std::filesystem::file_size(std::filesystem::path(report.folder) / kTraceFile, missing);
+  const std::uintmax_t bytes =
+      std::filesystem::file_size(std::filesystem::path(report.provenance.folder) / kTraceFile, missing);
   if (missing || bytes < kTraceBytesNoted) return std::nullopt;
   return Advisory("large_trace",
                   fmt::format("the trace takes {}; `--compress` makes it about 15 times smaller, and `--no-trace` "

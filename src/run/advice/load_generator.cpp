@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/offers.hpp"
-#include "run/results/report.hpp"
+#include "run/results/phases/run_evidence.hpp"
 #include "run/results/usage/resource_names.hpp"
 #include "run/results/work/work_resources.hpp"
 
@@ -23,27 +23,29 @@ bool only_offers_work(const Group& group) {
 }
 
 /// An open loop that keeps up has no limit. A closed loop never has a backlog, so only the utilisation shows its limit.
-bool is_limited_by(const ResourceUse& use, const OfferedLoad& load, const Report& report) {
+bool is_limited_by(const ResourceUse& use, const OfferedLoad& load, const Measurements& measurements) {
   constexpr double kClosedLoopUtilisationLeast = 0.9;
   constexpr std::uint64_t kUnitsLeast = 20;  // one large request also fills its client's link
-  if (std::ranges::count(report.notes, "saturated", &Advisory::kind) > 0) return use.utilisation >= kBottleneckLeast;
+  if (std::ranges::count(measurements.advisories.notes, "saturated", &Advisory::kind) > 0)
+    return use.utilisation >= kBottleneckLeast;
   return !load.open_loop() && use.utilisation >= kClosedLoopUtilisationLeast &&
-         std::ranges::any_of(report.work, [](const WorkCount& work) { return work.completed >= kUnitsLeast; });
+         std::ranges::any_of(measurements.work, [](const WorkCount& work) { return work.completed >= kUnitsLeast; });
 }
 
 }  // namespace
 
-std::optional<Advisory> load_generator_note(const Run& run, const Report& report) {
-  const ResourceUse use = report.bottleneck();
+std::optional<Advisory> load_generator_note(const Run& run, const RunEvidence& evidence) {
+  const ResourceUse& use = evidence.measurements.bottleneck;
   if (use.utilisation < kBottleneckLeast) return {};
 
-  const Roster& roster = report.scenario.roster;
+  const Roster& roster = evidence.run.scenario.roster;
   const std::vector<AgentId> agents = agents_using(use, run.placement());
   if (agents.empty()) return {};
 
   const Group& group = roster.group_of(agents.front());
   const OfferedLoad* load = offered_load(run.estimate(), group.agents);
-  if (!group.agents.contains(agents.back()) || !only_offers_work(group) || !load || !is_limited_by(use, *load, report))
+  if (!group.agents.contains(agents.back()) || !only_offers_work(group) || !load ||
+      !is_limited_by(use, *load, evidence.measurements))
     return {};
 
   const std::string resource = resource_name(use, run.placement(), roster);

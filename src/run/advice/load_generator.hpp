@@ -8,10 +8,9 @@
 
 namespace conclave {
 
-struct Report;
+struct RunEvidence;
 
-/// A note if the busiest resource of the run limits the work, and belongs to agents that only offer it. Requires the
-/// report's `work` and `work_timing`.
-std::optional<Advisory> load_generator_note(const Run& run, const Report& report);
+/// A note if the busiest resource of the run limits the work, and belongs to agents that only offer it.
+std::optional<Advisory> load_generator_note(const Run& run, const RunEvidence& evidence);
 
 }  // namespace conclave

@@ -10,7 +10,6 @@
 #include "core/text/join_text.hpp"
 #include "core/units.hpp"
 #include "run/advice/stall_traffic.hpp"
-#include "run/results/report.hpp"
 
 namespace conclave {
 
@@ -107,24 +106,28 @@ std::optional<Advisory> stalling_timer_note(std::vector<DerivedTimer> timers, co
 
 }  // namespace
 
-void advise_on_long_timers(const Value& derived, const WorkLedger& ledger, const std::vector<ListedFault>& faults,
-                           Report& report) {
-  const Scenario& scenario = report.scenario;
+std::vector<std::string> advise_on_long_timers(const Value& derived, const RunEvidence& evidence,
+                                               const std::vector<ListedFault>& faults, Advisories& advice) {
+  const Scenario& scenario = evidence.run.scenario;
+  const WorkLedger& ledger = evidence.ledger;
   const Value *before = scenario.resolved.find("agents"), *after = derived.find("agents");
-  if (!before || !after || report.result.end.interrupted) return;
+  if (!before || !after || evidence.run.result.end.interrupted) return {};
 
   std::vector<DerivedTimer> timers;
   for (std::size_t i = 0; i < scenario.groups.size(); i++)
     add_derived_timers(&before->items.at(i), after->items.at(i), "agents." + scenario.groups[i].name, timers);
+  std::vector<std::string> long_timers;
   for (const DerivedTimer& timer : timers)
-    if (timer.is_long()) report.long_timers.push_back(fmt::format("`{}` is {}", timer.path, rounded(timer.value)));
+    if (timer.is_long()) long_timers.push_back(fmt::format("`{}` is {}", timer.path, rounded(timer.value)));
 
   const auto open = [&](const WorkCount& work) { return ledger.has_overdue(work); };
   const auto vacuous = [](const CheckResult& check) { return check.state() == CheckState::vacuous; };
-  if (std::ranges::any_of(report.work, open) || std::ranges::any_of(report.checks, vacuous))
-    if (auto warning = outlasting_timers_warning(timers, scenario.stop_at)) report.warnings.push_back(*warning);
-  if (std::ranges::count(report.notes, "costly_timer", &Advisory::kind) > 0) return;  // an outcome saw it expire
-  if (auto note = stalling_timer_note(timers, ledger, faults)) report.notes.push_back(*note);
+  if (std::ranges::any_of(evidence.measurements.work, open) || std::ranges::any_of(evidence.verdicts.checks, vacuous))
+    if (auto warning = outlasting_timers_warning(timers, scenario.stop_at)) advice.warnings.push_back(*warning);
+  if (std::ranges::count(advice.notes, "costly_timer", &Advisory::kind) > 0)
+    return long_timers;  // an outcome saw it expire
+  if (auto note = stalling_timer_note(timers, ledger, faults)) advice.notes.push_back(*note);
+  return long_timers;
 }
 
 }  // namespace conclave

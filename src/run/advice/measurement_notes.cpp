@@ -9,7 +9,6 @@
 
 #include "core/units.hpp"
 #include "run/causes/fault_list.hpp"
-#include "run/results/report.hpp"
 #include "run/results/work/work_summary.hpp"
 
 namespace conclave {
@@ -112,20 +111,20 @@ std::optional<Advisory> dropped_work_note(const WorkCount& work) {
 
 }  // namespace
 
-std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& report,
-                                        const std::vector<TriggeredFault>& triggered) {
+std::vector<Advisory> measurement_notes(const RunEvidence& evidence, const std::vector<TriggeredFault>& triggered) {
+  const auto& [run, verdicts, measurements, ledger] = evidence;
   std::vector<Advisory> notes;
-  if (report.result.end.interrupted) return notes;
+  if (run.result.end.interrupted) return notes;
 
   if (auto note = fault_after_work_note(ledger, triggered)) notes.push_back(std::move(*note));
-  for (const WorkCount& work : report.work)
+  for (const WorkCount& work : measurements.work)
     if (auto note = dropped_work_note(work)) notes.push_back(std::move(*note));
 
-  const auto rate = report.performance.find("completed_per_s");
-  if (report.scenario.over_time || rate == report.performance.end() || !rate->is_number()) return notes;
+  const auto rate = measurements.performance.find("completed_per_s");
+  if (run.scenario.over_time || rate == measurements.performance.end() || !rate->is_number()) return notes;
   for (const WorkLedger::Entry& entry : ledger.entries())
-    if (entry.name == report.performance.value("kind", ""))
-      if (auto note = warm_up_note(report.scenario, entry, ledger.end(), rate->get<double>()))
+    if (entry.name == measurements.performance.value("kind", ""))
+      if (auto note = warm_up_note(run.scenario, entry, ledger.end(), rate->get<double>()))
         notes.push_back(std::move(*note));
   return notes;
 }

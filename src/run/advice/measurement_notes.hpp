@@ -5,13 +5,12 @@
 
 #include "core/advisory.hpp"
 #include "run/judge/fault_coverage.hpp"
-#include "run/results/work/work_ledger.hpp"
+#include "run/results/phases/run_evidence.hpp"
 
 namespace conclave {
 
 /// Returns a note `warm_up` if the start of the run distorts `performance`, `fault_after_work` for faults that met no
-/// work, and `dropped_work` for work that expired or was refused. Requires the report's `performance`.
-std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& report,
-                                        const std::vector<TriggeredFault>& triggered);
+/// work, and `dropped_work` for work that expired or was refused.
+std::vector<Advisory> measurement_notes(const RunEvidence& evidence, const std::vector<TriggeredFault>& triggered);
 
 }  // namespace conclave

@@ -11,8 +11,8 @@
 
 namespace conclave {
 
-void add_oversized_batch_causes(const NetworkEstimate& estimate, const Report& report, RunCauses& causes) {
-  const Scenario& scenario = report.scenario;
+void add_oversized_batch_causes(const NetworkEstimate& estimate, const Scenario& scenario,
+                                std::span<const Advisory> notes, RunCauses& causes) {
   const auto slows_links = [&](const LinkFault& fault) {
     if (!is_permanent(fault) || !find_component(LinkKind::kName, fault.rule.name)->built_in) return false;
     return fault.rule.make({scenario.roster, Stream(0, "check")})->bandwidth().has_value() ||
@@ -29,7 +29,7 @@ void add_oversized_batch_causes(const NetworkEstimate& estimate, const Report& r
     const auto size = option_in<ByteCount>(estimate.options(group.name, group.protocol), "batch_bytes");
     const std::string path = fmt::format("agents.{}.{}.batch_bytes", group.name, group.protocol);
     const auto names_it = [&](const Advisory& note) { return text_named(note.values, "option") == path; };
-    if (!size || size->bytes <= small_bytes || std::ranges::any_of(report.notes, names_it)) continue;
+    if (!size || size->bytes <= small_bytes || std::ranges::any_of(notes, names_it)) continue;
     causes.push_back({fmt::format("`{}` is {}, although some links are limited or lossy; if leaders time out "
                                   "because a quorum needs these links, set a smaller size",
                                   path, rounded_bytes(size->bytes)),

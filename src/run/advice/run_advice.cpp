@@ -19,27 +19,31 @@ RunAdvice::RunAdvice(const Scenario& scenario, const RunFacts& facts, std::vecto
   observers.push_back(&stall_);
 }
 
-void RunAdvice::conclude(const Run& run, const WorkLedger& ledger, const std::vector<TriggeredFault>& faults,
-                         Report& report) {
-  std::vector<Advisory>& notes = report.notes;
-  if (auto note = signing_note(report, ed25519_signatures_made() - signed_before_)) notes.push_back(*note);
-  for (Advisory& note : measurement_notes(ledger, report, faults)) notes.push_back(std::move(note));
-  if (auto note = load_generator_note(run, report)) notes.push_back(*note);
+std::vector<std::string> RunAdvice::conclude(const Run& run, const RunEvidence& evidence,
+                                             const std::vector<TriggeredFault>& faults, Advisories& advice) {
+  const Scenario& scenario = evidence.run.scenario;
+  const RunResult& result = evidence.run.result;
+  const WorkLedger& ledger = evidence.ledger;
+
+  std::vector<Advisory>& notes = advice.notes;
+  if (auto note = signing_note(result, ed25519_signatures_made() - signed_before_)) notes.push_back(*note);
+  for (Advisory& note : measurement_notes(evidence, faults)) notes.push_back(std::move(note));
+  if (auto note = load_generator_note(run, evidence)) notes.push_back(*note);
 
   std::vector<ListedFault> listed;
   listed.reserve(faults.size());
   for (const TriggeredFault& fault : faults) listed.push_back(fault.listed);
-  advise_on_long_timers(run.resolved(), ledger, listed, report);
+  std::vector<std::string> long_timers = advise_on_long_timers(run.resolved(), evidence, listed, advice);
 
   Time first_fault = kNever;
   for (const ListedFault& fault : listed) first_fault = std::min(first_fault, fault.window.from);
-  if (first_fault != kNever) explain_timers_by_later_peak(report.scenario, run.estimate(), first_fault, notes);
+  if (first_fault != kNever) explain_timers_by_later_peak(scenario, run.estimate(), first_fault, notes);
 
-  for (Advisory& note : session_limit_notes(ledger, report.scenario, run.estimate())) notes.push_back(std::move(note));
-  if (auto note = retry_load_note(report.result.metrics, report.scenario.roster, run.estimate()))
-    notes.push_back(*note);
-  if (auto note = heartbeats_.note(report.result.metrics.messages_sent)) notes.push_back(*note);
-  if (auto note = stall_.note(ledger, report.result)) notes.push_back(*note);
+  for (Advisory& note : session_limit_notes(ledger, scenario, run.estimate())) notes.push_back(std::move(note));
+  if (auto note = retry_load_note(result.metrics, scenario.roster, run.estimate())) notes.push_back(*note);
+  if (auto note = heartbeats_.note(result.metrics.messages_sent)) notes.push_back(*note);
+  if (auto note = stall_.note(ledger, result)) notes.push_back(*note);
+  return long_timers;
 }
 
 }  // namespace conclave

@@ -2,11 +2,13 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "run/advice/heartbeat_share.hpp"
 #include "run/advice/stall_traffic.hpp"
 #include "run/judge/fault_coverage.hpp"
+#include "run/results/phases/run_evidence.hpp"
 
 namespace conclave {
 
@@ -15,8 +17,9 @@ class RunAdvice {
   /// Adds its own observers, so it must outlive the run.
   RunAdvice(const Scenario& scenario, const RunFacts& facts, std::vector<Observer*>& observers);
 
-  /// Requires the report's checks, work and performance. `faults` are those that triggered.
-  void conclude(const Run& run, const WorkLedger& ledger, const std::vector<TriggeredFault>& faults, Report& report);
+  /// Adds the advice to that of the outcomes, and returns the long timers in words. `faults` are those that triggered.
+  std::vector<std::string> conclude(const Run& run, const RunEvidence& evidence,
+                                    const std::vector<TriggeredFault>& faults, Advisories& advice);
 
  private:
   StallTraffic stall_;

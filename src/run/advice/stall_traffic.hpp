@@ -14,7 +14,7 @@
 #include "core/estimate.hpp"
 #include "engine/network/link_rate_reader.hpp"
 #include "engine/network/multicast_log.hpp"
-#include "run/results/report.hpp"
+#include "engine/run.hpp"
 #include "run/results/work/work_ledger.hpp"
 #include "trace/counters/send_sample.hpp"
 

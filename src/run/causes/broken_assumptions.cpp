@@ -37,15 +37,15 @@ std::string reliable_layer_remedy() {
 /// The assumptions of one group's stack.
 class StackAssumptions {
  public:
-  StackAssumptions(const RunFacts& facts, const Report& report, std::size_t position)
+  StackAssumptions(const RunFacts& facts, const FinishedRun& run, std::size_t position)
       : roster_(facts.roster),
         faults_(facts.faults->timeline()),
         connectivity_(facts.faults->connectivity()),
-        result_(report.result),
+        result_(run.result),
         group_(roster_.groups().at(position)),
-        stack_(stack_components(report.scenario.groups.at(position))),
-        settings_(report.scenario.resolved.find("agents")->items.at(position)),
-        has_best_effort_(has_best_effort_rule(report.scenario.resolved)) {}
+        stack_(stack_components(run.scenario.groups.at(position))),
+        settings_(run.scenario.resolved.find("agents")->items.at(position)),
+        has_best_effort_(has_best_effort_rule(run.scenario.resolved)) {}
 
   void add_broken(std::vector<std::string>& causes) const {
     bool is_retransmitted = false;
@@ -201,8 +201,8 @@ std::optional<Advisory> byzantine_group_note(const Roster& roster, const Group& 
 /// The groups that can have caused a failure: those of the instances whose check failed, and those that they use.
 class SuspectGroups {
  public:
-  explicit SuspectGroups(const Report& report) : scenario_(report.scenario) {
-    for (const CheckResult& check : report.checks)
+  explicit SuspectGroups(const RunEvidence& evidence) : scenario_(evidence.run.scenario) {
+    for (const CheckResult& check : evidence.verdicts.checks)
       if (!check.verdict.holds) add_failed(check);
   }
 
@@ -249,35 +249,38 @@ class SuspectGroups {
 
 }  // namespace
 
-std::vector<std::string> name_broken_assumptions(const RunFacts& facts, Report& report) {
-  if (report.result.end.interrupted) return {};
+std::vector<std::string> name_broken_assumptions(const RunFacts& facts, const RunEvidence& evidence,
+                                                 Advisories& advisories) {
+  const FinishedRun& run = evidence.run;
+  const Verdicts& verdicts = evidence.verdicts;
+  if (run.result.end.interrupted) return {};
   const auto fails = [](const CheckResult& check) { return !check.verdict.holds; };
-  const SuspectGroups suspects(report);
+  const SuspectGroups suspects(evidence);
   const bool is_untested = std::ranges::any_of(
-      report.checks, [&](const CheckResult& check) { return fails(check) && check.state() == CheckState::vacuous; });
-  const bool lacks_progress = std::ranges::any_of(report.checks, [&](const CheckResult& check) {
+      verdicts.checks, [&](const CheckResult& check) { return fails(check) && check.state() == CheckState::vacuous; });
+  const bool lacks_progress = std::ranges::any_of(verdicts.checks, [&](const CheckResult& check) {
     return fails(check) && traits_of(CheckerKind::kName, check.name).checker.property == PropertyKind::liveness;
   });
 
   std::vector<std::string> causes;
-  for (std::size_t i = 0; i < report.scenario.groups.size(); i++) {
+  for (std::size_t i = 0; i < run.scenario.groups.size(); i++) {
     const Group& group = facts.roster.groups()[i];
     if (group.agents.count == 0) continue;
 
     const bool may_lack_cases = is_untested && suspects.contains(i);
     // Attackers often have a group of their own, so such a group is mentioned only if it was honest at first.
     const bool was_honest = !facts.roster.is_attacker_at(group.agents.first, kStartOfRun);
-    const std::optional<Advisory> note = may_lack_cases || (was_honest && report.passed())
-                                             ? byzantine_group_note(facts.roster, group, report.result.end.at)
+    const std::optional<Advisory> note = may_lack_cases || (was_honest && verdicts.passed())
+                                             ? byzantine_group_note(facts.roster, group, run.result.end.at)
                                              : std::nullopt;
     if (note && may_lack_cases) {
       causes.push_back(note->text);
     } else if (note) {
-      report.notes.push_back(*note);
+      advisories.notes.push_back(*note);
     }
 
     if (!suspects.contains(i) || note) continue;
-    const StackAssumptions assumptions(facts, report, i);
+    const StackAssumptions assumptions(facts, run, i);
     assumptions.add_broken(causes);
     if (lacks_progress && facts.estimate.load(group.agents.first)) assumptions.add_unreachable_servers(causes);
   }

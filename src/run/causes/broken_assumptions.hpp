@@ -3,12 +3,13 @@
 #pragma once
 
 #include "core/checker.hpp"
-#include "run/results/report.hpp"
+#include "run/results/phases/run_evidence.hpp"
 
 namespace conclave {
 
 /// If a check has failed, returns the broken assumptions. Otherwise it notes a group that is
 /// Byzantine only because it loses or delays messages. Requires `facts.faults`.
-std::vector<std::string> name_broken_assumptions(const RunFacts& facts, Report& report);
+std::vector<std::string> name_broken_assumptions(const RunFacts& facts, const RunEvidence& evidence,
+                                                 Advisories& advisories);
 
 }  // namespace conclave

@@ -53,7 +53,7 @@ std::vector<AlikeChecks> alike_checks(const SummaryJson& checks) {
   return groups;
 }
 
-void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vector<std::string>& lines) {
+void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vector<CauseTestLine>& lines) {
   const SummaryJson &check = *group.first, &faults = test.at("faults");
   if (check.at("result") == "undecided" || (faults.empty() && check.contains("vacuous"))) return;
 
@@ -61,25 +61,26 @@ void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vect
   const std::string fail = join_text(group.names, ", ") + (!check.contains("vacuous") ? (several ? " fail" : " fails")
                                                            : several                  ? " are untested"
                                                                                       : " is untested");
-  if (faults.empty()) return lines.push_back(fmt::format("tested: {} without any fault; the scenario has none", fail));
+  if (faults.empty()) return lines.push_back({"tested", fail + " without any fault; the scenario has none"});
 
   const SummaryJson& fault_free = check.at("without_faults");
   if (check.at("result") == "fails_without_faults" && check.contains("vacuous"))
-    return lines.push_back(fmt::format("tested: the faults are not the reason why {}", fail));
+    return lines.push_back({"tested", "the faults are not the reason why " + fail});
   if (check.at("result") == "fails_without_faults")
     return lines.push_back(
-        fmt::format("tested: {} without any fault too{}: {}", fail,
-                    test.contains("kept_options") ? ", but with settings that were derived for the faults" : "",
-                    shown_verdict(check.at("name").get<std::string>(),
-                                  fault_free.value("reworded", fault_free.at("detail").get<std::string>()))));
+        {"tested",
+         fmt::format("{} without any fault too{}", fail,
+                     test.contains("kept_options") ? ", but with settings that were derived for the faults" : ""),
+         shown_verdict(check.at("name").get<std::string>(),
+                       fault_free.value("reworded", fault_free.at("detail").get<std::string>()))});
 
-  lines.push_back(
-      fault_free.at("verdict") == "pass"
-          ? fmt::format("tested: {} {} without the faults", join_text(group.names, ", "), several ? "pass" : "passes")
-          : fmt::format("tested: {} only with faults; without them nothing is checked", fail));
+  lines.push_back({"tested", fault_free.at("verdict") == "pass"
+                                 ? fmt::format("{} {} without the faults", join_text(group.names, ", "),
+                                               several ? "pass" : "passes")
+                                 : fmt::format("{} only with faults; without them nothing is checked", fail)});
 
   const auto add = [&](const char* role) {
-    if (!check.at(role).empty()) lines.push_back(fmt::format("{}: {}", role, faults_in_words(check.at(role), faults)));
+    if (!check.at(role).empty()) lines.push_back({role, faults_in_words(check.at(role), faults)});
   };
   add("necessary");
   add("redundant");
@@ -90,20 +91,23 @@ void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vect
 
 }  // namespace
 
-std::vector<std::string> cause_summary(const nlohmann::ordered_json& test) {
+std::vector<CauseTestLine> cause_summary(const nlohmann::ordered_json& test) {
   const std::string reason = test.value("reason", "");
-  if (!test.contains("checks")) return {"not tested: which faults the failure needs, because " + reason};
+  if (!test.contains("checks"))
+    return {CauseTestLine{"not tested", "which faults the failure needs, because " + reason}};
 
-  std::vector<std::string> lines;
+  std::vector<CauseTestLine> lines;
   for (const AlikeChecks& group : alike_checks(test.at("checks"))) add_conclusion(group, test, lines);
   if (!lines.empty() && test.contains("kept_options"))
     lines.push_back(
-        fmt::format("kept: all repeated runs have `{}` as derived for the limited or lossy links, so deleting a fault "
-                    "from the file can give another result",
-                    join_text(test.at("kept_options").get<std::vector<std::string>>(), "` and `")));
+        {"kept",
+         fmt::format(" all repeated runs have `{}` as derived for the limited or lossy links, so deleting a fault "
+                     "from the file can give another result",
+                     join_text(test.at("kept_options").get<std::vector<std::string>>(), "` and `"))});
   if (!reason.empty())
-    lines.push_back(fmt::format("not tested: {}, because {} (`--cause-runs`)",
-                                lines.empty() ? "which faults the failure needs" : "further sets of faults", reason));
+    lines.push_back({"not tested",
+                     fmt::format(" {}, because {} (`--cause-runs`)",
+                                 lines.empty() ? "which faults the failure needs" : "further sets of faults", reason)});
   return lines;
 }
 

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "run/causes/cause_runs.hpp"
-#include "run/causes/cause_summary.hpp"
 #include "run/causes/fault_list.hpp"
 #include "run/causes/minimiser.hpp"
 #include "scenario/document/yaml.hpp"
@@ -90,7 +89,7 @@ CauseJson answer_cause_request(const CauseJson& request, const std::filesystem::
 CauseJson failed_checks_of(const Report& report) {
   CauseJson failed = CauseJson::array();
   for (std::size_t i = 0; i < report.scenario.checks.size(); i++)
-    if (const CheckResult& check = report.checks[i]; !check.verdict.holds)
+    if (const CheckResult& check = report.verdicts.checks[i]; !check.verdict.holds)
       failed.push_back({{"name", check.name}, {"position", i}, {"state", check.state()}});
   return failed;
 }
@@ -122,9 +121,9 @@ CauseJson tested_faults_value(const Scenario& scenario, const Value& resolved) {
   return faults;
 }
 
-/// The observed causes about faults that the test has ruled out. That takes a decision for every check, and a fault
-/// that is in none of their sufficient sets.
-std::vector<std::string> superseded_causes(const CauseJson& test, const Report& report, const Value& resolved) {
+/// The faults whose observed causes the test has ruled out. That takes a decision for every check, and a fault that
+/// is in none of their sufficient sets.
+std::vector<RunCause::Fault> ruled_out_faults(const CauseJson& test, const Value& resolved) {
   const std::vector<ListedFault> faults = list_faults(resolved);
   std::set<std::size_t> needed;
   for (const CauseJson& check : test.at("checks")) {
@@ -134,17 +133,17 @@ std::vector<std::string> superseded_causes(const CauseJson& test, const Report& 
   }
   if (needed.size() == faults.size()) return {};
 
-  std::vector<std::string> causes = report.fault_causes;
+  std::vector<RunCause::Fault> ruled_out{RunCause::Fault::of_agents};
   const auto is_link_fault = [&](std::size_t fault) { return faults[fault].type == ListedFault::Type::link; };
-  if (!report.limit_cause.empty() && std::ranges::none_of(needed, is_link_fault)) causes.push_back(report.limit_cause);
-  return causes;
+  if (std::ranges::none_of(needed, is_link_fault)) ruled_out.push_back(RunCause::Fault::link_limit);
+  return ruled_out;
 }
 
 /// The options that were derived for permanent faults. The repeated runs keep them, even without those faults.
 std::vector<std::string> options_chosen_by_faults(const Report& report) {
   std::vector<std::string> options;
   if (std::ranges::none_of(report.scenario.link_faults, is_permanent)) return options;
-  for (const Advisory& note : report.notes)
+  for (const Advisory& note : report.notes())
     if (note.kind == "batch_limited_by_fault" || note.kind == "retry_raised_by_fault")
       options.emplace_back(text_named(note.values, "option"));
   return options;
@@ -173,43 +172,45 @@ bool CauseTester::will_repeat(const Report& report) const {
          !is_too_large_to_repeat(report, budget_);
 }
 
-void CauseTester::test(Report& report, const Value& resolved) {
-  if (report.verdict() != "fail") return;
+std::optional<CauseTest> CauseTester::test(const Report& report, const Value& resolved) {
+  if (report.verdict() != "fail") return std::nullopt;
   const CauseJson failed = failed_checks_of(report);
-  if (failed.empty()) return leave_causes_untested(report, "none of the scenario's checks failed");
+  if (failed.empty()) return untested_causes("none of the scenario's checks failed");
 
   CauseJson result = fault_free_result(failed);
   if (has_faults(report.scenario)) {
     if (!standby_)
-      return leave_causes_untested(
-          report, fmt::format("`--cause-runs` is {}, and a test takes at least {}", budget_.runs, kCauseRunsLeast));
+      return untested_causes(
+          fmt::format("`--cause-runs` is {}, and a test takes at least {}", budget_.runs, kCauseRunsLeast));
     if (is_too_large_to_repeat(report, budget_))
-      return leave_causes_untested(report, fmt::format("the run is too large to repeat by default; `--cause-runs {}` "
-                                                       "repeats it without each fault",
-                                                       budget_.runs));
+      return untested_causes(
+          fmt::format("the run is too large to repeat by default; `--cause-runs {}` "
+                      "repeats it without each fault",
+                      budget_.runs));
 
     const JobResult answer = standby_->ask(as_cbor({{"scenario", write_yaml(resolved)},
                                                     {"fingerprint", report.result.fingerprint.text()},
                                                     {"length_ns", nanoseconds(report.result.end.at)},
                                                     {"checks", failed}}));
     wall_time_s_ = answer.wall_time_s;
-    if (!answer.crash.empty()) return leave_causes_untested(report, "the test ended early: " + answer.crash);
+    if (!answer.crash.empty()) return untested_causes("the test ended early: " + answer.crash);
     result = CauseJson::from_cbor(answer.output);
   }
 
+  CauseTest tested;
   if (result.contains("checks")) {
     result["faults"] = tested_faults_value(report.scenario, resolved);
     if (const auto kept = options_chosen_by_faults(report); !kept.empty()) result["kept_options"] = kept;
-    result["superseded_causes"] = superseded_causes(result, report, resolved);
+    tested.ruled_out = ruled_out_faults(result, resolved);
   }
-  result["summary"] = cause_summary(result);
-  report.cause_test = std::move(result);
+  tested.findings = std::move(result);
+  return tested;
 }
 
-void leave_causes_untested(Report& report, const std::string& reason) {
-  if (report.verdict() != "fail") return;
-  report.cause_test = untested_value(reason);
-  report.cause_test["summary"] = cause_summary(report.cause_test);
+CauseTest untested_causes(const std::string& reason) {
+  CauseTest untested;
+  untested.findings = untested_value(reason);
+  return untested;
 }
 
 }  // namespace conclave

@@ -31,8 +31,8 @@ class CauseTester {
 
   /// Whether test() will repeat this run.
   bool will_repeat(const Report& report) const;
-  /// Sets `cause_test` of a failed run. `resolved` is Run::resolved(). Call it at most once.
-  void test(Report& report, const Value& resolved);
+  /// Returns nothing unless the run has failed. `resolved` is Run::resolved(). Call it at most once.
+  std::optional<CauseTest> test(const Report& report, const Value& resolved);
   /// How long test() has waited for the repeated runs.
   double wall_time_s() const { return wall_time_s_; }
 
@@ -42,7 +42,7 @@ class CauseTester {
   double wall_time_s_ = 0;
 };
 
-/// Sets `cause_test` of a failed run to say that nothing was tested, and why.
-void leave_causes_untested(Report& report, const std::string& reason);
+/// Returns a result which says that nothing was tested, and why.
+CauseTest untested_causes(const std::string& reason);
 
 }  // namespace conclave

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "core/groups/group_stack.hpp"
 #include "core/text/join_text.hpp"
@@ -13,7 +14,7 @@
 #include "run/causes/broken_assumptions.hpp"
 #include "run/judge/fault_log.hpp"
 #include "run/results/usage/tcp_summary.hpp"
-#include "run/results/work/work_ledger.hpp"
+#include "run/results/work/work_summary.hpp"
 #include "scenario/planned_times.hpp"
 
 namespace conclave {
@@ -24,7 +25,7 @@ void add_causes(const std::vector<std::string>& texts, RunCause::Kind kind, RunC
   for (const std::string& text : texts) causes.push_back({text, kind});
 }
 
-std::string resource_options(ResourceUse::Kind kind, const Scenario& scenario, const FaultLog& faults) {
+CauseOptions resource_options(ResourceUse::Kind kind, const Scenario& scenario, const FaultLog& faults) {
   bool has_costs = scenario.crypto.sign + scenario.crypto.verify > Duration::zero();
   bool has_own_speeds = false, uses_cores = false;
   for (const GroupSection& group : scenario.groups) {
@@ -33,11 +34,13 @@ std::string resource_options(ResourceUse::Kind kind, const Scenario& scenario, c
     uses_cores |= option_in<bool>(&group.protocol.options, "all_cores") == true;
   }
 
-  if (kind == ResourceUse::Kind::cpu)
-    return std::string(has_own_speeds ? "`host_speed`" : "`speed`") + (uses_cores ? ", `cores`" : "");
-  if (kind != ResourceUse::Kind::handling) return "`bandwidth`";
-  if (!faults.any_slow()) return "`handling`, `crypto`";
-  return has_costs ? "`behaviour: slow`, `handling`, `crypto`" : "`behaviour: slow`";
+  if (kind == ResourceUse::Kind::cpu) {
+    const char* speed = has_own_speeds ? "host_speed" : "speed";
+    return uses_cores ? CauseOptions{speed, "cores"} : CauseOptions{speed};
+  }
+  if (kind != ResourceUse::Kind::handling) return {"bandwidth"};
+  if (!faults.any_slow()) return {"handling", "crypto"};
+  return has_costs ? CauseOptions{"behaviour: slow", "handling", "crypto"} : CauseOptions{"behaviour: slow"};
 }
 
 /// True for an access link that a fault has limited for at least half as long as the link was busy.
@@ -51,24 +54,24 @@ bool is_bound_by_limit(const ResourceUse& use, const RunResult& result) {
 }
 
 /// Names the bottleneck of the summary's network row. A busy CPU explains only work that is late.
-void add_saturation(Report& report, const WorkResources& resources, const FaultLog& faults, bool is_late,
-                    RunCauses& causes) {
-  const ResourceUse most = report.bottleneck();
-  const bool has_queued = most.is_saturated_at_times(report.result.metrics.period);
+void add_saturation(const RunEvidence& evidence, const FaultLog& faults, bool is_late, RunCauses& causes) {
+  const RunResult& result = evidence.run.result;
+  const ResourceUse& most = evidence.measurements.bottleneck;
+  const bool has_queued = most.is_saturated_at_times(result.metrics.period);
   if (most.kind == ResourceUse::Kind::disk || (most.kind == ResourceUse::Kind::cpu && !is_late)) return;
   if (most.utilisation < kVeryBusy && !has_queued) return;
 
   const std::string_view state = most.is_saturated() ? "saturated"
                                  : has_queued        ? "saturated at times"
                                                      : "the bottleneck";
-  const bool is_limited = is_bound_by_limit(most, report.result);
-  const std::string options =
-      is_limited ? "`limit` of the `bandwidth` fault" : resource_options(most.kind, report.scenario, faults);
-
-  causes.push_back({fmt::format("{} was {}, busy for {:.0f}% of the run ({})", resources.named(most).name, state,
-                                most.utilisation * 100, options),
-                    RunCause::resource});
-  if (is_limited) report.limit_cause = causes.back().text;
+  RunCause cause{fmt::format("{} was {}, busy for {:.0f}% of the run", evidence.ledger.resources().named(most).name,
+                             state, most.utilisation * 100),
+                 RunCause::resource, resource_options(most.kind, evidence.run.scenario, faults)};
+  if (is_bound_by_limit(most, result)) {
+    cause.options = {CauseOption("limit", " of the `bandwidth` fault")};
+    cause.fault = RunCause::Fault::link_limit;
+  }
+  causes.push_back(std::move(cause));
 }
 
 /// Returns the losses of the kinds of work that no family's outcome explains.
@@ -106,7 +109,7 @@ void add_drops(const Metrics& metrics, RunCauses& causes) {
 
 /// The defaults of a dissemination layer are derived to reach every peer. So missed peers point to the options that the
 /// scenario gives it, or else to the layer itself.
-std::string dissemination_settings(const Scenario& scenario) {
+CauseOptions dissemination_settings(const Scenario& scenario) {
   std::set<std::string> names;
   for (const GroupSection& group : scenario.groups)
     for (const auto& layer : group.layers) {
@@ -119,35 +122,35 @@ std::string dissemination_settings(const Scenario& scenario) {
 
   if (names.empty()) names.emplace("stack");
   if (scenario.roster.overlays()) names.emplace("overlay");
-  return fmt::format("`{}`", join_text(names, "`, `"));
+  return CauseOptions(names.begin(), names.end());
 }
 
-RunCauses causes_of_outcomes(const std::vector<const Outcome*>& outcomes, bool is_late, const Report& report) {
-  const RunEnd& end = report.result.end;
-  const std::string dissemination = dissemination_settings(report.scenario);
+RunCauses causes_of_outcomes(const std::vector<const Outcome*>& outcomes, bool is_late, const FinishedRun& run) {
+  const RunEnd& end = run.result.end;
+  const CauseOptions dissemination = dissemination_settings(run.scenario);
   RunCauses causes;
   for (const Outcome* outcome : outcomes) {
-    const auto* source = dynamic_cast<const CauseSource*>(outcome);
-    if (is_late) add_causes(outcome->delay_causes(end), source ? RunCause::symptom : RunCause::limit, causes);
-    if (source)
+    if (const auto* source = dynamic_cast<const CauseSource*>(outcome)) {
+      if (is_late) std::ranges::move(source->find_delay_causes(end), std::back_inserter(causes));
       std::ranges::move(source->find_causes(end, dissemination), std::back_inserter(causes));
-    else
+    } else {
+      if (is_late) add_causes(outcome->delay_causes(end), RunCause::limit, causes);
       add_causes(outcome->causes(end), RunCause::reason, causes);
+    }
   }
   return causes;
 }
 
 /// If an instance has failed, this leaves out the causes that only sound instances have.
-void add_outcome_causes(const ExplainingOutcomes& outcomes, bool is_late, const Report& report, RunCauses& causes) {
-  std::set<std::string> bystanders;
+void add_outcome_causes(const ExplainingOutcomes& outcomes, bool is_late, const FinishedRun& run, RunCauses& causes) {
+  std::set<RunCause> bystanders;
   if (!outcomes.of_failed_instances.empty())
-    for (const RunCause& cause : causes_of_outcomes(outcomes.of_sound_instances, is_late, report))
-      bystanders.insert(cause.text);
-  for (const RunCause& cause : causes_of_outcomes(outcomes.of_failed_instances, is_late, report))
-    bystanders.erase(cause.text);
+    for (const RunCause& cause : causes_of_outcomes(outcomes.of_sound_instances, is_late, run))
+      bystanders.insert(cause);
+  for (const RunCause& cause : causes_of_outcomes(outcomes.of_failed_instances, is_late, run)) bystanders.erase(cause);
 
-  for (const RunCause& cause : causes_of_outcomes(outcomes.of_run, is_late, report))
-    if (!bystanders.contains(cause.text)) causes.push_back(cause);
+  for (const RunCause& cause : causes_of_outcomes(outcomes.of_run, is_late, run))
+    if (!bystanders.contains(cause)) causes.push_back(cause);
 }
 
 /// Adds the measured delay to each symptom whose timeout is shorter than a round trip.
@@ -162,82 +165,97 @@ void explain_timeouts_by_latency(const Metrics& metrics, RunCauses& causes) {
                                rounded(median), rounded(cause.timeout), cause.text);
 }
 
-/// Rewrites the brackets at the end of a cause, in which `stop_at` is always the last option.
-void limit_options(std::string& text, bool keeps_stop_at, bool keeps_others) {
-  constexpr std::string_view kAlone = " (`stop_at`)", kLast = ", `stop_at`)";
-  if (const std::size_t open = text.rfind(" (`"); !keeps_others && open != text.npos && text.ends_with(')'))
-    text.replace(open, text.npos, text.ends_with("`stop_at`)") ? kAlone : "");
-  if (!keeps_stop_at && text.ends_with(kAlone)) text.resize(text.size() - kAlone.size());
-  if (!keeps_stop_at && text.ends_with(kLast)) text.replace(text.size() - kLast.size(), kLast.size(), ")");
+bool is_stop_at(const CauseOption& option) {
+  return option.name == "stop_at";
 }
 
-/// A symptom loses its options if something measured explains it, because changing them then often does harm.
-std::vector<std::string> ordered_causes(RunCauses causes, const Report& report) {
-  const bool has_stop_at = !has_derived_end(report.scenario);
+/// A symptom loses its options if something measured explains it, because changing them then often does harm. Only a
+/// scenario that states its end keeps `stop_at`.
+RunCauses ordered_causes(RunCauses causes, const FinishedRun& run) {
+  const bool has_stop_at = !has_derived_end(run.scenario);
   std::ranges::stable_sort(causes, {}, [&](const RunCause& cause) {
-    const bool only_describes_end = !has_stop_at && cause.text.ends_with(" (`stop_at`)");
+    const bool only_describes_end = !has_stop_at && cause.options.size() == 1 && is_stop_at(cause.options.front());
     const bool is_ordered_by_outcome = cause.kind == RunCause::limit || cause.kind == RunCause::symptom;
     return std::pair(only_describes_end, is_ordered_by_outcome ? RunCause::reason : cause.kind);
   });
 
   const bool is_explained =
-      !report.injected_faults.empty() || std::ranges::count(causes, RunCause::resource, &RunCause::kind) > 0;
-  std::vector<std::string> texts;
-  for (RunCause& cause : causes) {
-    limit_options(cause.text, has_stop_at, cause.kind != RunCause::symptom || !is_explained);
-    texts.push_back(std::move(cause.text));
-  }
-  return texts;
+      !run.injected_faults.empty() || std::ranges::count(causes, RunCause::resource, &RunCause::kind) > 0;
+  for (RunCause& cause : causes)
+    std::erase_if(cause.options, [&](const CauseOption& option) {
+      return is_stop_at(option) ? !has_stop_at : cause.kind == RunCause::symptom && is_explained;
+    });
+  return causes;
+}
+
+/// Returns the properties of the failed checks. A check that is untested, or that declares no property, may have failed
+/// because of a delay, and counts as undeclared.
+std::set<PropertyKind> failed_properties(const Verdicts& verdicts) {
+  std::set<PropertyKind> failed;
+  for (const CheckResult& check : verdicts.checks)
+    if (const PropertyKind property = traits_of(CheckerKind::kName, check.name).checker.property; !check.verdict.holds)
+      failed.insert(check.violated() || property == PropertyKind::liveness ? property : PropertyKind::undeclared);
+  return failed;
+}
+
+void add_disk_causes(const DiskUse& disk, const std::set<PropertyKind>& failed, bool is_late, RunCauses& causes) {
+  const bool has_lost_decisions = failed.contains(PropertyKind::durability) || !disk.unsafe_fsync.empty();
+  if (disk.writes_lost > 0 && failed.size() > failed.count(PropertyKind::liveness))
+    causes.push_back(disk.loss_cause(has_lost_decisions ? RunCause::assumption : RunCause::circumstance));
+  std::ranges::move(disk.causes(is_late), std::back_inserter(causes));
+}
+
+std::vector<Advisory> notes_so_far(const RunEvidence& evidence, const Advisories& advice) {
+  std::vector<Advisory> notes;
+  for (const Advisories* phase :
+       {&evidence.run.setup_advisories, &evidence.verdicts.advisories, &evidence.measurements.advisories, &advice})
+    notes.insert(notes.end(), phase->notes.begin(), phase->notes.end());
+  return notes;
 }
 
 }  // namespace
 
-void explain_run(const RunFacts& facts, const WorkLedger& ledger, UndoneWork undone, const ExplainingOutcomes& outcomes,
-                 Report& report) {
-  const RunEnd& end = report.result.end;
-  RunCauses causes;
-  add_causes(name_broken_assumptions(facts, report), RunCause::assumption, causes);
-  if (end.interrupted || (report.passed() && !undone.is_incomplete)) return;
+RunCauses find_run_causes(const RunFacts& facts, const RunEvidence& evidence, const ExplainingOutcomes& outcomes,
+                          Advisories& advice) {
+  const auto& [run, verdicts, measurements, ledger] = evidence;
+  const RunResult& result = run.result;
+  const UndoneWork& undone = measurements.undone;
 
-  // A check that is untested, or that declares no property, may have failed because of a delay.
-  std::set<PropertyKind> failed;
-  for (const CheckResult& check : report.checks)
-    if (const PropertyKind property = traits_of(CheckerKind::kName, check.name).checker.property; !check.verdict.holds)
-      failed.insert(check.violated() || property == PropertyKind::liveness ? property : PropertyKind::undeclared);
+  RunCauses causes;
+  add_causes(name_broken_assumptions(facts, evidence, advice), RunCause::assumption, causes);
+  if (result.end.interrupted || (verdicts.passed() && !undone.is_incomplete)) return {};
+
+  const std::set<PropertyKind> failed = failed_properties(verdicts);
   const bool is_late = undone.is_overdue || failed.contains(PropertyKind::liveness);
   const bool may_be_late = is_late || failed.contains(PropertyKind::undeclared);
 
-  if (const std::optional<DiskUse>& disk = report.disk) {
-    const bool has_lost_decisions = failed.contains(PropertyKind::durability) || !disk->unsafe_fsync.empty();
-    if (disk->writes_lost > 0 && failed.size() > failed.count(PropertyKind::liveness))
-      causes.push_back({disk->loss_cause(), has_lost_decisions ? RunCause::assumption : RunCause::circumstance});
-    add_causes(disk->causes(is_late), disk->dominates_latency() ? RunCause::resource : RunCause::circumstance, causes);
-  }
-
+  // The order of these steps matters only among causes of the same kind.
   const FaultLog faults(facts.roster, facts.faults->timeline());
-  add_saturation(report, ledger.resources(), faults, may_be_late, causes);
-  if (undone.is_overdue) add_oversized_batch_causes(facts.estimate, report, causes);
+  if (measurements.disk) add_disk_causes(*measurements.disk, failed, is_late, causes);
+  add_saturation(evidence, faults, may_be_late, causes);
+  if (undone.is_overdue)
+    add_oversized_batch_causes(facts.estimate, run.scenario, notes_so_far(evidence, advice), causes);
 
   add_causes(losses_in_downtime(ledger), may_be_late ? RunCause::circumstance : RunCause::reason, causes);
-  add_outcome_causes(outcomes, is_late, report, causes);
-  if (!report.scenario.link_faults.empty()) explain_timeouts_by_latency(report.result.metrics, causes);
-  report.fault_causes = faults.causes(end.at, report.scenario.faults, report.result.leaders_found);
-  add_causes(report.fault_causes, RunCause::circumstance, causes);
+  add_outcome_causes(outcomes, is_late, run, causes);
+  if (!run.scenario.link_faults.empty()) explain_timeouts_by_latency(result.metrics, causes);
+  for (std::string& period : faults.causes(result.end.at, run.scenario.faults, result.leaders_found))
+    causes.push_back({.text = std::move(period), .kind = RunCause::circumstance, .fault = RunCause::Fault::of_agents});
 
   // No delay explains a violation of safety.
-  if (may_be_late || report.passed())
-    add_tcp_causes(report.result.metrics, causes);
+  if (may_be_late || verdicts.passed())
+    add_tcp_causes(result.metrics, causes);
   else
     std::erase_if(causes, [](const RunCause& cause) {
       return cause.kind != RunCause::assumption && cause.kind != RunCause::reason &&
              cause.kind != RunCause::circumstance;
     });
-  if (undone.is_incomplete) add_drops(report.result.metrics, causes);
+  if (undone.is_incomplete) add_drops(result.metrics, causes);
 
-  const bool has_open = std::ranges::any_of(report.work, [](const WorkCount& each) { return each.open() > 0; });
-  if (causes.empty() && undone.is_overdue && has_open && end.at >= Time(report.scenario.stop_at))
-    causes.push_back({fmt::format("the run ended at {} (`stop_at`)", text(report.scenario.stop_at))});
-  report.causes = ordered_causes(std::move(causes), report);
+  const bool has_open = std::ranges::any_of(measurements.work, [](const WorkCount& each) { return each.open() > 0; });
+  if (causes.empty() && undone.is_overdue && has_open && result.end.at >= Time(run.scenario.stop_at))
+    causes.push_back({"the run ended at " + text(run.scenario.stop_at), RunCause::reason, {"stop_at"}});
+  return ordered_causes(std::move(causes), run);
 }
 
 }  // namespace conclave

@@ -3,7 +3,8 @@
 
 #include <vector>
 
-#include "run/results/work/work_summary.hpp"
+#include "observe/cause_source.hpp"
+#include "run/results/phases/run_evidence.hpp"
 
 namespace conclave {
 
@@ -14,9 +15,9 @@ struct ExplainingOutcomes {
   std::vector<const Outcome*> of_run, of_failed_instances, of_sound_instances;
 };
 
-/// Sets the report's `causes`, `fault_causes` and `limit_cause`. Requires `facts.faults`, and a report that
-/// summarise_work() has seen.
-void explain_run(const RunFacts& facts, const WorkLedger& ledger, UndoneWork undone, const ExplainingOutcomes& outcomes,
-                 Report& report);
+/// Returns the causes with the most telling first, or none if the run needs no explanation. `advice` has the notes of
+/// the outcomes, and can get a further one. Requires `facts.faults`.
+RunCauses find_run_causes(const RunFacts& facts, const RunEvidence& evidence, const ExplainingOutcomes& outcomes,
+                          Advisories& advice);
 
 }  // namespace conclave

@@ -8,7 +8,8 @@
 #include "core/faults/fault_traits.hpp"
 #include "host/stop.hpp"
 #include "observe/fault_timeline.hpp"
-#include "run/results/report.hpp"
+#include "run/judge/checker_set.hpp"
+#include "run/results/phases/finished_run.hpp"
 #include "scenario/python/python_checks.hpp"
 #include "scenario/python/python_files.hpp"
 
@@ -32,10 +33,10 @@ bool shows_application_work(const CheckResult& check) {
 }
 
 /// The note says whose faults can explain the error, and in which period.
-bool fault_explains_error(const Advisory& note, const FaultTimeline& faults, const Report& report) {
-  const Scenario& scenario = report.scenario;
+bool fault_explains_error(const Advisory& note, const FaultTimeline& faults, const FinishedRun& run) {
+  const Scenario& scenario = run.scenario;
   if (scenario.network.range) return true;
-  if (report.injected_faults.empty()) return false;
+  if (run.injected_faults.empty()) return false;
 
   const auto acts = [&](Time from, Time until) {
     return from <= Time(Duration(value_of_note<std::int64_t>(note, "time_ns"))) &&
@@ -69,17 +70,18 @@ bool has_lost_power(AgentId id, const FaultTimeline& faults, const Scenario& sce
   });
 }
 
-void note_unsynced_files(const FaultTimeline& faults, Report& report) {
-  for (const Group& group : report.scenario.roster.groups()) {
+void note_unsynced_files(const FaultTimeline& faults, const FinishedRun& run, Advisories& advisories) {
+  for (const Group& group : run.scenario.roster.groups()) {
     if (!traits_of(ProtocolKind::kName, group.protocol).own_files) continue;
     for (const AgentId id : group.agents) {
-      if (!has_lost_power(id, faults, report.scenario)) continue;
-      report.notes.push_back({"unsynced_files_kept",
-                              fmt::format("the power of {} has failed, but its files kept every write: the loss of "
-                                          "unsynced writes is not simulated for applications, so this run cannot find "
-                                          "a missing fsync",
-                                          report.scenario.roster.name(id)),
-                              {{"group", group.name}}});
+      if (!has_lost_power(id, faults, run.scenario)) continue;
+      advisories.notes.push_back(
+          {"unsynced_files_kept",
+           fmt::format("the power of {} has failed, but its files kept every write: the loss of "
+                       "unsynced writes is not simulated for applications, so this run cannot find "
+                       "a missing fsync",
+                       run.scenario.roster.name(id)),
+           {{"group", group.name}}});
       break;
     }
   }
@@ -87,19 +89,20 @@ void note_unsynced_files(const FaultTimeline& faults, Report& report) {
 
 }  // namespace
 
-void promote_application_notes(const FaultTimeline& faults, Report& report) {
+void promote_application_notes(const FaultTimeline& faults, const FinishedRun& run, std::span<const CheckResult> checks,
+                               Advisories& advisories) {
   const auto is_warning = [&](const Advisory& note) {
-    if (note.kind == kLoggedConnectionError) return !fault_explains_error(note, faults, report);
-    return note.kind == kUnfinishedApplication && !report.result.end.interrupted &&
-           value_of_note<std::int64_t>(note, "exited") == 0 &&
-           std::ranges::none_of(report.checks, shows_application_work);
+    if (note.kind == kLoggedConnectionError) return !fault_explains_error(note, faults, run);
+    return note.kind == kUnfinishedApplication && !run.result.end.interrupted &&
+           value_of_note<std::int64_t>(note, "exited") == 0 && std::ranges::none_of(checks, shows_application_work);
   };
 
-  for (const Advisory& note : report.notes)
+  for (const Advisory& note : advisories.notes)
     if (is_warning(note))
-      report.warnings.push_back(note.kind == kLoggedConnectionError ? Advisory("logged_exception", note.text) : note);
-  std::erase_if(report.notes, is_warning);
-  note_unsynced_files(faults, report);
+      advisories.warnings.push_back(note.kind == kLoggedConnectionError ? Advisory("logged_exception", note.text)
+                                                                        : note);
+  std::erase_if(advisories.notes, is_warning);
+  note_unsynced_files(faults, run, advisories);
 }
 
 }  // namespace conclave

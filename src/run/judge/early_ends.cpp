@@ -36,10 +36,10 @@ EarlyEnds::EarlyEnds(const Scenario& scenario, const RunFacts& facts, CheckerSet
     options.end_rule = work_end_.get();
 }
 
-void EarlyEnds::add_notes(const WorkLedger& ledger, Report& report) const {
+void EarlyEnds::add_notes(const WorkLedger& ledger, const RunResult& result, std::vector<Advisory>& notes) const {
   if (decided_) return;
-  if (auto note = idle_.note(report.result, settled_.last_event())) report.notes.push_back(*note);
-  if (auto note = work_end_->note(ledger, report.result)) report.notes.push_back(*note);
+  if (auto note = idle_.note(result, settled_.last_event())) notes.push_back(*note);
+  if (auto note = work_end_->note(ledger, result)) notes.push_back(*note);
 }
 
 }  // namespace conclave

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <vector>
 
 #include "engine/run.hpp"
 #include "run/judge/checker_set.hpp"
@@ -20,7 +21,7 @@ class EarlyEnds {
             const UserWork& user_work, bool finds_settled_point, RunOptions& options);
 
   /// Call it after the run.
-  void add_notes(const WorkLedger& ledger, Report& report) const;
+  void add_notes(const WorkLedger& ledger, const RunResult& result, std::vector<Advisory>& notes) const;
 
  private:
   SettledEnd settled_;

@@ -34,7 +34,7 @@ void judge_check(const ExpectedCheck& expected, const Report& report, std::vecto
   const std::string wanted = expected.holds ? "pass" : "fail";
   bool found = false, verdict_met = false, words_met = false;
   std::string last;
-  for (const CheckResult& check : report.checks) {  // a checker may be there several times
+  for (const CheckResult& check : report.verdicts.checks) {  // a checker may be there several times
     if (check.name != expected.name) continue;
     found = true;
     last = fmt::format("{}: {}", check.verdict.holds ? "pass" : "fail", check.verdict.detail);
@@ -112,7 +112,7 @@ void judge_warnings(const std::vector<std::string>& kinds, const Report& report,
 /// A checker that has raised an exception has not found the expected violation, unless `says` names the exception.
 void judge_exceptions(const Report& report, std::vector<std::string>& problems) {
   const Expect& expect = report.expect;
-  for (const CheckResult& check : report.checks) {
+  for (const CheckResult& check : report.verdicts.checks) {
     const std::string& name = check.name;
     const auto named = [&](const ExpectedCheck& each) { return each.name == name && !each.says.empty(); };
     if (name == kExceptionCheck || check.verdict.kind != "exception" || std::ranges::any_of(expect.checks, named))

@@ -104,43 +104,44 @@ void apply_unpaced_duration(const WorkloadSection& workload, AgentRange agents, 
   if (reach.is_estimate) reach.left = static_cast<std::uint64_t>(std::ceil(rest));
 }
 
-void warn_never_began(const std::string& option, std::string_view what, Time due, Report& report) {
-  report.warnings.push_back(never_began_warning(option, what, due, report.result.end.at));
+void warn_never_began(const std::string& option, std::string_view what, Time due, const FinishedRun& run,
+                      Advisories& advisories) {
+  advisories.warnings.push_back(never_began_warning(option, what, due, run.result.end.at));
 }
 
-void compare_workload(const Group& group, const WorkloadReach& reach, Report& report) {
+void compare_workload(const Group& group, const WorkloadReach& reach, const FinishedRun& run, Advisories& advisories) {
   if (reach.left == 0) return;
-  report.never_offered[std::string(served_by(group))] += reach.left;
+
   if (reach.offered == 0 && !reach.is_closed_loop)
     return warn_never_began(fmt::format("agents.{}.workload", group.name),
-                            fmt::format("the workload of `{}`", group.name), reach.next, report);
+                            fmt::format("the workload of `{}`", group.name), reach.next, run, advisories);
 
-  const Duration end = report.result.end.at - kStartOfRun;
-  const std::string which = reach.is_closed_loop            ? "that its closed loop did not reach"
-                            : end < report.scenario.stop_at ? "after the end at " + rounded(end)
-                                                            : "after `stop_at`";
-  report.notes.push_back({"shortened_workload",
-                          fmt::format("`{}`: requests {} are not offered: {}{} of {}", group.name, which,
-                                      reach.is_estimate ? "about " : "", reach.left, reach.offered + reach.left),
-                          {{"group", group.name}, {"offered", reach.offered}, {"never_offered", reach.left}}});
+  const Duration end = run.result.end.at - kStartOfRun;
+  const std::string which = reach.is_closed_loop         ? "that its closed loop did not reach"
+                            : end < run.scenario.stop_at ? "after the end at " + rounded(end)
+                                                         : "after `stop_at`";
+  advisories.notes.push_back({"shortened_workload",
+                              fmt::format("`{}`: requests {} are not offered: {}{} of {}", group.name, which,
+                                          reach.is_estimate ? "about " : "", reach.left, reach.offered + reach.left),
+                              {{"group", group.name}, {"offered", reach.offered}, {"never_offered", reach.left}}});
 }
 
 /// The loader has reported the changes from `stop_at` on, as it rejects such faults.
-void compare_changes(const Group& group, const MemberPlan& plan, Report& report) {
-  const std::uint32_t reached = plan.due_at(report.result.end.at) / 2;
+void compare_changes(const Group& group, const MemberPlan& plan, const FinishedRun& run, Advisories& advisories) {
+  const std::uint32_t reached = plan.due_at(run.result.end.at) / 2;
   if (reached == plan.changes()) return;
   const std::string option = fmt::format("agents.{}.changes[{}]", group.name, reached);
-  if (const Time due = plan.configurations()[reached + 1].at; due < Time(report.scenario.stop_at))
-    warn_never_began(option, fmt::format("`{}`", option), due, report);
+  if (const Time due = plan.configurations()[reached + 1].at; due < Time(run.scenario.stop_at))
+    warn_never_began(option, fmt::format("`{}`", option), due, run, advisories);
 }
 
 /// An agent waits at its first recorded place until the time of that row.
-void compare_tracks(const Group& group, const GroupPlaces& places, Report& report) {
+void compare_tracks(const Group& group, const GroupPlaces& places, const FinishedRun& run, Advisories& advisories) {
   std::size_t late = 0;
   Time first = kNever;
   for (const AgentTrack& track : places.given) {
     const std::vector<Waypoint>& points = track.points;
-    if (points.size() < 3 || points[1].place != points[0].place || points[1].time < report.result.end.at) continue;
+    if (points.size() < 3 || points[1].place != points[0].place || points[1].time < run.result.end.at) continue;
     late++;
     first = std::min(first, points[1].time);
   }
@@ -148,29 +149,34 @@ void compare_tracks(const Group& group, const GroupPlaces& places, Report& repor
   if (late > 0)
     warn_never_began(fmt::format("agents.{}.places", group.name),
                      fmt::format("the movement on {} of {} tracks of `{}`", late, places.given.size(), group.name),
-                     first, report);
+                     first, run, advisories);
 }
 
 }  // namespace
 
-void compare_plan_with_run(const WorkLedger& ledger, const NetworkEstimate& estimate, Report& report) {
-  if (report.result.end.interrupted) return;
+std::map<std::string, std::uint64_t> compare_plan_with_run(const WorkLedger& ledger, const NetworkEstimate& estimate,
+                                                           const FinishedRun& run, Advisories& advisories) {
+  std::map<std::string, std::uint64_t> never_offered;
+  if (run.result.end.interrupted) return never_offered;
 
-  const Roster& roster = report.scenario.roster;
+  const Roster& roster = run.scenario.roster;
   const std::vector<std::uint64_t> requests = requests_by_owner(ledger, roster);
   for (std::size_t i = 0; i < roster.groups().size(); i++) {
     const Group& group = roster.groups()[i];
     if (group.agents.count == 0) continue;
-    if (const auto& workload = report.scenario.groups[i].workload) {
-      WorkloadReach reach = workload_reach(*workload, group.agents, estimate, report.result.end.at);
+    if (const auto& workload = run.scenario.groups[i].workload) {
+      WorkloadReach reach = workload_reach(*workload, group.agents, estimate, run.result.end.at);
       apply_closed_loop(group, roster, requests, reach);
-      apply_unpaced_duration(*workload, group.agents, report.result.end.at, reach);
-      compare_workload(group, reach, report);
+      apply_unpaced_duration(*workload, group.agents, run.result.end.at, reach);
+      compare_workload(group, reach, run, advisories);
+      if (reach.left > 0) never_offered[std::string(served_by(group))] += reach.left;
     }
 
-    if (group.plan) compare_changes(group, *group.plan, report);
-    if (const GroupPlaces* places = places_of(roster, group.agents.first)) compare_tracks(group, *places, report);
+    if (group.plan) compare_changes(group, *group.plan, run, advisories);
+    if (const GroupPlaces* places = places_of(roster, group.agents.first))
+      compare_tracks(group, *places, run, advisories);
   }
+  return never_offered;
 }
 
 }  // namespace conclave

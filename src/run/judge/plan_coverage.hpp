@@ -2,13 +2,18 @@
 // of members, and tracks. FaultCoverage does so for faults and outages, because it needs their events.
 #pragma once
 
-#include "run/results/report.hpp"
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "run/results/phases/finished_run.hpp"
 #include "run/results/work/work_ledger.hpp"
 
 namespace conclave {
 
-/// Warns of each part that never began, notes each shortened workload, and sets `never_offered`. Requires the report's
-/// result.
-void compare_plan_with_run(const WorkLedger& ledger, const NetworkEstimate& estimate, Report& report);
+/// Warns of each part that never began, and notes each shortened workload. Returns the number of requests that were
+/// never offered, by their kind of work.
+std::map<std::string, std::uint64_t> compare_plan_with_run(const WorkLedger& ledger, const NetworkEstimate& estimate,
+                                                           const FinishedRun& run, Advisories& advisories);
 
 }  // namespace conclave

@@ -1,6 +1,7 @@
 #include "run/judge/run_observers.hpp"
 
 #include <algorithm>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,24 +27,9 @@ bool stores_on_disk(const GroupSection& group) {
   return group.disk && !traits_of(ProtocolKind::kName, group.protocol.name).own_files;
 }
 
-void add_advisories(const Advisories& advisories, Report& report) {
-  report.warnings.insert(report.warnings.end(), advisories.warnings.begin(), advisories.warnings.end());
-  report.notes.insert(report.notes.end(), advisories.notes.begin(), advisories.notes.end());
-}
-
-/// Adds the warnings and notes about the scenario, its options, the engine, the placement and the faults.
-void add_setup_advisories(const Scenario& scenario, const Run& run, const FaultCoverage& coverage, Report& report) {
-  report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
-  report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
-  for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
-    report.notes.insert(report.notes.end(), notes->begin(), notes->end());
-
-  add_advisories({.warnings = coverage.missed(report.result)}, report);
-  report.injected_faults = coverage.injected(report.result);
-  report.fault_counts = coverage.counts_value();
-  add_group_zones(run.placement(), report);
-  add_advisories({.notes = coverage.idle_samples(report.result)}, report);
-  add_advisories(coverage.unknown_phases(), report);
+void add_advisories(const Advisories& added, Advisories& all) {
+  all.warnings.insert(all.warnings.end(), added.warnings.begin(), added.warnings.end());
+  all.notes.insert(all.notes.end(), added.notes.begin(), added.notes.end());
 }
 
 /// Adds the checks of the scenario's families. Those that end in the same word as the `listed` one come first.
@@ -61,31 +47,27 @@ void name_applicable_checks(const Scenario& scenario, std::string_view listed, A
   warning.values.emplace_back("applicable", names);
 }
 
-void add_vacuity_warnings(Report& report) {
-  for (const CheckResult& check : report.checks)
+void add_vacuity_warnings(const Scenario& scenario, std::span<const CheckResult> checks, Advisories& advisories) {
+  for (const CheckResult& check : checks)
     if (auto warning = vacuity_warning(check)) {
-      if (check.vacuity == Vacuity::family_absent) name_applicable_checks(report.scenario, check.name, *warning);
-      report.warnings.push_back(std::move(*warning));
+      if (check.vacuity == Vacuity::family_absent) name_applicable_checks(scenario, check.name, *warning);
+      advisories.warnings.push_back(std::move(*warning));
     }
 }
 
-void add_scope_notes(const AgentScope& scope, const NamedOutcomes& outcomes, Report& report) {
+void add_scope_notes(const AgentScope& scope, std::span<const CheckResult> checks, const NamedOutcomes& outcomes,
+                     Advisories& advisories) {
   const auto add = [&](std::string_view kind, const std::string& name) {
     const ComponentInfo* component = find_component(kind, name);
-    if (auto note = component ? scope.narrower_scope_note(*component) : std::nullopt) report.notes.push_back(*note);
+    if (auto note = component ? scope.narrower_scope_note(*component) : std::nullopt) advisories.notes.push_back(*note);
   };
-  for (const CheckResult& check : report.checks) add(CheckerKind::kName, check.name);
+  for (const CheckResult& check : checks) add(CheckerKind::kName, check.name);
   for (const auto& [name, outcome] : outcomes) add(OutcomeKind::kName, name);
 }
 
-void note_limited_bounds(const LivenessBounds& bounds, Report& report) {
-  for (std::size_t i = 0; i < report.checks.size(); i++)
-    if (auto note = report.checks[i].violated() ? bounds.limit_note(i) : std::nullopt) report.notes.push_back(*note);
-}
-
-void add_event_work_warnings(const std::vector<const EventWork*>& sources, Report& report) {
-  if (report.result.end.interrupted) return;
-  for (const EventWork* source : sources) add_advisories({.warnings = source->warnings()}, report);
+void note_limited_bounds(const LivenessBounds& bounds, std::span<const CheckResult> checks, Advisories& advisories) {
+  for (std::size_t i = 0; i < checks.size(); i++)
+    if (auto note = checks[i].violated() ? bounds.limit_note(i) : std::nullopt) advisories.notes.push_back(*note);
 }
 
 }  // namespace
@@ -133,57 +115,99 @@ RunObservers::RunObservers(const Scenario& scenario, Run& run, ResultDetail& det
       std::make_unique<EarlyEnds>(scenario, facts_, checkers_, outcomes_, *user_work_, finds_settled_point, options);
 }
 
-void RunObservers::close(Report& report) {
-  scope_.finish(report.result.end.at);
-  for (const WorkAccount* account : all_accounts(outcomes_, *user_work_, event_work_)) account->close();
-  add_setup_advisories(scenario_, run_, coverage_, report);
-  if (!report.result.end.interrupted) add_advisories(rule_coverage_->advisories(), report);
+FinishedRun RunObservers::close(RunResult result, const ResultDetail& detail, Expect expect) {
+  scope_.finish(result.end.at);
+  const std::vector<const WorkAccount*> accounts = all_accounts(outcomes_, *user_work_, event_work_);
+  for (const WorkAccount* account : accounts) account->close();
+
+  // The resources keep the history of their use, which the metrics lose when they get their period.
+  resources_ = std::make_unique<const PartResources>(result.metrics, run_.placement(), disks_.get());
+  apply_measurement_period(accounts, result);
+
+  Advisories advisories{scenario_.warnings, scenario_.notes};
+  add_advisories({run_.option_warnings(), run_.option_notes()}, advisories);
+  add_advisories({coverage_.missed(result), result.notes}, advisories);
+  PlacementSummary placement = summarise_placement(scenario_, run_.placement(), advisories);
+  add_advisories({.notes = coverage_.idle_samples(result)}, advisories);
+  add_advisories(coverage_.unknown_phases(), advisories);
+  if (!result.end.interrupted) add_advisories(rule_coverage_->advisories(), advisories);
+
+  std::vector<std::string> injected_faults = coverage_.injected(result);
+  return {.scenario = scenario_,
+          .plan = run_.plan(),
+          .result = std::move(result),
+          .detail = detail,
+          .expect = std::move(expect),
+          .injected_faults = std::move(injected_faults),
+          .fault_counts = coverage_.counts_value(),
+          .placement = std::move(placement),
+          .setup_advisories = std::move(advisories)};
 }
 
-void RunObservers::conclude_checks(Report& report) {
-  // The verdicts come first, because users' checkers can cause warnings.
+Verdicts RunObservers::conclude_checks(const FinishedRun& finished) {
+  // The verdicts come first, because users' checkers can cause warnings. Only outcomes get the measurement period.
+  const RunEnd end{finished.result.end.at, finished.result.end.interrupted};
   const InstanceService service(scenario_, instances_, all_accounts(outcomes_, *user_work_),
-                                coverage_.onsets(report.result));
-  report.checks = checkers_.conclude(report.result.end, &service);
+                                coverage_.onsets(finished.result));
+  std::vector<CheckResult> checks = checkers_.conclude(end, &service);
 
-  warning_sources_->advise(facts_, report.warnings, report.notes);
-  promote_application_notes(faults_.timeline(), report);
-  note_limited_bounds(LivenessBounds(scenario_, run_.estimate()), report);
-  add_vacuity_warnings(report);
-  add_scope_notes(scope_, outcomes_, report);
-  add_checker_advisories(checkers_, report.checks, report.warnings, report.notes);
+  Advisories advisories;
+  warning_sources_->advise(facts_, advisories.warnings, advisories.notes);
+  promote_application_notes(faults_.timeline(), finished, checks, advisories);
+  note_limited_bounds(LivenessBounds(scenario_, run_.estimate()), checks, advisories);
+  add_vacuity_warnings(scenario_, checks, advisories);
+  add_scope_notes(scope_, checks, outcomes_, advisories);
+  add_checker_advisories(checkers_, checks, advisories.warnings, advisories.notes);
+  return {std::move(checks), std::move(advisories)};
 }
 
-WorkLedger RunObservers::conclude_work(const OutcomeFiles& files, Report& report) {
-  // All shares refer to the measurement period, and some totals are sums over the instances.
-  resources_ = std::make_unique<const PartResources>(report.result.metrics, run_.placement(), disks_.get());
-  apply_measurement_period(all_accounts(outcomes_, *user_work_, event_work_), report.result);
-  instance_work_ = instances_.conclude(*resources_, report);
-  add_outcomes(outcomes_, files.outcome, report);
+MeasuredWork RunObservers::measure(const FinishedRun& finished, const Verdicts& verdicts, const OutcomeFiles& files) {
+  const RunResult& result = finished.result;
+  Measurements figures;
+  Advisories& advisories = figures.advisories;
 
-  WorkLedger ledger = collect_work(outcomes_, *user_work_, event_work_, instance_work_, {*resources_, facts_}, report);
+  // Some totals are sums over the instances.
+  InstanceFigures instances = instances_.conclude(*resources_, finished, verdicts, advisories);
+  figures.outcomes = conclude_outcomes(outcomes_, instances.results, result.end, files.outcome, advisories);
+  figures.instances = std::move(instances.results);
+
+  WorkLedger ledger =
+      collect_work(outcomes_, *user_work_, event_work_, instances.work, {*resources_, facts_}, finished, advisories);
   if (disks_)
-    report.disk = disks_->conclude(facts_, report.result.last_event, report.result.end, ledger.open_periods(),
-                                   report.result.metrics);
-  if (scenario_.over_time) report.over_time = ledger.series_value(*scenario_.over_time);
+    figures.disk = disks_->conclude(facts_, result.last_event, result.end, ledger.open_periods(), result.metrics);
+  figures.bottleneck = busiest_resource(result.metrics, figures.disk ? figures.disk->resource() : ResourceUse());
+  if (scenario_.over_time) figures.over_time = ledger.series_value(*scenario_.over_time);
   if (files.work_table) write_work_table(ledger, scope_.roster(), *files.work_table);
-  compare_plan_with_run(ledger, run_.estimate(), report);
-  return ledger;
+  figures.never_offered = compare_plan_with_run(ledger, run_.estimate(), finished, advisories);
+
+  const std::vector<const Outcome*> outcomes = without_names(outcomes_);
+  WorkAssessment work = assess_work(ledger, outcomes, result.end, result.metrics, [&] { return figures.bottleneck; });
+  add_instance_findings(instances.work, work);
+  std::vector<Advisory> outcome_notes = notes_of_outcomes(outcomes, result.end, verdicts, advisories);
+  figures.undone = summarise_work(work, finished, figures.over_time, advisories);
+  figures.work = std::move(work.counts);
+  figures.work_timing = std::move(work.timing);
+  if (!result.end.interrupted)
+    for (const EventWork* source : event_work_) add_advisories({.warnings = source->warnings()}, advisories);
+
+  for (const auto& [name, outcome] : outcomes_) performance_->add_cost(name, *outcome, result.end);
+  figures.performance = performance_->conclude(ledger, finished, figures.work_timing, figures.over_time, advisories);
+  return {std::move(figures), std::move(ledger), std::move(instances.work), std::move(outcome_notes)};
 }
 
-void RunObservers::explain(const WorkLedger& ledger, Report& report) {
-  const UndoneWork undone = summarise_work(ledger, without_names(outcomes_), instance_work_, report);
-  explain_run(facts_, ledger, undone,
-              {without_names(outcomes_), instances_.outcomes(true, instance_work_, report),
-               instances_.outcomes(false, instance_work_, report)},
-              report);
-  add_event_work_warnings(event_work_, report);
+RunExplanation RunObservers::explain(const FinishedRun& finished, const Verdicts& verdicts,
+                                     const MeasuredWork& measured) {
+  const RunEvidence evidence{finished, verdicts, measured.figures, measured.ledger};
+  const ExplainingOutcomes outcomes{without_names(outcomes_),
+                                    instances_.outcomes(true, measured.of_instances, verdicts),
+                                    instances_.outcomes(false, measured.of_instances, verdicts)};
 
-  for (const auto& [name, outcome] : outcomes_) performance_->add_cost(name, *outcome, report.result.end);
-  performance_->conclude(ledger, report);
-
-  advice_->conclude(run_, ledger, coverage_.triggered_entries(report.result), report);
-  early_ends_->add_notes(ledger, report);
+  RunExplanation explanation{.advisories = {.notes = measured.outcome_notes}};
+  explanation.causes = find_run_causes(facts_, evidence, outcomes, explanation.advisories);
+  explanation.long_timers =
+      advice_->conclude(run_, evidence, coverage_.triggered_entries(finished.result), explanation.advisories);
+  early_ends_->add_notes(measured.ledger, finished.result, explanation.advisories.notes);
+  return explanation;
 }
 
 }  // namespace conclave

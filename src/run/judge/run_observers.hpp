@@ -12,7 +12,7 @@
 //   TemporaryFaultsReader  gets the periods of the temporary faults                LivenessBounds
 //   StagedHealingReader    gets the stages of its `heal_at`                        LivenessBounds
 //   WarmUpReader           gets the end of the warm-up                             make_outcomes()
-//   StreamedOutcome        writes its value without holding it in memory           add_outcomes()
+//   StreamedOutcome        writes its value without holding it in memory           conclude_outcomes()
 //   ComputationBorrower    looks computations up in the outcome of the whole run   InstanceOutcomes
 //   CauseSource            gives the kind of evidence for each of its causes       run/causes/run_causes.cpp
 //   LayerWarningSource     is told about the layers of the groups                  WarningSources
@@ -44,6 +44,8 @@
 #include "run/judge/run_outcomes.hpp"
 #include "run/judge/run_work.hpp"
 #include "run/results/instance_outcomes.hpp"
+#include "run/results/phases/run_evidence.hpp"
+#include "run/results/phases/run_explanation.hpp"
 #include "run/results/usage/bottleneck.hpp"
 #include "run/results/usage/disk_use.hpp"
 #include "run/results/work/performance.hpp"
@@ -56,8 +58,16 @@ struct OutcomeFiles {
   Output* outcome;
 };
 
-/// After the run, call each method once, in the order of their declarations. That order, and the order of the steps
-/// within each method, is also the order of the report's warnings and notes.
+/// The figures of a run, and the details behind them that its explanation needs. It borrows from the RunObservers.
+struct MeasuredWork {
+  Measurements figures;
+  WorkLedger ledger;
+  std::vector<WorkAssessment> of_instances;
+  std::vector<Advisory> outcome_notes;  ///< They are advice, so they become part of the explanation.
+};
+
+/// Each phase after the run takes the values of the earlier ones, and is called once. The order of the steps within a
+/// phase is the order of its warnings and notes.
 class RunObservers {
  public:
   /// Adds the observers and the end rule to the options. Borrows the scenario, the run and `detail`.
@@ -65,14 +75,12 @@ class RunObservers {
   RunObservers(const RunObservers&) = delete;
   RunObservers& operator=(const RunObservers&) = delete;
 
-  /// Closes the accounts of work, and reports on the scenario's setup and its faults. Requires the report's result.
-  void close(Report& report);
-  /// Adds the verdicts, with the warnings and notes about them.
-  void conclude_checks(Report& report);
-  /// Adds the outcomes, and writes the files. The returned ledger borrows from this object.
-  WorkLedger conclude_work(const OutcomeFiles& files, Report& report);
-  /// Adds the summary of the work, the causes of failures, the performance and the advice.
-  void explain(const WorkLedger& ledger, Report& report);
+  /// Closes the accounts of work, sets the measurement period, and reports on the scenario's setup and its faults.
+  FinishedRun close(RunResult result, const ResultDetail& detail, Expect expect);
+  Verdicts conclude_checks(const FinishedRun& finished);
+  /// Also writes the files.
+  MeasuredWork measure(const FinishedRun& finished, const Verdicts& verdicts, const OutcomeFiles& files);
+  RunExplanation explain(const FinishedRun& finished, const Verdicts& verdicts, const MeasuredWork& measured);
 
  private:
   const Scenario& scenario_;
@@ -96,9 +104,7 @@ class RunObservers {
   std::unique_ptr<PerformanceMeter> performance_;
   std::unique_ptr<EarlyEnds> early_ends_;
 
-  // conclude_work() sets these members.
-  std::unique_ptr<const PartResources> resources_;
-  std::vector<WorkAssessment> instance_work_;
+  std::unique_ptr<const PartResources> resources_;  ///< close() sets it.
 };
 
 }  // namespace conclave

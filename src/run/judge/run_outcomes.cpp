@@ -14,22 +14,23 @@ namespace conclave {
 
 namespace {
 
-/// Requires the report's instances.
-nlohmann::ordered_json totals_of(const std::string& name, const Outcome& outcome, const Report& report) {
-  nlohmann::ordered_json totals = outcome.value(report.result.end);
-  InstanceOutcomes::add_up(name, report, totals);
+nlohmann::ordered_json totals_of(const std::string& name, const Outcome& outcome,
+                                 std::span<const InstanceResult> instances, const RunEnd& end) {
+  nlohmann::ordered_json totals = outcome.value(end);
+  InstanceOutcomes::add_up(name, instances, totals);
   return totals;
 }
 
 /// Gives the sink the object of outcome.json.
-void write_outcomes(const NamedOutcomes& outcomes, const Report& report, JsonSink& sink) {
+void write_outcomes(const NamedOutcomes& outcomes, std::span<const InstanceResult> instances, const RunEnd& end,
+                    JsonSink& sink) {
   sink.begin_object();
   for (const auto& [name, outcome] : outcomes) {
     if (const auto* streamed = dynamic_cast<const StreamedOutcome*>(outcome.get())) {
       if (streamed->empty()) continue;
       sink.key(name);
-      streamed->write(report.result.end, sink);
-    } else if (nlohmann::ordered_json value = totals_of(name, *outcome, report); !value.is_null()) {
+      streamed->write(end, sink);
+    } else if (nlohmann::ordered_json value = totals_of(name, *outcome, instances, end); !value.is_null()) {
       sink.member(name, std::move(value));
     }
   }
@@ -59,20 +60,22 @@ std::vector<const Outcome*> without_names(const NamedOutcomes& outcomes) {
   return observed;
 }
 
-void add_outcomes(const NamedOutcomes& outcomes, Output* file, Report& report) {
-  const RunEnd& end = report.result.end;
+std::vector<OutcomeResult> conclude_outcomes(const NamedOutcomes& outcomes, std::span<const InstanceResult> instances,
+                                             const RunEnd& end, Output* file, Advisories& advisories) {
   if (file) {
-    stream_json([&](JsonSink& sink) { write_outcomes(outcomes, report, sink); },
+    stream_json([&](JsonSink& sink) { write_outcomes(outcomes, instances, end, sink); },
                 [&](std::string_view piece) { file->write(piece); });
     file->write("\n");
   }
 
+  std::vector<OutcomeResult> results;
   for (const auto& [name, outcome] : outcomes) {
-    report.outcomes.push_back(
-        {name, file ? nlohmann::ordered_json() : totals_of(name, *outcome, report),
-         InstanceOutcomes::is_summed(name, report) ? SummaryFigures() : outcome->summary_figures(end)});
-    summarise_declared_figures(*outcome, report);
+    results.push_back(
+        {name, file ? nlohmann::ordered_json() : totals_of(name, *outcome, instances, end),
+         InstanceOutcomes::is_summed(name, instances) ? SummaryFigures() : outcome->summary_figures(end)});
+    summarise_declared_figures(*outcome, end, results.back(), advisories);
   }
+  return results;
 }
 
 }  // namespace conclave

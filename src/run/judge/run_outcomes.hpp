@@ -2,13 +2,14 @@
 #pragma once
 
 #include <memory>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/outcome.hpp"
 #include "run/judge/run_instances.hpp"
-#include "run/results/report.hpp"
+#include "run/results/phases/measurements.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -20,8 +21,8 @@ NamedOutcomes make_outcomes(const Scenario& scenario, const ObserverFacts& facts
 
 std::vector<const Outcome*> without_names(const NamedOutcomes& outcomes);
 
-/// Adds the summary of each outcome to the report. Its value goes to the file if there is one, and otherwise to the
-/// report. Requires the report's instances.
-void add_outcomes(const NamedOutcomes& outcomes, Output* file, Report& report);
+/// Returns the summary of each outcome. Its value goes to the file if there is one, and is otherwise returned too.
+std::vector<OutcomeResult> conclude_outcomes(const NamedOutcomes& outcomes, std::span<const InstanceResult> instances,
+                                             const RunEnd& end, Output* file, Advisories& advisories);
 
 }  // namespace conclave

@@ -72,8 +72,8 @@ std::optional<Time> last_work(const Scenario& scenario, const NamedOutcomes& out
 
 WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work,
                         std::span<const EventWork* const> event_work, std::span<const WorkAssessment> instances,
-                        WorkResources resources, Report& report) {
-  WorkLedger ledger(report, resources);
+                        WorkResources resources, const FinishedRun& run, Advisories& advisories) {
+  WorkLedger ledger(run, resources);
   const auto add = [&](const WorkAccount& account) {
     const auto has_kind = [&](const WorkAssessment& instance) { return instance.timing.contains(account.kind().name); };
     ledger.add(account,
@@ -82,11 +82,11 @@ WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work
 
   for (const auto& [name, outcome] : outcomes)
     for (const WorkAccount* account : outcome->work_accounts())
-      if (report.detail.auxiliary_work || account->kind().role != WorkRole::auxiliary) add(*account);
+      if (run.detail.auxiliary_work || account->kind().role != WorkRole::auxiliary) add(*account);
   for (const WorkAccount* account : user_work.accounts()) add(*account);
   for (const EventWork* source : event_work) ledger.add(source->account(), WorkLedger::Scope::undeclared);
 
-  for (auto& warning : user_work.warnings()) report.warnings.emplace_back(std::move(warning));
+  for (auto& warning : user_work.warnings()) advisories.warnings.emplace_back(std::move(warning));
   return ledger;
 }
 

@@ -9,6 +9,7 @@
 #include "observe/event_work.hpp"
 #include "observe/user_work.hpp"
 #include "run/judge/run_outcomes.hpp"
+#include "run/results/phases/finished_run.hpp"
 #include "run/results/work/work_assessment.hpp"
 #include "run/results/work/work_ledger.hpp"
 
@@ -26,9 +27,9 @@ bool has_work_settled(const Scenario& scenario, const NamedOutcomes& outcomes, c
 /// Returns when the last unit ended; nothing unless the work has settled, or if only its counts are known.
 std::optional<Time> last_work(const Scenario& scenario, const NamedOutcomes& outcomes, const UserWork& user_work);
 
-/// Builds the ledger of the run, and adds the warnings about the work of users' protocols to the report.
+/// Builds the ledger of the run, and adds the warnings about the work of users' protocols.
 WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work,
                         std::span<const EventWork* const> event_work, std::span<const WorkAssessment> instances,
-                        WorkResources resources, Report& report);
+                        WorkResources resources, const FinishedRun& run, Advisories& advisories);
 
 }  // namespace conclave

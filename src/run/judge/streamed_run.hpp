@@ -15,9 +15,6 @@ inline constexpr std::string_view kOutcomeFile = "outcome.json";
 Report record_streamed_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
                            std::ifstream& outcome);
 
-/// As write_results(), for a folder that has its outcome.
-void write_results_but_outcome(Report& report, const Value& resolved, const RunFolder& folder);
-
 /// Prints the line of `conclave run --json` for such a report. Throws OutputError.
 void print_streamed_report(const Report& report, std::istream& outcome, Output& out);
 

@@ -2,6 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <utility>
+
 #include "core/text/wording.hpp"
 #include "run/results/report.hpp"
 #include "scenario/expectations/expect_advice.hpp"
@@ -10,6 +13,10 @@
 namespace conclave {
 
 namespace {
+
+std::string warning_count_text(std::uint64_t count) {
+  return count == 1 ? "1 warning" : fmt::format("{} warnings, the first", count);
+}
 
 Advisory unstated_warnings_note(const Report& report) {
   std::vector<std::vector<std::string>> runs(1);
@@ -29,23 +36,32 @@ Advisory unstated_warnings_note(const Report& report) {
 
 void add_strict_check(Report& report) {
   std::vector<Advisory> unstated = report.result.warnings;
-  unstated.insert(unstated.end(), report.warnings.begin(), report.warnings.end());
+  for (Advisory& warning : report.warnings()) unstated.push_back(std::move(warning));
   const std::size_t stated =
       std::erase_if(unstated, [&](const Advisory& warning) { return states_warning(report.expect, warning.kind); });
   if (unstated.empty()) {
     const std::string detail = stated == 0 ? "no warnings" : counted(stated, "expected warning") + ", and no others";
-    report.checks.push_back({std::string(kStrictCheck), {.detail = detail, .judged = 1}});
+    report.verdicts.checks.push_back({std::string(kStrictCheck), {.detail = detail, .judged = 1}});
     return;
   }
 
-  if (report.passed()) report.notes.push_back(unstated_warnings_note(report));
-  const std::string count = unstated.size() == 1 ? "1 warning" : fmt::format("{} warnings, the first", unstated.size());
-  report.checks.push_back({std::string(kStrictCheck),
-                           {.holds = false,
-                            .detail = fmt::format("{}: {}", count, unstated.front().text),
-                            .judged = 1,
-                            .kind = "warnings",
-                            .values = {{"warnings", unstated.size()}, {"first", unstated.front().kind}}}});
+  if (report.passed()) report.amendments.notes.push_back(unstated_warnings_note(report));
+
+  report.verdicts.checks.push_back(
+      {std::string(kStrictCheck),
+       {.holds = false,
+        .detail = fmt::format("{}: {}", warning_count_text(unstated.size()), unstated.front().text),
+        .judged = 1,
+        .kind = "warnings",
+        .values = {{"warnings", unstated.size()}, {"first", unstated.front().kind}}}});
+}
+
+std::string strict_reference(const Verdict& verdict) {
+  const std::string_view first = text_named(verdict.values, "first");
+  const auto named = std::ranges::find(verdict.values, "warnings", &NamedValue::name);
+  const auto* count = named == verdict.values.end() ? nullptr : std::get_if<std::uint64_t>(&named->content);
+  if (!count || first.empty()) return {};
+  return fmt::format("{}: `{}`, see below", warning_count_text(*count), first);
 }
 
 }  // namespace conclave

@@ -9,7 +9,7 @@
 
 #include "core/component.hpp"
 #include "core/diagnostics.hpp"
-#include "run/results/report.hpp"
+#include "run/results/phases/measurements.hpp"
 #include "trace/results/result_path.hpp"
 
 namespace conclave {
@@ -53,12 +53,12 @@ nlohmann::ordered_json main_figure_json(const MainFigure& figure) {
           {"share", figure.share}};
 }
 
-void summarise_declared_figures(const Outcome& outcome, Report& report) {
-  OutcomeResult& result = report.outcomes.back();
+void summarise_declared_figures(const Outcome& outcome, const RunEnd& end, OutcomeResult& result,
+                                Advisories& advisories) {
   const std::vector<MainFigure> figures = figures_of_users_outcome(result.family);
   if (figures.empty()) return;
   nlohmann::json results;
-  results["outcome"][result.family] = outcome.value(report.result.end);
+  results["outcome"][result.family] = outcome.value(end);
   if (results["outcome"][result.family].is_null()) return;
 
   SummaryFigures summary;
@@ -67,10 +67,10 @@ void summarise_declared_figures(const Outcome& outcome, Report& report) {
       summary.add_key(fmt::format("{} {}", figure.label, figure.text(*value)));
     } else if (const auto found = find_result(results, figure.path); !found || !found->is_null()) {
       const std::vector<std::string> numbers = number_paths(results);
-      report.warnings.push_back({"unknown_name",
-                                 fmt::format("the main figure `{}` is no number in the results{}{}", figure.path,
-                                             numbers.empty() ? "" : "; ", suggestion(figure.path, numbers)),
-                                 {{"name", figure.path}}});
+      advisories.warnings.push_back({"unknown_name",
+                                     fmt::format("the main figure `{}` is no number in the results{}{}", figure.path,
+                                                 numbers.empty() ? "" : "; ", suggestion(figure.path, numbers)),
+                                     {{"name", figure.path}}});
     }
   }
 

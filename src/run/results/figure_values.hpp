@@ -12,7 +12,9 @@
 namespace conclave {
 
 class Outcome;
-struct Report;
+struct Advisories;
+struct OutcomeResult;
+struct RunEnd;
 
 /// The member of the results that lists the main figures of users' outcomes, so that they can be shown without the
 /// code.
@@ -39,8 +41,9 @@ std::vector<MainFigure> figures_of_users_outcome(std::string_view outcome);
 /// An object with `name`, `label`, `path`, `better` and `share`.
 nlohmann::ordered_json main_figure_json(const MainFigure& figure);
 
-/// Puts the main figures of a user's outcome first in its summary, which must be the last of the report. A figure that
-/// is no number in the outcome's value gives a warning, because tests and sweeps could not compare it.
-void summarise_declared_figures(const Outcome& outcome, Report& report);
+/// Puts the main figures of a user's outcome first in its summary. A figure that is no number in the outcome's value
+/// gives a warning, because tests and sweeps could not compare it.
+void summarise_declared_figures(const Outcome& outcome, const RunEnd& end, OutcomeResult& result,
+                                Advisories& advisories);
 
 }  // namespace conclave

@@ -44,10 +44,10 @@ void add_value(nlohmann::ordered_json& sum, const nlohmann::ordered_json& value)
     sum = sum.get<double>() + value.get<double>();
 }
 
-/// The report's instances by name, in the order of their first use.
+/// The results of the instances by name, in the order of their first use.
 class InstanceResults {
  public:
-  explicit InstanceResults(Report& report) : all_(report.instances) {}
+  explicit InstanceResults(std::vector<InstanceResult>& all) : all_(all) {}
 
   InstanceResult& operator[](const std::string& name) {
     const auto [known, fresh] = positions_.try_emplace(name, all_.size());
@@ -113,7 +113,7 @@ void InstanceOutcomes::add(const std::string& name, const Outcome& totals) {
   }
 }
 
-WorkAssessment InstanceOutcomes::add_figures(const Entry& entry, const PartResources& resources, const Report& report,
+WorkAssessment InstanceOutcomes::add_figures(const Entry& entry, const PartResources& resources, const FinishedRun& run,
                                              InstanceResult& result) {
   nlohmann::ordered_json& groups = result.value["groups"][std::string(entry.family)];
   for (const Group& group : entry.part->facts().roster.groups()) groups.push_back(group.name);
@@ -123,9 +123,9 @@ WorkAssessment InstanceOutcomes::add_figures(const Entry& entry, const PartResou
     std::ranges::copy(outcome->work_accounts(), std::back_inserter(accounts));
   if (entry.own_work) std::ranges::copy(entry.own_work->accounts(), std::back_inserter(accounts));
 
-  RunEnd end = report.result.end;
+  RunEnd end = run.result.end;
   end.measured = period_of_work(accounts, end.at, end.measured);
-  WorkLedger ledger(report, {resources, entry.part->facts()});
+  WorkLedger ledger(run, {resources, entry.part->facts()});
   for (const WorkAccount* account : accounts)
     if (account->kind().role != WorkRole::auxiliary) ledger.add(*account);
 
@@ -137,7 +137,7 @@ WorkAssessment InstanceOutcomes::add_figures(const Entry& entry, const PartResou
     result.outcomes.push_back({name, {}, outcome->summary_figures(end)});
   }
 
-  WorkAssessment work = assess_work(ledger, outcomes, end, report,
+  WorkAssessment work = assess_work(ledger, outcomes, end, run.result.metrics,
                                     [&] { return resources.busiest(entry.part->facts().roster, end.measured); });
   work.instance = result.name;
   result.value["work"].update(work_value(work.counts));
@@ -154,24 +154,25 @@ std::vector<const WorkAccount*> InstanceOutcomes::accounts(std::string_view fami
   return all;
 }
 
-std::vector<WorkAssessment> InstanceOutcomes::conclude(const PartResources& resources, Report& report) const {
-  InstanceResults results(report);
-  std::vector<WorkAssessment> assessments;
-  assessments.reserve(entries_.size());
+InstanceFigures InstanceOutcomes::conclude(const PartResources& resources, const FinishedRun& run,
+                                           const Verdicts& verdicts, Advisories& advisories) const {
+  InstanceFigures figures;
+  InstanceResults results(figures.results);
+  figures.work.reserve(entries_.size());
   for (const Entry& entry : entries_)
-    assessments.push_back(add_figures(entry, resources, report, results[entry.part->instance()->name]));
+    figures.work.push_back(add_figures(entry, resources, run, results[entry.part->instance()->name]));
 
   std::map<std::pair<std::string, std::string>, CheckState> worst;
-  for (const CheckResult& check : report.checks) add_instance_checks(check, results, worst);
-  for (Advisory& note : instances_.notes()) report.notes.push_back(std::move(note));
-  return assessments;
+  for (const CheckResult& check : verdicts.checks) add_instance_checks(check, results, worst);
+  for (Advisory& note : instances_.notes()) advisories.notes.push_back(std::move(note));
+  return figures;
 }
 
 std::vector<const Outcome*> InstanceOutcomes::outcomes(bool of_failed, const std::vector<WorkAssessment>& assessed,
-                                                       const Report& report) const {
+                                                       const Verdicts& verdicts) const {
   CONCLAVE_ASSERT(assessed.size() == entries_.size());
   std::set<std::string> failed;
-  for (const CheckResult& check : report.checks)
+  for (const CheckResult& check : verdicts.checks)
     for (const InstanceVerdict& verdict : check.instances)
       if (!check.verdict.holds && verdict.state != CheckState::holds) failed.insert(verdict.instance);
   for (const WorkAssessment& work : assessed)
@@ -184,18 +185,19 @@ std::vector<const Outcome*> InstanceOutcomes::outcomes(bool of_failed, const std
   return found;
 }
 
-bool InstanceOutcomes::is_summed(std::string_view name, const Report& report) {
-  return !summed_paths(name).empty() && std::ranges::any_of(report.instances, [&](const InstanceResult& instance) {
+bool InstanceOutcomes::is_summed(std::string_view name, std::span<const InstanceResult> instances) {
+  return !summed_paths(name).empty() && std::ranges::any_of(instances, [&](const InstanceResult& instance) {
     return instance.value.at("outcome").contains(std::string(name));
   });
 }
 
-void InstanceOutcomes::add_up(std::string_view name, const Report& report, nlohmann::ordered_json& totals) {
-  if (!is_summed(name, report)) return;
+void InstanceOutcomes::add_up(std::string_view name, std::span<const InstanceResult> instances,
+                              nlohmann::ordered_json& totals) {
+  if (!is_summed(name, instances)) return;
   for (const std::string& path : summed_paths(name)) {
     nlohmann::ordered_json* total = member_at(totals, path);
     nlohmann::ordered_json sum;
-    for (const InstanceResult& instance : report.instances)
+    for (const InstanceResult& instance : instances)
       if (const auto* value = member_at(instance.value.at("outcome"), std::string(name) + "." + path))
         add_value(sum, *value);
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,10 +14,15 @@
 #include "core/results/result_detail.hpp"
 #include "observe/user_work.hpp"
 #include "run/judge/run_instances.hpp"
-#include "run/results/report.hpp"
+#include "run/results/phases/run_evidence.hpp"
 #include "run/results/work/work_assessment.hpp"
 
 namespace conclave {
+
+struct InstanceFigures {
+  std::vector<InstanceResult> results{};
+  std::vector<WorkAssessment> work{};  ///< It has one entry for each instance of each family.
+};
 
 class InstanceOutcomes {
  public:
@@ -30,16 +36,17 @@ class InstanceOutcomes {
   void add(const std::string& name, const Outcome& totals);
   /// Returns the accounts of the family's instance with this first group; none if the family has one instance.
   std::vector<const WorkAccount*> accounts(std::string_view family, std::size_t first_group) const;
-  /// Adds the results of each instance to the report. Requires the report's checks, and the run's measurement period.
-  std::vector<WorkAssessment> conclude(const PartResources& resources, Report& report) const;
+  /// Returns the results of each instance, and adds the notes about the instances.
+  InstanceFigures conclude(const PartResources& resources, const FinishedRun& run, const Verdicts& verdicts,
+                           Advisories& advisories) const;
   /// The outcomes of the instances that have failed a check or left work undone, or else those of the sound ones.
-  /// `assessed` is the result of conclude().
+  /// `assessed` is the `work` that conclude() returns.
   std::vector<const Outcome*> outcomes(bool of_failed, const std::vector<WorkAssessment>& assessed,
-                                       const Report& report) const;
+                                       const Verdicts& verdicts) const;
   /// Replaces those totals of an outcome that the metric catalogue declares as sums of the instances' values.
-  static void add_up(std::string_view name, const Report& report, nlohmann::ordered_json& totals);
+  static void add_up(std::string_view name, std::span<const InstanceResult> instances, nlohmann::ordered_json& totals);
   /// True if add_up() has something to replace. The summary of the whole run's outcome then mixes the instances up.
-  static bool is_summed(std::string_view name, const Report& report);
+  static bool is_summed(std::string_view name, std::span<const InstanceResult> instances);
 
  private:
   struct Named {
@@ -56,7 +63,7 @@ class InstanceOutcomes {
 
   Entry& entry_of(std::string_view family, const RunPart& part);
   /// Adds the figures of one instance, whose shares refer to the period of its own work.
-  static WorkAssessment add_figures(const Entry& entry, const PartResources& resources, const Report& report,
+  static WorkAssessment add_figures(const Entry& entry, const PartResources& resources, const FinishedRun& run,
                                     InstanceResult& result);
 
   RunInstances& instances_;

@@ -7,6 +7,7 @@
 
 #include "core/text/json.hpp"
 #include "core/units.hpp"
+#include "run/causes/cause_summary.hpp"
 #include "run/judge/agent_scope.hpp"
 #include "run/judge/streamed_run.hpp"
 #include "run/results/figure_values.hpp"
@@ -72,23 +73,53 @@ Json metrics_value(const Report& report) {
     put_list(metrics, key, std::move(all), total);
   }
 
-  if (report.disk) metrics["disk"] = report.disk->value();
+  if (report.measurements.disk) metrics["disk"] = report.measurements.disk->value();
   if (!report.fault_counts.is_null()) metrics["faults"] = report.fault_counts;
   return metrics;
 }
 
 Json outcome_value(const Report& report) {
   Json out = Json::object();
-  for (const OutcomeResult& outcome : report.outcomes)
+  for (const OutcomeResult& outcome : report.measurements.outcomes)
     if (!outcome.value.is_null()) out[outcome.family] = outcome.value;
   return out;
+}
+
+Json sentences_of(const RunCauses& causes) {
+  Json sentences = Json::array();
+  for (const RunCause& cause : causes) sentences.push_back(cause.sentence());
+  return sentences;
+}
+
+Json cause_test_value(const CauseTest& test, const RunCauses& causes) {
+  Json out = test.findings;
+  if (out.contains("checks")) {
+    RunCauses superseded;
+    for (const RunCause::Fault fault : test.ruled_out)
+      for (const RunCause& cause : causes)
+        if (cause.fault == fault) superseded.push_back(cause);
+    out["superseded_causes"] = sentences_of(superseded);
+  }
+
+  out["summary"] = Json::array();
+  for (const CauseTestLine& line : cause_summary(test.findings)) out["summary"].push_back(line.sentence());
+  return out;
+}
+
+/// Joins the warnings or the notes of all phases.
+std::vector<Advisory> of_all_phases(const Report& report, std::vector<Advisory> Advisories::*list) {
+  std::vector<Advisory> all;
+  for (const Advisories* phase : {&report.setup_advisories, &report.verdicts.advisories,
+                                  &report.measurements.advisories, &report.explanation.advisories, &report.amendments})
+    all.insert(all.end(), (phase->*list).begin(), (phase->*list).end());
+  return all;
 }
 
 /// The part of the results that is equal for equal runs.
 Json verdict_value(const Report& report) {
   Json checks = Json::array();
-  for (const CheckResult& check : report.checks) checks.push_back(value_of(check, report.scenario.roster));
-  const std::vector<Advisory> warnings = report.all_warnings();
+  for (const CheckResult& check : report.verdicts.checks) checks.push_back(value_of(check, report.scenario.roster));
+  const std::vector<Advisory> warnings = report.all_warnings(), notes = report.notes();
   Json out{{"scenario", report.scenario.file.string()},
            {"title", report.scenario.title},
            {"seed", report.scenario.seed},
@@ -101,50 +132,52 @@ Json verdict_value(const Report& report) {
            {"verdict", report.verdict()},
            {"checks", std::move(checks)},
            {"warnings", texts_of(warnings)},
-           {"notes", texts_of(report.notes)},
-           {"advisories", advisories_json(warnings, report.notes)},
-           {"work", work_value(report.work)},
-           {"work_timing", report.work_timing},
-           {"causes", report.causes},
-           {"scenario_hash", report.scenario_hash},
+           {"notes", texts_of(notes)},
+           {"advisories", advisories_json(warnings, notes)},
+           {"work", work_value(report.measurements.work)},
+           {"work_timing", report.measurements.work_timing},
+           {"causes", sentences_of(report.explanation.causes)},
+           {"scenario_hash", report.provenance.scenario_hash},
            {"sim_time_s", seconds(report.result.last_event)}};
 
-  if (!report.performance.is_null()) out["performance"] = report.performance;
-  for (const OutcomeResult& outcome : report.outcomes)
+  if (!report.measurements.performance.is_null()) out["performance"] = report.measurements.performance;
+  for (const OutcomeResult& outcome : report.measurements.outcomes)
     for (const MainFigure& figure : figures_of_users_outcome(outcome.family))
       out[kDeclaredFigures].push_back(main_figure_json(figure));
-  if (!report.instances.empty()) {
+  if (!report.measurements.instances.empty()) {
     // The names are distinct, and an insertion by key would compare each with all before it.
     auto& instances = (out["instances"] = Json::object()).get_ref<Json::object_t&>();
-    instances.reserve(report.instances.size());
-    for (const InstanceResult& instance : report.instances) instances.emplace_back(instance.name, instance.value);
+    instances.reserve(report.measurements.instances.size());
+    for (const InstanceResult& instance : report.measurements.instances)
+      instances.emplace_back(instance.name, instance.value);
   }
 
   for (const ColumnReading& read : report.scenario.columns_read)
     out["columns_read"].push_back(
         {{"file", read.file}, {"column", read.column}, {"as", read.read_as}, {"unit", read.unit}});
-  if (!report.input_copies.empty()) out[kInputCopies] = input_copies_value(report.input_copies);
+  if (!report.provenance.input_copies.empty()) out[kInputCopies] = input_copies_value(report.provenance.input_copies);
   if (report.result.settled_at != kNever) out["settled_at_ns"] = nanoseconds(report.result.settled_at);
   if (report.result.end_moved) out["stopped_at_ns"] = nanoseconds(report.result.end.at);
   if (report.result.trace_omitted) out["trace_omitted"] = true;
-  if (!report.cause_test.is_null()) out["cause_test"] = report.cause_test;
+  if (const auto& test = report.explanation.cause_test)
+    out["cause_test"] = cause_test_value(*test, report.explanation.causes);
   return out;
 }
 
 }  // namespace
 
-ResourceUse Report::bottleneck() const {
-  return busiest_resource(result.metrics, disk ? disk->resource() : ResourceUse());
+std::vector<Advisory> Report::warnings() const {
+  return of_all_phases(*this, &Advisories::warnings);
 }
 
 std::vector<Advisory> Report::all_warnings() const {
-  std::vector<Advisory> all = warnings;
+  std::vector<Advisory> all = warnings();
   all.insert(all.end(), result.warnings.begin(), result.warnings.end());
   return all;
 }
 
-bool Report::passed() const {
-  return std::all_of(checks.begin(), checks.end(), [](const CheckResult& check) { return check.verdict.holds; });
+std::vector<Advisory> Report::notes() const {
+  return of_all_phases(*this, &Advisories::notes);
 }
 
 std::string Report::verdict() const {
@@ -169,13 +202,13 @@ RunVerdict verdict_of(const Report& report) {
                      .seed = report.scenario.seed,
                      .fingerprint = report.result.fingerprint.text(),
                      .decisions_fingerprint = report.result.decisions_fingerprint.text(),
-                     .advisories = listed_advisories(report.all_warnings(), report.notes),
+                     .advisories = listed_advisories(report.all_warnings(), report.notes()),
                      .expectations = report.expectations,
                      .drawn = report.scenario.drawn};
 
   // It describes the file and gives no advice, so commands with many runs do not count it.
   std::erase_if(verdict.advisories, [](const RunAdvisory& advisory) { return advisory.kind == kAssumedValues; });
-  for (const CheckResult& check : report.checks) verdict.checks.push_back(verdict_of(check));
+  for (const CheckResult& check : report.verdicts.checks) verdict.checks.push_back(verdict_of(check));
   if (report.result.end.interrupted) {
     verdict.status = RunStatus::interrupted;
     verdict.reason = "checked only until " + rounded(report.result.end.at - kStartOfRun);
@@ -187,11 +220,11 @@ Json report_value(const Report& report) {
   Json out = verdict_value(report);
   if (!report.expectations.empty()) out["expectations"] = expectations_json(report.expectations);
   out["drawn"] = report.scenario.drawn;
-  out["wall_time_s"] = report.wall_time_s;
-  out["results"] = report.folder;
+  out["wall_time_s"] = report.provenance.wall_time_s;
+  out["results"] = report.provenance.folder;
   out["metrics"] = metrics_value(report);
   out["outcome"] = outcome_value(report);
-  if (!report.over_time.is_null()) out["over_time"] = report.over_time;
+  if (!report.measurements.over_time.is_null()) out["over_time"] = report.measurements.over_time;
   return out;
 }
 
@@ -234,35 +267,35 @@ void print_streamed_report(const Report& report, std::istream& outcome, Output& 
     out.write(piece.substr(0, piece.find('\n')));
   }
 
-  if (!outcome.eof()) throw OutputError(std::filesystem::path(report.folder) / kOutcomeFile, "cannot read the file");
-  if (!report.over_time.is_null()) out.write(",\"over_time\":" + json_line(report.over_time));
+  if (!outcome.eof())
+    throw OutputError(std::filesystem::path(report.provenance.folder) / kOutcomeFile, "cannot read the file");
+  if (!report.measurements.over_time.is_null()) out.write(",\"over_time\":" + json_line(report.measurements.over_time));
   out.write("}\n");
 }
 
-void write_results(Report& report, const Value& resolved, const RunFolder& folder) {
-  write_file(folder.path() / kOutcomeFile, json_line(outcome_value(report)));
-  write_results_but_outcome(report, resolved, folder);
+RunProvenance write_inputs(const Scenario& scenario, const Value& resolved, const RunFolder& folder,
+                           std::vector<Advisory>& notes) {
+  const StoredScenario stored(scenario, resolved);
+  stored.write_copies(folder.path());
+  write_file(folder.path() / "scenario.yaml", stored.text());
+  notes.insert(notes.end(), stored.notes().begin(), stored.notes().end());
+  return {.scenario_hash = scenario_hash(stored.text() + "\n"), .input_copies = stored.copies()};
 }
 
-void write_results_but_outcome(Report& report, const Value& resolved, const RunFolder& folder) {
-  const StoredScenario stored(report.scenario, resolved);
-  stored.write_copies(folder.path());
-  report.input_copies = stored.copies();
-  report.notes.insert(report.notes.end(), stored.notes().begin(), stored.notes().end());
+void write_outcome(const Report& report, const RunFolder& folder) {
+  write_file(folder.path() / kOutcomeFile, json_line(outcome_value(report)));
+}
 
-  const std::string& scenario = stored.text();
-  write_file(folder.path() / "scenario.yaml", scenario);
-  report.scenario_hash = scenario_hash(scenario + "\n");
-
+void write_results(const Report& report, const Json& kept_outputs, const RunFolder& folder) {
   write_file(folder.path() / "metrics.json", json_line(metrics_value(report)));
-  if (!report.over_time.is_null()) write_file(folder.path() / "over_time.json", json_line(report.over_time));
+  if (!report.measurements.over_time.is_null())
+    write_file(folder.path() / "over_time.json", json_line(report.measurements.over_time));
   if (const auto& log = report.result.movement)
     write_movement_file(*log, report.scenario.roster, report.result.end.at, folder.path() / kMovementFile);
 
-  const nlohmann::ordered_json outputs = write_kept_outputs(folder.path(), report.notes);
   nlohmann::ordered_json verdict = verdict_value(report);
-  if (!outputs.is_null()) verdict[kOutputCopies] = outputs;
-  for (const OutcomeResult& outcome : report.outcomes)
+  if (!kept_outputs.is_null()) verdict[kOutputCopies] = kept_outputs;
+  for (const OutcomeResult& outcome : report.measurements.outcomes)
     if (!outcome.summary.key().empty()) verdict["summaries"][outcome.family] = outcome.summary.key();
   write_file(folder.path() / kVerdictFile, json_line(verdict));
 }

@@ -31,7 +31,7 @@ void SecondRun::perform(const Scenario& scenario) const {
 
 void check_determinism(Report& report, const std::string& second) {
   if (report.result.end.interrupted || report.result.fingerprint.text() == second) return;
-  report.checks.push_back(
+  report.verdicts.checks.push_back(
       {"deterministic", {.holds = false, .detail = fmt::format("a second run had another fingerprint, {}", second)}});
 }
 

@@ -59,6 +59,8 @@ OTHER_MEANINGS = {
     "report/explanations/explanation_plain.cpp bidder": "a field of events",
     "run/judge/fault_log.cpp slow": "a word of a sentence",
     "run/trials/seed_range.cpp crash": "a crash of the simulator",
+    "run/results/usage/disk_use.cpp disk_stall": "a word in the brackets of a cause",
+    "run/results/usage/disk_use.cpp power_failure": "a word in the brackets of a cause",
     "scenario/schema/choices.hpp fifo": "a queueing discipline",
     "import/datasets/arrival_table.cpp partition": "the title of a column",
     "import/graphs/edge_columns.cpp capacity": "the title of a column",
@@ -92,7 +94,12 @@ SENTENCE_READERS = {
     "words/maelstrom/events.hpp": "the error code of an external program",
 }
 SENTENCE_TEST = re.compile(r'(?:\b(?:r?find|starts_with|ends_with|contains)\(|[!=]= )"[^"\n]*(?:[a-z]{2} | [a-z]{2})[^"\n]*"'
-                           r'|\b(?:reason|detail|cause|why|problem)(?:\.|->)r?find\([^\']')
+                           r'|\b(?:reason|detail|cause|why|problem)(?:\.|->)r?find\([^\']'
+                           # These find the options or the label of a sentence, or another sentence at its end.
+                           r'|\b(?:r?find|starts_with|ends_with)\("(?: \(`|`\w+`\))|\b(?:line|text)\.find\(": "\)'
+                           r'|\b(?:line|text|detail|cause)\.ends_with\((?:shown|[\w.]*(?:\.text|\.detail))\b'
+                           # This copies the sentence of a cause, by which it would later be recognised.
+                           r'|= causes?\b[\w.()]*\.text;')
 
 
 def generic_files():
@@ -133,7 +140,9 @@ class GenericCodeTest(CliTest):
         self.assertEqual([], found)
 
     def test_no_code_branches_on_a_sentence(self):
-        for line in ('if (reason == "no bids")', 'text.find(" busy")', "closed->reason.find(word)"):
+        for line in ('if (reason == "no bids")', 'text.find(" busy")', "closed->reason.find(word)", 'text.rfind(" (`")',
+                     'text.ends_with("`stop_at`)")', 'line.find(": ")', "line.ends_with(shown)", "detail.ends_with(warning.text)",
+                     "report.limit_cause = causes.back().text;"):
             self.assertRegex(line, SENTENCE_TEST)
         paths = {file.relative_to(PROJECT / "src").as_posix() for file in (PROJECT / "src").rglob("*.[ch]pp")
                  if SENTENCE_TEST.search(code_of(file))}

@@ -85,27 +85,35 @@ bool DiskUse::dominates_latency() const {
   return utilisation_under_load >= kDiskDominant;
 }
 
-std::vector<std::string> DiskUse::causes(bool late) const {
-  std::vector<std::string> found;
+RunCauses DiskUse::causes(bool late) const {
+  const RunCause::Kind kind = dominates_latency() ? RunCause::resource : RunCause::circumstance;
+  RunCauses found;
   if (!stalled.empty())
-    found.push_back(fmt::format("{} blocked {} {} (`disk_stall`)", disks_of(stalled),
-                                stalled.size() == 1 ? "its syncs for" : "their syncs for up to", rounded(blocked)));
+    found.push_back({fmt::format("{} blocked {} {}", disks_of(stalled),
+                                 stalled.size() == 1 ? "its syncs for" : "their syncs for up to", rounded(blocked)),
+                     kind,
+                     {"disk_stall"}});
 
   const auto unstalled = [&](const std::string& name) { return std::ranges::find(stalled, name) == stalled.end(); };
   if (utilisation >= kDiskSaturated && unstalled(busiest)) {
-    found.push_back(
-        fmt::format("{}'s disk was saturated, busy for {:.0f}% of the run (`disk`)", busiest, utilisation * 100));
+    found.push_back({fmt::format("{}'s disk was saturated, busy for {:.0f}% of the run", busiest, utilisation * 100),
+                     kind,
+                     {"disk"}});
   } else if (late && dominates_latency() && unstalled(busiest_under_load)) {
-    found.push_back(fmt::format("{}'s disk was syncing for {:.0f}% of the time in which work was open (`disk`)",
-                                busiest_under_load, utilisation_under_load * 100));
+    found.push_back({fmt::format("{}'s disk was syncing for {:.0f}% of the time in which work was open",
+                                 busiest_under_load, utilisation_under_load * 100),
+                     kind,
+                     {"disk"}});
   }
   return found;
 }
 
-std::string DiskUse::loss_cause() const {
-  return fmt::format("{} lost {} unsynced write{} when the power failed ({})", disks_of(lost_writes), writes_lost,
-                     writes_lost == 1 ? "" : "s",
-                     unsafe_fsync.empty() ? "`power_failure`, `outages`" : fmt::format("`fsync: {}`", unsafe_fsync));
+RunCause DiskUse::loss_cause(RunCause::Kind kind) const {
+  return {fmt::format("{} lost {} unsynced write{} when the power failed", disks_of(lost_writes), writes_lost,
+                      writes_lost == 1 ? "" : "s"),
+          kind,
+          unsafe_fsync.empty() ? CauseOptions{"power_failure", "outages"}
+                               : CauseOptions{CauseOption("fsync: " + unsafe_fsync)}};
 }
 
 void DiskObserver::OneDisk::end_sync(Time at) {

@@ -13,6 +13,7 @@
 #include "core/options/time_window.hpp"
 #include "core/roster.hpp"
 #include "core/statistics/duration_histogram.hpp"
+#include "observe/cause_source.hpp"
 #include "run/results/usage/bottleneck.hpp"
 
 namespace conclave {
@@ -43,9 +44,9 @@ struct DiskUse {
   /// True if one disk was syncing for most of the time in which work was open.
   bool dominates_latency() const;
   /// Evidence that a disk is why work is undone or late. A disk that is not saturated explains only `late` work.
-  std::vector<std::string> causes(bool late) const;
+  RunCauses causes(bool late) const;
   /// Evidence for a violation of safety. Requires lost writes.
-  std::string loss_cause() const;
+  RunCause loss_cause(RunCause::Kind kind) const;
 };
 
 class DiskObserver final : public Observer {

@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/diagnostics.hpp"
-#include "run/results/report.hpp"
+#include "run/results/phases/finished_run.hpp"
 #include "scenario/expectations/known_results.hpp"
 #include "trace/counters/usage_history.hpp"
 
@@ -17,8 +17,8 @@ namespace conclave {
 namespace {
 
 /// Returns the entry of the work to measure; null if there is none, or several.
-const WorkLedger::Entry* measured_entry(const WorkLedger& ledger, Report& report) {
-  std::vector<std::string> present, kinds = measured_kinds(report.scenario);
+const WorkLedger::Entry* measured_entry(const WorkLedger& ledger, const FinishedRun& run, Advisories& advisories) {
+  std::vector<std::string> present, kinds = measured_kinds(run.scenario);
   for (const WorkLedger::Entry& entry : ledger.entries())
     if (entry.account->kind().role != WorkRole::auxiliary) present.push_back(entry.name);
   if (kinds.empty()) {
@@ -31,11 +31,11 @@ const WorkLedger::Entry* measured_entry(const WorkLedger& ledger, Report& report
   const std::string& kind = kinds.front();
   if (std::ranges::count(present, kind) > 0)
     return &*std::ranges::find(ledger.entries(), kind, &WorkLedger::Entry::name);
-  if (report.scenario.resolved.find("measure"))
-    report.warnings.push_back({"unmeasured_work",
-                               fmt::format("`measure`: the run has no work of the kind `{}`{}{}", kind,
-                                           present.empty() ? "" : "; ", suggestion(kind, present)),
-                               {{"work", kind}}});
+  if (run.scenario.resolved.find("measure"))
+    advisories.warnings.push_back({"unmeasured_work",
+                                   fmt::format("`measure`: the run has no work of the kind `{}`{}{}", kind,
+                                               present.empty() ? "" : "; ", suggestion(kind, present)),
+                                   {{"work", kind}}});
   return nullptr;
 }
 
@@ -78,14 +78,16 @@ void PerformanceMeter::add_cost(std::string_view name, const Outcome& outcome, c
   }
 }
 
-void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const {
+nlohmann::ordered_json PerformanceMeter::conclude(const WorkLedger& ledger, const FinishedRun& run,
+                                                  const nlohmann::ordered_json& work_timing,
+                                                  const nlohmann::ordered_json& over_time,
+                                                  Advisories& advisories) const {
   using Figure = nlohmann::ordered_json;
-  const WorkLedger::Entry* entry = measured_entry(ledger, report);
-  if (!entry) return;
+  const WorkLedger::Entry* entry = measured_entry(ledger, run, advisories);
+  if (!entry) return nullptr;
 
   const WorkAccount& account = *entry->account;
-  const Time end = ledger.end(),
-             after = report.scenario.over_time ? Time(report.scenario.over_time->after) : kStartOfRun;
+  const Time end = ledger.end(), after = run.scenario.over_time ? Time(run.scenario.over_time->after) : kStartOfRun;
   const bool warm_up = after > kStartOfRun;
   std::uint64_t offered = entry->count.offered, completed = entry->count.completed, failed = entry->count.failed;
   if (warm_up)
@@ -100,8 +102,8 @@ void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const 
   if (entry->count.excused > 0)
     account.owed().each(end, [&](const WorkUnit& unit) { owed += unit.offered >= after ? unit.count : 0; });
 
-  const Figure& timing = (warm_up ? report.over_time : report.work_timing).at(entry->name);
-  report.performance = {{"kind", entry->name},
+  const Figure& timing = (warm_up ? over_time : work_timing).at(entry->name);
+  Figure performance = {{"kind", entry->name},
                         {"offered", offered},
                         {"completed", completed},
                         {"failed", failed},
@@ -110,22 +112,23 @@ void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const 
                         {"completed_per_s", timing.at(warm_up ? "done_per_s" : "completed_per_s")},
                         {"latency_ns", timing.at("latency_ns")},
                         {"longest_gap_ns", timing.at("longest_gap_ns")},
-                        {"saturated", report.work_timing.at(entry->name).at("saturated")},
+                        {"saturated", work_timing.at(entry->name).at("saturated")},
                         {"cost_per_unit", cost_ ? per_unit(*cost_, entry->count.completed) : Figure()}};
-  if (report.detail.asks_for("latency_histogram"))
-    report.performance["latency_histogram"] = latency_histogram(account, end, after);
-  if (const auto& energy = report.result.metrics.energy; !energy.empty())
-    report.performance["joules_per_unit"] = per_unit(total_joules(energy), entry->count.completed);
+  if (run.detail.asks_for("latency_histogram"))
+    performance["latency_histogram"] = latency_histogram(account, end, after);
+  if (const auto& energy = run.result.metrics.energy; !energy.empty())
+    performance["joules_per_unit"] = per_unit(total_joules(energy), entry->count.completed);
 
-  if (!sends_) return;
+  if (!sends_) return performance;
   TimeWindow active = account.period(end, after);  // a unit that never completes must not extend it to `stop_at`
   account.each(end, [&](const WorkUnit& unit) {
     if (unit.state == WorkState::completed) active.until = std::max(active.until, unit.ended);
   });
   const SendLog::Totals sent = sends_->within(active);
   const std::uint64_t units = account.completed_in(active, end);
-  report.performance["messages_per_unit"] = per_unit(sent.messages, units);
-  report.performance["bytes_per_unit"] = per_unit(sent.bytes, units);
+  performance["messages_per_unit"] = per_unit(sent.messages, units);
+  performance["bytes_per_unit"] = per_unit(sent.bytes, units);
+  return performance;
 }
 
 }  // namespace conclave

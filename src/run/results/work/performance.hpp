@@ -12,7 +12,7 @@
 
 namespace conclave {
 
-struct Report;
+struct FinishedRun;
 
 class PerformanceMeter {
  public:
@@ -23,9 +23,11 @@ class PerformanceMeter {
 
   /// Does nothing unless the metric catalogue names a cost for the outcome.
   void add_cost(std::string_view name, const Outcome& outcome, const RunEnd& end);
-  /// Sets the report's `performance`, unless it is unclear which kind of work to measure. Requires its `work_timing`
-  /// and `over_time`.
-  void conclude(const WorkLedger& ledger, Report& report) const;
+  /// Returns null if it is unclear which kind of work to measure. `work_timing` and `over_time` are those objects of
+  /// the results.
+  nlohmann::ordered_json conclude(const WorkLedger& ledger, const FinishedRun& run,
+                                  const nlohmann::ordered_json& work_timing, const nlohmann::ordered_json& over_time,
+                                  Advisories& advisories) const;
 
  private:
   std::optional<SendLog> sends_;

@@ -12,8 +12,8 @@
 #include "core/units.hpp"
 #include "import/file_report.hpp"
 #include "observe/served_work.hpp"
-#include "run/results/report.hpp"
 #include "run/results/work/work_summary.hpp"
+#include "trace/counters/metrics.hpp"
 
 namespace conclave {
 
@@ -162,7 +162,7 @@ std::vector<SharedFinding> shared_findings(std::span<const WorkAssessment> insta
 }  // namespace
 
 WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const RunEnd& end,
-                           const Report& report, const std::function<ResourceUse()>& find_busiest) {
+                           const Metrics& metrics, const std::function<ResourceUse()>& find_busiest) {
   WorkAssessment found;
   found.timing = ledger.timing_value();
   const auto require_done = [&](const WorkCount& work, const WorkCount& owed, const std::optional<ServiceStop>& stop) {
@@ -180,7 +180,7 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
 
     if (entry.backlog.saturated != true) continue;
     Advisory note = saturation_note(entry, ledger.resources().named(find_busiest()),
-                                    measured_limit(*entry.account, outcomes, end, report.result.metrics));
+                                    measured_limit(*entry.account, outcomes, end, metrics));
     add_unsteady_throughput(*entry.account, end.at, note);
     copy_bottleneck(note, found.timing[entry.name]);
     found.saturated.push_back(std::move(note));

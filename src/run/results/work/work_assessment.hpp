@@ -14,8 +14,6 @@
 
 namespace conclave {
 
-struct Report;
-
 struct WorkAssessment {
   std::string instance;  ///< empty for the whole run
   std::vector<WorkCount> counts;
@@ -25,9 +23,9 @@ struct WorkAssessment {
   bool has_overdue = false;  ///< some work waited for longer than in a sound run
 };
 
-/// `find_busiest` is called only for saturated work. Requires the report's result.
+/// `find_busiest` is called only for saturated work.
 WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const RunEnd& end,
-                           const Report& report, const std::function<ResourceUse()>& find_busiest);
+                           const Metrics& metrics, const std::function<ResourceUse()>& find_busiest);
 
 /// Adds what the totals have hidden, and names the instances in the advisories.
 void add_instance_findings(std::span<const WorkAssessment> instances, WorkAssessment& totals);

@@ -3,17 +3,17 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "run/results/report.hpp"
+#include "run/results/phases/finished_run.hpp"
 #include "run/results/work/service_gaps.hpp"
 #include "run/results/work/time_series.hpp"
 #include "scenario/planned_times.hpp"
 
 namespace conclave {
 
-WorkLedger::WorkLedger(const Report& report, WorkResources resources)
-    : end_(report.result.end.at),
-      horizon_(report.result.end_moved && !has_derived_end(report.scenario) ? Time(report.scenario.stop_at) : end_),
-      cut_off_at_(has_derived_end(report.scenario) && !report.result.end.interrupted ? kNever : horizon_),
+WorkLedger::WorkLedger(const FinishedRun& run, WorkResources resources)
+    : end_(run.result.end.at),
+      horizon_(run.result.end_moved && !has_derived_end(run.scenario) ? Time(run.scenario.stop_at) : end_),
+      cut_off_at_(has_derived_end(run.scenario) && !run.result.end.interrupted ? kNever : horizon_),
       resources_(resources) {}
 
 void WorkLedger::add(const WorkAccount& account, Scope scope) {

@@ -14,7 +14,7 @@
 
 namespace conclave {
 
-struct Report;
+struct FinishedRun;
 
 class WorkLedger {
  public:
@@ -35,8 +35,7 @@ class WorkLedger {
     LeftOutWork left_out{};  ///< It is not examined for auxiliary kinds.
   };
 
-  /// Requires the report's result.
-  WorkLedger(const Report& report, WorkResources resources);
+  WorkLedger(const FinishedRun& run, WorkResources resources);
 
   /// Borrows the account. A kind of which nothing was offered gets an entry only if a workload declares it.
   void add(const WorkAccount& account, Scope scope = Scope::plain);

@@ -9,30 +9,28 @@
 #include <vector>
 
 #include "core/units.hpp"
-#include "run/results/report.hpp"
+#include "run/results/phases/run_evidence.hpp"
 #include "run/results/work/work_assessment.hpp"
 
 namespace conclave {
 
 namespace {
 
-/// Requires the report's `over_time`.
-void warn_of_empty_period(Report& report) {
+void warn_of_empty_period(const Scenario& scenario, const nlohmann::ordered_json& over_time, Advisories& advisories) {
   const auto measured = [](const nlohmann::ordered_json& series) { return !series.at("done_per_s").is_null(); };
-  const auto& steps = report.scenario.over_time;
-  if (!steps || steps->after == Duration::zero() || report.over_time.empty()) return;
-  if (std::any_of(report.over_time.begin(), report.over_time.end(), measured)) return;
-  report.warnings.push_back({"empty_period",
-                             fmt::format("`over_time` has no rates: all work had ended by `after` ({}); lower it, or "
-                                         "lengthen the workload",
-                                         text(steps->after)),
-                             {{"after_ns", steps->after}}});
+  const auto& steps = scenario.over_time;
+  if (!steps || steps->after == Duration::zero() || over_time.empty()) return;
+  if (std::any_of(over_time.begin(), over_time.end(), measured)) return;
+  advisories.warnings.push_back(
+      {"empty_period",
+       fmt::format("`over_time` has no rates: all work had ended by `after` ({}); lower it, or "
+                   "lengthen the workload",
+                   text(steps->after)),
+       {{"after_ns", steps->after}}});
 }
 
-/// An outcome does not know the checks. Its finding of a violation is a warning unless one of them has examined it.
-void add_outcome_note(Advisory note, Report& report) {
-  if (note.kind != "unchecked_violation") return report.notes.push_back(std::move(note));
-
+/// True if a check has examined the violation that an outcome has found.
+bool is_examined(const Advisory& note, const Verdicts& verdicts) {
   const auto named = std::ranges::find(note.values, "checks", &NamedValue::name);
   const auto* names = named == note.values.end() ? nullptr : std::get_if<std::vector<std::string>>(&named->content);
   const auto examines = [names](const CheckResult& check) {
@@ -40,29 +38,35 @@ void add_outcome_note(Advisory note, Report& report) {
     return (names && std::ranges::count(*names, check.name) > 0) ||
            (check.violated() && property != PropertyKind::liveness);
   };
-  if (std::ranges::none_of(report.checks, examines)) report.warnings.push_back(std::move(note));
+  return std::ranges::any_of(verdicts.checks, examines);
 }
 
 }  // namespace
 
-UndoneWork summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes,
-                          std::span<const WorkAssessment> instances, Report& report) {
-  const RunEnd& end = report.result.end;
-  WorkAssessment work = assess_work(ledger, outcomes, end, report, [&] { return report.bottleneck(); });
-  add_instance_findings(instances, work);
-  report.work = std::move(work.counts);
-  report.work_timing = std::move(work.timing);
+std::vector<Advisory> notes_of_outcomes(std::span<const Outcome* const> outcomes, const RunEnd& end,
+                                        const Verdicts& verdicts, Advisories& advisories) {
+  std::vector<Advisory> notes;
+  for (const Outcome* outcome : outcomes)
+    for (Advisory& note : outcome->notes(end)) {
+      if (note.kind != "unchecked_violation") {
+        notes.push_back(std::move(note));
+      } else if (!is_examined(note, verdicts)) {
+        advisories.warnings.push_back(std::move(note));
+      }
+    }
+  return notes;
+}
 
+UndoneWork summarise_work(const WorkAssessment& work, const FinishedRun& run, const nlohmann::ordered_json& over_time,
+                          Advisories& advisories) {
   std::set<std::string_view> bottlenecks;  // Kinds with the same bottleneck share the note of the first.
   for (const Advisory& note : work.saturated)
-    if (bottlenecks.insert(text_named(note.values, "bottleneck")).second) report.notes.push_back(note);
-  for (const Outcome* outcome : outcomes)
-    for (Advisory& note : outcome->notes(end)) add_outcome_note(std::move(note), report);
+    if (bottlenecks.insert(text_named(note.values, "bottleneck")).second) advisories.notes.push_back(note);
 
-  if (end.interrupted) return {};
-  warn_of_empty_period(report);
+  if (run.result.end.interrupted) return {};
+  warn_of_empty_period(run.scenario, over_time, advisories);
 
-  report.warnings.insert(report.warnings.end(), work.incomplete.begin(), work.incomplete.end());
+  advisories.warnings.insert(advisories.warnings.end(), work.incomplete.begin(), work.incomplete.end());
   return {.is_incomplete = !work.incomplete.empty(), .is_overdue = work.has_overdue};
 }
 

@@ -4,24 +4,25 @@
 #include <nlohmann/json_fwd.hpp>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "core/outcome.hpp"
 
 namespace conclave {
 
-class WorkLedger;
-struct Report;
+struct FinishedRun;
+struct UndoneWork;
+struct Verdicts;
 struct WorkAssessment;
 
-struct UndoneWork {
-  bool is_incomplete = false;  ///< Some work has failed or is overdue.
-  bool is_overdue = false;
-};
+/// Returns the notes of the outcomes. An outcome does not know the checks, so its finding of a violation is instead
+/// added as a warning, unless one of them has examined it.
+std::vector<Advisory> notes_of_outcomes(std::span<const Outcome* const> outcomes, const RunEnd& end,
+                                        const Verdicts& verdicts, Advisories& advisories);
 
-/// Sets `work` and `work_timing`, and adds the warnings and notes. Requires the report's result, checks, disk
-/// and `over_time`.
-UndoneWork summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes,
-                          std::span<const WorkAssessment> instances, Report& report);
+/// Adds the warnings and notes about the work of the whole run. `over_time` is that object of the results.
+UndoneWork summarise_work(const WorkAssessment& work, const FinishedRun& run, const nlohmann::ordered_json& over_time,
+                          Advisories& advisories);
 
 /// The object `work` of the results.
 nlohmann::ordered_json work_value(std::span<const WorkCount> work);
