@@ -122,11 +122,29 @@ bool ended_at_capacity(const WorkAccount& account, Time end, std::span<const Bac
   return expected < kDrainedLeast || drained >= kDrainShareLeast * expected;
 }
 
+/// Returns the highest backlog that was cleared again in the second half of the steps, or nothing if the backlog was
+/// never that low there. A small part of it may remain, because a sound system has work in flight too.
+std::optional<double> cleared_backlog(std::span<const BacklogStep> steps) {
+  constexpr double kRemainingShareMost = 0.1;
+  std::optional<double> cleared;
+  double peak = 0;
+  for (std::size_t i = 0; i < steps.size(); i++) {
+    peak = std::max(peak, steps[i].backlog);
+    if (2 * i >= steps.size() && steps[i].backlog <= kRemainingShareMost * peak) cleared = peak;
+  }
+  return cleared;
+}
+
 /// The growth of the backlog per second; 0 unless it shows an overload.
 double overload_per_s(const WorkAccount& account, Time end, std::span<const BacklogStep> steps, TimeWindow offers) {
   const Duration length = offers.until - offers.from;
   const std::span<const BacklogStep> first = steps.first(kBacklogSteps / 2), second = steps.last(kBacklogSteps / 2);
-  const double whole = steady_rise(steps), second_half = steady_rise(second);
+
+  // Repeated stalls can make the means rise, but the system catches up between them. An overload that begins after
+  // that must exceed the backlog that was cleared.
+  const std::optional<double> cleared = cleared_backlog(steps);
+  const double whole = cleared ? 0 : steady_rise(steps);
+  const double late_rise = steady_rise(second), second_half = late_rise > cleared.value_or(0) ? late_rise : 0;
   if (whole == 0 && second_half == 0) return 0;
 
   // The second half alone shows an overload only if that began late. A pipeline fills fastest at the start.

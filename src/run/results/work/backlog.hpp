@@ -1,8 +1,8 @@
 // Finds whether the backlog of a kind of work kept growing while work was offered, and what is left of it at the end.
 //
-// The backlog must rise steadily, and by more than random arrivals explain. Lost units, a single stall and an empty
-// pipeline that fills do not count. A rise always counts if a link or message handler of the work's family was
-// congested.
+// The backlog must rise steadily, and by more than random arrivals explain. Lost units, stalls after which the system
+// catches up, and an empty pipeline that fills do not count. A rise always counts if a link or message handler of the
+// work's family was congested.
 //
 // The test reads only units of work, so it serves every kind of work. A threshold on utilisation would miss limits that
 // are not resources, such as a client's sessions or a provider's quota. The test is statistical, so a short run can

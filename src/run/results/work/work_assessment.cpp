@@ -70,7 +70,7 @@ std::string rate_in_note(double per_s) {
 }
 
 /// A system that works at its capacity completes equally much in both halves of its time.
-void add_unsteady_throughput(const WorkAccount& account, Time end, Advisory& note) {
+void add_unsteady_throughput(const WorkAccount& account, Time end, bool has_busy_resource, Advisory& note) {
   constexpr double kFactorLeast = 1.5, kDeviationsLeast = 2;
   const Time from = account.offer_period(end).from, until = account.active_until(end);
   const Duration half = (until - from) / 2;
@@ -83,7 +83,10 @@ void add_unsteady_throughput(const WorkAccount& account, Time end, Advisory& not
   note.text += fmt::format(
       ". The throughput depends on the end of the run too: it was {} per second until {}, and then {}",
       rate_in_note(first / seconds(half)), rounded(from + half - kStartOfRun), rate_in_note(second / seconds(half)));
-  if (account.kind().name == kRequestsWork) note.text += ". To measure the capacity, limit the clients' `outstanding`";
+
+  // Without a busy resource, a limit on the open requests would itself be the bottleneck.
+  if (has_busy_resource && account.kind().name == kRequestsWork)
+    note.text += ". To measure the capacity, limit the clients' `outstanding`";
   note.values.emplace_back("first_half_per_s", first / seconds(half));
   note.values.emplace_back("second_half_per_s", second / seconds(half));
 }
@@ -179,9 +182,10 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
     if (kind.role == WorkRole::workload) require_done(entry.count, owed, entry.stop);
 
     if (entry.backlog.saturated != true) continue;
-    Advisory note = saturation_note(entry, ledger.resources().named(find_busiest()),
-                                    measured_limit(*entry.account, outcomes, end, metrics));
-    add_unsteady_throughput(*entry.account, end.at, note);
+    const Bottleneck busiest = ledger.resources().named(find_busiest());
+    Advisory note = saturation_note(entry, busiest, measured_limit(*entry.account, outcomes, end, metrics));
+    add_unsteady_throughput(*entry.account, end.at, busiest.utilisation >= kBottleneckLeast || entry.backlog.bottleneck,
+                            note);
     copy_bottleneck(note, found.timing[entry.name]);
     found.saturated.push_back(std::move(note));
   }
