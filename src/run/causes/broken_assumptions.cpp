@@ -199,11 +199,17 @@ std::optional<Advisory> byzantine_group_note(const Roster& roster, const Group& 
 }
 
 /// The groups that can have caused a failure: those of the instances whose check failed, and those that they use.
+/// If no check failed, the groups that have incomplete work take their place.
 class SuspectGroups {
  public:
   explicit SuspectGroups(const RunEvidence& evidence) : scenario_(evidence.run.scenario) {
     for (const CheckResult& check : evidence.verdicts.checks)
       if (!check.verdict.holds) add_failed(check);
+    if (!evidence.verdicts.passed()) return;
+
+    const std::vector<std::string>& kinds = evidence.measurements.undone.incomplete_kinds;
+    for (const WorkLedger::Entry& entry : evidence.ledger.entries())
+      if (std::ranges::count(kinds, entry.name) > 0) add_incomplete(entry.account->owed(), evidence.ledger.end());
   }
 
   bool contains(std::size_t group) const { return groups_.contains(group); }
@@ -229,6 +235,15 @@ class SuspectGroups {
     for (std::size_t group = 0; group < scenario_.groups.size(); group++)
       if (!members.contains(group) && std::ranges::any_of(stack_components(scenario_.groups[group]), may_take_part))
         add(group);
+  }
+
+  void add_incomplete(const WorkAccount& account, Time end) {
+    const Roster& roster = scenario_.roster;
+    account.each(end, [&](const WorkUnit& unit) {
+      if (unit.state != WorkState::open && unit.state != WorkState::failed) return;
+      for (const AgentId id : {unit.owner, unit.peer})
+        if (index(id) < roster.size()) add(static_cast<std::size_t>(&roster.group_of(id) - roster.groups().data()));
+    });
   }
 
   void add(std::size_t group) {
@@ -258,9 +273,10 @@ std::vector<std::string> name_broken_assumptions(const RunFacts& facts, const Ru
   const SuspectGroups suspects(evidence);
   const bool is_untested = std::ranges::any_of(
       verdicts.checks, [&](const CheckResult& check) { return fails(check) && check.state() == CheckState::vacuous; });
-  const bool lacks_progress = std::ranges::any_of(verdicts.checks, [&](const CheckResult& check) {
+  const bool has_failed_liveness = std::ranges::any_of(verdicts.checks, [&](const CheckResult& check) {
     return fails(check) && traits_of(CheckerKind::kName, check.name).checker.property == PropertyKind::liveness;
   });
+  const bool lacks_progress = verdicts.passed() ? evidence.measurements.undone.is_overdue : has_failed_liveness;
 
   std::vector<std::string> causes;
   for (std::size_t i = 0; i < run.scenario.groups.size(); i++) {

@@ -7,8 +7,8 @@
 
 namespace conclave {
 
-/// If a check has failed, returns the broken assumptions. Otherwise it notes a group that is
-/// Byzantine only because it loses or delays messages. Requires `facts.faults`.
+/// Returns the broken assumptions that can explain a failed check, or else the incomplete work. For a run that passes,
+/// it notes a group that is Byzantine only because it loses or delays messages. Requires `facts.faults`.
 std::vector<std::string> name_broken_assumptions(const RunFacts& facts, const RunEvidence& evidence,
                                                  Advisories& advisories);
 

@@ -4,14 +4,17 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "core/groups/group_stack.hpp"
+#include "core/results/result_units.hpp"
 #include "core/text/join_text.hpp"
 #include "observe/fault_recorder.hpp"
 #include "observe/served_work.hpp"
 #include "run/advice/oversized_batches.hpp"
 #include "run/causes/broken_assumptions.hpp"
+#include "run/judge/expectations.hpp"
 #include "run/judge/fault_log.hpp"
 #include "run/results/usage/tcp_summary.hpp"
 #include "run/results/work/work_summary.hpp"
@@ -188,6 +191,20 @@ RunCauses ordered_causes(RunCauses causes, const FinishedRun& run) {
   return causes;
 }
 
+/// The one condition for all causes. `missed` are the measurements that miss a value of `expect`.
+bool needs_explanation(const RunEvidence& evidence, std::span<const ExpectedValue> missed) {
+  const UndoneWork& undone = evidence.measurements.undone;
+  if (evidence.run.result.end.interrupted) return false;
+  return !evidence.verdicts.passed() || undone.is_incomplete() || undone.is_saturated || !missed.empty();
+}
+
+/// True if a run that passes has still been too slow.
+bool is_slow_pass(const RunEvidence& evidence, std::span<const ExpectedValue> missed) {
+  const auto is_time = [](const ExpectedValue& value) { return unit_of_path(value.path) == "ns"; };
+  return evidence.verdicts.passed() &&
+         (evidence.measurements.undone.is_saturated || std::ranges::any_of(missed, is_time));
+}
+
 /// Returns the properties of the failed checks. A check that is untested, or that declares no property, may have failed
 /// because of a delay, and counts as undeclared.
 std::set<PropertyKind> failed_properties(const Verdicts& verdicts) {
@@ -223,10 +240,11 @@ RunCauses find_run_causes(const RunFacts& facts, const RunEvidence& evidence, co
 
   RunCauses causes;
   add_causes(name_broken_assumptions(facts, evidence, advice), RunCause::assumption, causes);
-  if (result.end.interrupted || (verdicts.passed() && !undone.is_incomplete)) return {};
+  const std::vector<ExpectedValue> missed = missed_measurements(run, measurements);
+  if (!needs_explanation(evidence, missed)) return {};
 
   const std::set<PropertyKind> failed = failed_properties(verdicts);
-  const bool is_late = undone.is_overdue || failed.contains(PropertyKind::liveness);
+  const bool is_late = undone.is_overdue || failed.contains(PropertyKind::liveness) || is_slow_pass(evidence, missed);
   const bool may_be_late = is_late || failed.contains(PropertyKind::undeclared);
 
   // The order of these steps matters only among causes of the same kind.
@@ -250,7 +268,7 @@ RunCauses find_run_causes(const RunFacts& facts, const RunEvidence& evidence, co
       return cause.kind != RunCause::assumption && cause.kind != RunCause::reason &&
              cause.kind != RunCause::circumstance;
     });
-  if (undone.is_incomplete) add_drops(result.metrics, causes);
+  if (undone.is_incomplete() || verdicts.passed()) add_drops(result.metrics, causes);
 
   const bool has_open = std::ranges::any_of(measurements.work, [](const WorkCount& each) { return each.open() > 0; });
   if (causes.empty() && undone.is_overdue && has_open && result.end.at >= Time(run.scenario.stop_at))

@@ -150,4 +150,24 @@ std::vector<ExpectationResult> judge_expectations(const Report& report, const nl
   return all;
 }
 
+std::vector<ExpectedValue> missed_measurements(const FinishedRun& run, const Measurements& measurements) {
+  std::vector<ExpectedValue> missed;
+  if (run.expect.values.empty()) return missed;
+
+  const nlohmann::json figures = expected_figures_value(run, measurements);
+  for (const ExpectedValue& value : run.expect.values) {
+    std::vector<std::string> problems;
+    if (find_result(figures, value.path)) judge_value(value, figures, problems);
+    if (!problems.empty()) missed.push_back(value);
+  }
+  return missed;
+}
+
+bool has_value_within(const Expect& expect, std::string_view member) {
+  // A path can begin with a function, such as `median(`.
+  return std::ranges::any_of(expect.values, [&](const ExpectedValue& value) {
+    return value.path.find(member) != std::string::npos || value.share_of.find(member) != std::string::npos;
+  });
+}
+
 }  // namespace conclave

@@ -168,7 +168,7 @@ MeasuredWork RunObservers::measure(const FinishedRun& finished, const Verdicts& 
 
   // Some totals are sums over the instances.
   InstanceFigures instances = instances_.conclude(*resources_, finished, verdicts, advisories);
-  figures.outcomes = conclude_outcomes(outcomes_, instances.results, result.end, files.outcome, advisories);
+  figures.outcomes = conclude_outcomes(outcomes_, instances.results, finished, files.outcome, advisories);
   figures.instances = std::move(instances.results);
 
   WorkLedger ledger =

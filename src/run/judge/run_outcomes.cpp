@@ -7,6 +7,7 @@
 #include "core/text/json_sink.hpp"
 #include "observe/warm_up_reader.hpp"
 #include "run/judge/checker_set.hpp"
+#include "run/judge/expectations.hpp"
 #include "run/results/figure_values.hpp"
 #include "run/results/instance_outcomes.hpp"
 
@@ -61,7 +62,8 @@ std::vector<const Outcome*> without_names(const NamedOutcomes& outcomes) {
 }
 
 std::vector<OutcomeResult> conclude_outcomes(const NamedOutcomes& outcomes, std::span<const InstanceResult> instances,
-                                             const RunEnd& end, Output* file, Advisories& advisories) {
+                                             const FinishedRun& run, Output* file, Advisories& advisories) {
+  const RunEnd& end = run.result.end;
   if (file) {
     stream_json([&](JsonSink& sink) { write_outcomes(outcomes, instances, end, sink); },
                 [&](std::string_view piece) { file->write(piece); });
@@ -70,8 +72,9 @@ std::vector<OutcomeResult> conclude_outcomes(const NamedOutcomes& outcomes, std:
 
   std::vector<OutcomeResult> results;
   for (const auto& [name, outcome] : outcomes) {
+    const bool keeps_value = !file || has_value_within(run.expect, "outcome." + name);
     results.push_back(
-        {name, file ? nlohmann::ordered_json() : totals_of(name, *outcome, instances, end),
+        {name, keeps_value ? totals_of(name, *outcome, instances, end) : nlohmann::ordered_json(),
          InstanceOutcomes::is_summed(name, instances) ? SummaryFigures() : outcome->summary_figures(end)});
     summarise_declared_figures(*outcome, end, results.back(), advisories);
   }

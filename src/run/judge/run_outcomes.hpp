@@ -9,6 +9,7 @@
 
 #include "core/outcome.hpp"
 #include "run/judge/run_instances.hpp"
+#include "run/results/phases/finished_run.hpp"
 #include "run/results/phases/measurements.hpp"
 #include "trace/output.hpp"
 
@@ -21,8 +22,9 @@ NamedOutcomes make_outcomes(const Scenario& scenario, const ObserverFacts& facts
 
 std::vector<const Outcome*> without_names(const NamedOutcomes& outcomes);
 
-/// Returns the summary of each outcome. Its value goes to the file if there is one, and is otherwise returned too.
+/// Returns the summary of each outcome. Its value goes to the file if there is one. The value is returned too if
+/// there is no file, or if `expect` reads it.
 std::vector<OutcomeResult> conclude_outcomes(const NamedOutcomes& outcomes, std::span<const InstanceResult> instances,
-                                             const RunEnd& end, Output* file, Advisories& advisories);
+                                             const FinishedRun& run, Output* file, Advisories& advisories);
 
 }  // namespace conclave

@@ -10,7 +10,7 @@ namespace conclave {
 
 inline constexpr std::string_view kOutcomeFile = "outcome.json";
 
-/// As record_run(), but the outcomes of the report have only their summaries.
+/// As record_run(), but the outcomes of the report have only their summaries, unless `expect` reads them.
 /// `outcome` is opened on this run's file, before another run can replace the folder.
 Report record_streamed_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
                            std::ifstream& outcome);

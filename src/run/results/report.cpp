@@ -9,6 +9,7 @@
 #include "core/units.hpp"
 #include "run/causes/cause_summary.hpp"
 #include "run/judge/agent_scope.hpp"
+#include "run/judge/expectations.hpp"
 #include "run/judge/streamed_run.hpp"
 #include "run/results/figure_values.hpp"
 #include "run/results/files/kept_outputs.hpp"
@@ -64,17 +65,17 @@ Json value_of(const CheckResult& check, const Roster& roster) {
   return out;
 }
 
-Json metrics_value(const Report& report) {
-  Json metrics = report.result.metrics.value();
+Json metrics_value(const FinishedRun& run, const Measurements& measurements) {
+  Json metrics = run.result.metrics.value();
   for (const char* key : {"hosts", "links"}) {
     Json all = std::move(metrics[key]);
-    const std::size_t total = all.size(), listed = std::min(total, report.detail.entries_most(key, kUsesListed));
+    const std::size_t total = all.size(), listed = std::min(total, run.detail.entries_most(key, kUsesListed));
     all.erase(all.begin() + static_cast<std::ptrdiff_t>(listed), all.end());
     put_list(metrics, key, std::move(all), total);
   }
 
-  if (report.measurements.disk) metrics["disk"] = report.measurements.disk->value();
-  if (!report.fault_counts.is_null()) metrics["faults"] = report.fault_counts;
+  if (measurements.disk) metrics["disk"] = measurements.disk->value();
+  if (!run.fault_counts.is_null()) metrics["faults"] = run.fault_counts;
   return metrics;
 }
 
@@ -222,9 +223,25 @@ Json report_value(const Report& report) {
   out["drawn"] = report.scenario.drawn;
   out["wall_time_s"] = report.provenance.wall_time_s;
   out["results"] = report.provenance.folder;
-  out["metrics"] = metrics_value(report);
+  out["metrics"] = metrics_value(report, report.measurements);
   out["outcome"] = outcome_value(report);
   if (!report.measurements.over_time.is_null()) out["over_time"] = report.measurements.over_time;
+  return out;
+}
+
+Json expected_figures_value(const FinishedRun& run, const Measurements& measurements) {
+  Json out{{"work", work_value(measurements.work)},
+           {"work_timing", measurements.work_timing},
+           {"performance", measurements.performance},
+           {"sim_time_s", seconds(run.result.last_event)}};
+
+  // The other members can be large.
+  if (has_value_within(run.expect, "metrics")) out["metrics"] = metrics_value(run, measurements);
+  if (has_value_within(run.expect, "over_time")) out["over_time"] = measurements.over_time;
+  for (const OutcomeResult& outcome : measurements.outcomes)
+    if (has_value_within(run.expect, "outcome." + outcome.family)) out["outcome"][outcome.family] = outcome.value;
+  for (const InstanceResult& instance : measurements.instances)
+    if (has_value_within(run.expect, "instances." + instance.name)) out["instances"][instance.name] = instance.value;
   return out;
 }
 
@@ -287,7 +304,7 @@ void write_outcome(const Report& report, const RunFolder& folder) {
 }
 
 void write_results(const Report& report, const Json& kept_outputs, const RunFolder& folder) {
-  write_file(folder.path() / "metrics.json", json_line(metrics_value(report)));
+  write_file(folder.path() / "metrics.json", json_line(metrics_value(report, report.measurements)));
   if (!report.measurements.over_time.is_null())
     write_file(folder.path() / "over_time.json", json_line(report.measurements.over_time));
   if (const auto& log = report.result.movement)

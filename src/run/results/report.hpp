@@ -41,6 +41,9 @@ RunVerdict verdict_of(const Report& report);
 /// The object of `conclave run --json`, a contract with scripts.
 nlohmann::ordered_json report_value(const Report& report);
 
+/// Returns the members of that object that are measurements. It may leave out those that no value of `expect` names.
+nlohmann::ordered_json expected_figures_value(const FinishedRun& run, const Measurements& measurements);
+
 /// Members of the trace's first line that tell which run it is.
 std::string trace_header(const Scenario& scenario, const RunPlan& plan);
 

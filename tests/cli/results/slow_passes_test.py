@@ -11,6 +11,23 @@ agents:
 faults:
   - { behaviour: crash, agents: "replica[1]", at: 2s }
 """
+CAUSAL_UNDER_LOSS = """edition: 4
+agents:
+  - { group: peer, count: 4, stack: [causal, traffic], workload: { rate: 20/s, duration: 5s } }
+faults:
+  - { link: loss, probability: 10% }
+"""
+SLOW_DISKS = """edition: 4
+agents:
+  - { group: replica, count: 3, stack: [raft], raft: { first_leader: 0 }, disk: { sync: 20ms } }
+  - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 2s } }
+"""
+FULL_LINK = """edition: 4
+platform: { star: { bandwidth: 1Mbps } }
+agents:
+  - { group: source, stack: [traffic], traffic: { to: sink }, workload: { rate: 50/s, duration: 2s, payload: 5kB } }
+  - { group: sink, stack: [traffic] }
+"""
 
 
 def notes(report, kind):
@@ -35,6 +52,30 @@ class RepeatedStalls(PassingRun):
         note, = notes(report, "saturated")
         self.assertIn("first_half_per_s", note["values"])
         self.assertNotIn("limit the clients", note["text"])
+
+
+class Causes(PassingRun):
+    def test_lost_work_names_the_broken_assumption(self):
+        self.assertRegex(self.simulate(CAUSAL_UNDER_LOSS)["causes"][0], "^`causal` assumes reliable links.*`exactly_once`")
+        after = self.simulate(CAUSAL_UNDER_LOSS, "agents.peer.stack=[exactly_once, causal, traffic]")
+        self.assertEqual((1, []), (after["performance"]["completed_share"], after["causes"]))
+
+    def test_a_saturated_backlog_names_its_resource(self):
+        report = self.simulate(FULL_LINK)
+        self.assertEqual(([], True), (report["warnings"], report["performance"]["saturated"]))
+        self.assertRegex(report["causes"][0], r"link was saturated.*\(`bandwidth`\)$")
+        self.assertEqual([], self.simulate(FULL_LINK, "platform.star.bandwidth=4Mbps")["causes"])
+
+    def test_a_missed_value_of_expect_is_explained(self):
+        for path in "performance.latency_ns.mean", "median(outcome.consensus.rounds[].latency_ns)":
+            with self.subTest(path):
+                scenario = SLOW_DISKS + f'expect: {{ values: {{ "{path}": "< 10ms" }} }}\n'
+                self.assertIn("(`disk`)", " ".join(self.simulate(scenario)["causes"]))
+                after = self.simulate(scenario, "agents.replica.disk.sync=1ms")
+                self.assertEqual(([], []), (notes(after, "unmet_expectation"), after["causes"]))
+
+    def test_a_sound_run_has_no_causes(self):
+        self.assertEqual([], self.simulate(SLOW_DISKS)["causes"])
 
 
 if __name__ == "__main__":

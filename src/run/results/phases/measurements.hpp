@@ -28,8 +28,11 @@ struct InstanceResult {
 };
 
 struct UndoneWork {
-  bool is_incomplete = false;  ///< Some work has failed or is overdue.
+  std::vector<std::string> incomplete_kinds{};  ///< Some work of each of these kinds has failed or is overdue.
   bool is_overdue = false;
+  bool is_saturated = false;  ///< The backlog of some work kept growing.
+
+  bool is_incomplete() const { return !incomplete_kinds.empty(); }
 };
 
 struct Measurements {

@@ -67,7 +67,10 @@ UndoneWork summarise_work(const WorkAssessment& work, const FinishedRun& run, co
   warn_of_empty_period(run.scenario, over_time, advisories);
 
   advisories.warnings.insert(advisories.warnings.end(), work.incomplete.begin(), work.incomplete.end());
-  return {.is_incomplete = !work.incomplete.empty(), .is_overdue = work.has_overdue};
+  UndoneWork undone{.is_overdue = work.has_overdue, .is_saturated = !work.saturated.empty()};
+  for (const Advisory& warning : work.incomplete)
+    undone.incomplete_kinds.emplace_back(text_named(warning.values, "work"));
+  return undone;
 }
 
 nlohmann::ordered_json work_value(std::span<const WorkCount> work) {
