@@ -234,8 +234,11 @@ void JobProgress::note_organisation_event(const Event& event) {
   } else if (const auto* suspected = record.as<Suspected>()) {
     suspicions_++;
     const TimeWindow silence{event.time - suspected->silence, event.time};
-    live_suspects_ += !roster_.is_attacker(suspected->suspect) && !timeline().was_down(suspected->suspect, silence) &&
-                      !(connectivity_ && connectivity_->separates(event.agent, suspected->suspect, silence));
+    const bool is_live = !roster_.is_attacker(suspected->suspect) &&
+                         !timeline().was_down(suspected->suspect, silence) &&
+                         !(connectivity_ && connectivity_->separates(event.agent, suspected->suspect, silence));
+    live_suspects_ += is_live;
+    if (is_live && !roster_.is_attacker(event.agent)) false_suspicions_[roster_.group_of(event.agent).agents.first]++;
   } else if (const auto* role = record.as<RoleUnassigned>()) {
     if (role->fallback == "report") vacancies_[role->role] = role->reason;
   } else if (record.as<ElectionCalled>()) {
@@ -314,7 +317,28 @@ std::vector<Advisory> JobProgress::notes(Time end) const {
                                  "`staffing: all`",
                                  counted(late, "job")),
                      {{"jobs", late}}});
+
+  note_false_suspicions(notes);
   return notes;
+}
+
+/// A real failure can also lead to a few false suspicions, so they must be the majority.
+void JobProgress::note_false_suspicions(std::vector<Advisory>& notes) const {
+  constexpr std::uint64_t kSuspicionsLeast = 5;
+  if (2 * live_suspects_ <= suspicions_) return;
+
+  for (const auto& [first, count] : false_suspicions_) {
+    const Group& group = roster_.group_of(first);
+    const Value* options = estimate_.options(group.name, group.protocol);
+    const auto timeout = option_in<Duration>(options, "timeout");
+    if (count < kSuspicionsLeast || !timeout || option_in<std::string>(options, "detector") != "timeout") continue;
+
+    const std::string path = fmt::format("agents.{}.{}.timeout", group.name, group.protocol);
+    notes.push_back({"false_suspicions",
+                     fmt::format("{} suspicions concerned members that were up, but were not heard within `{}` ({})",
+                                 count, path, rounded(*timeout)),
+                     {{"option", path}, {"group", group.name}, {"value_ns", *timeout}, {"suspicions", count}}});
+  }
 }
 
 void JobProgress::explain_failures(RunCauses& causes) const {

@@ -88,6 +88,7 @@ class JobProgress {
   void note_job_event(const Event& event);
   void note_organisation_event(const Event& event);
   Task* find_task(std::uint64_t job, std::uint32_t task);
+  void note_false_suspicions(std::vector<Advisory>& notes) const;
   void explain_failures(RunCauses& causes) const;
   void explain_open_jobs(const RunEnd& end, RunCauses& causes) const;
   void explain_organisation(const RunEnd& end, RunCauses& causes) const;
@@ -105,6 +106,8 @@ class JobProgress {
   std::map<std::pair<std::uint64_t, std::uint32_t>, TaskUnplaceable> unplaceable_;
   std::uint64_t suspicions_ = 0;
   std::uint64_t live_suspects_ = 0;
+  /// The part of `live_suspects_` that honest members have suspected, by the first agent of their group.
+  std::map<AgentId, std::uint64_t> false_suspicions_;
   std::uint64_t results_lost_ = 0;
   std::uint64_t open_jobs_ = 0;  ///< The jobs that a root has begun and not finished.
   std::uint64_t open_jobs_most_ = 0;

@@ -8,9 +8,11 @@
 #include "run/advice/later_peak.hpp"
 #include "run/advice/load_generator.hpp"
 #include "run/advice/long_timers.hpp"
+#include "run/advice/lossy_auctions.hpp"
 #include "run/advice/measurement_notes.hpp"
 #include "run/advice/retry_load.hpp"
 #include "run/advice/session_limit.hpp"
+#include "run/advice/suspicion_timeouts.hpp"
 
 namespace conclave {
 
@@ -25,7 +27,11 @@ std::vector<std::string> RunAdvice::conclude(const Run& run, const RunEvidence& 
   const RunResult& result = evidence.run.result;
   const WorkLedger& ledger = evidence.ledger;
 
+  // Loss comes first, because the notes of an auction describe its consequences.
   std::vector<Advisory>& notes = advice.notes;
+  if (auto note = lossy_auction_note(evidence, run.estimate())) notes.insert(notes.begin(), *note);
+  add_sufficient_timeouts(evidence.run, run.estimate(), notes);
+
   if (auto note = signing_note(result, ed25519_signatures_made() - signed_before_)) notes.push_back(*note);
   for (Advisory& note : measurement_notes(evidence, faults)) notes.push_back(std::move(note));
   if (auto note = load_generator_note(run, evidence)) notes.push_back(*note);

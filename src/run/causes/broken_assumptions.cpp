@@ -25,15 +25,6 @@ namespace conclave {
 
 namespace {
 
-/// Names a layer that delivers every message once.
-std::string reliable_layer_remedy() {
-  for (const ComponentInfo& layer : all_components())
-    if (layer.built_in && layer.traits.stack.role == StackRole::reliability &&
-        !layer.traits.delivery.delivers_duplicates)
-      return fmt::format("`{}` at the start of the `stack` retransmits them", layer.name);
-  return {};
-}
-
 /// The assumptions of one group's stack.
 class StackAssumptions {
  public:
@@ -263,6 +254,14 @@ class SuspectGroups {
 };
 
 }  // namespace
+
+std::string reliable_layer_remedy() {
+  for (const ComponentInfo& layer : all_components())
+    if (layer.built_in && layer.traits.stack.role == StackRole::reliability &&
+        !layer.traits.delivery.delivers_duplicates)
+      return fmt::format("`{}` at the start of the `stack` retransmits them", layer.name);
+  return {};
+}
 
 std::vector<std::string> name_broken_assumptions(const RunFacts& facts, const RunEvidence& evidence,
                                                  Advisories& advisories) {

@@ -7,6 +7,9 @@
 
 namespace conclave {
 
+/// Returns a clause about lost messages, which names a layer that delivers every message once.
+std::string reliable_layer_remedy();
+
 /// Returns the broken assumptions that can explain a failed check, or else the incomplete work. For a run that passes,
 /// it notes a group that is Byzantine only because it loses or delays messages. Requires `facts.faults`.
 std::vector<std::string> name_broken_assumptions(const RunFacts& facts, const RunEvidence& evidence,

@@ -84,11 +84,11 @@ class BottleneckNames(CliTest):
     def test_the_congestion_window_is_a_limit(self):
         self.assertEqual("TCP's congestion window", self.result(LOSSY_TCP)["work_timing"]["messages"]["bottleneck"])
 
-    def test_another_limit_over_tcp_is_not_the_window(self):
+    def test_another_limit_over_tcp_is_not_the_congestion_window(self):
         report = self.result(LOSSY_TCP, "faults=[]", "agents.client.stack=[exactly_once, traffic]",
                              "agents.server.stack=[exactly_once, traffic]", "agents.client.exactly_once={window: 1}",
                              "agents.client.workload.every=50ms")
-        self.assertEqual("unknown", report["work_timing"]["messages"]["bottleneck"])
+        self.assertEqual("the `window` of `exactly_once`", report["work_timing"]["messages"]["bottleneck"])
 
 
 if __name__ == "__main__":

@@ -28,6 +28,27 @@ agents:
   - { group: source, stack: [traffic], traffic: { to: sink }, workload: { rate: 50/s, duration: 2s, payload: 5kB } }
   - { group: sink, stack: [traffic] }
 """
+SMALL_WINDOW = """edition: 4
+platform: { star: { latency: 50ms } }
+agents:
+  - { group: source, stack: [exactly_once, fifo, traffic], exactly_once: { window: 4 },
+      traffic: { to: sink }, workload: { rate: 100/s, duration: 5s } }
+  - { group: sink, stack: [exactly_once, fifo, traffic], exactly_once: { window: 4 } }
+"""
+JITTERY_HIERARCHY = """edition: 4
+agents:
+  - { group: member, count: 6, stack: [hierarchy_member], hierarchy_member: { timeout: 30ms } }
+  - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 10, work: 100Mf } }, workload: { rate: 1/s, duration: 2s } }
+faults:
+  - { link: jitter, mean: 20ms }
+"""
+LOSSY_AUCTION = """edition: 4
+agents:
+  - { group: seller, stack: [auctioneer], workload: { rate: 5/s, duration: 6s } }
+  - { group: bidder, count: 5, stack: [bidder] }
+faults:
+  - { link: loss, probability: 30% }
+"""
 
 
 def notes(report, kind):
@@ -46,9 +67,9 @@ class RepeatedStalls(PassingRun):
         self.assertEqual(["costly_timer"], [each["kind"] for each in report["advisories"] if each["kind"] != "assumed_values"])
 
     def test_idle_resources_need_no_limit_on_open_requests(self):
-        """The limit on batches makes an overload, and the stall an unsteady throughput."""
+        """The limit on batches makes an overload, and the slow links an unsteady throughput."""
         report = self.simulate(PERIODIC_STALL, "agents.replica.stack=[pbft]", "agents.replica.pbft={batch: 1, pipeline: 1}",
-                               "platform={star: {latency: 25ms}}", "faults=[{link: slow, factor: 3, from: 6s}]")
+                               "platform={star: {latency: 25ms}}", "faults=[{link: slow, by: 100ms, from: 6s}]")
         note, = notes(report, "saturated")
         self.assertIn("first_half_per_s", note["values"])
         self.assertNotIn("limit the clients", note["text"])
@@ -76,6 +97,41 @@ class Causes(PassingRun):
 
     def test_a_sound_run_has_no_causes(self):
         self.assertEqual([], self.simulate(SLOW_DISKS)["causes"])
+
+
+class Notes(PassingRun):
+    def test_the_printed_window_carries_the_load(self):
+        credit = "agents.source.exactly_once={}", "agents.sink.exactly_once={credit: 4}"
+        for option, edits in ("window", ()), ("credit", credit):
+            with self.subTest(option):
+                values = notes(self.simulate(SMALL_WINDOW, *edits), "saturated")[0]["values"]
+                self.assertEqual(f"the `{option}` of `exactly_once`", values["bottleneck"])
+                after = self.simulate(SMALL_WINDOW, *edits, *(f"{path}={values['needed_window']}" for path in values["options"]))
+                self.assertLess(after["performance"]["latency_ns"]["max"], 110e6)
+
+    def test_a_window_is_not_blamed_for_another_limit(self):
+        report = self.simulate(SMALL_WINDOW, "agents.source.exactly_once={window: 16, window_bytes: 500B}",
+                               "agents.sink.exactly_once={}")
+        self.assertEqual("unknown", report["work_timing"]["messages"]["bottleneck"])
+
+    def test_the_printed_timeout_ends_the_false_suspicions(self):
+        values = notes(self.simulate(JITTERY_HIERARCHY), "false_suspicions")[0]["values"]
+        after = self.simulate(JITTERY_HIERARCHY, f"{values['option']}={values['needed_ns']}ns")
+        self.assertEqual(0, after["outcome"]["hierarchy"]["suspicions"])
+
+    def test_real_failures_are_no_false_suspicions(self):
+        report = self.simulate(JITTERY_HIERARCHY, "agents.member.count=12",
+                               'faults=[{behaviour: crash, agents: "member[6..11]", at: 1s}]')
+        self.assertGreaterEqual(report["outcome"]["hierarchy"]["suspicions"], 5)
+        self.assertEqual([], notes(report, "false_suspicions"))
+
+    def test_loss_is_the_first_note_of_a_slow_auction(self):
+        before = self.simulate(LOSSY_AUCTION)
+        self.assertRegex([note for note in before["notes"] if not note.startswith("assumed")][0], "network lost.*`exactly_once`")
+        after = self.simulate(LOSSY_AUCTION, "agents.seller.stack=[exactly_once, auctioneer]",
+                              "agents.bidder.stack=[exactly_once, bidder]")
+        self.assertEqual([], notes(after, "lossy_auction"))
+        self.assertLess(after["performance"]["latency_ns"]["mean"], before["performance"]["latency_ns"]["mean"] / 2)
 
 
 if __name__ == "__main__":

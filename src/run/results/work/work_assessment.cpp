@@ -12,6 +12,7 @@
 #include "core/units.hpp"
 #include "import/file_report.hpp"
 #include "observe/served_work.hpp"
+#include "run/results/work/window_limit.hpp"
 #include "run/results/work/work_summary.hpp"
 #include "trace/counters/metrics.hpp"
 
@@ -121,6 +122,12 @@ Advisory saturation_note(const WorkLedger::Entry& entry, const Bottleneck& busie
   return note;
 }
 
+void add_window_advice(const WindowLimit& window, Advisory& note) {
+  note.text += ". " + window.advice;
+  note.values.emplace_back("options", window.options);
+  note.values.emplace_back("needed_window", window.needed);
+}
+
 void copy_bottleneck(const Advisory& note, nlohmann::ordered_json& timing) {
   const std::string_view host = text_named(note.values, "bottleneck_host");
   timing["bottleneck"] = text_named(note.values, "bottleneck");
@@ -183,9 +190,13 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
 
     if (entry.backlog.saturated != true) continue;
     const Bottleneck busiest = ledger.resources().named(find_busiest());
-    Advisory note = saturation_note(entry, busiest, measured_limit(*entry.account, outcomes, end, metrics));
-    add_unsteady_throughput(*entry.account, end.at, busiest.utilisation >= kBottleneckLeast || entry.backlog.bottleneck,
-                            note);
+    const bool has_busy_resource = busiest.utilisation >= kBottleneckLeast || entry.backlog.bottleneck;
+    const std::optional<WindowLimit> window =
+        has_busy_resource ? std::nullopt : find_window_limit(*entry.account, end.at, ledger.resources().facts());
+    Advisory note =
+        saturation_note(entry, busiest, window ? window->name : measured_limit(*entry.account, outcomes, end, metrics));
+    if (window) add_window_advice(*window, note);
+    add_unsteady_throughput(*entry.account, end.at, has_busy_resource, note);
     copy_bottleneck(note, found.timing[entry.name]);
     found.saturated.push_back(std::move(note));
   }

@@ -32,6 +32,7 @@ class WorkResources {
   std::optional<Bottleneck> rotating_uplinks(const WorkAccount& account, Time end) const;
   /// Names the resource by its agents.
   Bottleneck named(const ResourceUse& use) const;
+  const RunFacts& facts() const { return facts_; }
 
  private:
   std::vector<const Group*> family_groups(const WorkAccount& account, Time end) const;
