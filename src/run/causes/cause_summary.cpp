@@ -101,12 +101,12 @@ std::vector<CauseTestLine> cause_summary(const nlohmann::ordered_json& test) {
   if (!lines.empty() && test.contains("kept_options"))
     lines.push_back(
         {"kept",
-         fmt::format(" all repeated runs have `{}` as derived for the limited or lossy links, so deleting a fault "
+         fmt::format("all repeated runs have `{}` as derived for the limited or lossy links, so deleting a fault "
                      "from the file can give another result",
                      join_text(test.at("kept_options").get<std::vector<std::string>>(), "` and `"))});
   if (!reason.empty())
     lines.push_back({"not tested",
-                     fmt::format(" {}, because {} (`--cause-runs`)",
+                     fmt::format("{}, because {} (`--cause-runs`)",
                                  lines.empty() ? "which faults the failure needs" : "further sets of faults", reason)});
   return lines;
 }
