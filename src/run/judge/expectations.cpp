@@ -34,7 +34,7 @@ void judge_check(const ExpectedCheck& expected, const Report& report, std::vecto
   const std::string wanted = expected.holds ? "pass" : "fail";
   bool found = false, verdict_met = false, words_met = false;
   std::string last;
-  for (const CheckResult& check : report.checks) {  // a checker may be there several times
+  for (const CheckResult& check : report.verdicts.checks) {  // a checker may be there several times
     if (check.name != expected.name) continue;
     found = true;
     last = fmt::format("{}: {}", check.verdict.holds ? "pass" : "fail", check.verdict.detail);
@@ -112,7 +112,7 @@ void judge_warnings(const std::vector<std::string>& kinds, const Report& report,
 /// A checker that has raised an exception has not found the expected violation, unless `says` names the exception.
 void judge_exceptions(const Report& report, std::vector<std::string>& problems) {
   const Expect& expect = report.expect;
-  for (const CheckResult& check : report.checks) {
+  for (const CheckResult& check : report.verdicts.checks) {
     const std::string& name = check.name;
     const auto named = [&](const ExpectedCheck& each) { return each.name == name && !each.says.empty(); };
     if (name == kExceptionCheck || check.verdict.kind != "exception" || std::ranges::any_of(expect.checks, named))
@@ -148,6 +148,26 @@ std::vector<ExpectationResult> judge_expectations(const Report& report, const nl
   judge_exceptions(report, problems_of("exceptions"));
   if (all.back().met()) all.pop_back();  // the scenario has not stated it
   return all;
+}
+
+std::vector<ExpectedValue> missed_measurements(const FinishedRun& run, const Measurements& measurements) {
+  std::vector<ExpectedValue> missed;
+  if (run.expect.values.empty()) return missed;
+
+  const nlohmann::json figures = expected_figures_value(run, measurements);
+  for (const ExpectedValue& value : run.expect.values) {
+    std::vector<std::string> problems;
+    if (find_result(figures, value.path)) judge_value(value, figures, problems);
+    if (!problems.empty()) missed.push_back(value);
+  }
+  return missed;
+}
+
+bool has_value_within(const Expect& expect, std::string_view member) {
+  // A path can begin with a function, such as `median(`.
+  return std::ranges::any_of(expect.values, [&](const ExpectedValue& value) {
+    return value.path.find(member) != std::string::npos || value.share_of.find(member) != std::string::npos;
+  });
 }
 
 }  // namespace conclave

@@ -2,13 +2,15 @@
 #pragma once
 
 #include <memory>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/outcome.hpp"
 #include "run/judge/run_instances.hpp"
-#include "run/results/report.hpp"
+#include "run/results/phases/finished_run.hpp"
+#include "run/results/phases/measurements.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -20,8 +22,9 @@ NamedOutcomes make_outcomes(const Scenario& scenario, const ObserverFacts& facts
 
 std::vector<const Outcome*> without_names(const NamedOutcomes& outcomes);
 
-/// Adds the summary of each outcome to the report. Its value goes to the file if there is one, and otherwise to the
-/// report. Requires the report's instances.
-void add_outcomes(const NamedOutcomes& outcomes, Output* file, Report& report);
+/// Returns the summary of each outcome. Its value goes to the file if there is one. The value is returned too if
+/// there is no file, or if `expect` reads it.
+std::vector<OutcomeResult> conclude_outcomes(const NamedOutcomes& outcomes, std::span<const InstanceResult> instances,
+                                             const FinishedRun& run, Output* file, Advisories& advisories);
 
 }  // namespace conclave
