@@ -68,7 +68,7 @@ Loaded load_with_readings(const std::string& file, const Overrides& overrides, s
 std::string setup_error(const std::string& file, const Scenario& scenario) {
   const auto set_up = [&]() -> std::string {
     try {
-      const Run run(scenario);
+      const Run run(scenario, RunPurpose::inspection);
       std::string notes;
       for (const Advisory& note : run.option_notes())
         if (note.kind == kProtocolGrowth) notes += note.text + '\0';

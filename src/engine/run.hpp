@@ -48,12 +48,13 @@ struct RunResult {
   Hash128 decisions_fingerprint;  ///< of decisions only
   Metrics metrics;
   std::uint64_t events = 0;
-  std::vector<Advisory> warnings;     ///< what of the platform does not count, a line each
-  std::vector<Advisory> notes{};      ///< advice about the network model, a line each
-  SettledPoint settled{};             ///< by RunOptions::end_rule, whether or not it has ended the run
-  Time settled_at = kNever;           ///< the same time, if it has
-  bool trace_omitted = false;         ///< for its size; set by whoever records the run
-  std::vector<bool> leaders_found{};  ///< by behaviour with `leader_only`: its group had a leader at that time
+  std::vector<Advisory> warnings;  ///< what of the platform does not count, a line each
+  std::vector<Advisory> notes{};   ///< advice about the network model, a line each
+  SettledPoint settled{};          ///< by RunOptions::end_rule, whether or not it has ended the run
+  Time settled_at = kNever;        ///< the same time, if it has
+  bool trace_omitted = false;      ///< for its size; set by whoever records the run
+  /// The agents that `[leader]` at a given time has selected, by entry of `faults`. A group without a leader has none.
+  std::multimap<std::uint32_t, AgentId> leaders_found{};
   std::shared_ptr<const MovementLog> movement{};  ///< null if no agent has a position
   bool end_moved = false;                         ///< by RunOptions::end_rule, so `end` is before `stop_at`
   /// By entry of the scenario's link faults; see LinkFaults::first_effects().
@@ -72,12 +73,15 @@ struct RunPlan {
   std::uint32_t hosts = 0;
 };
 
+/// A run for `inspection` is never started, so its constructor executes no agent.
+enum class RunPurpose : std::uint8_t { start, inspection };
+
 /// One run. The constructor finds the errors of the scenario against its platform; start() moves the clock.
 class Run {
  public:
   /// Throws PlatformError. SimGrid aborts the process on some broken platform files, so files are tried in a child
-  /// process first.
-  explicit Run(const Scenario& scenario);
+  /// process first. So is the beginning of a run in which a link fault selects a leader (setup/named_leaders.hpp).
+  explicit Run(const Scenario& scenario, RunPurpose purpose = RunPurpose::start);
   ~Run();
   const RunPlan& plan() const;
   const Placement& placement() const;

@@ -205,7 +205,9 @@ struct BehaviourFault {
 struct LinkSide {
   std::vector<AgentRange> agents;
   std::vector<std::string> hosts;
-  bool everyone() const { return agents.empty() && hosts.empty(); }
+  /// The groups whose leader at the start of the fault belongs to this side (scenario/faults/link_leaders.hpp).
+  std::vector<AgentRange> leaders_of{};
+  bool everyone() const { return agents.empty() && hosts.empty() && leaders_of.empty(); }
 };
 struct LinkDirection {
   LinkSide senders;

@@ -8,6 +8,7 @@
 #include "engine/platform/platform.hpp"
 #include "engine/setup/derived_options.hpp"
 #include "engine/windowed/windowed.hpp"
+#include "scenario/faults/link_leaders.hpp"
 
 namespace conclave {
 
@@ -32,7 +33,9 @@ AgentBehaviours::AgentBehaviours(Simulation& simulation)
       resets_streams_(!simulation.link_faults.resets().empty()),
       has_host_outages_(!simulation.outages.hosts.empty()) {
   for (const BehaviourFault& fault : simulation.scenario.faults) {
-    const LayerGate* gate = fault.leader_only ? &choose_leader(fault, simulation) : nullptr;
+    CONCLAVE_ASSERT(!fault.leader_only || !fault.agents.empty());
+    const LayerGate* gate =
+        fault.leader_only ? &choose_leader(fault.agents.front(), fault.behaviour.window.from, simulation) : nullptr;
     faults_.push_back({fault.behaviour, fault.entry, gate});
     faults_.back().behaviour.make = [make = fault.behaviour.make, entry = fault.entry, gate,
                                      &changes = simulation.behaviour_changes](const Deployment& deployment) {
@@ -50,6 +53,9 @@ AgentBehaviours::AgentBehaviours(Simulation& simulation)
       if (is_watched) simulation.behaviour_changes.add({fault.entry, id});
     }
   }
+
+  const WantedLeaders wanted = next_wanted_leaders(simulation.scenario);
+  for (const AgentRange group : wanted.groups) choose_leader(group.first, wanted.at, simulation);
 
   rebooted_ = [&simulation](AgentId id, Time since, Time now) {
     return ends_during(simulation.outages.of_host(simulation.agents[index(id)].host), since, now);
@@ -105,16 +111,15 @@ StackPlan AgentBehaviours::stack(const StackPlan& honest, std::size_t position, 
   return with_behaviours(observed, names, own, disk);
 }
 
-const LeaderChoice& AgentBehaviours::choose_leader(const BehaviourFault& fault, Simulation& simulation) {
-  CONCLAVE_ASSERT(!fault.agents.empty());
+const LeaderChoice& AgentBehaviours::choose_leader(AgentId member, Time at, Simulation& simulation) {
   const Roster& roster = simulation.scenario.roster;
-  const Group& group = roster.group_of(fault.agents.front());
+  const Group& group = roster.group_of(member);
   const auto position = static_cast<std::size_t>(&group - roster.groups().data());
   const ProtocolCatalog::Chosen& protocol = simulation.options->stack(position).protocol;
 
-  LeaderChoice& choice = *simulation.leader_choices.emplace_back(std::make_unique<LeaderChoice>(
-      group, leader_order(protocol.name, protocol.options, group), fault.behaviour.window.from,
-      std::min(simulation.routes.smallest_latency, kLookaheadMax)));
+  LeaderChoice& choice = *simulation.leader_choices.emplace_back(
+      std::make_unique<LeaderChoice>(group, leader_order(protocol.name, protocol.options, group), at,
+                                     std::min(simulation.routes.smallest_latency, kLookaheadMax)));
   choices_[position].push_back(&choice);
   return choice;
 }

@@ -14,8 +14,8 @@ namespace conclave {
 
 class AgentBehaviours {
  public:
-  /// Adds a LeaderChoice to the simulation for each fault of a leader that is found during the run. Requires the
-  /// simulation's routes and options.
+  /// Adds a LeaderChoice to the simulation for each behaviour of a leader that is found during the run, and then for
+  /// each group of next_wanted_leaders(). Requires the simulation's routes and options.
   explicit AgentBehaviours(Simulation& simulation);
 
   struct Planned {
@@ -35,7 +35,7 @@ class AgentBehaviours {
 
   StackPlan stack(const StackPlan& honest, std::size_t position, const GroupSection& group,
                   const std::vector<const BehaviourCatalog::Chosen*>& own, const MakeLayer& disk) const;
-  const LeaderChoice& choose_leader(const BehaviourFault& fault, Simulation& simulation);
+  const LeaderChoice& choose_leader(AgentId member, Time at, Simulation& simulation);
 
   std::vector<std::vector<const Fault*>> by_agent_;
   /// The choices of each group, by the group's position in the roster.

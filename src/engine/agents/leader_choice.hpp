@@ -30,8 +30,8 @@ class LeaderChoice final : public LayerGate {
   /// Requires that the sender is in the group.
   void note_sent(const View& sender, const Meaning& meaning);
   bool bypasses(const View& view) const override;
-  /// False if the group had no leader at that time. Call it after the run.
-  bool has_leader() const { return choose() != kNobody; }
+  /// Returns kNobody if the group had no leader at that time. Call it after the run.
+  AgentId leader() const { return choose(); }
 
   /// A layer that passes everything through, and calls note_sent() for each message from inside.
   std::unique_ptr<Layer> make_observer();

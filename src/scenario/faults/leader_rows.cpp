@@ -8,6 +8,7 @@
 
 #include "core/faults/fault_traits.hpp"
 #include "core/leader_order.hpp"
+#include "scenario/faults/link_leaders.hpp"
 #include "scenario/planned_times.hpp"
 
 namespace conclave {
@@ -35,9 +36,12 @@ class FaultyLeaders {
   void add_unmarked(const Scenario& scenario) {
     for (const BehaviourFault& fault : scenario.faults)
       unidentified_ += fault.leader_only && group_.agents.contains(fault.agents.front());
-    for (const LinkFault& fault : scenario.link_faults)
-      if (fault.until >= Time(scenario.stop_at))
-        for (const LinkDirection& direction : fault.directions) add_if_tolerated(direction.senders);
+    for (const LinkFault& fault : scenario.link_faults) {
+      if (fault.until < Time(scenario.stop_at)) continue;
+      for (const LinkDirection& direction : fault.directions) add_if_tolerated(direction.senders);
+      const bool selects_leader = std::ranges::count(groups_with_unnamed_leader(fault), group_.agents) > 0;
+      if (selects_leader && is_tolerated(count() + 1)) unidentified_++;
+    }
 
     // If a quorum needs nearly all other replicas, a few lost votes end the view of an honest leader too.
     const auto is_random = [](const LinkFault& fault) { return fault.probability.value() < 1; };

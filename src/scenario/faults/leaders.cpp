@@ -132,7 +132,7 @@ class LeaderExpansion {
     if (order && agents->plan) {
       draft_.diagnostics.error(
           scalar.at, fmt::format("the leader is not known before the run: `{}` has `members` or `changes`", term.group),
-          "name a replica, or give a behaviour of `[leader]` a time instead of `when`, such as `at: 2s`");
+          "name a replica, or " + time_remedy());
       return false;
     }
     if (!order && term.views_later == 0 && selects_messages_of_leader()) {
@@ -142,7 +142,7 @@ class LeaderExpansion {
     if (!order) {
       draft_.diagnostics.error(
           scalar.at, fmt::format("the leader is not known before the run: `{}` has no fixed order", agents->protocol),
-          "expected `[leader]` in the `agents` of a behaviour, or in the `senders` of a link");
+          time_remedy() + "; `when` needs `[leader]` in the `agents` of a behaviour, or in the `senders` of a link");
       return false;
     }
 
@@ -195,8 +195,13 @@ class LeaderExpansion {
     draft_.diagnostics.error(
         place_of(entry_, "when"),
         fmt::format("the leader changes with the {}: `when` must say which, {} at most", key, kMomentsMax),
-        fmt::format("such as `when: {{ {}: 2..5 }}`{}", key,
-                    entry_.find("behaviour") ? "; or leave out `when` and give a time, such as `at: 2s`" : ""));
+        fmt::format("such as `when: {{ {}: 2..5 }}`; or {}", key, time_remedy()));
+  }
+
+  /// This form works for every protocol and every fault.
+  std::string time_remedy() const {
+    return fmt::format("select only `[leader]` and give a time instead of `when`, such as `{}: 2s`",
+                       entry_.find("link") ? "from" : "at");
   }
 
   /// Returns a name for the original entry, such as `replica[leader] in faults[2]`.
@@ -285,28 +290,58 @@ void note_further_leaders(const std::string& name, Draft& draft) {
         {{"group", name}, {"leaders", most}});
 }
 
+/// Returns the groups of a link fault that begins at a time, has no `when`, and whose leader terms all mean the present
+/// leader. It is empty for any other entry.
+std::vector<std::string> groups_of_timed_link_leaders(const Value& entry) {
+  if (!entry.find("link") || !entry.find("from") || entry.find("when")) return {};
+
+  std::vector<std::string> groups;
+  bool are_present = true;
+  each_scalar(entry, [&](const Value& scalar) {
+    if (const std::optional<Value> group = group_of_present_leader(scalar)) {
+      groups.push_back(group->text);
+    } else if (is_leader_term(scalar)) {
+      are_present = false;
+    }
+  });
+  return are_present ? groups : std::vector<std::string>();
+}
+
 }  // namespace
 
 bool is_leader_term(const Value& term) {
   return leader_term_in(term.text).has_value();
 }
 
+std::optional<Value> group_of_present_leader(const Value& term) {
+  const std::optional<LeaderTerm> leader = leader_term_in(term.text);
+  if (!leader || leader->views_later > 0 || leader->group.find('[') != std::string_view::npos) return std::nullopt;
+  return Value::scalar(std::string(leader->group), false, term.at);
+}
+
 std::optional<Value> group_of_timed_leader(const Value& entry) {
   if (!entry.is_map() || !entry.find("behaviour") || entry.find("when")) return std::nullopt;
   const Value* agents = entry.find("agents");
   if (!agents || !agents->is_scalar() || (!entry.find("at") && !entry.find("from"))) return std::nullopt;
-  const std::optional<LeaderTerm> term = leader_term_in(agents->text);
-  if (!term || term->views_later > 0 || term->group.find('[') != std::string_view::npos) return std::nullopt;
-  return Value::scalar(std::string(term->group), false, agents->at);
+  return group_of_present_leader(*agents);
+}
+
+void report_leader_before_run(Location at, Diagnostics& diagnostics) {
+  diagnostics.error(at, "no agent is known to lead before the run begins",
+                    "give a later time, or name the agent by its number");
 }
 
 std::vector<Value> spread_over_leaders(const Value& entry, std::size_t position, Draft& draft) {
   // Without either key, the entry is no fault yet, and its reader reports that.
   if (!entry.is_map() || (!entry.find("behaviour") && !entry.find("link"))) return {entry};
-  const std::optional<Value> timed = group_of_timed_leader(entry);
+  // Which selections are valid depends on the rule, so an unknown one is reported first.
+  if (const Value* rule = entry.find("link"); rule && !LinkCatalog::has(rule->text)) return {entry};
 
-  if (!timed) return LeaderExpansion(entry, draft).entries(position);
-  note_further_leaders(timed->text, draft);
+  std::vector<std::string> timed = groups_of_timed_link_leaders(entry);
+  if (const std::optional<Value> group = group_of_timed_leader(entry)) timed.push_back(group->text);
+  if (timed.empty()) return LeaderExpansion(entry, draft).entries(position);
+
+  for (const std::string& group : timed) note_further_leaders(group, draft);
   return {entry};
 }
 

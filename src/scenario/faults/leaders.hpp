@@ -17,6 +17,12 @@ std::vector<Value> spread_over_leaders(const Value& entry, std::size_t position,
 /// finds that leader during the run.
 std::optional<Value> group_of_timed_leader(const Value& entry);
 
+/// Returns the selection `GROUP` for the term `GROUP[leader]`, and nothing for any other term.
+std::optional<Value> group_of_present_leader(const Value& term);
+
+/// Reports a fault that selects the leader at the time 0.
+void report_leader_before_run(Location at, Diagnostics& diagnostics);
+
 /// True for a name such as `replica[leader]` or `replica[next_leader]`.
 bool is_leader_term(const Value& term);
 

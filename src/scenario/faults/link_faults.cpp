@@ -9,6 +9,8 @@
 #include "core/hosting/host_sockets.hpp"
 #include "core/link_rule.hpp"
 #include "scenario/faults/fault_count.hpp"
+#include "scenario/faults/leaders.hpp"
+#include "scenario/faults/link_leaders.hpp"
 #include "scenario/faults/switched_off.hpp"
 #include "scenario/groups/selection.hpp"
 #include "scenario/schema/component_hint.hpp"
@@ -24,13 +26,18 @@ LinkSide read_end(const Value& written, Draft& draft) {
   Value agents = Value::list();
   agents.at = written.at;
   const auto sort_out = [&](const Value& term) {
+    if (const std::optional<Value> group = group_of_present_leader(term)) {
+      for (const AgentRange members : select_agents(*group, draft.scenario.roster, draft.diagnostics))
+        if (members.count > 0) side.leaders_of.push_back(members);
+      return;
+    }
     if (!term.text.starts_with(kHost)) return void(agents.items.push_back(term));
     if (term.text.size() == kHost.size()) draft.diagnostics.error(term.at, "the name of the host is empty");
     side.hosts.push_back(term.text.substr(kHost.size()));
   };
   if (written.is_scalar()) sort_out(written);
   for (const Value& item : written.items) sort_out(item);
-  if (!agents.items.empty() || side.hosts.empty())
+  if (!agents.items.empty() || (written.is_list() && written.items.empty()))
     side.agents = select_agents(agents, draft.scenario.roster, draft.diagnostics);
   return side;
 }
@@ -199,6 +206,8 @@ std::optional<Value> read_link_fault(const Value& entry, Draft& draft) {
   if (rule->bandwidth()) check_bandwidth(section, entry, draft);
   if (dynamic_cast<const StreamResetRule*>(rule.get())) check_reset(section, entry, draft);
   read_window(section, entry, rule->loses(), draft, fault);
+  if (fault.from == kStartOfRun && !groups_with_unnamed_leader(fault).empty())
+    report_leader_before_run(place_of(entry, "from"), draft.diagnostics);
   if (draft.diagnostics.count() > errors_before) return std::nullopt;
   // The entry keeps its position, on which the random numbers of later link faults depend.
   if (is_switched_off(fault.rule)) fault.probability = Probability();

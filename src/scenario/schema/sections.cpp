@@ -271,7 +271,7 @@ const ParamTable& LinkFaultSection::params() {
           .require("link", &LinkFaultSection::link, "name of the link rule to inject; set its options as further keys")
           .add("agents", &LinkFaultSection::agents,
                "affect messages to and from these agents: `replica[3]`, `host:tokyo-*`, a list of these, or "
-               "`replica[leader]` if `when` names the views or a partition has a start time; without `agents`, "
+               "`replica[leader]`, which is the leader at the time `from` or of the views in `when`; without `agents`, "
                "`between`, `senders` and `receivers`, "
                "all links are affected")
           .add("count", &LinkFaultSection::count, kAgentCountMeaning)
