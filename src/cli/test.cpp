@@ -192,6 +192,7 @@ int run_tests(const TestCommand& command) {
     done++;
     if (!command.by_lines()) return;
     print_case(each, width, style);
+    if (each.seeds.runs > 1) fmt::print("    ran with {} seeds\n", each.seeds.runs);
     if (each.search && each.search->failure.empty())
       fmt::print("    the search found nothing in {}\n", counted(each.search->schedules, "schedule"));
     print_case_advisories(each);

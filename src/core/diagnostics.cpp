@@ -28,6 +28,14 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
   return previous[b.size()];
 }
 
+/// Returns the name with `_` before, between and after its words.
+std::string between_word_ends(std::string_view name) {
+  std::string words = fmt::format("_{}_", name);
+  std::replace_if(
+      words.begin(), words.end(), [](char c) { return c == '.' || c == '-' || c == ' '; }, '_');
+  return words;
+}
+
 std::string_view line_of(std::string_view source, std::uint32_t line) {
   while (line > 1) {
     const std::size_t end = source.find('\n');
@@ -128,7 +136,8 @@ std::string suggestion(std::string_view wanted, const std::vector<std::string>& 
 
   std::vector<std::string_view> containing;
   for (const std::string_view name : names)
-    if (wanted.size() >= kPartLeast && name.find(wanted) != name.npos) containing.push_back(name);
+    if (wanted.size() >= kPartLeast && between_word_ends(name).find(between_word_ends(wanted)) != name.npos)
+      containing.push_back(name);
   if (containing.empty() || containing.size() > kListed) return fmt::format("expected one of {} names", names.size());
   return fmt::format("expected one of {} names, such as: {}", names.size(), join_text(containing, ", "));
 }

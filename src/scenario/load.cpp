@@ -23,6 +23,7 @@
 #include "scenario/planned_times.hpp"
 #include "scenario/python/python_files.hpp"
 #include "scenario/scenario_text.hpp"
+#include "scenario/schema/error_examples.hpp"
 #include "scenario/schema/remedies.hpp"
 #include "scenario/schema/unused_settings.hpp"
 #include "scenario/shadowed_components.hpp"
@@ -161,6 +162,7 @@ Loaded ScenarioText::load(const Overrides& overrides) const {
 Loaded ScenarioText::load(const Overrides& overrides, std::vector<FileReading>& readings) const {
   const InputRecord read_once;
   Diagnostics diagnostics = diagnostics_;
+  std::optional<Diagnostics> with_examples;  // Only the text for people has them.
   Loaded loaded;
   if (document_) {
     if (document_->is_map()) {
@@ -179,6 +181,8 @@ Loaded ScenarioText::load(const Overrides& overrides, std::vector<FileReading>& 
               with_task_time_remedies(with_key_remedies(diagnostics, document, ScenarioSection::params(), try_load),
                                       document, *loaded.scenario);
         for (const InputFile& file : read_once.files()) loaded.scenario->files_read.insert(file.path);
+        if (!diagnostics.empty())
+          with_examples = files.told(with_example_inputs(diagnostics, document, ScenarioSection::params(), try_load));
       }
       diagnostics = files.told(diagnostics);
     } else {
@@ -186,8 +190,9 @@ Loaded ScenarioText::load(const Overrides& overrides, std::vector<FileReading>& 
     }
   }
   if (diagnostics.empty()) return loaded;
-  diagnostics = with_typing_remedies(diagnostics, text_);
-  return {std::nullopt, diagnostics.text(file_.string(), text_, overrides.set), diagnostics.all()};
+  const Diagnostics shown = with_typing_remedies(with_examples.value_or(diagnostics), text_);
+  return {std::nullopt, shown.text(file_.string(), text_, overrides.set),
+          with_typing_remedies(diagnostics, text_).all()};
 }
 
 Value ScenarioText::stated(const Overrides& overrides) const {

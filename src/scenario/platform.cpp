@@ -175,7 +175,7 @@ void read_platform(Draft& draft) {
     check_spread(*platform.star, kind, draft.diagnostics);
     draft.scenario.platform = *platform.star;
   }
-  if (platform.regions) {
+  if (platform.regions && (kind.is_map() || kind.kind == Value::Kind::null)) {  // anything else has been reported
     if (platform.regions->file) read_table(draft, *platform.regions, kind);
     check_regions(*platform.regions, kind, draft.diagnostics);
     draft.scenario.platform = static_cast<const RegionsPlatform&>(*platform.regions);

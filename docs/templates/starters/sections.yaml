@@ -1,4 +1,5 @@
 # Complete inputs for `conclave explain`, which shows the shortest one that has the section or key.
+# An error shows the first one that shares the most names with the mistake, including those in comments.
 # The tables beside this file hold invented numbers.
 ---
 edition: 4
@@ -18,6 +19,15 @@ agents:
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 platform:
   regions: { names: [east, west], round_trips: [[2ms, 70ms], [70ms, 2ms]] }
+---
+edition: 4
+platform: { file: platforms/wan_21_regions.xml }   # shipped, with the regions of AWS
+agents:
+  - { group: replica, count: 4, stack: [pbft], hosts: ["us-east-1-*", "eu-west-1-*"] }
+  - group: client
+    stack: [consensus_client]
+    hosts: ["us-east-1-*"]   # the hosts of the region us-east-1
+    workload: { rate: 10/s, duration: 5s }
 ---
 edition: 4
 agents:
@@ -52,6 +62,16 @@ agents:
     consensus_client:
       proposals: [{ name: full, facts: { rows: 9 } }, { name: empty, facts: { rows: 0 } }]
     workload: { requests: 2 }
+---
+edition: 4
+agents:
+  - { group: replica, count: 10, stack: [pbft] }
+  - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
+faults:
+  - { behaviour: crash, agents: "replica[leader]", at: 1s }
+  - { behaviour: pause, agents: "replica[1..8]", count: 1, from: 2s, until: 3s }
+  - { behaviour: equivocate, agents: "replica[9]" }   # Byzantine
+  - { link: slow, by: 50ms, agents: "replica[leader]", from: 4s }
 ---
 edition: 4
 agents:
@@ -194,6 +214,16 @@ agents:
 ---
 edition: 4
 agents:
+  - { group: member, count: 21, stack: [hierarchy_member] }
+  - { group: owner, stack: [job_owner], workload: { requests: 3 } }
+---
+edition: 4
+agents:
+  - { group: auctioneer, stack: [auctioneer], workload: { requests: 3 } }
+  - { group: bidder, count: 4, stack: [bidder] }
+---
+edition: 4
+agents:
   - { group: member, count: 7, stack: [hierarchy_member] }
   - group: owner
     stack: [job_owner]
@@ -203,7 +233,14 @@ agents:
 edition: 4
 agents:
   - group: peer
-    count: 20
+    count: 5
+    stack: [exactly_once, causal, traffic]   # reliable delivery, an order, and a protocol
+    workload: { rate: 10/s, duration: 5s }
+---
+edition: 4
+agents:
+  - group: peer
+    count: 100
     stack: [flood, gossip_peer]
     gossip_peer: { messages: 3 }
     overlay: { random_regular: { degree: 4 } }

@@ -147,26 +147,49 @@ void print_sections_named(const std::string& name, const PrintTitle& title, cons
   }
 }
 
+/// Returns the section's name. If other sections have it too, the component that has this one precedes it.
+std::string distinct_section_name(const SectionInfo& section) {
+  if (std::ranges::count(known_sections(), section.name, &SectionInfo::name) == 1) return section.name;
+  for (const ComponentInfo& component : all_components())
+    for (const Param& param : component.params->params())
+      if (param.section == section.params && param.name == section.name)
+        return fmt::format("{}.{}", component.name, section.name);
+  return section.name;
+}
+
 /// Keys that only take a text come last, because most of them are the titles of an imported table's columns.
 void print_keys_named(const std::string& name, const PrintTitle& title, const Style& style) {
   for (const bool texts : {false, true})
     for (const SectionInfo& section : known_sections())
       for (const Param& param : section.params->params()) {
         if (param.name != name || param.section || (param.type == "text") != texts) continue;
-        title(fmt::format("key of `{}`", section.name));
+        title(fmt::format("key of `{}`", distinct_section_name(section)));
         print_param(param, style);
         if (section.params == &ScenarioSection::params() || section.params == &sweep_params())
           print_input(example_input(*section.params, section.name, name), style);
       }
 }
 
-void print_options_named(const std::string& name, const PrintTitle& title, const Style& style) {
+/// If the name has another meaning too, many options are only listed, and sections have been printed already.
+void print_options_named(const std::string& name, bool has_other_meaning, const PrintTitle& title, const Style& style) {
+  constexpr std::size_t kDescribedMax = 3;
+  std::vector<std::pair<const ComponentInfo*, const Param*>> options;
   for (const ComponentInfo& component : all_components())
-    for (const Param& param : component.params->params()) {
-      if (param.name != name) continue;
-      title(fmt::format("option of the {} `{}`", component.kind, component.name));
-      print_param(param, style);
-    }
+    for (const Param& param : component.params->params())
+      if (param.name == name && !(has_other_meaning && param.section)) options.emplace_back(&component, &param);
+
+  if (has_other_meaning && options.size() > kDescribedMax) {
+    std::vector<std::string> paths;
+    paths.reserve(options.size());
+    for (const auto& [component, param] : options) paths.push_back(fmt::format("{}.{}", component->name, name));
+    title("option of components, which `conclave explain PATH` describes");
+    return fmt::print("{}\n", paragraph(join_text(paths, ", ")));
+  }
+
+  for (const auto& [component, param] : options) {
+    title(fmt::format("option of the {} `{}`", component->kind, component->name));
+    print_param(*param, style);
+  }
 }
 
 /// The names in a run's summary that are neither components nor options. Spaces can stand for underscores.
@@ -240,7 +263,7 @@ bool explain_name(const std::string& name) {
   print_keys_named(name, title, style);
   if (name.find('.') != name.npos) print_options_at(name, title, style);
   const std::string metrics = name == kMetrics ? "" : metrics_named(name, !found);
-  if (!found) print_options_named(name, title, style);
+  print_options_named(name, found, title, style);
   if (!found && name.find('.') == name.npos) print_options_at(name, title, style);
   print_summary_terms(name, title);
   for (const ResultTopic* topic : result_topics_named(name)) {

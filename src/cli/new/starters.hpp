@@ -1,4 +1,4 @@
-// The complete inputs in docs/templates/starters/, which `conclave new` writes and `conclave explain` shows.
+// Chooses among the complete inputs that `conclave new` writes and `conclave explain` shows.
 #pragma once
 
 #include <string>
@@ -6,14 +6,12 @@
 #include <vector>
 
 #include "core/params.hpp"
+#include "scenario/schema/example_inputs.hpp"
 
 namespace conclave {
 
 /// The families that have a first scenario.
 std::vector<std::string> starter_families();
-
-/// The text of `NAME.yaml`, for a family or `sweep`. Empty if there is none.
-std::string starter_text(std::string_view name);
 
 /// The shortest input with a map of this table, preferably under `section`. If `key` is given, the map has it.
 /// Empty if there is none.

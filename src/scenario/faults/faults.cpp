@@ -8,6 +8,7 @@
 
 #include "core/faults/fault_traits.hpp"
 #include "core/leader_order.hpp"
+#include "core/text/join_text.hpp"
 #include "host/stop.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/edition.hpp"
@@ -22,6 +23,7 @@
 #include "scenario/groups/selection.hpp"
 #include "scenario/groups/stake_selection.hpp"
 #include "scenario/schema/component_hint.hpp"
+#include "scenario/schema/fault_examples.hpp"
 
 namespace conclave {
 
@@ -35,6 +37,13 @@ struct Claim {
   bool silences;
   std::vector<AgentRange> agents;
   Location at;
+  std::size_t position;  ///< The position of its entry in `faults`, as they are written.
+
+  /// An entry that comes from the command line has no line.
+  std::string place() const {
+    if (at.line == 0) return fmt::format("`faults[{}]`", position);
+    return fmt::format("line {}", at.line % OtherFiles::kLinesMax);
+  }
 };
 using Claims = std::vector<Claim>;
 
@@ -69,7 +78,7 @@ bool claim(Claim&& wanted, Claims& claims, Draft& draft) {
     const std::optional<AgentId> both = in_both(wanted.agents, earlier.agents);
     if (!both || earlier.behaviour.empty() || (is_stop(earlier.behaviour) && is_stop(wanted.behaviour))) continue;
     const std::string name = draft.scenario.roster.name(*both);
-    const std::string line = fmt::format("line {} says so", earlier.at.line % OtherFiles::kLinesMax);
+    const std::string line = earlier.place() + " says so";
     if (earlier.behaviour == wanted.behaviour) {
       if (!earlier.window.overlaps(wanted.window)) continue;
       if (earlier.when && wanted.when && !earlier.when->overlaps(*wanted.when)) continue;
@@ -84,7 +93,7 @@ bool claim(Claim&& wanted, Claims& claims, Draft& draft) {
     draft.diagnostics.error(wanted.at,
                             fmt::format("{} is `{}` {}: nothing of `{}`, {}, could be seen", name, silent.behaviour,
                                         span(silent.window), vain.behaviour, span(vain.window)),
-                            fmt::format("line {} has the other one", earlier.at.line % OtherFiles::kLinesMax));
+                            earlier.place() + " has the other one");
     return false;
   }
   claims.push_back(std::move(wanted));
@@ -236,8 +245,23 @@ void add_link_fault(const Value& entry, bool lasts_zero, Draft& draft, Value& al
     all_resolved.items.push_back(std::move(*resolved));
 }
 
+/// There are too many behaviours to list, so without a near name it lists those that suit the scenario's stacks.
+std::string unknown_behaviour_hint(const std::string& wanted, const Value& document) {
+  if (LinkCatalog::has(wanted)) return fmt::format("`{0}` is about links: write `link: {0}`", wanted);
+  std::string hint = component_hint(BehaviourKind::kName, wanted, BehaviourCatalog::names());
+  if (!nearest(wanted, BehaviourCatalog::names()).empty()) return hint;
+
+  const std::set<std::string> families = families_in_use(document);
+  std::vector<std::string_view> suitable;
+  for (const ComponentInfo& component : all_components())
+    if (component.kind == BehaviourKind::kName && families.contains(std::string(component.family)))
+      suitable.push_back(component.name);
+  return fmt::format("{}\nthese suit the scenario's protocols: {}", hint, join_text(suitable, ", "));
+}
+
 /// `lasts_zero` is has_zero_length() of the entry as it was written.
-void read_fault(const Value& entry, bool lasts_zero, Claims& claims, Draft& draft, Value& all_resolved) {
+void read_fault(const Value& entry, std::size_t position, bool lasts_zero, Claims& claims, Draft& draft,
+                Value& all_resolved) {
   if (!entry.is_map())
     return params_detail::wrong_type(
         entry, "a fault, such as `{ behaviour: silent, agents: replica }` or `{ link: loss, probability: 1% }`",
@@ -255,11 +279,8 @@ void read_fault(const Value& entry, bool lasts_zero, Claims& claims, Draft& draf
   const Value* named = keys.find("behaviour");
   if (!named || !named->is_scalar()) return;
   if (!BehaviourCatalog::has(section.behaviour))
-    return draft.diagnostics.error(
-        named->at, fmt::format("unknown behaviour `{}`", section.behaviour),
-        LinkCatalog::has(section.behaviour)
-            ? fmt::format("`{}` is about links: write `link: {}`", section.behaviour, section.behaviour)
-            : component_hint(BehaviourKind::kName, section.behaviour, BehaviourCatalog::names()));
+    return draft.diagnostics.error(named->at, fmt::format("unknown behaviour `{}`", section.behaviour),
+                                   unknown_behaviour_hint(section.behaviour, draft.document));
 
   const auto check = [&draft, firsts = first_of_each_group(chosen, draft.scenario.roster)](const auto& judge) {
     const Roster& roster = draft.scenario.roster;
@@ -280,13 +301,12 @@ void read_fault(const Value& entry, bool lasts_zero, Claims& claims, Draft& draf
   const std::optional<Moment> moment = moment_of(fault.behaviour);
   const bool silences = fault.behaviour.silences && !moment;  // until that moment it can do other things
   fault.leader_only = leaders && !chosen.empty() && chosen.front().count > 0;
-  if (leaders && fault.behaviour.window.from == kStartOfRun)
-    return draft.diagnostics.error(at, "no agent is known to lead before the run begins",
-                                   "give a later time, or name the agent by its number");
+  if (leaders && fault.behaviour.window.from == kStartOfRun) return report_leader_before_run(at, draft.diagnostics);
   // The leader is not known yet, so its fault conflicts with no other one. It only counts as a layer.
   const bool combines = leaders || may_overlap(fault.behaviour);
-  if (combines) claims.push_back({{}, {}, {}, false, chosen, at});
-  if (!combines && !claim({section.behaviour, fault.behaviour.window, moment, silences, chosen, at}, claims, draft))
+  if (combines) claims.push_back({{}, {}, {}, false, chosen, at, position});
+  if (!combines &&
+      !claim({section.behaviour, fault.behaviour.window, moment, silences, chosen, at, position}, claims, draft))
     return;
   if (!check_height(chosen, claims, at, draft)) return;
   assign_fault(chosen, moment, fault, draft);
@@ -323,7 +343,7 @@ void read_faults(Draft& draft) {
     if (!fault) continue;
     for (const Value& entry : spread_over_leaders(*fault, position, draft))
       if (const std::optional<Value> named = with_rest_beside_leaders(entry, draft))
-        read_fault(*named, has_zero_length(written), claims, draft, all_resolved);
+        read_fault(*named, position, has_zero_length(written), claims, draft, all_resolved);
   }
   draft.scenario.fault_wholes.clear();
   std::size_t behaviours = 0, links = 0;

@@ -48,11 +48,20 @@ std::vector<std::string> group_names(const Roster& roster) {
   return names;
 }
 
+/// Lists all forms of a selection, for the written group if there is one.
+std::string selector_hint(std::string_view written, const Roster& roster) {
+  const Group* group = roster.find(written.substr(0, written.find('[')));
+  return fmt::format(
+      "expected such as `{0}`, `{0}[0]`, `{0}[0..2]`, or a list of these\n"
+      "a fault can also have `{0}[leader]` with a time or with `when`, `{0}[next_leader]` with `when`,\n"
+      "`{0}[stake < 1/3]` or `{0}[rest]`; `count: 1` beside `agents` chooses one of them at random",
+      group ? group->name : "replica");
+}
+
 std::optional<AgentRange> select_term(const Value& written, const Roster& roster, Diagnostics& diagnostics) {
   const std::optional<Term> term = parse_term(written.text);
   if (!term || term->first > term->last) {
-    diagnostics.error(written.at, written.describe() + " does not name agents",
-                      "expected such as `replica`, `replica[3]` or `replica[0..2]`");
+    diagnostics.error(written.at, written.describe() + " does not name agents", selector_hint(written.text, roster));
     return std::nullopt;
   }
   const Group* group = roster.find(term->group);

@@ -25,15 +25,6 @@ std::string stacked_hints(const std::string& first, const std::string& second) {
   return first + (first.empty() || second.empty() ? "" : "\n") + second;
 }
 
-Diagnostics with_hints(const Diagnostics& found, const std::function<std::string(const Diagnostic&)>& hint_of) {
-  Diagnostics out;
-  for (const Diagnostic& error : found.all()) out.error(error.at, error.message, hint_of(error));
-
-  // The errors beyond the limit have no text. `out` is full by now, so it only counts these placeholders.
-  for (std::size_t more = found.all().size(); more < found.count(); more++) out.error({}, std::to_string(more));
-  return out;
-}
-
 /// Returns the remedy for a key that a typing mistake has made. Within braces, any text between two commas is a key
 /// without a value.
 std::string slip_remedy(const Value::Entry& entry, const Value::Entry* previous) {
@@ -67,6 +58,13 @@ std::string repetition_remedy(const Value::Entry& entry, const Value& fault) {
     if (!fault_options_of(component.kind, component.name).intervals.empty())
       recurring.push_back(fmt::format("`{}: {}`", component.kind, component.name));
   return stacked_hints(remedy, "for failures at random times, use " + join_text(recurring, " or "));
+}
+
+/// The near key `seed` would load, but give one run instead of many.
+std::string seeds_remedy(const Value& seeds) {
+  const bool is_count = !seeds.text.empty() && std::ranges::all_of(seeds.text, is_digit);
+  return fmt::format("a scenario has one `seed`; for several, give `--seeds {}` to `conclave run` or `conclave test`",
+                     is_count ? seeds.text : "N");
 }
 
 bool lists_error(const std::vector<Diagnostic>& errors, const Diagnostic& error) {
@@ -117,6 +115,8 @@ class RemedySearch {
   std::string entry_hint(const Diagnostic& error, const Value& map, const ValuePath& path) {
     const Value::Entry& entry = map.entries[path.back()];
     if (entry.at == error.at && error.message == unknown_key(entry.key)) {
+      if (entry.key == "seeds" && path.size() == 1 && homes_.front().table == &ScenarioSection::params())
+        return seeds_remedy(entry.value);
       const std::string slip = slip_remedy(entry, path.back() > 0 ? &map.entries[path.back() - 1] : nullptr);
       if (!slip.empty()) return stacked_hints(slip, error.hint);
       const std::string correction = accepted(error, path, key_corrections(document_, path, homes_));
@@ -253,6 +253,15 @@ std::string typing_remedy(std::string_view line) {
 }
 
 }  // namespace
+
+Diagnostics with_hints(const Diagnostics& found, const std::function<std::string(const Diagnostic&)>& hint_of) {
+  Diagnostics out;
+  for (const Diagnostic& error : found.all()) out.error(error.at, error.message, hint_of(error));
+
+  // The errors beyond the limit have no text. `out` is full by now, so it only counts these placeholders.
+  for (std::size_t more = found.all().size(); more < found.count(); more++) out.error({}, std::to_string(more));
+  return out;
+}
 
 Diagnostics with_key_remedies(const Diagnostics& found, const Value& document, const ParamTable& top_level,
                               const TrialLoad& load) {

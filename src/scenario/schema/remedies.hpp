@@ -14,6 +14,9 @@ struct Scenario;
 /// Loads an edited copy of the document, and reports its errors.
 using TrialLoad = std::function<void(const Value& edited, Diagnostics& errors)>;
 
+/// Returns the errors with the hints that `hint_of` gives them.
+Diagnostics with_hints(const Diagnostics& found, const std::function<std::string(const Diagnostic&)>& hint_of);
+
 /// Returns the errors with hints that name the typing mistake behind a key, or replacements that `load` has accepted.
 Diagnostics with_key_remedies(const Diagnostics& found, const Value& document, const ParamTable& top_level,
                               const TrialLoad& load);

@@ -10,6 +10,7 @@
 #include "scenario/files/file_kind.hpp"
 #include "scenario/files/input_files.hpp"
 #include "scenario/files/shipped.hpp"
+#include "scenario/schema/error_examples.hpp"
 #include "scenario/schema/remedies.hpp"
 #include "sweep/design/axis.hpp"
 #include "sweep/design/blocks.hpp"
@@ -375,7 +376,10 @@ LoadedSweep load_sweep_text(std::string_view text, const std::filesystem::path& 
     } else if (document->is_map()) {
       loaded.sweep = read_sweep(*document, file, diagnostics);
       const auto try_load = [&](const Value& edited, Diagnostics& errors) { read_sweep(edited, file, errors); };
-      if (!loaded.sweep) diagnostics = with_key_remedies(diagnostics, *document, sweep_params(), try_load);
+      if (!loaded.sweep) {
+        diagnostics = with_key_remedies(diagnostics, *document, sweep_params(), try_load);
+        diagnostics = with_example_inputs(diagnostics, *document, sweep_params(), try_load);
+      }
     } else {
       params_detail::wrong_type(*document, "a sweep: `scenario`, `parameters`…", diagnostics);
     }

@@ -87,6 +87,7 @@ SENTENCE_READERS = {
     "regression/test_expectations.cpp": "the heading of a stored file",
     "scenario/files/file_kind.cpp": "the signature of a file format",
     "scenario/schema/corrections.cpp": "a selection of agents that a user wrote in words",
+    "scenario/schema/error_examples.cpp": "the kind of an error, which the installed type Diagnostic does not hold",
     "sweep/cluster/submit.cpp": "an error of Slurm",
     "sweep/design/where.cpp": "the grammar of an option",
     "words/maelstrom/events.hpp": "the error code of an external program",

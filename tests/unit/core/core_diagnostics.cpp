@@ -99,6 +99,7 @@ TEST_CASE("a suggestion names the nearest, or all if they are few") {
   std::vector<std::string> many(40, "other");
   many.emplace_back("gossip_peer");
   CHECK(suggestion("gossip", many) == "expected one of 41 names, such as: gossip_peer");
+  CHECK(suggestion("sip", many) == "expected one of 41 names");
   CHECK(suggestion("byzantine", many) == "expected one of 41 names");
 }
 
