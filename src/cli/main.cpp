@@ -11,6 +11,7 @@
 #include <initializer_list>
 #include <iostream>
 #include <new>
+#include <sstream>
 #include <system_error>
 
 #include "cli/commands.hpp"
@@ -60,6 +61,18 @@ std::vector<std::string> option_names(const CLI::App& command) {
   for (const CLI::Option* option : command.get_options())
     for (const std::string& name : option->get_lnames()) names.push_back("--" + name);
   return names;
+}
+
+/// True if the standard output of this command is meant for programs or files, even if it goes to a terminal.
+bool prints_data(const CLI::App& command) {
+  for (const char* name : {"schema", "completion", "manual", "table", "export"})
+    if (command.get_name() == name) return true;
+
+  for (const char* name : {"--json", "--tap", "--all", "--reference", "--scenario", "--dry-run"})
+    if (const CLI::Option* option = command.get_option_no_throw(name); option && option->count() > 0) return true;
+
+  const CLI::Option* output = command.get_option_no_throw("-o");
+  return output && std::ranges::count(output->results(), "-") > 0;
 }
 
 void complain(const std::string& problem, const std::string& hint) {
@@ -123,10 +136,17 @@ int run_command_line(int argc, char** argv) {
     arguments.push_back("--help");
   }
   if (argc == 2 && std::string_view(argv[1]) == "version") arguments[1] = "--version";
+  app.parse_complete_callback([&app] {
+    if (prints_data(reached(app))) keep_lines_of_standard_output();
+  });
   try {
     app.parse(argc, arguments.data());
   } catch (const CLI::Success& asked) {  // for help or the version
-    return app.exit(asked);
+    std::ostringstream text;
+    const int code = app.exit(asked, text);
+    if (std::fputs(text.str().c_str(), stdout) != EOF) return code;
+    complain("cannot write to the standard output", "");
+    return kExitUsage;
   } catch (const CLI::ParseError& error) {
     report_bad_usage(app, error);
     return kExitUsage;
@@ -152,12 +172,12 @@ int main(int argc, char** argv) {
   // A file that reaches the size limit then fails at write(), which is reported, instead of killing the process.
   std::signal(SIGXFSZ, SIG_IGN);
   try {
-    conclave::escape_control_characters();
+    conclave::filter_standard_streams();
     std::string command;
     for (int i = 0; i < argc; i++) command += (i > 0 ? " " : "") + conclave::shell_word(argv[i]);
     conclave::set_reproducing_command(std::move(command));
     const int exit_code = conclave::run_command_line(argc, argv);
-    // The parser prints help through std::cout, which still has the original stream.
+    // Users' components may print through std::cout, which still has the original stream.
     if (std::fflush(stdout) == 0 && std::cout.flush()) conclave::leave(exit_code);
     fmt::print(stderr, "conclave: error: cannot write to the standard output\n");
     return conclave::kExitUsage;

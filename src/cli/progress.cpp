@@ -6,6 +6,9 @@
 #include <cstdio>
 #include <string_view>
 
+#include "cli/line_wrapping.hpp"
+#include "cli/terminal.hpp"
+
 namespace conclave {
 
 namespace {
@@ -28,7 +31,7 @@ void Progress::show(const std::function<std::string()>& text) {
   next_ = now + std::chrono::milliseconds(200);
   shown_ = true;
   erase_line();
-  fmt::print(stderr, "  {}", text());
+  fmt::print(stderr, "{}", cut_to_columns("  " + text(), terminal_columns(stderr)));
   std::fflush(stderr);
 }
 

@@ -1,35 +1,51 @@
 #include "cli/terminal.hpp"
 
 #include <fmt/format.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdio>
+#include <cstdlib>
 #include <string>
 #include <string_view>
 #include <utility>
 
+#include "cli/line_wrapping.hpp"
 #include "cli/style.hpp"
 
 namespace conclave {
 
 namespace {
 
+std::size_t columns_of_file(int file) {
+  winsize size{};
+  return ::ioctl(file, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
+}
+
 class EscapedStream {
  public:
-  explicit EscapedStream(std::FILE* plain) : file_(fileno(plain)), colour_(colour_allowed(plain)) {}
+  explicit EscapedStream(std::FILE* plain)
+      : file_(fileno(plain)), colour_(colour_allowed(plain)), wraps_(::isatty(file_) == 1) {}
 
   /// Leaves the stream as it is if there is no memory for another one.
   void replace(std::FILE*& stream, int buffering) {
     const auto write = [](void* self, const char* bytes, std::size_t size) {
-      return static_cast<EscapedStream*>(self)->pass_on({bytes, size}) ? static_cast<ssize_t>(size) : 0;
+      return static_cast<EscapedStream*>(self)->take({bytes, size}) ? static_cast<ssize_t>(size) : 0;
     };
     std::FILE* escaped = fopencookie(this, "w", {.read = nullptr, .write = write, .seek = nullptr, .close = nullptr});
     if (!escaped) return;
     escaped->_fileno = file_;  // Python opens its own streams on what fileno() returns
     static_cast<void>(std::setvbuf(escaped, nullptr, buffering, BUFSIZ));
     stream = escaped;
+  }
+
+  /// Writes what is left of an unfinished line, and wraps no later one.
+  void stop_wrapping() {
+    wraps_ = false;
+    pass_on(std::exchange(unfinished_, {}));
   }
 
  private:
@@ -55,6 +71,19 @@ class EscapedStream {
     }
   }
 
+  bool take(std::string_view text) {
+    if (!wraps_) return pass_on(text);
+
+    // The buffer of the standard output can end within a line. The standard error has none, and shows questions.
+    std::string lines = std::exchange(unfinished_, {}).append(text);
+    if (file_ == STDOUT_FILENO) {
+      const std::size_t end = lines.rfind('\n') + 1;
+      unfinished_ = lines.substr(end);
+      lines.resize(end);
+    }
+    return pass_on(wrapped_to_columns(lines, columns_of_file(file_)));
+  }
+
   bool pass_on(std::string_view text) {
     std::string out;
     out.reserve(text.size());
@@ -70,15 +99,38 @@ class EscapedStream {
 
   int file_;
   bool colour_;
+  bool wraps_;
+  std::string unfinished_;
   unsigned char held_ = 0;  ///< a byte whose meaning depends on the next one
 };
 
+/// The streams are never destroyed, because the C library flushes them after all static objects.
+EscapedStream* filtered_output = nullptr;
+EscapedStream* filtered_errors = nullptr;
+
 }  // namespace
 
-void escape_control_characters() {
-  static EscapedStream output(stdout), errors(stderr);
-  output.replace(stdout, ::isatty(STDOUT_FILENO) == 1 ? _IOLBF : _IOFBF);
-  errors.replace(stderr, _IONBF);
+void filter_standard_streams() {
+  filtered_output = new EscapedStream(stdout);
+  filtered_errors = new EscapedStream(stderr);
+  filtered_output->replace(stdout, ::isatty(STDOUT_FILENO) == 1 ? _IOLBF : _IOFBF);
+  filtered_errors->replace(stderr, _IONBF);
+
+  static_cast<void>(std::atexit(keep_lines_of_standard_output));
+  static_cast<void>(std::at_quick_exit(keep_lines_of_standard_output));
+}
+
+void keep_lines_of_standard_output() {
+  if (filtered_output) filtered_output->stop_wrapping();
+}
+
+std::size_t terminal_columns(std::FILE* stream) {
+  return columns_of_file(fileno(stream));
+}
+
+std::size_t console_columns(std::size_t most) {
+  const std::size_t columns = terminal_columns(stdout);
+  return columns == 0 ? most : std::min(columns, most);
 }
 
 }  // namespace conclave

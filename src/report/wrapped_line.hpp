@@ -17,9 +17,9 @@ enum class LineBreaks {
 /// Returns `head`, which takes `indent` columns, and then `text` with a line end. Text that does not fit continues
 /// below its beginning. A word is never broken.
 inline std::string wrapped_line(std::string head, std::size_t indent, std::string_view text,
-                                LineBreaks breaks = LineBreaks::between_items) {
+                                LineBreaks breaks = LineBreaks::between_items, std::size_t width = kConsoleColumns) {
   constexpr std::string_view kSeparator = " · ";
-  const std::size_t room = indent + 40 > kConsoleColumns ? 40 : kConsoleColumns - indent;
+  const std::size_t room = indent + 40 > width ? 40 : width - indent;
   for (;;) {
     std::size_t fits = 0;  // bytes
     for (std::size_t columns = 0; fits < text.size(); fits++)

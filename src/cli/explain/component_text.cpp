@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/explain/option_defaults.hpp"
+#include "cli/terminal.hpp"
 #include "core/faults/fault_options.hpp"
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
@@ -102,13 +103,14 @@ nlohmann::ordered_json component_value(const ComponentInfo& component) {
 }
 
 std::string paragraph(std::string_view text) {
-  constexpr std::size_t kColumns = 100;
+  constexpr std::size_t kColumnsMax = 100;
+  const std::size_t columns = console_columns(kColumnsMax);
   std::string out = " ";
   std::size_t column = 1;
   while (!text.empty()) {
     const std::string_view word = text.substr(0, text.find(' '));
     text.remove_prefix(std::min(word.size() + 1, text.size()));
-    if (column + 1 + word.size() > kColumns) {
+    if (column + 1 + word.size() > columns) {
       out += "\n ";
       column = 1;
     }
