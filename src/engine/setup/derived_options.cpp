@@ -8,6 +8,7 @@
 #include "core/estimates/protocol_growth.hpp"
 #include "core/link_rule.hpp"
 #include "core/messages/message_rule.hpp"
+#include "core/options/timers_to_keep.hpp"
 #include "engine/platform/platform.hpp"
 
 namespace conclave {
@@ -90,6 +91,11 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
       return note.kind == kNoteOnLostState && !has_restart_without_state(scenario_, group.agents);
     };
     notes.erase(std::remove_if(notes.begin() + earlier_notes, notes.end(), is_needless), notes.end());
+
+    // The timers follow from the size, so they are not known yet when a protocol makes this note.
+    const ReplicaTraits& traits = traits_of(ProtocolKind::kName, stack.protocol.name).replica;
+    for (auto note = notes.begin() + earlier_notes; note != notes.end(); ++note)
+      if (note->kind == "batch_limited_by_fault") note->text += timers_to_keep(traits, &stack.protocol.options);
   }
 
   std::erase_if(advisories_.notes, [&](const Advisory& note) {

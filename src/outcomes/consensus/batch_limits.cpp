@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "core/options/timers_to_keep.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "outcomes/consensus/timer_costs.hpp"
@@ -11,14 +12,8 @@ namespace conclave {
 
 namespace {
 
-/// Elections have no backoff, and their derived timers shrink with a stated size. So the size needs the present timers.
-std::string timers_to_keep(const NetworkEstimate& estimate, const Group& group) {
-  const ReplicaTraits& traits = replica_traits(group);
-  const auto timeout = configured_option<Duration>(estimate, group, traits.leader_timeout);
-  const auto spread = configured_option<Duration>(estimate, group, traits.leader_timeout_spread);
-  if (!timeout || !spread) return {};
-  return fmt::format("; a stated size needs `{}: {}` and `{}: {}`", traits.leader_timeout, text(*timeout),
-                     traits.leader_timeout_spread, text(*spread));
+std::string timers_of_group(const NetworkEstimate& estimate, const Group& group) {
+  return timers_to_keep(replica_traits(group), estimate.options(group.name, group.protocol));
 }
 
 }  // namespace
@@ -68,7 +63,7 @@ std::vector<Advisory> BatchLimits::notes() const {
               "{}, {} timed out on a slow or lossy link that suits batches of about {}, but `{}` is fixed at {}",
               period, replicas, size, option, usual),
           values);
-    notes.back().text += timers_to_keep(estimate_, roster_.group_of(first));
+    notes.back().text += timers_of_group(estimate_, roster_.group_of(first));
   }
   return notes;
 }
@@ -80,7 +75,7 @@ RunCauses BatchLimits::causes() const {
     causes.push_back(
         {fmt::format("replicas timed out on slow or lossy links; if these can carry the load, set `{}` to {} or less{}",
                      timer_path(group, "batch_bytes"), rounded_bytes(reduction.smallest.bytes),
-                     timers_to_keep(estimate_, group)),
+                     timers_of_group(estimate_, group)),
          RunCause::setting});
   }
   return causes;

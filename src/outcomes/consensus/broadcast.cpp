@@ -20,6 +20,7 @@
 #include "observe/served_work.hpp"
 #include "observe/work_account.hpp"
 #include "observe/work_recorder.hpp"
+#include "outcomes/consensus/group_size_advice.hpp"
 #include "outcomes/values.hpp"
 #include "words/consensus/broadcast_events.hpp"
 
@@ -111,10 +112,10 @@ class BroadcastOutcome final : public Outcome, public CauseSource {
       const auto faulty = std::count_if(group.agents.begin(), group.agents.end(),
                                         [&](AgentId id) { return !timeline_.live(id, end.at); });
       if (faulty > most_faulty(group.agents.count))
-        causes.push_back(
-            {fmt::format("{} of {} `{}` were Byzantine or down, and {} tolerates {}; change `count`", faulty,
-                         group.agents.count, group.name, group.protocol, most_faulty(group.agents.count)),
-             RunCause::assumption});
+        causes.push_back({fmt::format("{} of {} `{}` were Byzantine or down, and {} tolerates {}; {}", faulty,
+                                      group.agents.count, group.name, group.protocol, most_faulty(group.agents.count),
+                                      group_size_advice(group, static_cast<std::uint64_t>(faulty), false)),
+                          RunCause::assumption});
     }
     return causes;
   }

@@ -13,6 +13,7 @@
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observe/fault_recorder.hpp"
+#include "outcomes/consensus/group_size_advice.hpp"
 #include "outcomes/consensus/stake_results.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
@@ -228,7 +229,9 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
       fmt::format("{} were {}{}", replicas_text(group, members, faulty),
                   attackers == 0 ? "down" : attacking + (attackers == faulty ? "" : " or down"),
                   most_down == 0 && since == kStartOfRun ? "" : " at " + rounded(since - kStartOfRun));
-  const std::string_view options = group.plan ? "`members` or `changes`" : group.stake ? "`stake`" : "`count`";
+  const std::string advice = group.plan    ? "change `members` or `changes`"
+                             : group.stake ? "change `stake`"
+                                           : group_size_advice(group, faulty, tolerates_only_crashes(group));
 
   std::string cause = untolerated_liars(group, members, "were");
   // Replicas that return with their state can delay decisions, but they do not excuse a violation of safety.
@@ -236,7 +239,7 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
     cause = byzantine <= bound && returned_with_state(group, stake, since)
                 ? fmt::format("{}, so {} had no quorum{} until they returned", excess, group.protocol,
                               attackers == 0 ? "" : " of honest replicas")
-                : fmt::format("{}, and {} tolerates {}; change {}", excess, group.protocol, bound, options);
+                : fmt::format("{}, and {} tolerates {}; {}", excess, group.protocol, bound, advice);
 
   // A lost state comes first, because it outlasts the downtime that has caused it.
   add_lost_states(group, members, byzantine, causes);

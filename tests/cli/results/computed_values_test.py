@@ -1,0 +1,51 @@
+"""Lines of the summary give the amounts and values that a user needs, and the advised values work."""
+
+import re
+import unittest
+
+from support import CHECK_FAILED, OK, CliTest
+
+GROUPS = """\
+edition: 4
+agents:
+  - { group: replica, count: 4, stack: [PROTOCOL] }
+  - { group: client, stack: [consensus_client], workload: { WORKLOAD } }
+"""
+
+
+class ComputedValues(CliTest):
+    def scenario(self, protocol, more, workload="requests: 3"):
+        return self.write("s.yaml", GROUPS.replace("PROTOCOL", protocol).replace("WORKLOAD", workload) + more)
+
+    def test_the_row_of_faults_has_their_amounts(self):
+        file = self.scenario("pbft", "faults: [{ link: jitter, mean: 2ms }, { link: slow, by: 5ms, from: 100ms }]")
+        self.assertRegex(self.expect(OK, self.conclave("run", file)).stdout, "faults +jitter, mean 2ms · slow from 100 ms, by 5ms\n")
+
+    def test_too_many_faults_get_the_smallest_group_that_tolerates_them(self):
+        for protocol in ("pbft", "raft"):
+            with self.subTest(protocol):
+                file = self.scenario(protocol, 'faults: [{ behaviour: crash, agents: "replica[2..3]" }]')
+                count = int(re.search(r"needs `count: (\d+)`", self.expect(CHECK_FAILED, self.conclave("run", file)).stdout)[1])
+                self.expect(OK, self.conclave("run", file, "--set", f"agents.replica.count={count}"))
+                self.expect(CHECK_FAILED, self.conclave("run", file, "--set", f"agents.replica.count={count - 2}"))
+
+    def test_a_limited_batch_of_raft_comes_with_the_timeouts_that_reproduce_the_run(self):
+        file = self.scenario("raft", "faults: [{ link: bandwidth, limit: 1Mbps, agents: replica }]",
+                             "rate: 10/s, duration: 2s, payload: 1kB")
+        derived = self.run_json(file)
+        note, = (each for each in derived["advisories"] if each["kind"] == "batch_limited_by_fault")
+        timers = re.findall(r"`(election_\w+): (\w+)`", note["text"])
+        self.assertEqual(2, len(timers), note["text"])
+        stated = [f"--set=agents.replica.raft.{key}={value}"
+                  for key, value in (*timers, ("batch_bytes", f"{note['values']['value_bytes']}B"))]
+        self.assertEqual(derived["performance"]["latency_ns"], self.run_json(file, *stated)["performance"]["latency_ns"])
+
+    def test_an_overload_has_one_bottleneck(self):
+        file = self.scenario("raft", "platform: { star: { bandwidth: 1Mbps } }", "rate: 200/s, duration: 3s, payload: 1kB")
+        summary = " ".join(self.conclave("run", file).stdout.split())
+        self.assertIn("kept growing", summary)
+        self.assertEqual(1, summary.count("bottleneck"), summary)
+
+
+if __name__ == "__main__":
+    unittest.main()
