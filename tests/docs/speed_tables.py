@@ -62,12 +62,13 @@ class Table:
 
 PHASES, WRITES = "peers/three phases", "peers/quorum writes"
 PROCESSES = "SimPy's processes"
-THOUSANDS = ("hierarchy", "hotstuff", "auction", "delivery", "tendermint", "pbft", "simplex")
+THOUSANDS = ("hierarchy", "hotstuff", "auction", "delivery", "tendermint", "pbft", "simplex", "raft")
 
 
 def readme(rows: Rows) -> str:
-    table = Table(rows, "case | CPU time, with all checks | speed-up over a simplified SimPy model without checks | "
-                        "speed-up over SimPy, same simplified protocol", "---|--:|--:|--:")
+    table = Table(rows, "case | CPU time, with all checks | "
+                        "speed-up of the full protocol with checks, against a simplified one in SimPy | "
+                        "speed-up if both simulate the simplified protocol", "---|--:|--:|--:")
     for label, row, case, model in (
             ("10,000 requests to 5 PBFT replicas", PHASES, "PBFT", "three_phases"),
             ("100 auctions among 1,000 bidders", "peers/contract_net", "conclave", "contract_net"),

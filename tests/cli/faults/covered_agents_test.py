@@ -175,7 +175,7 @@ class UsersCheckers(ScopeTest):
 class LeftOutWork(ScopeTest):
     def test_the_requests_of_a_byzantine_client_are_stated(self):
         self.assertEqual(15, self.passes(PBFT, "behaviour: forge_signature, agents: 'client[1]'")["performance"]["not_counted"])
-        self.assertRegex(self.conclave("run", "case.yaml").stdout, r"15 of 15 .*\n +not counted: 15 of Byzantine agents")
+        self.assertRegex(self.conclave("run", "case.yaml").stdout, r"15 of 15 .*\n +not counted: 15 from Byzantine agents")
         closed_loop = PBFT.replace(", every: 200ms }", " }, consensus_client: { closed_loop: true }")
         self.assertEqual(15, self.passes(closed_loop, "behaviour: replay, agents: 'client[1]'")["performance"]["not_counted"])
 
