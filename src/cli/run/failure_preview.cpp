@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "cli/line_wrapping.hpp"
 #include "cli/style.hpp"
 #include "process/child.hpp"
 
@@ -23,12 +24,15 @@ constexpr std::size_t kPreviewedChecksMax = 8;
 
 std::string preview_text(const Report& report, const Style& style) {
   const std::vector<CheckVerdict> failures = verdict_of(report).failures();
+  constexpr std::size_t kMarkColumns = 4;
+  const std::size_t columns = terminal_columns(stderr), room = columns - std::min(columns, kMarkColumns);
   std::string text;
   for (std::size_t i = 0; i < std::min(failures.size(), kPreviewedChecksMax); i++) {
     const CheckVerdict& check = failures[i];
     const std::string shown = check.shown();
-    text += fmt::format("  {} {}  {}\n", style.red(check.state == CheckState::vacuous ? "?" : "✘"), check.name,
-                        shown.substr(0, shown.find('\n')));
+    const std::string line = fmt::format("{}  {}", check.name, shown.substr(0, shown.find('\n')));
+    text +=
+        fmt::format("  {} {}\n", style.red(check.state == CheckState::vacuous ? "?" : "✘"), cut_to_columns(line, room));
   }
   if (failures.size() > kPreviewedChecksMax)
     text += fmt::format("  and {} more\n", failures.size() - kPreviewedChecksMax);
@@ -44,7 +48,8 @@ bool has_dumb_terminal() {
 
 void FailurePreview::show(const Report& report) {
   if (::isatty(STDERR_FILENO) != 1) return;
-  const std::string text = preview_text(report, Style(colour_allowed(stderr)));
+  const std::string text =
+      wrapped_to_columns(preview_text(report, Style(colour_allowed(stderr))), terminal_columns(stderr));
   const bool is_erasable = !has_dumb_terminal();
 
   // Without wrapping, each line takes one row. The control sequences bypass `stderr`, which would escape them.

@@ -71,8 +71,20 @@ std::string queueing_text(const Metrics& metrics) {
 }
 
 void add_bottleneck(const ResourceUse& use, const Report& report, const Placement& placement, SummaryFigures& figures) {
-  const std::string text = fmt::format("bottleneck: {}, {:.0f}% utilised",
-                                       resource_label(use, placement, report.scenario.roster), use.utilisation * 100);
+  const Roster& roster = report.scenario.roster;
+  const std::string figure =
+      fmt::format("{}, {:.0f}% utilised", resource_label(use, placement, roster), use.utilisation * 100);
+
+  // A note on an overload measures only the period of the work, in which another resource can be busier.
+  std::vector<std::string> of_overloads;
+  for (const Advisory& note : report.notes())
+    if (note.kind == "saturated") of_overloads.emplace_back(text_named(note.values, "bottleneck"));
+  if (!of_overloads.empty() && std::ranges::count(of_overloads, resource_name(use, placement, roster)) == 0) {
+    figures.add("busiest over the whole run: " + figure);
+    return;
+  }
+
+  const std::string text = "bottleneck: " + figure;
   figures.add(text, use.utilisation < kVeryBusy ? "" : text);
 }
 
@@ -194,7 +206,8 @@ class SummaryLines {
     std::string out;
     std::istringstream lines(text + '\n');
     for (std::string line; std::getline(lines, line);)
-      out += wrapped_line(std::exchange(head, std::string(indent, ' ')), indent, line, breaks);
+      out += wrapped_line(std::exchange(head, std::string(indent, ' ')), indent, line, breaks,
+                          console_columns(kConsoleColumns));
     std::ranges::replace(out, kBoundSpace, ' ');
     return out;
   }
@@ -264,8 +277,9 @@ std::string verdict_text(const Report& report, const Style& style) {
   const std::string warnings = count == 0 ? "" : " with " + counted(count, "warning");
   const std::string reproduce = "reproduce: " + report.provenance.command;
   const std::string_view gap = "   ";
-  const bool own_line = word.size() + warnings.size() + gap.size() + reproduce.size() > kConsoleColumns &&
-                        reproduce.size() <= kConsoleColumns;
+  const std::size_t columns = console_columns(kConsoleColumns);
+  const bool own_line =
+      word.size() + warnings.size() + gap.size() + reproduce.size() > columns && reproduce.size() <= columns;
   return fmt::format("{}{}{}{}\n", verdict == "pass" ? style.green(word) : style.red(word), warnings,
                      own_line ? "\n" : gap, style.dim(reproduce));
 }
@@ -414,7 +428,8 @@ class RunSummary {
       names.pop_back();
       list = fmt::format("{} and {}", join_text(names, ", "), counted(all - names.size(), "more checker"));
     }
-    return wrapped_line(fmt::format("  {} {}", style_.green("✔"), label), indent, list);
+    return wrapped_line(fmt::format("  {} {}", style_.green("✔"), label), indent, list, LineBreaks::between_items,
+                        console_columns(kConsoleColumns));
   }
 
   std::string checks_without_case() const {
@@ -453,9 +468,10 @@ class RunSummary {
       if (full_ && !series.contains("same_as"))
         series_lines += fmt::format("{}: {}\n", kind_in_words(work), series_text(series));
     out += row("over time", series_lines);
-    // The cause test of a failing run names the faults, but it does not count their messages.
+    // The cause test of a failing run names the faults, but neither their leaders nor their messages.
     const auto has_messages = [](const nlohmann::ordered_json& fault) { return fault.at("messages") > 0; };
-    if (report_.passed() || std::any_of(report_.fault_counts.begin(), report_.fault_counts.end(), has_messages))
+    if (report_.passed() || !report_.result.leaders_found.empty() ||
+        std::any_of(report_.fault_counts.begin(), report_.fault_counts.end(), has_messages))
       out += row("faults", injected_faults());
     if (full_) out += row("derived", join_text(report_.explanation.long_timers, " · "));
     out += row("placement", placement_text(report_.placement.group_zones, full_));

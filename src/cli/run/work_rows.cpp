@@ -74,7 +74,7 @@ void add_gap_cell(const Report& report, const WorkCount& work, const nlohmann::o
 void add_left_out_remarks(const nlohmann::ordered_json& left_out, const WorkCount& work, bool full, WorkRow& row) {
   if (work.not_counted == 0 && !full) return;
   std::vector<std::string> parts;
-  for (const auto& [key, reason] : {std::pair("byzantine", "of Byzantine agents"),
+  for (const auto& [key, reason] : {std::pair("byzantine", "from Byzantine agents"),
                                     {"down", "whose sender or receiver was down"},
                                     {"in_flight", "in flight at the end"}})
     if (const auto count = left_out.at(key).get<std::uint64_t>(); count > 0)

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <string_view>
 
@@ -11,6 +12,7 @@
 #include "core/link_rule.hpp"
 #include "core/params.hpp"
 #include "core/text/join_text.hpp"
+#include "core/text/utf8.hpp"
 #include "core/units.hpp"
 #include "host/clock_options.hpp"
 #include "scenario/document/yaml.hpp"
@@ -40,6 +42,26 @@ std::optional<Time> entry_time(const Value& entry, std::string_view key) {
   Diagnostics none;
   const std::optional<Duration> time = value ? ParamType<Duration>::read(*value, none) : std::nullopt;
   return time ? std::optional(Time(*time)) : std::nullopt;
+}
+
+/// Lists the fault's options that are quantities, except for its times and for defaults that change nothing.
+std::string amounts_text(const Value& entry, std::string_view kind, const std::string& name) {
+  constexpr std::array<std::string_view, 4> kTimes{"at", "from", "until", "lasts"};
+  constexpr std::array<std::string_view, 6> kNeutral{"0", "1", "0ns", "0s", "0%", "100%"};
+  const ComponentInfo* component = find_component(kind, name);
+  if (!component) return {};
+
+  std::string amounts;
+  for (const ParamTable::Param& option : component->params->params()) {
+    const Value* value = entry.find(option.name);
+    if (value && value->is_map()) value = value->find("mean");  // It can be a random duration.
+    if (!value || value->text.empty() || !(is_digit(value->text.front()) || value->text.front() == '-')) continue;
+
+    const bool is_neutral = value->text == option.default_value && std::ranges::count(kNeutral, value->text) > 0;
+    if (!is_neutral && std::ranges::count(kTimes, option.name) == 0)
+      amounts += fmt::format(", {} {}", option.name, value->text);
+  }
+  return amounts;
 }
 
 /// A link rule that loses messages ends at `heal_at`. The trait of a user's rule does not prove that it does.
@@ -76,12 +98,14 @@ ListedFault listed_fault(const Value& entry, bool outage) {
     add("between", "between", " and ");
     add("from", "senders");
     add("to", "receivers");
+    fault.amounts = amounts_text(entry, LinkKind::kName, fault.name);
   } else {
     fault.what = fault.name = entry_text(entry, "behaviour");
     // Most behaviours are named by a verb or an adjective, which cannot stand before "of".
     const BenignFault kind = benign_fault(fault.name);
     const bool is_noun = kind == BenignFault::stop || kind == BenignFault::pause;
     fault.what += (is_noun ? " of " : ": ") + entry_text(entry, "agents");
+    fault.amounts = amounts_text(entry, BehaviourKind::kName, fault.name);
   }
 
   const std::optional<Time> at = entry_time(entry, "at"), until = entry_time(entry, "until");

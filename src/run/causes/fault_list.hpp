@@ -19,6 +19,7 @@ struct ListedFault {
   std::string when;   ///< An example is ` from 800ms`. It is empty for the whole run.
   TimeWindow window;
   bool selective = false;  ///< it selects messages or steps by `when`, so its window says little
+  std::string amounts{};   ///< An example is `, by 50ms, spread 5ms`. It is empty for a fault without quantities.
 };
 
 /// Describes one entry. It sets all members but `entry`.

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
-#include <span>
 #include <string_view>
 
 #include "core/diagnostics.hpp"
@@ -19,6 +18,8 @@
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
+#include "run/judge/found_leaders.hpp"
+#include "scenario/faults/link_leaders.hpp"
 
 namespace conclave {
 
@@ -103,6 +104,10 @@ std::uint64_t affected_messages(const FaultInjected& fault) {
   return std::min(fault.count, fault.changed_copies.value_or(fault.count));
 }
 
+std::string no_leader_text(Time at) {
+  return "there was no leader at " + rounded(at - kStartOfRun);
+}
+
 std::string due_after_end(Time due, Time end) {
   return fmt::format("it was due at {}, and the run ended at {}", rounded(due - kStartOfRun),
                      rounded(end - kStartOfRun));
@@ -169,11 +174,16 @@ void FaultCoverage::observe(const Event& event) {
   }
 }
 
-nlohmann::ordered_json FaultCoverage::counts_value() const {
+nlohmann::ordered_json FaultCoverage::counts_value(const RunResult& result) const {
   nlohmann::ordered_json all;
-  for (std::size_t i = 0; i < counts_.size(); i++)
-    if (const auto [messages, crashes] = counts_[i]; messages + crashes > 0)
-      all.push_back({{"entry", fmt::format("faults[{}]", i)}, {"messages", messages}, {"crashes", crashes}});
+  for (std::uint32_t i = 0; i < counts_.size(); i++) {
+    const auto [messages, crashes] = counts_[i];
+    const std::vector<std::string> leaders = found_leader_names(i, result, scenario_.roster);
+    if (messages + crashes == 0 && leaders.empty()) continue;
+
+    all.push_back({{"entry", fmt::format("faults[{}]", i)}, {"messages", messages}, {"crashes", crashes}});
+    if (!leaders.empty()) all.back()["leaders"] = leaders;
+  }
   return all;
 }
 
@@ -273,9 +283,8 @@ Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult&
   std::string why = reason(kinds, result.metrics.sent_by_kind.by_name(),
                            no_failure_text(BehaviourKind::kName, fault.behaviour.name, unmet));
   if (!first_reports_.at(fault.entry).empty()) why = "its agents did just what they would have done without it";
-  const auto earlier = std::span(scenario_.faults).first(whole.position);
-  if (fault.leader_only && !result.leaders_found.at(std::ranges::count_if(earlier, &BehaviourFault::leader_only)))
-    why = "there was no leader at " + rounded(fault.behaviour.window.from - kStartOfRun);
+  if (fault.leader_only && !result.leaders_found.contains(fault.entry))
+    why = no_leader_text(fault.behaviour.window.from);
   if (!fault.has_suspects && standing_under(fault.behaviour.name) == Standing::byzantine)
     why += "; its agents still count as Byzantine";
   if (const Time due = whole.first.window.from; due > result.end.at) why = due_after_end(due, result.end.at);
@@ -296,11 +305,13 @@ Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult
   for (const RecordType* kind : fault.kinds) kinds.emplace_back(kind->name);
   const std::string unmet =
       no_failure_text(LinkKind::kName, fault.rule.name, "it selected no message while it was active");
+  std::string why = reason(kinds, result.metrics.sent_by_kind.by_name(), unmet);
+  if (result.leaders_found.count(fault.entry) < groups_with_unnamed_leader(fault).size())
+    why = no_leader_text(fault.from);
   return {kIdleLinkFault,
           fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
                       fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
-                      fault.from > result.end.at ? due_after_end(fault.from, result.end.at)
-                                                 : reason(kinds, result.metrics.sent_by_kind.by_name(), unmet)),
+                      fault.from > result.end.at ? due_after_end(fault.from, result.end.at) : why),
           {{"link", fault.rule.name}, {"line", fault.line}}};
 }
 
@@ -340,7 +351,12 @@ std::vector<std::string> FaultCoverage::injected(const RunResult& result) const 
   for (const auto& [first, position, name, triggered, sampled, counts] : whole_faults(result)) {
     std::string what = name.empty() ? first.what : fmt::format("{}: {}", first.name, name);
     if (what.starts_with(first.name + " of ")) what.replace(first.name.size(), 3, ":");
-    what += first.when;
+    if (first.type != ListedFault::Type::outage) {
+      const std::uint32_t entry = first.type == ListedFault::Type::link ? scenario_.link_faults[position].entry
+                                                                        : scenario_.faults[position].entry;
+      what = with_found_leaders(what, entry, result, scenario_.roster);
+    }
+    what += first.when + first.amounts;
 
     if (counts.crashes > 1) what += fmt::format(", {} crashes", counts.crashes);
     if (counts.messages > 0) what += ", " + counted(counts.messages, "message");

@@ -35,27 +35,17 @@ bool FaultLog::any_slow() const {
   return false;
 }
 
-/// A step that outlasts the run leaves no event, so the plan names the agents. Only events show who was the leader, and
-/// kNobody stands for one that has left none.
-std::vector<AgentId> FaultLog::slowed_by(const BehaviourFault& fault) const {
-  if (!fault.leader_only) return fault.agents;
-  std::vector<AgentId> slowed;
-  for (const AgentId id : fault.agents)
-    for (const Impairment& impairment : timeline_->impairments(id))
-      if (impairment.kind == BenignFault::slowness && impairment.window == fault.behaviour.window) slowed.push_back(id);
-  return slowed.empty() ? std::vector{kNobody} : slowed;
-}
-
 std::vector<std::string> FaultLog::causes(Time end, std::span<const BehaviourFault> faults,
-                                          const std::vector<bool>& leaders_found) const {
+                                          const std::multimap<std::uint32_t, AgentId>& leaders_found) const {
   std::map<std::tuple<Time, Time, std::string_view>, std::set<AgentId>> periods;
-  std::size_t leader_faults = 0;
   for (const BehaviourFault& fault : faults) {
-    if (fault.leader_only && !leaders_found.at(leader_faults++)) continue;
+    const auto leader = leaders_found.find(fault.entry);
+    if (fault.leader_only && leader == leaders_found.end()) continue;
     const TimeWindow window = fault.behaviour.window;
     if (window.from >= end || benign_fault(fault.behaviour.name) != BenignFault::slowness) continue;
-    for (const AgentId id : slowed_by(fault))
-      if (id == kNobody || roster_->truthful(id)) periods[{window.from, window.until, "slow"}].insert(id);
+    // A step that outlasts the run leaves no event, so the plan names the agents.
+    for (const AgentId id : fault.leader_only ? std::vector{leader->second} : fault.agents)
+      if (roster_->truthful(id)) periods[{window.from, window.until, "slow"}].insert(id);
   }
 
   for (const AgentId id : AgentRange{agent(0), roster_->size()}) {
@@ -68,7 +58,6 @@ std::vector<std::string> FaultLog::causes(Time end, std::span<const BehaviourFau
     }
   }
 
-  const auto name = [&](AgentId id) { return id == kNobody ? std::string("the leader") : roster_->name(id); };
   std::vector<std::string> causes;
   for (const auto& [period, agents] : periods) {
     if (causes.size() == kFaultPeriodsListed) {
@@ -78,9 +67,9 @@ std::vector<std::string> FaultLog::causes(Time end, std::span<const BehaviourFau
 
     const auto& [from, until, what] = period;
     const std::string others = agents.size() == 1   ? "was"
-                               : agents.size() == 2 ? fmt::format("and {} were", name(*agents.rbegin()))
+                               : agents.size() == 2 ? fmt::format("and {} were", roster_->name(*agents.rbegin()))
                                                     : fmt::format("and {} others were", agents.size() - 1);
-    causes.push_back(fmt::format("{} {} {} from {} until {}", name(*agents.begin()), others, what,
+    causes.push_back(fmt::format("{} {} {} from {} until {}", roster_->name(*agents.begin()), others, what,
                                  from == kStartOfRun ? "the start" : rounded(from - kStartOfRun),
                                  until >= end ? "the end" : rounded(until - kStartOfRun)));
   }

@@ -1,6 +1,7 @@
 // Says which honest agents were down, slow or cut off, and when, as a cause of undone or late work in any family.
 #pragma once
 
+#include <map>
 #include <span>
 #include <string>
 #include <vector>
@@ -19,11 +20,9 @@ class FaultLog {
   bool any_slow() const;
   /// Returns one clause for each of the earliest periods. `leaders_found` comes from the RunResult for these `faults`.
   std::vector<std::string> causes(Time end, std::span<const BehaviourFault> faults,
-                                  const std::vector<bool>& leaders_found) const;
+                                  const std::multimap<std::uint32_t, AgentId>& leaders_found) const;
 
  private:
-  std::vector<AgentId> slowed_by(const BehaviourFault& fault) const;
-
   const Roster* roster_;
   const FaultTimeline* timeline_;
 };

@@ -15,10 +15,13 @@ namespace conclave {
 
 namespace {
 
-/// The highest lasting loss of the faults that single out this agent's links. A pattern of hosts may name any agent.
+/// The highest lasting loss of the faults that single out this agent's links. A pattern of hosts may name any agent,
+/// and any member of a group may be its leader.
 double loss_singling_out(AgentId id, const Scenario& scenario) {
   const auto has_agent = [id](const LinkSide& side) {
-    return !side.hosts.empty() || std::ranges::any_of(side.agents, [id](AgentRange each) { return each.contains(id); });
+    const auto contains = [id](AgentRange each) { return each.contains(id); };
+    return !side.hosts.empty() || std::ranges::any_of(side.agents, contains) ||
+           std::ranges::any_of(side.leaders_of, contains);
   };
   const auto concerns_agent = [&](const LinkDirection& direction) {
     return has_agent(direction.senders) || std::ranges::any_of(direction.receivers, has_agent);
