@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <ranges>
 #include <set>
 #include <sstream>
 #include <string>
@@ -54,7 +53,9 @@ class ExampleChoice {
  public:
   /// Borrows its arguments.
   ExampleChoice(const Value& document, const ParamTable& top_level, const TrialLoad& load)
-      : document_(document), top_level_(top_level), load_(load), homes_(key_homes(document, top_level)) {}
+      : document_(document), top_level_(top_level), load_(load), homes_(key_homes(document, top_level)) {
+    std::ranges::reverse(homes_);
+  }
 
   /// Returns an empty text for an error outside the document, such as one in a table that it names.
   std::string example_for(const Diagnostic& error) {
@@ -62,7 +63,7 @@ class ExampleChoice {
     bool is_innermost = true;
 
     // The sections around the error are tried from the inside out, because not every one has an example.
-    for (const KeyHome& home : homes_ | std::views::reverse) {
+    for (const KeyHome& home : homes_) {
       const Value& map = value_at_path(document_, home.written);
       if (!home.missing.empty() || !holds_location(map, error.at)) continue;
 
@@ -115,7 +116,7 @@ class ExampleChoice {
   const Value& document_;
   const ParamTable& top_level_;
   const TrialLoad& load_;
-  const std::vector<KeyHome> homes_;
+  std::vector<KeyHome> homes_;                          ///< The inner ones come before the outer ones.
   std::map<const Value*, std::string> fault_examples_;  ///< Each takes trial loads, so it is made only once.
 };
 
