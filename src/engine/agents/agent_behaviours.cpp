@@ -66,7 +66,7 @@ AgentBehaviours::Planned AgentBehaviours::plan(const Deployment& deployment, std
                                                const GroupSection& group,
                                                const std::shared_ptr<const StackPlan>& honest) const {
   const std::vector<const Fault*>& faults = by_agent_[index(deployment.self)];
-  if (faults.empty() && !group.disk && !resets_streams_) return {honest, nullptr};
+  if (faults.empty() && !group.disk && !resets_streams_ && choices_[position].empty()) return {honest, nullptr};
 
   auto process = std::make_shared<AgentProcess>(group.disk != nullptr);
   std::vector<const BehaviourCatalog::Chosen*> layers;

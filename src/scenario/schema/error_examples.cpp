@@ -120,8 +120,11 @@ class ExampleChoice {
   std::map<const Value*, std::string> fault_examples_;  ///< Each takes trial loads, so it is made only once.
 };
 
-std::string hint_with_example(std::string hint, const std::string& example) {
-  hint += hint.empty() || hint.ends_with('\n') ? "an input that works:" : "\nan input that works:";
+std::string hint_with_example(std::string hint, const std::string& example, bool is_new) {
+  if (!hint.empty() && !hint.ends_with('\n')) hint += '\n';
+  if (!is_new) return hint + "an earlier error shows an input that works";
+
+  hint += "an input that works:";
   std::istringstream lines(example);
   for (std::string line; std::getline(lines, line);) hint += "\n  " + line;
   return hint;
@@ -142,8 +145,8 @@ Diagnostics with_example_inputs(const Diagnostics& found, const Value& document,
   std::set<std::string> shown;
   std::map<const Diagnostic*, std::string> hints;
   for (const auto& [at, error] : in_order)
-    if (const std::string example = choice.example_for(*error); !example.empty() && shown.insert(example).second)
-      hints[error] = hint_with_example(error->hint, example);
+    if (const std::string example = choice.example_for(*error); !example.empty())
+      hints[error] = hint_with_example(error->hint, example, shown.insert(example).second);
 
   return with_hints(found, [&](const Diagnostic& error) {
     const auto longer = hints.find(&error);

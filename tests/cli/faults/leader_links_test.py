@@ -22,7 +22,7 @@ class LeaderLinks(CliTest):
     def leaders(self, *faults, **options):
         """Returns the fingerprint, and the leader of each fault that has one."""
         result = self.run_json(self.scenario(*faults, **options))
-        return result["fingerprint"], [each["leaders"][0] for each in result["metrics"]["faults"] if each.get("leaders")]
+        return result["fingerprint"], [name for each in result["metrics"].get("faults", []) for name in each.get("leaders", [])]
 
     def test_it_is_the_agent_that_a_crash_selects_and_the_run_is_that_with_its_number(self):
         for protocol in ("raft", "hotstuff"):

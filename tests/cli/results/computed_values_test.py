@@ -19,12 +19,13 @@ class ComputedValues(CliTest):
 
     def test_the_row_of_faults_has_their_amounts(self):
         file = self.scenario("pbft", "faults: [{ link: jitter, mean: 2ms }, { link: slow, by: 5ms, from: 100ms }]")
-        self.assertRegex(self.expect(OK, self.conclave("run", file)).stdout, "faults +jitter, mean 2ms · slow from 100 ms, by 5ms\n")
+        summary = self.expect(OK, self.conclave("run", file)).stdout
+        self.assertRegex(summary, "faults +jitter, mean 2ms · slow from 100 ms, by 5ms\n")
 
     def test_too_many_faults_get_the_smallest_group_that_tolerates_them(self):
         for protocol in ("pbft", "raft"):
             with self.subTest(protocol):
-                file = self.scenario(protocol, 'faults: [{ behaviour: crash, agents: "replica[2..3]" }]')
+                file = self.scenario(protocol, 'faults: [{ behaviour: crash, agents: "replica[2..3]", at: 1ms }]')
                 count = int(re.search(r"needs `count: (\d+)`", self.expect(CHECK_FAILED, self.conclave("run", file)).stdout)[1])
                 self.expect(OK, self.conclave("run", file, "--set", f"agents.replica.count={count}"))
                 self.expect(CHECK_FAILED, self.conclave("run", file, "--set", f"agents.replica.count={count - 2}"))
@@ -42,7 +43,8 @@ class ComputedValues(CliTest):
 
     def test_an_overload_has_one_bottleneck(self):
         file = self.scenario("raft", "platform: { star: { bandwidth: 1Mbps } }", "rate: 200/s, duration: 3s, payload: 1kB")
-        summary = " ".join(self.conclave("run", file).stdout.split())
+        sizes = ("--set", "agents.replica.count=3", "--set", "agents.client.count=4")
+        summary = " ".join(self.conclave("run", file, *sizes).stdout.split())
         self.assertIn("kept growing", summary)
         self.assertEqual(1, summary.count("bottleneck"), summary)
 

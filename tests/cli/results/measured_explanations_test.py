@@ -148,7 +148,7 @@ class Facts(ExplanationTest):
         metrics = json.loads((self.folder / "out/metrics.json").read_text())
         trace = (self.folder / "out/trace.jsonl").read_text()
         omitted = sum(map(int, re.findall(r'"what":"not sent".*"count":(\d+)', trace)))
-        self.assertIn(f"omit: replica[1], {omitted} messages", text)
+        self.assertIn(f"omit: replica[1], sends 30%, {omitted} messages", text)
         self.assertEqual([omitted, metrics["messages_dropped"]], [fault["messages"] for fault in metrics["faults"]])
 
     def test_a_warm_up_shows_the_period_of_the_throughput(self):
