@@ -25,10 +25,11 @@ class ComputedValues(CliTest):
     def test_too_many_faults_get_the_smallest_group_that_tolerates_them(self):
         for protocol in ("pbft", "raft"):
             with self.subTest(protocol):
-                file = self.scenario(protocol, 'faults: [{ behaviour: crash, agents: "replica[2..3]", at: 1ms }]')
+                file = self.scenario(protocol, 'faults: [{ behaviour: crash, agents: "replica[0..1]", at: 1ms }]')
                 count = int(re.search(r"needs `count: (\d+)`", self.expect(CHECK_FAILED, self.conclave("run", file)).stdout)[1])
-                self.expect(OK, self.conclave("run", file, "--set", f"agents.replica.count={count}"))
-                self.expect(CHECK_FAILED, self.conclave("run", file, "--set", f"agents.replica.count={count - 2}"))
+                enough, fewer = (self.conclave("run", file, "--set", f"agents.replica.count={n}") for n in (count, count - 1))
+                self.assertNotIn("tolerates", self.expect(OK, enough).stdout)
+                self.assertIn("tolerates 1", fewer.stdout)
 
     def test_a_limited_batch_of_raft_comes_with_the_timeouts_that_reproduce_the_run(self):
         file = self.scenario("raft", "faults: [{ link: bandwidth, limit: 1Mbps, agents: replica }]",
