@@ -26,6 +26,7 @@ struct Errand {
   std::vector<std::uint32_t> paused_by{};  ///< layers
   std::uint32_t incarnation = 0;           ///< of the process that asked
   Mobility::Signal signal{};               ///< of a message or transfer
+  Time began{};
 };
 
 /// What comes from SimGrid: a message that it has carried, or the end of work.

@@ -61,6 +61,9 @@ struct RunResult {
   /// When a behaviour first changed what an agent does, or kNever. Benign behaviours are not listed.
   std::map<FaultOfAgent, Time> first_changes{};
   std::map<std::string, LimitedTimes> limited_hosts{};  ///< Hosts without such a time are left out.
+
+  /// The time of the last event in the trace. Unlike `last_event`, it includes those that cause no step.
+  Time simulated_until() const { return std::max(last_event, metrics.last_passive_event); }
 };
 
 /// A platform that is ready to run: what is known before the first event, for the head of the trace.

@@ -146,22 +146,27 @@ struct WaitingInput {
     Time deadline;
     TimerKey key;
   };
+  struct EndedWork {
+    WorkKey key;
+    Time began;
+  };
   /// One member for each kind. Busy agents have millions of inputs waiting, so these share their memory.
   union Detail {
     Detail() : id() {}
     Detail(const CopyId& message) : id(message) {}
     Detail(const DueTimer& due) : timer(due) {}
     Detail(std::uint64_t request) : number(request) {}
-    Detail(const WorkKey& finished) : work(finished) {}
+    Detail(const EndedWork& finished) : work(finished) {}
     CopyId id;
     DueTimer timer;
     std::uint64_t number;
-    WorkKey work;
+    EndedWork work;
   };
 
   Kind kind{};
   bool completed = false;     ///< of worked
   bool awaited = false;       ///< of a message: its sender's TCP waits until it is read
+  bool is_transfer = false;   ///< Whether the work that has ended is a transfer, and no computation.
   std::uint32_t payload = 0;  ///< of a request
   Detail of;
   Time since;      ///< when it began to wait
@@ -181,9 +186,9 @@ struct Agent {
   std::uint32_t host = 0;
   std::uint32_t group = 0;  ///< index into the scenario's groups
   bool started = false;
-  bool running = false;      ///< its host is on and it has started
-  std::uint8_t disk_layer = 0;  ///< its depth; 0 without a disk, or if inputs take no time (mechanics_disk.hpp)
-  std::uint32_t outage = 0;  ///< index of its host's next outage
+  bool running = false;           ///< its host is on and it has started
+  std::uint8_t disk_layer = 0;    ///< its depth; 0 without a disk, or if inputs take no time (mechanics_disk.hpp)
+  std::uint32_t outage = 0;       ///< index of its host's next outage
   std::uint32_t incarnation = 0;  ///< how often a stop has ended its process
   AgentRange peers;
   Duration handling{};
@@ -205,13 +210,13 @@ struct Agent {
   std::uint64_t messages = 0;  ///< sent so far: the number of the next one
   Use sending;                 ///< of its access link; a broadcast has the mean wait of its copies
   WaitTotal copies_waited;  ///< the time that all its copies have waited for that link, or for a slower one behind it
-  Use receiving;               ///< and inwards
+  Use receiving;            ///< and inwards
   std::uint64_t copies_accepted = 0;  ///< the copies whose waits are in `receiving`, whether or not they were delivered
-  Use stepping;                ///< of itself
-  std::uint64_t computed = 0;  ///< operations that SimGrid has done for it
-  Duration queued_at_crash{};  ///< the longest that its link still had to send
-  Duration handled_ahead{};    ///< the part of `handling` that it has spent on the first input of its inbox
-  std::uint64_t wanted = 0;    ///< requests that it has taken from an unpaced workload
+  Use stepping;                       ///< of itself
+  std::uint64_t computed = 0;         ///< operations that SimGrid has done for it
+  Duration queued_at_crash{};         ///< the longest that its link still had to send
+  Duration handled_ahead{};           ///< the part of `handling` that it has spent on the first input of its inbox
+  std::uint64_t wanted = 0;           ///< requests that it has taken from an unpaced workload
   /// Null until it first asks.
   std::unique_ptr<PeerQueues> queued;
   TimerTable timers;

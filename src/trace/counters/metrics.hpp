@@ -64,17 +64,23 @@ struct Metrics {
   std::uint64_t bytes_sent = 0;  ///< of all copies, headers included
   std::uint64_t timers_fired = 0;
   std::uint64_t requests = 0;
-  std::uint64_t computations = 0;
-  std::uint64_t transfers = 0;
+  std::uint64_t computations = 0;  ///< The number of computations that were completed.
+  std::uint64_t transfers = 0;     ///< The number of transfers that were completed.
+  std::uint64_t transfers_begun = 0;
   std::uint64_t messages_to_self = 0;  ///< those of `messages_sent` that an agent addressed to itself
   /// The number of delivered messages that found their receiver crashed.
   std::uint64_t messages_to_crashed = 0;
   KindCounts sent_by_kind;
+  KindCounts enclosed_by_kind;  ///< The messages that were sent inside envelopes, by their innermost kind.
+  /// The time of the last event that causes no step, which is a drop or a change of a host's state.
+  Time last_passive_event{};
   DurationHistogram latency;  ///< from leaving the sender's protocol to being taken up by the receiver's
   /// Only with `network.transport: tcp`.
   std::optional<TcpMetrics> tcp;
 
   // Known when the run is over.
+  /// The part of `messages_dropped` that has no event, because the run ended before these copies would have arrived.
+  std::uint64_t messages_dropped_unsent = 0;
   Duration waited_to_leave{};       ///< a copy, for its sender's access link or a slower link behind that
   Duration waited_to_come_in{};     ///< a message, for its receiver's
   Duration waited_to_be_handled{};  ///< any input, until its agent was free
@@ -85,6 +91,14 @@ struct Metrics {
   bool period_estimated = false;    ///< traffic that went on after its end was told apart by an estimate
   /// Gives the five members above for any period (trace/counters/usage_history.hpp).
   std::shared_ptr<const UsageHistory> usage;
+
+  void count_kinds(const Record& sent, std::uint64_t copies) {
+    sent_by_kind.add(*sent.type, copies);
+    if (sent.type->enclosed) count_enclosed(sent, copies);
+  }
+  void count_enclosed(const Record& envelope, std::uint64_t copies);
+  /// Counts copies that their sender lost from its queue, and whose `dropped` events lie beyond the end of the run.
+  void drop_unsent(std::uint64_t copies);
 
   std::uint64_t dropped() const;
   void merge(const Metrics& other);

@@ -20,6 +20,9 @@ void TcpMetrics::merge(const TcpMetrics& other) {
 }
 
 nlohmann::ordered_json TcpMetrics::value() const {
+  const auto wait = [this](std::uint64_t sum_us) {
+    return messages > 0 ? nlohmann::ordered_json(mean(sum_us).count()) : nlohmann::ordered_json();
+  };
   return {{"messages", messages},
           {"segments", segments},
           {"lost_segments", lost_segments},
@@ -29,10 +32,10 @@ nlohmann::ordered_json TcpMetrics::value() const {
           {"queued_messages", queued},
           {"stalled_connections", stalled},
           {"waited_ns",
-           {{"for_window", mean(window_wait_us).count()},
-            {"for_buffers", mean(buffer_wait_us).count()},
-            {"for_repair", mean(repair_wait_us).count()},
-            {"at_core_links", mean(core_wait_us).count()}}}};
+           {{"for_window", wait(window_wait_us)},
+            {"for_buffers", wait(buffer_wait_us)},
+            {"for_repair", wait(repair_wait_us)},
+            {"at_core_links", wait(core_wait_us)}}}};
 }
 
 }  // namespace conclave
