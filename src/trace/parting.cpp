@@ -74,6 +74,17 @@ class Side {
   std::deque<std::string> before_;
 };
 
+/// Whether the lines differ only by the fields of `sent` and `worked` that versions up to 0.13.0 did not write.
+bool differ_by_added_fields(const std::string& a, const std::string& b) {
+  auto older = parse_json<nlohmann::json>(a.size() < b.size() ? a : b, BadJson::discarded);
+  auto newer = parse_json<nlohmann::json>(a.size() < b.size() ? b : a, BadJson::discarded);
+  if (!older.is_object() || !newer.is_object()) return false;
+
+  std::size_t added = 0;
+  for (const char* key : {"receivers", "innermost_kind", "duration_ns", "activity"}) added += newer.erase(key);
+  return added > 0 && older == newer;
+}
+
 std::string name_of(AgentId id, const Roster& roster) {
   return id == kNobody ? "many" : roster.name(id);
 }
@@ -88,7 +99,8 @@ std::optional<Parting> find_parting(const std::filesystem::path& a, const std::f
     if (!more_left && !more_right) return std::nullopt;
     if (number < from && more_left && more_right) continue;
     compared++;
-    if (left.line() != right.line()) return Parting{number, left.parting(), right.parting()};
+    if (left.line() == right.line() || differ_by_added_fields(left.line(), right.line())) continue;
+    return Parting{number, left.parting(), right.parting()};
   }
 }
 
@@ -101,7 +113,7 @@ Comparison compare_runs(const std::filesystem::path& a, const std::filesystem::p
 }
 
 std::string describe(const TraceEvent& event, const Roster& roster) {
-  static const std::set<std::string> kTold{"t", "agent", "n", "event", "from", "to", "kind"};
+  static const std::set<std::string> kTold{"t", "agent", "n", "event", "from", "to", "kind", "innermost_kind"};
   std::string out = fmt::format("{:>12}  {:<12} {}", rounded(event.time.time_since_epoch()), roster.name(event.agent),
                                 name(event.kind));
   if (!event.subject.empty()) out += " " + event.subject;
@@ -109,7 +121,8 @@ std::string describe(const TraceEvent& event, const Roster& roster) {
   if (event.kind == EventKind::sent) out += " to " + name_of(event.peer, roster);
   out += fmt::format("   t={}", nanoseconds(event.time));
   for (const auto& [key, value] : event.fields.items())
-    if (!kTold.contains(key)) out += fmt::format(" {}={}", key, json_line(value));
+    if (!kTold.contains(key) && (key != "receivers" || event.peer == kNobody))
+      out += fmt::format(" {}={}", key, json_line(value));
   return out;
 }
 

@@ -17,7 +17,8 @@ namespace conclave {
 /// TraceError and OutputError.
 using Export = std::uint64_t(const std::filesystem::path& trace, Output& out);
 
-/// For https://ui.perfetto.dev: a track for each agent, an arrow for each arrival.
+/// For https://ui.perfetto.dev: a track for each agent, an arrow for each arrival, and slices
+/// (trace_slices.hpp). The units of work come from the table beside the trace.
 Export export_perfetto;
 
 /// For ShiViz: space-time diagrams with vector clocks. Throws TraceError when there are more than kShivizAgentsMax

@@ -97,6 +97,10 @@ std::string_view kind_name(const Event& event) {
   return event.type ? event.type->name : "unknown";
 }
 
+std::string_view innermost_kind_name(const Event& event) {
+  return event.record ? event.record->innermost().type->name : kind_name(event);
+}
+
 [[gnu::always_inline]] inline char* put_arrival(char* at, const Event& event) {
   at = put(at, std::uint64_t{index(event.peer)});
   at = put(at, ",\"message\":");
@@ -118,7 +122,16 @@ char* put_departure(char* at, const Event& event) {
   at = put(put(at, ",\"kind\":\""), kind_name(event));
   at = put(at, "\",\"to\":");
   at = event.peer == kNobody ? put(at, "\"many\"") : put(at, std::uint64_t{index(event.peer)});
-  return put(put(at, ",\"bytes\":"), event.amount);
+  at = put(put(at, ",\"bytes\":"), event.amount);
+  at = put(put(at, ",\"receivers\":"), std::uint64_t{event.copy} + 1);
+  return put(put(put(at, ",\"innermost_kind\":\""), innermost_kind_name(event)), "\"");
+}
+
+char* put_end_of_work(char* at, const Event& event) {
+  at = put(put(at, "worked\",\"id\":"), event.message);
+  at = event.amount == 1 ? put(at, ",\"completed\":true") : put(at, ",\"completed\":false");
+  at = put(put(at, ",\"duration_ns\":"), static_cast<std::uint64_t>(event.held_back.count()));
+  return event.copy == 1 ? put(at, ",\"activity\":\"transfer\"") : put(at, ",\"activity\":\"computation\"");
 }
 
 /// The name of the kind of event, without its opening quote, and what is particular to it, without the body of those
@@ -141,9 +154,7 @@ char* put_details(char* at, const Event& event) {
     case EventKind::timer:
       at = put(put(at, "timer\",\"timer\":"), event.amount);
       return put(put(at, ",\"id\":"), event.message);
-    case EventKind::worked:
-      at = put(put(at, "worked\",\"id\":"), event.message);
-      return event.amount == 1 ? put(at, ",\"completed\":true") : put(at, ",\"completed\":false");
+    case EventKind::worked: return put_end_of_work(at, event);
     case EventKind::emitted:
       at = put(at, "emitted\"");
       if (event.record) return at;
@@ -321,7 +332,9 @@ TraceWriter::TraceWriter(Output& out, std::string_view header, const Roster& ros
 }
 
 void TraceWriter::observe(const Event& event) {
-  char* at = put_time(out_.reserve(kLineBytes + kind_name(event).size()), event.time);
+  const std::size_t names =
+      kind_name(event).size() + (event.kind == EventKind::sent ? innermost_kind_name(event).size() : 0);
+  char* at = put_time(out_.reserve(kLineBytes + names), event.time);
   at = put(put(at, ",\"agent\":"), std::uint64_t{index(event.agent)});
   at = put(put(at, ",\"n\":"), event.number);
   at = put_details(put(at, ",\"event\":\""), event);
