@@ -8,6 +8,7 @@
 
 #include "core/main_figures.hpp"
 #include "core/results/metric_catalogue.hpp"
+#include "core/results/named_counts.hpp"
 
 namespace conclave {
 
@@ -15,12 +16,12 @@ namespace {
 
 std::vector<ResultKeys> consensus_result_keys() {
   const std::string detected =
-      "byzantine_detected[]{agent type detected_by view sequence transferable evidence[]{kind digest}}";
+      "byzantine_detected[]{agent$ type$ detected_by$ view sequence transferable evidence[]{kind$ digest$}}";
   return {
       {"requests_offered requests_issued requests_completed requests_refused reads_completed", "requests of clients"},
       {"proposals_offered proposals_decided proposals_refused", "named proposals of clients"},
-      {"proposals[]{name$ client request status$ consensus_reached reason$ round_id participants[] confidence% "
-       "byzantine_detected[]{agent type}}",
+      {"proposals[]{name$ client$ request status$ consensus_reached reason$ round_id participants[]$ confidence% "
+       "byzantine_detected[]{agent$ type$}}",
        "each offered proposal"},
       {summary_keys("request_latency_ns") + " " + summary_keys("read_latency_ns") + " " +
            summary_keys("write_latency_ns"),
@@ -28,23 +29,23 @@ std::vector<ResultKeys> consensus_result_keys() {
       {summary_keys("client_wait_ns") + " client_waits_unmeasured", "wait of requests in their client"},
       {"requests_settled{from_ns until_ns requests per_second " + summary_keys("latency_ns") + "}",
        "rate and latency in the steady state"},
-      {"requests_open[]{client request reason}", "requests that were open at the end"},
+      {"requests_open[]{client$ request reason$}", "requests that were open at the end"},
       {"rounds_total rounds_decided rounds_listed highest_view", "slots and views"},
       {"leader_slots{committed{total direct indirect} skipped{total direct indirect}} rounds[]{skipped}",
        "leaders of a DAG that were committed or skipped"},
       {summary_keys("round_latency_ns"), "time from a slot's oldest request, or its proposal, to its decision"},
-      {"rounds[]{round_id group proposal proposer proposed_at_ns view requests participants[] phases{NAME} "
-       "refused[]{reason replicas} consensus_reached decision latency_ns confidence% failed_in reason "
-       "decisions[]{decision by[]} " +
+      {"rounds[]{round_id group$ proposal$ proposer$ proposed_at_ns view requests participants[]$ phases{NAME} "
+       "votes{NAME} refused[]{reason$ replicas} consensus_reached decision$ latency_ns confidence% failed_in$ reason$ "
+       "decisions[]{decision$ by[]$} " +
            detected + "}",
        "each slot"},
-      {"timers[]{option value_ns expiries stalls waited_ns}", "time spent waiting for each timer"},
+      {"timers[]{option$ value_ns expiries stalls waited_ns}", "time spent waiting for each timer"},
       {"accusations recall% " + detected, "detection of Byzantine replicas"},
       {"stake{GROUP{total quorum tolerated witness faulty faulty_share% byzantine byzantine_share% accused "
        "accused_share% "
        "weights[]}}",
        "stake of a group, and its thresholds"},
-      {"changes[]{group change added[] removed[] reweighted[] awaits[] total quorum at_ns slot latency_ns}",
+      {"changes[]{group$ change added[]$ removed[]$ reweighted[]$ awaits[]$ total quorum at_ns slot latency_ns}",
        "each change of members"},
       {"definitions{NAME$}", "how these figures are counted"},
   };
@@ -63,7 +64,8 @@ std::vector<ResultKeys> auction_result_keys() {
   return {
       {"auctions_total tasks done failed open awards", "auctions, their tasks and awards"},
       {"withdrawn", "tasks that their seller no longer wanted"},
-      {"busy_ns executions[]{auctioneer task member started_ns ended_ns end cores busy_ns}", "the bidders' executions"},
+      {"busy_ns executions[]{auctioneer$ task member$ started_ns ended_ns end$ cores busy_ns}",
+       "the bidders' executions"},
       {"phantoms executed_twice missed cut_off bids_late", "anomalies of awards and bids"},
       {"paid cost kept~ earned{AGENT~}", "payments, costs and earnings"},
       {"welfare~ optimum optimum_is_bound optimum_of_bids shortfall gap", "welfare against its upper bound"},
@@ -72,15 +74,16 @@ std::vector<ResultKeys> auction_result_keys() {
        "wasted work and time"},
       {"contract_ends{REASON}", "contracts, by how they ended"},
       {"time_to_award_median_ns", "median time to an award"},
-      {"auctions[]{auction_id auctioneer mechanism scoring opened_at_ns deadline_ns asked bids_taken bids_late cost "
+      {"auctions[]{auction_id auctioneer$ mechanism$ scoring$ opened_at_ns deadline_ns asked bids_taken bids_late cost "
        "kept~ welfare~ optimum optimum_of_bids shortfall gap weights" +
            criteria + " worths" + criteria + "}",
        "each auction"},
-      {"auctions[]{tasks[]{task name requirements{operations input_bytes result_bytes reserve quality_least within_ns} "
-       "awards winner score~ payment reason risk risk_factors{failure% quality_shortfall~ performance_shortfall~} "
-       "work[]{bidder from_ns begun_ns to_ns executed} status paid closed_at_ns why able}}",
+      {"auctions[]{tasks[]{task name$ requirements{operations input_bytes result_bytes reserve quality_least "
+       "within_ns} "
+       "awards winner$ score~ payment reason$ risk risk_factors{failure% quality_shortfall~ performance_shortfall~} "
+       "work[]{bidder$ from_ns begun_ns to_ns executed} status$ paid closed_at_ns why$ able}}",
        "each task of an auction"},
-      {"auctions[]{bids[]{task bidder price promised_quality promised_performance risk score~ infeasible "
+      {"auctions[]{bids[]{task bidder$ price promised_quality promised_performance risk score~ infeasible$ "
        "assessment{contracts quality_calibration performance_calibration reliability% failure% risk} measured" +
            criteria + " scores" + criteria + "}}",
        "each bid of an auction"},
@@ -91,34 +94,36 @@ std::vector<ResultKeys> auction_result_keys() {
 std::vector<ResultKeys> bundles_result_keys() {
   return {
       {"tasks taken taken_twice done reallocated repeated_executions", "tasks of CBBA"},
-      {"busy_ns executions[]{task member started_ns ended_ns end cores busy_ns}", "the executions that compute"},
+      {"busy_ns executions[]{task member$ started_ns ended_ns end$ cores busy_ns}", "the executions that compute"},
       {"agents agreed rounds", "agreement on the bundles"},
       {"value done_value optimum gap% done_gap%", "value against the optimal assignment"},
-      {"bundles[]{agent agreed tasks[] work[]{task from_ns to_ns executed} rounds}", "each agent's bundle"},
+      {"bundles[]{agent$ agreed tasks[] work[]{task from_ns to_ns executed} rounds}", "each agent's bundle"},
   };
 }
 
 std::vector<ResultKeys> hierarchy_result_keys() {
-  const std::string event = "name epoch{term revision}";
+  const std::string event = "name$ epoch{term revision}";
   return {
-      {"jobs[]{job owner completed failed turnaround_ns latency_ns accepted{" + event + " job completed failed sound}}",
+      {"jobs[]{job owner$ completed failed turnaround_ns latency_ns accepted{" + event +
+           " job completed failed sound}}",
        "each job"},
-      {"jobs[]{complexity{name job tasks edges work_flops span_flops width cut_bytes failure_cost uncertainty}}",
+      {"jobs[]{complexity{name$ job tasks edges work_flops span_flops width cut_bytes failure_cost uncertainty}}",
        "a job's task graph"},
-      {"jobs[]{predicted{" + event + " job makespan lower upper messages load_mean load_max no_upper assumes}}",
+      {"jobs[]{predicted{" + event + " job makespan lower upper messages load_mean load_max no_upper$ assumes$}}",
        "the root's prediction for a job"},
-      {"jobs[]{measured{makespan_ns load_mean load_max messages lower_bound_ns} tasks[]{task name worker started_ns "
+      {"jobs[]{measured{makespan_ns load_mean load_max messages lower_bound_ns} tasks[]{task name$ worker$ started_ns "
        "finished_ns}}",
        "a job's execution"},
-      {"structure{" + event + " structure members managers levels span reason quicker}", "the reporting structure"},
-      {"assigned assignment_efficiency% unassigned_agents[] assignments[]{role position agent suitability confidence "
+      {"structure{" + event + " structure$ members managers levels span reason$ quicker$}", "the reporting structure"},
+      {"assigned assignment_efficiency% unassigned_agents[]$ assignments[]{role$ position agent$ suitability "
+       "confidence "
        "expected adaptations[]{skill has needs slowdown}} unassigned_roles[]{" +
-           event + " role count criticality reason fallback}",
+           event + " role$ count criticality reason$ fallback$}",
        "assignment of roles"},
-      {"profiles[]{agent abilities[] capacity[] remaining[] roles_max roles_left busy_ns idle_ns} "
-       "observed_abilities[]{name agent skill claimed observed}",
+      {"profiles[]{agent$ abilities[] capacity[] remaining[] roles_max roles_left busy_ns idle_ns} "
+       "observed_abilities[]{name$ agent skill claimed observed}",
        "each member"},
-      {"busy_ns executions[]{job task member started_ns ended_ns end cores busy_ns}", "each execution of a task"},
+      {"busy_ns executions[]{job task member$ started_ns ended_ns end$ cores busy_ns}", "each execution of a task"},
       {"job_ends{offered completed failed cancelled expired refused open}", "the jobs, by how they ended"},
       {"deadlines{jobs met met_share% met_per_s}", "jobs that had a deadline, and those that completed by then"},
       {"jobs_stopped_by_failure", "failed jobs that `on_failure: stop_job` has ended"},
@@ -128,7 +133,7 @@ std::vector<ResultKeys> hierarchy_result_keys() {
       {"designs places_taken places_shared_ns stale_refused reorganisations hand_over{messages bytes downtime_ns}",
        "changes of the structure"},
       {"role_changes", "times that a worker took another role under `switch_roles`"},
-      {"suspicions elections leaders_elected accusations[]{agent offence times}", "failure detection and elections"},
+      {"suspicions elections leaders_elected accusations[]{agent$ offence$ times}", "failure detection and elections"},
       {"fallbacks_executed results_lost escalations tasks_exchanged", "recovery and exchange of tasks"},
       {"tasks_moved", "tasks that left the worker or branch for which they were scheduled, under `rebalance`"},
       {"waste{accusations false_accusations repeated_executions repeated_ns unplaced_members fallbacks job makespan_ns "
@@ -161,7 +166,8 @@ std::vector<ResultKeys> delivery_result_keys() {
   const std::string moments = "{count mean variance}";
   return {
       {"messages sent delivered duplicates retransmissions", "messages and their copies"},
-      {"confirmed given_up given_up_but_delivered dead_lettered expired unsettled refused", "how copies ended"},
+      {"confirmed given_up given_up_but_delivered dead_lettered expired unsettled", "how copies ended"},
+      {"refused", "messages that a layer rejected as invalid; `violations.beyond_window` counts those without room"},
       {"violations{NAME}", "protocol violations that receivers noticed"},
       {"held skipped held_wait_ns" + moments, "buffering by ordering layers"},
       {"buffer_high_water{NAME}", "peak occupancy of each buffer"},
@@ -190,12 +196,12 @@ std::vector<ResultKeys> gossip_result_keys() {
       {"time_to_50_ns" + times + " time_to_90_ns" + times + " time_to_99_ns" + times + " time_to_100_ns" + times,
        "time to reach a percentage of the receivers"},
       {"latency_ns" + times + " hops{mean most receipts[]}", "latency and hops of receipts"},
-      {"receipts duplicates duplicates_per_receipt redundancy rejected evicted limits_reached",
+      {"receipts duplicates duplicates_per_receipt redundancy rejected evicted limits_reached{NAME}",
        "receipts and their redundancy"},
       {"payload_copies payload_bytes control_messages control_bytes control_by_kind{NAME{messages bytes}}",
        "payload and control traffic"},
       {"coverage_over_time[]{after_ns coverage%}", "coverage against the time since the offer"},
-      {"by_message[]{origin kind published_ns live reached coverage% time_to_50_ns time_to_90_ns time_to_99_ns "
+      {"by_message[]{origin$ kind$ published_ns live reached coverage% time_to_50_ns time_to_90_ns time_to_99_ns "
        "time_to_100_ns last_receipt_ns hops_most duplicates redundancy payload_copies payload_bytes}",
        "each publication"},
       {"definitions{NAME$}", "how these figures are counted"},
@@ -212,14 +218,14 @@ std::vector<ResultKeys> coded_result_keys() {
     }
   }
   return {
-      {"broadcasts complete byzantine_broadcasts deliveries rejections limits_reached", "coded broadcasts"},
+      {"broadcasts complete byzantine_broadcasts deliveries rejections limits_reached{NAME}", "coded broadcasts"},
       {summaries, "time to reach a percentage of the members or of the stake"},
-      {"upload_bytes{mean max max_member$} by_member[]{member upload_bytes}", "upload of the members"},
+      {"upload_bytes{mean max max_member$} by_member[]{member$ upload_bytes}", "upload of the members"},
       {"dispersal{messages fragments bytes} relay{messages fragments bytes} repair{messages fragments bytes requests "
        "request_bytes deliveries}",
        "traffic of each phase"},
       {"useless_fragments{invalid stale surplus}", "fragments that were not used"},
-      {"by_broadcast[]{origin kind dispersed_ns payload_bytes slices reached" + times + "}", "each broadcast"},
+      {"by_broadcast[]{origin$ kind$ dispersed_ns payload_bytes slices reached" + times + "}", "each broadcast"},
   };
 }
 
@@ -232,7 +238,7 @@ std::vector<ResultKeys> overlay_result_keys() {
 
 std::vector<ResultKeys> movement_result_keys() {
   return {
-      {"period_ns distance{total mean max} agents[]{agent distance}", "the period, and the distance travelled in it"},
+      {"period_ns distance{total mean max} agents[]{agent$ distance}", "the period, and the distance travelled in it"},
       {"transmissions copies out_of_range", "send calls, and their receivers in and out of range"},
       {"degree connected_pairs% samples[]{time_ns degree connected_pairs%}",
        "agents in range, and the share of pairs that a path connects"},
@@ -249,7 +255,7 @@ std::vector<ResultKeys> membership_result_keys() {
       {"false_suspicions false_deaths refutations live_listed_dead_at_end", "false positives"},
       {"probes failed_probes messages bytes messages_per_member_period bytes_per_member_period",
        "traffic of the failure detector"},
-      {"detections[]{member down_at_ns first_suspicion_ns first_declaration_ns all_informed_ns restart_ns}",
+      {"detections[]{member$ down_at_ns first_suspicion_ns first_declaration_ns all_informed_ns restart_ns}",
        "each failure"},
       {"series[]{until_ns down listed_dead false_suspicions false_deaths messages_per_s bytes_per_s}", "time series"},
   };
@@ -285,7 +291,7 @@ std::vector<ResultKeys> models_result_keys() {
       {"answers{results distinct_tasks correct accepted_wrong undecided unfinished accuracy% accuracy_low% "
        "accuracy_high% "
        "accuracy_of_accepted% single_agent_accuracy% cost_per_correct reviews{accepted_right accepted_wrong "
-       "rejected_right rejected_wrong} by_model[]{model kind answers right input_accuracy%} definitions{NAME$}}",
+       "rejected_right rejected_wrong} by_model[]{model$ kind$ answers right input_accuracy%} definitions{NAME$}}",
        "correctness of results"},
       {"purposes{NAME{conversations cost tokens{input cached output}}}", "usage by purpose"},
       {"providers{GROUP{" + usage + " models{MODEL{" + usage + " " + summary_keys("call_latency_ns") + "}}}}",
@@ -318,6 +324,19 @@ const bool registered = declare_outcome_keys({
     {"maelstrom", {"operations"}, &maelstrom_result_keys},
     {"models", {"model_requests"}, &models_result_keys, {"conversations"}, "cost"},
     {"voting", {"polls"}, &voting_result_keys},
+});
+
+const bool has_declared_count_maps = declare_count_maps({
+    {"outcome.auction.contract_ends", "fulfilled, declined, unanswered, failed, late, below specification, called off"},
+    {"outcome.delivery.violations", "duplicate, regression, stale_epoch, equivocation, beyond_window"},
+    {"outcome.delivery.asked", "in_flight, delivered, dead_lettered, expired, unknown"},
+    {"outcome.delivery.buffer_high_water",
+     "unacknowledged, held in sequence, held by key, held for causes, held for requirements, held in total order"},
+    {.path = "outcome.gossip.control_by_kind", .members = "messages, bytes"},
+    {"outcome.gossip.limits_reached",
+     "ihave_ids, requests, advertisers, answers, idontwants, send_queue, outbound_queue, outbound_timeout, "
+     "validation_queue"},
+    {"outcome.coded.limits_reached", "repair_attempts, buffer"},
 });
 
 /// The main figures of each family, beside those of its work and of the traffic. Its summary must show them too.

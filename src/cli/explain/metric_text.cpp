@@ -18,6 +18,7 @@ namespace {
 /// A number without a unit shows its range instead, if it has a particular one.
 std::string unit_text(const MetricInfo& metric) {
   if (metric.text) return {};
+  if (metric.path.ends_with(".variance") && unit_of_path(metric.path) == "ns") return "ns^2";
   const std::string_view range = declared_range(metric.path);
   return range.empty() ? unit_of_path(metric.path) : std::string(range);
 }

@@ -68,10 +68,9 @@ class BroadcastOutcome final : public Outcome, public CauseSource {
   OrderedJson value(const RunEnd& end) const override {
     if (broadcasts_.empty()) return {};
     OrderedJson out{{"broadcasts", broadcasts_.size()}, {"deliveries", deliveries_}, {"complete", complete()}};
-    if (const DurationSummary latency = account_.latency(end.at); latency.count > 0) {
-      out["latency_median_ns"] = latency.p50.count();
-      out["latency_worst_ns"] = latency.max.count();
-    }
+    const OrderedJson latency = account_.latency(end.at).value();
+    out["latency_median_ns"] = latency["p50"];
+    out["latency_worst_ns"] = latency["max"];
     out["definitions"] = {{"broadcasts",
                            "like `complete`, it counts what was started or delivered, also for Byzantine origins; "
                            "`work.broadcasts` and the latencies cover what was offered to honest ones"}};

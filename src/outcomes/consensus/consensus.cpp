@@ -13,7 +13,8 @@
 // Recall is the share of all faulty agents whom an honest one has accused. Who is only silent or slow cannot be.
 //
 // A round that fails says in which phase and why: the first reason for which a replica refused its proposal, or that it
-// timed out, or that the run ended. Its phases count the honest replicas that saw a quorum in each.
+// timed out, or that the run ended. Its phases count the honest replicas that saw a quorum in each, and its
+// votes those that voted for its first proposal.
 
 #include <fmt/format.h>
 
@@ -51,6 +52,7 @@
 #include "outcomes/consensus/proposal_results.hpp"
 #include "outcomes/consensus/request_summary.hpp"
 #include "outcomes/consensus/retried_requests.hpp"
+#include "outcomes/consensus/slot_attempts.hpp"
 #include "outcomes/consensus/stake_results.hpp"
 #include "outcomes/consensus/timer_costs.hpp"
 #include "outcomes/consensus/twin_proposals.hpp"
@@ -88,7 +90,8 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
 
   EventKinds interests() const override {
     return RequestLedger::kInterests | EventKinds{EventKind::dropped} |
-           (timers_.needs_timer_events() ? EventKinds{EventKind::timer} : EventKinds{});
+           (timers_.needs_timer_events() ? EventKinds{EventKind::timer} : EventKinds{}) |
+           (proposals_.active() ? EventKinds{EventKind::sent} : EventKinds{});
   }
 
   bool reads_record(const RecordType& kind) const override {
@@ -100,6 +103,10 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
   bool follows_agent(AgentId id) const override { return timers_.has_retry_timer(id); }
 
   void observe(const Event& event) override {
+    if (event.kind == EventKind::sent) {
+      if (proposals_.active()) proposals_.observe(event);
+      return;
+    }
     if (event.kind == EventKind::dropped) retries_.note_drop(event);
     if (event.kind == EventKind::timer || event.kind == EventKind::dropped) return timers_.observe(event);
     workload_.observe(event);
@@ -139,7 +146,7 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
     OrderedJson out{{"requests_offered", workload_.account().count(end.at).offered},
                     {"requests_issued", requests_.issued()},
                     {"requests_completed", requests_.completed()}};
-    if (requests_.refused() > 0 || proposals_.active()) out["requests_refused"] = requests_.refused();
+    out["requests_refused"] = requests_.refused();
     if (proposals_.active()) add_proposals(out, end.at);
     workload_.add_figures(out, end.at);
     add_open_requests(out);
@@ -267,12 +274,6 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
   }
 
  private:
-  struct Proposal {
-    std::uint64_t view;
-    Digest digest;
-    AgentId by;
-    Time at;
-  };
   using Slot = std::pair<AgentId, std::uint64_t>;  ///< the first agent of the group, and the slot's number
   /// What the totals need of every round. A time is that of the round's first event until its flag is set.
   struct Figures {
@@ -293,14 +294,13 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
   };
   /// The details of a round that is listed.
   struct Round {
-    std::optional<Proposal> proposal;
+    SlotAttempts attempts;
     std::map<Digest, VoteSet> deciders;                   ///< honest ones, by rank
     std::vector<std::pair<std::string, VoteSet>> phases;  ///< honest replicas that saw a quorum in each
     std::string voted;                                    ///< the last phase in which anyone voted
     std::string timed_out;                                ///< the last phase that timed out
     std::map<std::string, VoteSet> refusals;              ///< honest replicas by their reasons
     std::optional<Digest> decision;
-    std::uint64_t view = 0;
   };
   /// An Accused event in short: the evidence itself is in the trace.
   struct Accusation {
@@ -323,7 +323,9 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
              DagLeaderDecided, Checkpointed>(
         *event.record,
         Overload{
-            [&](const Voted& voted) { at(event, voted.sequence, [&](Round& r) { r.voted = voted.phase; }); },
+            [&](const Voted& voted) {
+              at(event, voted.sequence, [&](Round& round) { count_vote(event, round, voted); });
+            },
             [&](const Certified& certified) {
               at(event, certified.sequence, [&](Round& round) { count_phase(event, round, certified.phase); });
             },
@@ -382,9 +384,15 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
 
   void on_proposed(const Event& event, const Proposed& proposed) {
     const auto [figures, round] = round_of(event, proposed.sequence);
-    if (std::exchange(figures.proposed, true)) return;
-    figures.proposed_at = event.time;
-    if (round) round->proposal = Proposal{proposed.view, proposed.digest, event.agent, event.time};
+    if (!std::exchange(figures.proposed, true)) figures.proposed_at = event.time;
+    if (round) round->attempts.propose(event.agent, event.time, proposed);
+  }
+
+  void count_vote(const Event& event, Round& round, const Voted& voted) const {
+    if (round.decision) return;
+    const AgentRange group = roster_.group_of(event.agent).agents;
+    round.voted = voted.phase;
+    round.attempts.vote(voted, group.rank(event.agent), group.count);
   }
 
   void add(const Event& event, VoteSet& replicas) const {
@@ -411,7 +419,7 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
     figures.decision = digest_hash(decided.digest);
     if (!round) return;
     round->decision = decided.digest;
-    round->view = decided.view;
+    round->attempts.decide(decided);
   }
 
   void on_executed(const Event& event, const Executed& executed) {
@@ -432,10 +440,18 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
   void on_accused(const Event& event, const Accused& accused) {
     accused_total_++;
     caught_.insert(accused.accused);
-    SlotAccusations& of_slot = accusations_by_sequence_[accused.sequence];
-    of_slot.total++;
-    if (accusations_.size() == result_detail().entries_most("byzantine_detected", kAccusationsListed)) return;
-    of_slot.listed.push_back(accusations_.size());
+    const bool is_listed = accusations_.size() < result_detail().entries_most("byzantine_detected", kAccusationsListed);
+
+    // Either the accuser or the accused can be a client, whose group has no slots.
+    std::set<AgentId> groups{roster_.group_of(event.agent).agents.first};
+    if (index(accused.accused) < roster_.size()) groups.insert(roster_.group_of(accused.accused).agents.first);
+    for (const AgentId group : groups) {
+      SlotAccusations& of_slot = accusations_by_slot_[{group, accused.sequence}];
+      of_slot.total++;
+      if (is_listed) of_slot.listed.push_back(accusations_.size());
+    }
+    if (!is_listed) return;
+
     OrderedJson evidence = OrderedJson::array();
     for (const RecordPtr& record : accused.evidence)
       evidence.push_back({{"kind", record->type->name}, {"digest", Digest::of(record->encode().bytes).text()}});
@@ -552,7 +568,15 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
       row["participants"] = ranges(std::move(agents));
       row["confidence"] = confidence(group, slot, replicas, end);
     };
-    proposals_.add_results(out, end, result_detail(), add_support);
+    const auto round_failure = [&](const Group& group, std::uint64_t slot) -> std::string {
+      const auto rounds = groups_.entries().find(group.agents.first);
+      const auto figures = rounds == groups_.entries().end() ? std::nullopt : rounds->second.value.get(slot);
+      if (!figures || figures->reached) return {};
+      const auto round = listed_.find({group.agents.first, slot});
+      if (round == listed_.end()) return "its round was not decided";
+      return fmt::format("its round failed in {}: {}", failed_phase(group, round->second), failure(round->second));
+    };
+    proposals_.add_results(out, end, result_detail(), add_support, round_failure);
   }
 
   OrderedJson round_json(const Slot& slot, const Round& round, Time end) const {
@@ -560,13 +584,14 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
     const Group& group = roster_.group_of(first);
     const Figures figures = *groups_.entries().at(first).value.get(sequence);
     OrderedJson all{{"round_id", sequence}, {"group", group.name}};
-    if (round.proposal) {
-      all["proposal"] = round.proposal->digest.text();
-      all["proposer"] = roster_.name(round.proposal->by);
-      all["proposed_at_ns"] = nanoseconds(round.proposal->at);
+    const SlotAttempts::Attempt* const attempt = round.attempts.shown();
+    if (attempt) {
+      all["proposal"] = attempt->digest.text();
+      all["proposer"] = roster_.name(attempt->by);
+      all["proposed_at_ns"] = nanoseconds(attempt->at);
     }
-    all["view"] = round.view;
-    all["requests"] = figures.requests;
+    all["view"] = number_or_null(round.attempts.view());
+    all["requests"] = number_or_null(requests_of(slot, figures, attempt));
     all["participants"] = ranges(participants(group, round));
     all["phases"] = OrderedJson::object();
     for (const auto& [phase, replicas] : round.phases) all["phases"][phase] = replicas.count();
@@ -579,12 +604,26 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
       all["latency_ns"] = figures.latency().count();
       if (round.deciders.size() > 1) all["decisions"] = decisions_json(group, round);
     } else {
-      all["failed_in"] = failed_phase(round);
+      all["votes"] = OrderedJson::object();
+      if (attempt)
+        for (const auto& [phase, replicas] : attempt->votes) all["votes"][phase] = replicas.count();
+      all["failed_in"] = failed_phase(group, round);
       all["reason"] = failure(round);
     }
-    add_accusations(all, sequence);
+    add_accusations(all, slot);
     all["confidence"] = round.decision ? confidence(group, sequence, round.deciders.at(*round.decision), end) : 0.0;
     return all;
+  }
+
+  static OrderedJson number_or_null(std::optional<std::uint64_t> number) {
+    return number ? OrderedJson(*number) : OrderedJson();
+  }
+
+  /// The requests of an undecided slot are known only if messages are examined, as they are for named proposals.
+  std::optional<std::uint64_t> requests_of(const Slot& slot, const Figures& figures,
+                                           const SlotAttempts::Attempt* attempt) const {
+    if (figures.reached || figures.executed || !attempt) return figures.requests;
+    return proposals_.proposed().count(slot.first, slot.second, attempt->view);
   }
 
   /// The honest replicas that decided, whatever it was.
@@ -610,9 +649,10 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
   }
 
   /// Of a round without consensus.
-  static std::string failed_phase(const Round& round) {
+  static std::string failed_phase(const Group& group, const Round& round) {
     if (!round.timed_out.empty()) return round.timed_out;
-    return round.voted.empty() ? "pre_prepare" : round.voted;
+    if (!round.voted.empty()) return round.voted;
+    return replica_traits(group).rotates_leader ? "proposal" : "pre_prepare";
   }
 
   static std::string failure(const Round& round) {
@@ -621,10 +661,10 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
     return "the run ended without a quorum";
   }
 
-  void add_accusations(OrderedJson& round, std::uint64_t sequence) const {
+  void add_accusations(OrderedJson& round, const Slot& slot) const {
     OrderedJson all = OrderedJson::array();
-    const auto found = accusations_by_sequence_.find(sequence);
-    const bool any = found != accusations_by_sequence_.end();
+    const auto found = accusations_by_slot_.find(slot);
+    const bool any = found != accusations_by_slot_.end();
     if (any)
       for (const std::size_t position : found->second.listed) all.push_back(accusation_json(accusations_[position]));
     put_list(round, "byzantine_detected", std::move(all), any ? found->second.total : 0);
@@ -679,7 +719,7 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
   Slot last_listed_;
   std::uint64_t rounds_total_ = 0, rounds_decided_ = 0, rounds_split_ = 0;
   std::vector<Accusation> accusations_;
-  std::map<std::uint64_t, SlotAccusations> accusations_by_sequence_;
+  std::map<Slot, SlotAccusations> accusations_by_slot_;
   std::uint64_t accused_total_ = 0;
   std::set<AgentId> caught_;  ///< whom honest agents have accused
   std::uint64_t views_ = 0;   ///< the highest view that anyone has entered

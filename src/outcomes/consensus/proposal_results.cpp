@@ -12,26 +12,15 @@
 
 namespace conclave {
 
-namespace {
-
-/// Collects the digests of the requests inside a message, at any depth.
-struct EnclosedRequests final : FieldEditor {
-  bool enters(const Record& inside) override {
-    if (inside.meaning().role != MessageRole::request) return true;
-    digests.push_back(Digest::of(inside.encode().bytes));
-    return false;
-  }
-  std::vector<Digest> digests;
-};
-
-}  // namespace
-
 bool ProposalResults::has_proposals(AgentId client) const {
   const ProposingClients::ClientGroup* group = clients_.find(client);
   return group && !group->proposals.empty();
 }
 
 void ProposalResults::observe(const Event& event) {
+  proposed_.observe(event);
+  if (event.kind == EventKind::sent) return;
+
   if (const auto* issued = event.record->as<RequestIssued>()) {
     if (has_proposals(event.agent))
       issued_.try_emplace({event.agent, issued->request}, Issue{event.time, issued->digest});
@@ -70,9 +59,9 @@ void ProposalResults::observe_replica(const Event& event) {
 void ProposalResults::on_accused(AgentRange group, const Accused& accused) {
   slots_[{group.first, accused.sequence}].accused.emplace(accused.accused, accused.offence);
   if (accused.offence != Offence::invalid_proposal) return;
-  EnclosedRequests requests;
-  for (const RecordPtr& evidence : accused.evidence) evidence->type->edit(*evidence, requests);
-  for (const Digest& digest : requests.digests) fates_[digest].proposers.emplace(accused.accused, accused.offence);
+  for (const RecordPtr& evidence : accused.evidence)
+    for (const Digest& digest : enclosed_requests(*evidence))
+      fates_[digest].proposers.emplace(accused.accused, accused.offence);
 }
 
 const ProposalResults::Fate& ProposalResults::fate_of(const Key& request) const {
@@ -115,7 +104,20 @@ std::string ProposalResults::reason_of(const Key& request) const {
   return issued_.contains(request) ? "no replica had executed it when the run ended" : "its client never sent it";
 }
 
-OrderedJson ProposalResults::row(const Key& request, const AddSupport& support) const {
+/// Names the round of an open proposal, if a leader has proposed it for a slot that is undecided.
+void ProposalResults::add_failed_round(const Key& request, const Group& group, const RoundFailure& failure,
+                                       OrderedJson& row) const {
+  const auto issue = issued_.find(request);
+  const std::optional<std::uint64_t> slot =
+      issue == issued_.end() ? std::nullopt : proposed_.slot_of(issue->second.digest);
+  const std::string reason = slot ? failure(group, *slot) : "";
+  if (reason.empty()) return;
+
+  row["round_id"] = *slot;
+  if (fate_of(request).reason.empty()) row["reason"] = reason;
+}
+
+OrderedJson ProposalResults::row(const Key& request, const AddSupport& support, const RoundFailure& failure) const {
   static const Slot kNoSlot;
   const ProposingClients::ClientGroup& clients = *clients_.find(request.first);
   const Group& group = *clients.replicas;
@@ -128,6 +130,7 @@ OrderedJson ProposalResults::row(const Key& request, const AddSupport& support) 
                   {"consensus_reached", fate.slot.has_value()},
                   {"reason", fate.slot ? OrderedJson() : OrderedJson(reason_of(request))},
                   {"round_id", fate.slot ? OrderedJson(*fate.slot) : OrderedJson()}};
+  if (!fate.slot && !fate.refused) add_failed_round(request, group, failure, out);
 
   const auto known = fate.slot ? slots_.find({group.agents.first, *fate.slot}) : slots_.end();
   const Slot& slot = known == slots_.end() ? kNoSlot : known->second;
@@ -144,8 +147,8 @@ OrderedJson ProposalResults::row(const Key& request, const AddSupport& support) 
   return out;
 }
 
-void ProposalResults::add_results(OrderedJson& out, Time end, const ResultDetail& detail,
-                                  const AddSupport& support) const {
+void ProposalResults::add_results(OrderedJson& out, Time end, const ResultDetail& detail, const AddSupport& support,
+                                  const RoundFailure& failure) const {
   constexpr std::size_t kUsualRows = 1000;
   const std::vector<Offer> offered = offers(end);
   const Counts counts = count(offered);
@@ -157,7 +160,7 @@ void ProposalResults::add_results(OrderedJson& out, Time end, const ResultDetail
   OrderedJson rows = OrderedJson::array();
   for (const Offer& offer : offered)
     for (std::uint64_t i = 0; i < offer.count && rows.size() < most; i++)
-      rows.push_back(row({offer.first.first, offer.first.second + i}, support));
+      rows.push_back(row({offer.first.first, offer.first.second + i}, support, failure));
   put_list(out, "proposals", std::move(rows), counts.offered);
 }
 

@@ -13,6 +13,7 @@
 
 #include "core/quorum.hpp"
 #include "observe/work_account.hpp"
+#include "outcomes/consensus/proposed_requests.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/proposing_clients.hpp"
 
@@ -24,16 +25,21 @@ class ProposalResults {
   using AddSupport =
       std::function<void(nlohmann::ordered_json& row, const Group& group, std::uint64_t slot, const VoteSet& replicas)>;
 
+  /// Says why a slot of a group was not decided. The text is empty if it was.
+  using RoundFailure = std::function<std::string(const Group& group, std::uint64_t slot)>;
+
   /// Borrows the account of the requests.
   ProposalResults(const RunFacts& facts, const WorkAccount& requests)
-      : roster_(facts.roster), requests_(requests), clients_(facts.roster, facts.estimate) {}
+      : roster_(facts.roster), requests_(requests), clients_(facts.roster, facts.estimate), proposed_(facts.roster) {}
 
   /// False if no client has proposals. The other functions need not be called then.
   bool active() const { return clients_.proposals() > 0; }
-  /// Takes emitted events.
+  /// Takes emitted and sent events.
   void observe(const Event& event);
+  const ProposedRequests& proposed() const { return proposed_; }
 
-  void add_results(nlohmann::ordered_json& out, Time end, const ResultDetail& detail, const AddSupport& support) const;
+  void add_results(nlohmann::ordered_json& out, Time end, const ResultDetail& detail, const AddSupport& support,
+                   const RoundFailure& failure) const;
   /// Adds the counts, and the first refusal with its reason.
   void add_figures(SummaryFigures& figures, Time end) const;
 
@@ -81,11 +87,14 @@ class ProposalResults {
   void on_accused(AgentRange group, const Accused& accused);
   std::vector<Offer> offers(Time end) const;
   Counts count(const std::vector<Offer>& offered) const;
-  nlohmann::ordered_json row(const Key& request, const AddSupport& support) const;
+  void add_failed_round(const Key& request, const Group& group, const RoundFailure& failure,
+                        nlohmann::ordered_json& row) const;
+  nlohmann::ordered_json row(const Key& request, const AddSupport& support, const RoundFailure& failure) const;
 
   const Roster& roster_;
   const WorkAccount& requests_;
   const ProposingClients clients_;
+  ProposedRequests proposed_;
   std::map<Key, Issue> issued_;
   /// The key is the digest of a request, which a replica can name before its client does if messages take no time.
   std::map<Digest, Fate> fates_;

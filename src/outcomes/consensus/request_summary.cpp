@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 #include <set>
 
 #include "core/text/wording.hpp"
@@ -58,7 +57,7 @@ OrderedJson RequestSummary::settled_json(Time end) const {
   return {{"from_ns", nanoseconds(middle)},
           {"until_ns", nanoseconds(last)},
           {"requests", latency.count},
-          {"per_second", std::round(per_second * 10) / 10},
+          {"per_second", per_second},
           {"latency_ns", latency.value()}};
 }
 

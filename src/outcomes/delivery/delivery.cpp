@@ -50,14 +50,18 @@ class Moments {
     squares_ += squares;
   }
   std::uint64_t count() const { return count_; }
-  double mean() const { return count_ == 0 ? 0 : static_cast<double>(sum_) / static_cast<double>(count_); }
-  /// Of the sample, not of its mean.
+  /// Requires a value.
+  double mean() const { return static_cast<double>(sum_) / static_cast<double>(count_); }
+  /// Of the sample, not of its mean. Requires two values.
   double variance() const {
-    if (count_ < 2) return 0;
     const double n = static_cast<double>(count_);
     return std::max(0.0, static_cast<double>(squares_) / n - mean() * mean()) * n / (n - 1);
   }
-  OrderedJson value() const { return {{"count", count_}, {"mean", mean()}, {"variance", variance()}}; }
+  OrderedJson value() const {
+    return {{"count", count_},
+            {"mean", count_ > 0 ? OrderedJson(mean()) : OrderedJson()},
+            {"variance", count_ > 1 ? OrderedJson(variance()) : OrderedJson()}};
+  }
 
  private:
   std::uint64_t count_ = 0;
@@ -77,6 +81,7 @@ struct SenderStack {
   bool confirms = false;                  ///< it reports each acknowledgement
   bool silent = false;                    ///< it does not, and each message of its reliable layer is one copy
   bool may_hide_retransmissions = false;  ///< a layer may retransmit, and does not promise to report that
+  bool hides_held = false;  ///< A layer for total order has no buffer of its own, so it reports no held messages.
 
   SenderStack(const Group& group, const NetworkEstimate& estimate) {
     bool reliable = false, sends_own = false;  // messages, beside the copies
@@ -88,6 +93,7 @@ struct SenderStack {
       };
       const StackRole role = layer->traits.stack.role;
       may_hide_retransmissions = may_hide_retransmissions || may_retransmit_unreported(*layer);
+      hides_held = hides_held || (role == StackRole::total_order && !(options && options->find("buffer")));
       reliable = reliable || role == StackRole::reliability;
       confirms = confirms || (role == StackRole::reliability && is("confirm", "true"));
       sends_own = sends_own || role == StackRole::total_order || is("algorithm", "acknowledged");
@@ -157,7 +163,7 @@ class DeliveryOutcome final : public Outcome, public CauseSource {
         {"unsettled", counts.unsettled},
         {"refused", refused_},
         {"violations", violations_},
-        {"held", held_},
+        {"held", held_ > 0 || !any_stack(&SenderStack::hides_held) ? OrderedJson(held_) : OrderedJson()},
         {"held_wait_ns", held_wait_.value()},
         {"skipped", skipped_},
         {"buffer_high_water", buffers_},
@@ -239,10 +245,13 @@ class DeliveryOutcome final : public Outcome, public CauseSource {
 
   /// Without any event `retransmitted`, the count is 0 only if every layer that can retransmit would have emitted one.
   bool knows_retransmissions() const {
-    const auto may_hide = [this](const Group& group) {
-      return group.agents.count > 0 && stacks_[index(group.agents.first)].may_hide_retransmissions;
-    };
-    return retransmissions_ > 0 || std::ranges::none_of(roster_.groups(), may_hide);
+    return retransmissions_ > 0 || !any_stack(&SenderStack::may_hide_retransmissions);
+  }
+
+  bool any_stack(bool SenderStack::*property) const {
+    return std::ranges::any_of(roster_.groups(), [&](const Group& group) {
+      return group.agents.count > 0 && stacks_[index(group.agents.first)].*property;
+    });
   }
 
   void on_submitted(const Event& event, const MessageSubmitted& submitted) {
@@ -389,9 +398,9 @@ class DeliveryOutcome final : public Outcome, public CauseSource {
       if (copy.state == WorkState::completed)
         moments.add(static_cast<std::uint64_t>((copy.ended - copy.offered).count()));
     });
-    const DurationSummary latency = latency_until(end);
-    return {{"moments", moments.value()}, {"median", latency.p50.count()}, {"p90", latency.p90.count()},
-            {"p99", latency.p99.count()}, {"worst", latency.max.count()},  {"quantiles_within", "0 %"}};
+    const OrderedJson latency = latency_until(end).value();
+    return {{"moments", moments.value()}, {"median", latency["p50"]}, {"p90", latency["p90"]},
+            {"p99", latency["p99"]},      {"worst", latency["max"]},  {"quantiles_within", "0 %"}};
   }
 
   /// How long messages took until all their receivers had them; of those that came to all.

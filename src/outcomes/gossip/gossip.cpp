@@ -115,7 +115,7 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
       out[fmt::format("time_to_{}_ns", kCoverageMarks[mark])] = duration_statistics(all.times_to(mark));
     out["latency_ns"] = duration_statistics(all.latencies);
     out["hops"] = {{"mean", all.latencies.empty() ? OrderedJson() : OrderedJson(all.hops_mean())},
-                   {"most", all.by_hops.size()},
+                   {"most", all.latencies.empty() ? OrderedJson() : OrderedJson(all.by_hops.size())},
                    {"receipts", all.by_hops}};
 
     add_traffic(out);

@@ -15,6 +15,7 @@
 #include "core/derivation.hpp"
 #include "core/estimate.hpp"
 #include "core/faults/fault_events.hpp"
+#include "core/field_access.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/hosting/work_control.hpp"
 #include "core/outcome.hpp"
@@ -93,46 +94,46 @@ class Places {
 /// Who is there to work, and for how long: those with a role at the work, and whoever has begun a task.
 class Attendance {
  public:
+  using Periods = std::map<AgentId, std::vector<TimeWindow>>;
+
   void come(AgentId agent, Time now) {
-    if (since_.try_emplace(agent, now).second) periods_[agent].push_back({now, kNever});
-    total_.try_emplace(agent);
+    std::vector<TimeWindow>& own = periods_[agent];
+    if (own.empty() || own.back().until != kNever) own.push_back({now, kNever});
   }
   void go(AgentId agent, Time now) {
-    if (since_.erase(agent) > 0) end_period(agent, now);
+    const auto own = periods_.find(agent);
+    if (own != periods_.end() && own->second.back().until == kNever) own->second.back().until = now;
   }
   template <class Predicate>
   void go_if(const Predicate& goes, Time now) {
-    for (const auto& [agent, total] : total_)
+    for (const auto& [agent, own] : periods_)
       if (goes(agent)) go(agent, now);
-  }
-  Duration of(AgentId agent, Time now) const {
-    const auto known = total_.find(agent);
-    const auto there = since_.find(agent);
-    return (known == total_.end() ? Duration() : known->second) +
-           (there == since_.end() ? Duration() : now - there->second);
   }
   std::vector<TimeWindow> periods(AgentId agent) const {
     return periods_.contains(agent) ? periods_.at(agent) : std::vector<TimeWindow>();
   }
-  Duration of_all(Time now) const {
-    Duration sum{};
-    for (const auto& [agent, total] : total_) sum += of(agent, now);
-    return sum;
-  }
-  /// Until now, of whoever has ever been there.
-  const std::map<AgentId, Duration>& everybody() const { return total_; }
+  /// Of whoever has ever been there.
+  const Periods& everybody() const { return periods_; }
 
  private:
-  void end_period(AgentId agent, Time now) {
-    TimeWindow& last = periods_.at(agent).back();
-    last.until = now;
-    total_[agent] += now - last.from;
-  }
-
-  std::map<AgentId, std::vector<TimeWindow>> periods_;
-  std::map<AgentId, Time> since_;
-  std::map<AgentId, Duration> total_;
+  Periods periods_;
 };
+
+/// Returns the job that a message names in its field `job`, or in that of a task's name.
+std::optional<std::uint64_t> job_named_by(const Record& message) {
+  if (const auto* job = field_as<std::uint64_t>(message, "job")) return *job;
+
+  std::optional<std::uint64_t> found;
+  FieldCallback read_job([&found](std::string_view name, FieldReference field) {
+    if (name == "job" && field.type == &codec::FieldOf<std::uint64_t>::type())
+      found = *static_cast<const std::uint64_t*>(field.address);
+  });
+  FieldCallback find_task([&read_job](std::string_view name, FieldReference field) {
+    if (name == "what" && field.type->shape.show) field.type->shape.show(field.address, read_job);
+  });
+  message.type->show(const_cast<Record&>(message), find_task);  // The visitors change nothing.
+  return found;
+}
 
 /// Whether it is one of those who do the tasks.
 bool is_at_work(const RoleAssigned& role) {
@@ -189,11 +190,9 @@ class HierarchyOutcome final : public Outcome,
 
   void observe(const Event& event) override {
     waste_.observe(event);
-    if (event.kind == EventKind::dropped) return;
-    if (event.kind == EventKind::delivered) return count(event.type->name);
+    if (event.kind == EventKind::dropped || event.kind == EventKind::delivered) return;
     if (event.kind == EventKind::sent) {
-      // A delivery shows only the envelope of a delivery layer, so enclosed messages count when they are sent.
-      if (event.record && event.record->enclosed()) count(kind_of(event));
+      count_job_message(event);
       return count_hand_over(event);
     }
     progress_.observe(event);
@@ -350,15 +349,13 @@ class HierarchyOutcome final : public Outcome,
     std::optional<Time> began;           ///< for the first root that began it
     std::optional<Duration> turnaround;  ///< from its owner's wish to its end for the owner
     std::optional<Duration> makespan;    ///< from its beginning to its end for the root
-    Duration attendance{};               ///< of all workers in that time; before the end, up to its beginning
+    Time ended{};                        ///< When the makespan ended.
     std::uint64_t completed = 0;
     std::uint64_t failed = 0;
-    std::uint64_t messages = 0;
     std::map<std::pair<std::uint32_t, AgentId>, TaskRun> runs;  ///< of tasks that have names, by who has tried them
     std::map<std::uint32_t, AgentId> workers;                   ///< whose result has counted, of such tasks
     std::set<AgentId> executors;  ///< The members that have started its tasks, if they declare a `machine`.
     bool declares_machines = false;
-    bool open = false;
   };
 
   const Value* member_options() const {
@@ -420,10 +417,12 @@ class HierarchyOutcome final : public Outcome,
     return event.record ? event.record->innermost().type->name : event.type->name;
   }
 
-  /// Messages of the work: what the prediction is about. While several jobs are open they share them.
-  void count(std::string_view kind) {
+  /// Messages of the work: what the prediction is about.
+  void count_job_message(const Event& event) {
+    const std::string_view kind = kind_of(event);
     if (kind != "hierarchy_delegate" && kind != "hierarchy_result" && kind != "hierarchy_report") return;
-    messages_++;
+    if (const auto job = event.record ? job_named_by(event.record->innermost()) : std::nullopt)
+      job_messages_[*job] += event.copy + 1;
   }
 
   /// Messages that exist only because places change hands.
@@ -431,8 +430,9 @@ class HierarchyOutcome final : public Outcome,
     const std::string_view kind = kind_of(event);
     const bool place = kind == "hierarchy_charter" || kind == "hierarchy_joined" || kind == "hierarchy_constitution";
     if (!place || changes_ == 0) return;
-    hand_over_messages_++;
-    hand_over_bytes_ += event.amount;
+    const std::uint64_t copies = std::uint64_t{event.copy} + 1;
+    hand_over_messages_ += copies;
+    hand_over_bytes_ += copies * event.amount;
   }
 
   /// What is done about those who are missed or misbehave. False if the event is not about that.
@@ -545,21 +545,15 @@ class HierarchyOutcome final : public Outcome,
 
   void on_started(const Event& event, const JobStarted& started) {
     Job& job = jobs_[started.job];
-    if (!job.open) job.messages = messages_;
-    job.open = true;
-    if (job.began) return;
-    job.began = event.time;
-    job.attendance = attendance_.of_all(event.time);
+    if (!job.began) job.began = event.time;
   }
 
   void on_finished(const Event& event, const JobFinished& finished) {
     Job& job = jobs_[finished.job];
     if (job.accepted && job.makespan) return;  // an outdated root ends it once more
     job.makespan = event.time - job.began.value_or(event.time - finished.makespan);
-    job.attendance = attendance_.of_all(event.time) - job.attendance;
+    job.ended = event.time;
     job.completed = finished.completed, job.failed = finished.failed;
-    if (job.open) job.messages = messages_ - job.messages + 1;  // and the report, which is on its way
-    job.open = false;
   }
 
   void on_accepted(const Event& event, const JobAccepted& accepted) {
@@ -725,7 +719,7 @@ class HierarchyOutcome final : public Outcome,
     if (!assumed.empty()) out["predicted"]["assumes"] = join_text(assumed, "; ");
     if (job.turnaround) out["turnaround_ns"] = job.turnaround->count();
     if (const auto latency = progress_.latency(id)) out["latency_ns"] = latency->count();
-    if (job.makespan) out["measured"] = measured(job, busy);
+    if (job.makespan) out["measured"] = measured(id, job, busy);
     if (const auto lower = waste_.lower_bound(id); lower && job.makespan)
       out["measured"]["lower_bound_ns"] = lower->count();
     if (!job.workers.empty()) out["tasks"] = schedule(job);
@@ -747,15 +741,21 @@ class HierarchyOutcome final : public Outcome,
   }
 
   /// In the terms of PerformancePredicted, to be compared with it.
-  OrderedJson measured(const Job& job, const std::map<AgentId, Duration>& busy) const {
+  OrderedJson measured(std::uint64_t id, const Job& job, const std::map<AgentId, Duration>& busy) const {
     Duration total{}, most{};
     for (const auto& [agent, time] : busy) total += time, most = std::max(most, time);
     const std::int64_t whole = std::max<std::int64_t>(1, job.makespan->count() / 1000);
-    OrderedJson out{{"makespan_ns", job.makespan->count()},
-                    {"load_mean", total.count() / std::max<std::int64_t>(1, job.attendance.count() / 1000)},
-                    {"load_max", most.count() / whole}};
-    if (job.messages > 1) out["messages"] = job.messages;
-    return out;
+    const auto overlaps = [&job](TimeWindow period) {
+      return period.from < job.ended && period.until > job.ended - *job.makespan;
+    };
+    auto workers = static_cast<std::int64_t>(busy.size());
+    for (const auto& [agent, periods] : attendance_.everybody())
+      workers += !busy.contains(agent) && std::ranges::any_of(periods, overlaps);
+
+    return {{"makespan_ns", job.makespan->count()},
+            {"load_mean", total.count() / std::max<std::int64_t>(1, workers) / whole},
+            {"load_max", most.count() / whole},
+            {"messages", job_messages_.contains(id) ? job_messages_.at(id) : 0}};
   }
 
   /// What everybody can do, and what is left of it: of each resource, of the roles that it may hold, and of its time.
@@ -853,7 +853,7 @@ class HierarchyOutcome final : public Outcome,
   OrderedJson load(const RunEnd& end, TaskExecutions::Totals& totals) const {
     std::vector<std::int64_t> busy;
     double occupied_s = 0, capacity_s = 0;
-    for (const auto& [agent, total] : attendance_.everybody()) {
+    for (const auto& [agent, periods] : attendance_.everybody()) {
       busy.push_back(totals.busy[agent].count());
       const double own_s = seconds(present(agent, end, totals)) * usable_cores(agent);
       occupied_s += std::min(seconds(totals.occupied[agent]), own_s);  // twins run two tasks on each core
@@ -866,7 +866,8 @@ class HierarchyOutcome final : public Outcome,
     std::vector<std::int64_t> reordered = busy;
     return {{"workers", busy.size()},
             {"idle", std::count(busy.begin(), busy.end(), 0)},
-            {"busy_share", capacity_s > 0 ? std::floor(occupied_s / capacity_s * 1000 + 1e-6) / 1000 : 0},
+            {"busy_share",
+             capacity_s > 0 ? OrderedJson(std::floor(occupied_s / capacity_s * 1000 + 1e-6) / 1000) : OrderedJson()},
             {"busy_mean_ns", total / static_cast<std::int64_t>(busy.size())},
             {"busy_median_ns", percentile(reordered, 50)},
             {"busy_least_ns", busy.front()},
@@ -913,7 +914,7 @@ class HierarchyOutcome final : public Outcome,
   Duration down_{};
   std::uint64_t suspicions_ = 0, elections_ = 0, leaders_ = 0, changes_ = 0, escalations_ = 0, exchanged_ = 0;
   std::uint64_t hand_over_messages_ = 0, hand_over_bytes_ = 0;
-  std::uint64_t messages_ = 0;
+  std::map<std::uint64_t, std::uint64_t> job_messages_;  ///< The key is the job.
   std::uint64_t fallbacks_ = 0;
   std::uint64_t designs_ = 0;
   std::uint64_t joins_ = 0;

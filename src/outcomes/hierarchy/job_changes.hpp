@@ -37,7 +37,6 @@ class JobChanges {
   }
 
   void add_to(nlohmann::ordered_json& outcome) const {
-    if (created_.empty() && failed_.empty() && preemptions_ == 0) return;
     outcome["changes"] = {{"created", children_},      {"reviews", reviews_},         {"failed_attempts", failures_},
                           {"rejections", rejections_}, {"preemptions", preemptions_}, {"stopped_by_limit", refused_}};
   }

@@ -70,7 +70,7 @@ std::string PolicyEffects::lost_workers_text() const {
 }
 
 void PolicyEffects::add_to(OrderedJson& outcome) const {
-  if (!abandoned_.empty()) outcome["jobs_stopped_by_failure"] = abandoned_.size();
+  outcome["jobs_stopped_by_failure"] = abandoned_.size();
   if (!first_staff_) return;
   outcome["staffing"] = {{"members", first_staff_->members},
                          {"available", first_staff_->available},
