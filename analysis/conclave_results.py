@@ -3,7 +3,7 @@
     import conclave   # or conclave_results, which has only these functions
     sweep = conclave.load_sweep("results/consensus_latency.sqlite")   # a row for each run
     means = conclave.mean_ci(sweep, ["stack", "count"], "latency")    # mean and 95 % confidence interval
-    run = conclave.load_run("results/pbft_4-7")                       # run.events, run.metrics, run.verdict
+    run = conclave.load_run("results/pbft_4-7")                       # run.events, run.work(), run.metrics, run.verdict
 
 Needs Debian's python3-pandas (and python3-matplotlib to draw), which belong to /usr/bin/python3.
 """
@@ -25,6 +25,13 @@ except ImportError:
              "this with /usr/bin/python3")
 
 SCHEMA = 1
+
+# An entry of a map of counts, which lists only the names that occurred. The group is the object that has the map.
+NAMED_COUNT = re.compile(r"(metrics|(?:instances\.[^.]+\.)?outcome\.\w+)\."
+                         r"(?:\w+_by_kind|contract_ends|violations|asked|buffer_high_water|limits_reached)\.")
+# The other counts that versions up to 0.13.0 left out if they were 0.
+OMITTED_COUNT = re.compile(r"work\.\w+\.(not_counted|excused|cancelled|expired|refused)|messages_to_|_by_reason\.range|\.left_out\.|"
+                           r"\.requests_refused|hierarchy\.changes\.|\.jobs_stopped_by_failure|metrics\.faults\[")
 
 # Factors to the unit in which results hold such a quantity: ns, bytes, bits per second, flops, a share of 1.
 UNITS = {"ns": 1, "us": 1e3, "ms": 1e6, "s": 1e9, "min": 6e10, "h": 3.6e12, "B": 1, "kB": 1e3, "KiB": 2**10, "MB": 1e6,
@@ -110,6 +117,28 @@ def _settings_frame(connection: sqlite3.Connection, paths: list[str], chosen: st
     return frame
 
 
+def _with_unlisted_zeros(values):
+    """Takes all numbers of each run, and fills in the counts of names that only other runs have."""
+    filled = values.copy()
+    for name in values.columns:
+        if count := NAMED_COUNT.match(name):
+            is_zero = values[name].isna() & values.filter(regex=f"^{re.escape(count[1])}\\.").notna().any(axis=1)
+            if (enclosed := name.replace("messages_by_kind", "enclosed_by_kind")) in values:
+                is_zero &= values[enclosed].isna()
+            filled.loc[is_zero, name] = 0
+    return filled
+
+
+def _warn_of_missing_zeros(database, frame, paths):
+    """Takes the runs of a version up to 0.13.0, and the path of each metric by its name."""
+    finished = frame[frame["status"] == "ok"]
+    lacking = [name for name, path in paths.items() if (NAMED_COUNT.search(path) or OMITTED_COUNT.search(path))
+               and name in frame and finished[name].isna().any()]
+    if lacking:
+        warn(f"{database}: an earlier version stored no counts of 0, so they are NaN in {', '.join(lacking)}; "
+             "run the sweep again to correct that", stacklevel=3)
+
+
 def load_sweep(database, *, settings=False):
     """A row for each run of the sweep's plan: its parameters under short names, seed, status, verdict and metrics.
 
@@ -178,10 +207,16 @@ def load_sweep(database, *, settings=False):
         runs[names[path]] = [number(values[path]) if path in values else None for values in parameters]
     values = metrics.pivot(index="run", columns="name", values="value")
     values = values[sorted(values.columns, key=_with_padded_indices)]
-    frame = runs.merge(values, left_on="run", right_index=True, how="left").drop(columns="run")
-    frame.attrs["units"] = dict(zip(metrics["name"], metrics["unit"]))
     presented = meta.get("presented_campaign") == meta["campaign"] and meta.get("presentation")
     declared = json.loads(presented)["metrics"] if presented else []
+    has_zeros = campaign == meta["campaign"] and int(revision) > 3
+    if has_zeros and not declared:
+        values = _with_unlisted_zeros(values)
+    frame = runs.merge(values, left_on="run", right_index=True, how="left").drop(columns="run")
+    if not has_zeros:
+        _warn_of_missing_zeros(database, frame, {**{name: name for name in values.columns},
+                                                 **{each["name"]: each.get("path", "") for each in declared}})
+    frame.attrs["units"] = dict(zip(metrics["name"], metrics["unit"]))
     shares = {each["name"] for each in declared if each["share"]}
     frame.attrs["binary"] = [each["name"] for each in declared
                              if each.get("shape") == "verdict" or re.fullmatch(r"[^ +*/(]*\.saturated", each.get("path", ""))]
@@ -243,6 +278,18 @@ def mean_ci(frame, by, metric):
     return out.drop(columns="std")
 
 
+def read_work(file, kind=None):
+    """The rows of a work_units.csv, of one kind of work or of all."""
+    times = {f"{name}_ns": "Int64" for name in ("offered", "started", "ended", "latency")}
+    texts = dict.fromkeys(("kind", "owner", "peer"), "str")
+    units = pandas.read_csv(file, dtype={**times, **texts}, keep_default_na=False, na_values=[""])
+
+    kinds = list(units["kind"].unique())
+    if kind is not None and kind not in kinds:
+        raise KeyError(f"no work of the kind `{kind}`; the run has {', '.join(kinds) or 'none'}")
+    return units if kind is None else units[units["kind"] == kind].reset_index(drop=True)
+
+
 class Run:
     """What `conclave run` left in a folder."""
 
@@ -268,6 +315,13 @@ class Run:
             warn(f"{self.folder} lists only {cut['listed']} of {cut['total']} rounds: run the scenario with --tables",
                  stacklevel=2)
         return pandas.DataFrame(consensus.get("rounds", []))
+
+    def work(self, kind=None):
+        """A row for each unit of work, such as a request, task or message, of one kind or of all. Times are in nanoseconds."""
+        file = self.folder / "work_units.csv"
+        if not file.exists():
+            raise FileNotFoundError(f"{self.folder} has no work_units.csv: run the scenario with --tables")
+        return read_work(file, kind)
 
     def _lines(self):
         plain, packed = self.folder / "trace.jsonl", self.folder / "trace.jsonl.zst"

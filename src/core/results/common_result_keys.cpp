@@ -40,7 +40,7 @@ std::vector<ResultKeys> work_timing_keys() {
       {"later_gap_ns later_gap_from_ns", "the longest such gap in service after the first completion, and its start"},
       {"active_until_ns", "the later end of the period and of the last unit"},
       {"saturated backlog_growth_per_s bottleneck$", "whether the backlog kept growing, how fast, and why"},
-      {"left_out{byzantine down in_flight}", "units that `work` leaves out, by their reason; absent if there are none"},
+      {"left_out{byzantine down in_flight}", "units that `work` leaves out, by their reason"},
       {"bottleneck_host$", "the host whose link or processor is that bottleneck"},
       {"definition$", "what a unit is"},
   };
@@ -64,18 +64,22 @@ std::vector<ResultKeys> time_series_keys() {
 std::vector<ResultKeys> network_keys() {
   return {
       {"messages_sent", "messages sent; a broadcast to n receivers counts n times"},
-      {"messages_to_self", "those of `messages_sent` that an agent addressed to itself, if any; they use no link"},
+      {"messages_to_self", "those of `messages_sent` that an agent addressed to itself; they use no link"},
       {"messages_delivered", "messages delivered"},
-      {"messages_to_crashed", "those of `messages_delivered` that reached a crashed agent; absent if 0"},
+      {"messages_to_crashed", "those of `messages_delivered` that reached a crashed agent"},
       {"faults[]{entry$ messages crashes}", "what each fault did; a link fault counts only dropped messages"},
+      {"faults[]{affected_deliveries}",
+       "deliveries that a link fault delayed or duplicated, if `expect` or a sweep asks"},
       {"messages_duplicated", "duplicates made by link faults"},
       {"messages_dropped", "messages dropped, for any reason"},
+      {"messages_dropped_unsent",
+       "those of them that a dead sender still had in its queue at the end; they have no event"},
       {"messages_dropped_by_reason{host_off}", "messages dropped because a host was down"},
       {"messages_dropped_by_reason{link_off}", "messages dropped because a link was down"},
       {"messages_dropped_by_reason{loss}", "messages dropped by a loss rule"},
       {"messages_dropped_by_reason{partition}", "messages dropped by a partition"},
       {"messages_dropped_by_reason{undecodable}", "messages dropped because they could not be decoded"},
-      {"messages_dropped_by_reason{range}", "messages to a named receiver that was out of range; absent if 0"},
+      {"messages_dropped_by_reason{range}", "messages to a named receiver that was out of range"},
       {"bytes_sent", "bytes sent, including headers"},
       {"timers_fired", "timers that expired"},
       {"requests", "requests issued by workloads"},
@@ -92,7 +96,8 @@ std::vector<ResultKeys> network_keys() {
       {"waited_ns{to_come_in}", "mean ingress queueing delay, at the receiver's link"},
       {"waited_ns{to_be_handled}", "mean time that an input waited for a busy agent"},
       {"latency_ns{quantiles_within$}", "error bound of these percentiles"},
-      {"messages_by_kind{NAME}", "messages sent of one kind"},
+      {"messages_by_kind{NAME}", "messages sent of one kind; an envelope hides the kind inside it"},
+      {"enclosed_by_kind{NAME}", "messages sent inside envelopes, by their innermost kind"},
       {"hosts[]{host$ agents sending+ receiving+ handling+ computing% waited_ns}", "utilisation of the busiest hosts"},
       {"hosts[]{computing_ns}", "core time of a host's computations in the whole run, at its full speed"},
       {"period{from_ns until_ns estimated}", "the period of all utilisations: from the first offer to the last work"},
@@ -176,9 +181,9 @@ std::vector<ResultKeys> common_result_keys() {
 
   add("performance{", performance_keys());
   add("work{KIND{", {{"offered completed failed open", "units of one kind of work"},
-                     {"cancelled expired refused", "units that were ended on purpose; absent if there are none"},
-                     {"not_counted", "units left out because an agent was Byzantine or down; absent if 0"},
-                     {"excused", "failed or open units of agents that withheld messages; absent if 0"}});
+                     {"cancelled expired refused", "units that were ended on purpose"},
+                     {"not_counted", "units left out because an agent was Byzantine or down"},
+                     {"excused", "failed or open units of agents that withheld messages"}});
   add("work_timing{KIND{", work_timing_keys());
   add("over_time{KIND{", time_series_keys());
   add("metrics{", network_keys());

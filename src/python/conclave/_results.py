@@ -146,15 +146,7 @@ class Run(_TrueIfPassed):
         file = self.folder / "work_units.csv"
         if not file.exists():
             raise ConclaveError("this run has no work_units.csv: run it with tables=True")
-
-        times = {f"{name}_ns": "Int64" for name in ("offered", "started", "ended", "latency")}
-        texts = dict.fromkeys(("kind", "owner", "peer"), "str")
-        units = _import_pandas().read_csv(file, dtype={**times, **texts}, keep_default_na=False, na_values=[""])
-
-        kinds = list(units["kind"].unique())
-        if kind is not None and kind not in kinds:
-            raise KeyError(f"no work of the kind `{kind}`; the run has {', '.join(kinds) or 'none'}")
-        return units if kind is None else units[units["kind"] == kind].reset_index(drop=True)
+        return analysis_module().read_work(file, kind)
 
     def table(self, path: str) -> "pandas.DataFrame":
         """A row per entry of a list in the results, such as `outcome.auction.auctions[].bids`. A long list needs tables=True."""

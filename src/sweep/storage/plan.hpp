@@ -17,8 +17,8 @@ namespace conclave {
 
 /// The rules by which this version runs a plan. Revision 1 ignored a seed in `set` or in a point, applied overlapping
 /// paths in the order of the file, and stored neither failed checks nor warnings. Revisions 1 and 2 ignored an
-/// override of `include`.
-inline constexpr int kPlanRevision = 3;
+/// override of `include`. Revisions up to 3 confused zeros and missing values (earlier_zeros.hpp).
+inline constexpr int kPlanRevision = 4;
 
 /// The `path=value` overrides that `hold` adds to each point, by Point::key(). A reference point has none.
 using HeldOverrides = std::map<std::string, std::vector<std::string>>;
@@ -58,7 +58,8 @@ struct SweepPlan {
   std::optional<LimitRule> limit{};    ///< a part of `presentation`
   EntryNames entry_names{};            ///< The names for labels. They are a part of `presentation`.
   HeldOverrides held{};
-  std::vector<std::string> warnings{};  ///< These say why the design may mislead. They are a part of `presentation`.
+  /// These say why the results may mislead. They are a part of `presentation`, or a Store adds them to an old plan.
+  std::vector<std::string> warnings{};
   std::vector<MetricReference> references{};  ///< They are a part of `presentation`.
 
   /// Sets `presentation`, and the members that are parts of it.
@@ -85,7 +86,7 @@ std::string reproduce_command(const SweepPlan& plan, const Point& point);
 /// The command that reproduces a run.
 std::string reproduce_command(const SweepPlan& plan, const RunRecord& run);
 
-/// How a run of an earlier revision differs from what its parameters say.
+/// How a run of revision 1 or 2 differs from what its parameters say.
 std::vector<std::string> warnings_of_earlier_revision(const SweepPlan& plan, const RunRecord& run);
 
 }  // namespace conclave

@@ -14,10 +14,13 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
+#include "core/results/named_counts.hpp"
+#include "core/results/result_units.hpp"
 #include "core/text/json.hpp"
 #include "process/interrupt.hpp"
 #include "scenario/files/file_kind.hpp"
 #include "sweep/statistics/stop_rule.hpp"
+#include "sweep/storage/earlier_zeros.hpp"
 #include "sweep/storage/writer_lock.hpp"
 
 namespace conclave {
@@ -149,6 +152,20 @@ Point point_of(const std::string& json, const std::vector<std::string>& paths) {
 }
 
 /// What SQLite says, in words for the user.
+bool lists_metrics(const std::string& presentation) {
+  return !presentation.empty() && !parse_json<Json>(presentation).at("metrics").empty();
+}
+
+/// Adds those of `counts` that are 0 in a run. Requires that its metrics are sorted by name, and keeps them so.
+void add_unlisted_zeros(const std::vector<std::string>& counts, std::vector<Metric>& metrics) {
+  std::vector<std::string> own;
+  own.reserve(metrics.size());
+  for (const Metric& metric : metrics) own.push_back(metric.name);
+
+  for (const std::string& path : unlisted_zeros(counts, own))
+    metrics.insert(std::ranges::lower_bound(metrics, path, {}, &Metric::name), {path, unit_of_path(path), 0});
+}
+
 std::string explained(const fs::path& file, const SQLite::Exception& error) {
   const int code = error.getErrorCode();
   const int exact = error.getExtendedErrorCode();
@@ -370,6 +387,44 @@ struct Store::Parts {
     query.bind(2, metric.unit);
     query.executeStep();
     return entry->second = query.getColumn(0).getInt64();
+  }
+
+  /// The names of the metrics of all campaigns.
+  std::vector<std::string> metric_names() const {
+    std::vector<std::string> names;
+    SQLite::Statement query(*database, "SELECT DISTINCT name FROM metric_names ORDER BY name");
+    while (query.executeStep()) names.push_back(query.getColumn(0).getString());
+    return names;
+  }
+
+  /// Examines a metric in the runs of the current plan that have results. A metric that no run has is missing in all.
+  StoredValues stored_values(const std::string& metric) const {
+    SQLite::Statement query(
+        *database,
+        "SELECT count(*) - count(value), count(CASE WHEN value = 0 THEN 1 END) FROM runs r "
+        "JOIN points p ON r.point = p.id "
+        "LEFT JOIN metrics m ON m.run = r.id AND m.name IN (SELECT id FROM metric_names WHERE name = ?) "
+        "WHERE status = 'ok' AND ordinal IS NOT NULL AND campaign = (SELECT value FROM meta WHERE name = 'campaign')");
+    query.bind(1, metric);
+    query.executeStep();
+    return {static_cast<std::uint64_t>(query.getColumn(0).getInt64()),
+            static_cast<std::uint64_t>(query.getColumn(1).getInt64())};
+  }
+
+  /// The wanted names of the metrics that some run of the current plan has.
+  std::vector<std::string> current_metrics(const std::function<bool(const std::string&)>& is_wanted) const {
+    SQLite::Statement query(*database,
+                            "SELECT 1 FROM runs r CROSS JOIN metrics m ON m.run = r.id JOIN points p ON r.point = p.id "
+                            "WHERE m.name IN (SELECT id FROM metric_names WHERE name = ?) AND ordinal IS NOT NULL AND "
+                            "campaign = (SELECT value FROM meta WHERE name = 'campaign') LIMIT 1");
+    std::vector<std::string> names = metric_names();
+    std::erase_if(names, [&](const std::string& name) {
+      if (!is_wanted(name)) return true;
+      query.reset();
+      query.bind(1, name);
+      return !query.executeStep();
+    });
+    return names;
   }
 
   void read_details(std::int64_t id, RunRecord& run) {
@@ -657,6 +712,12 @@ SweepPlan Store::plan() const {
     SQLite::Statement query(*parts_->database,
                             "SELECT parameters FROM points WHERE ordinal IS NOT NULL ORDER BY ordinal");
     while (query.executeStep()) plan.points.push_back(point_of(query.getColumn(0).getString(), plan.paths));
+
+    if (plan.revision > 3) return plan;
+    const auto count = [this](const std::string& metric) { return parts_->stored_values(metric); };
+    const auto all = [](const std::string&) { return true; };
+    for (std::string& warning : warnings_of_earlier_zeros(plan, parts_->current_metrics(all), count))
+      plan.warnings.push_back(std::move(warning));
     return plan;
   });
 }
@@ -732,8 +793,14 @@ void Store::hide_surplus() {
 
 void Store::each_run(const std::function<void(RunRecord&&)>& visit, bool hidden) const {
   parts_->guarded([&] {
-    const bool is_old = has_plan() && parts_->revision() < kPlanRevision;
+    const bool is_old = has_plan() && parts_->revision() < 3;
     const std::optional<SweepPlan> old = is_old ? std::optional(plan()) : std::nullopt;
+
+    // A run stores a named metric even if it is 0. Without names, it cannot know which counts other runs will have.
+    const auto is_count = [](const std::string& name) { return NamedCount::at(name).has_value(); };
+    const bool keeps_all = has_plan() && parts_->revision() > 3 && !lists_metrics(parts_->meta("presentation"));
+    const std::vector<std::string> counts = keeps_all ? parts_->current_metrics(is_count) : std::vector<std::string>();
+
     // Seeds are texts of digits: the shorter is the smaller.
     parts_->visit_runs(
         fmt::format("WHERE ordinal IS NOT NULL AND campaign = (SELECT value FROM meta WHERE name = 'campaign'){} "
@@ -743,6 +810,7 @@ void Store::each_run(const std::function<void(RunRecord&&)>& visit, bool hidden)
           if (old)
             for (std::string& warning : warnings_of_earlier_revision(*old, run))
               run.warnings.push_back(std::move(warning));
+          if (!counts.empty()) add_unlisted_zeros(counts, run.metrics);
           visit(std::move(run));
         });
   });

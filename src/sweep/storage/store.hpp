@@ -60,7 +60,8 @@ class Store {
   /// runs stored so far.
   void supersede_points(const std::vector<std::size_t>& points);
   /// Calls visit for each run of the current campaign whose point is in the plan, by point and seed. What is hidden is
-  /// left out unless it is wanted too.
+  /// left out unless it is wanted too. If the sweep names no metrics, a run also gets the counts of 0 that it does not
+  /// list and another run does.
   void each_run(const std::function<void(RunRecord&&)>& visit, bool hidden = false) const;
   /// Calls visit with the number and RunRecord::settings of each point of the plan that has settings, in their order.
   void each_point_settings(const std::function<void(std::size_t, const std::string&)>& visit) const;

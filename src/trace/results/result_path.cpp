@@ -5,6 +5,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "core/results/named_counts.hpp"
 #include "core/results/result_detail.hpp"
 #include "core/statistics/percentile.hpp"
 
@@ -91,6 +92,25 @@ std::optional<double> aggregate(std::string_view function, std::vector<double> v
   return percentile(values, *percent);
 }
 
+/// Whether the path names a count that its map leaves out, because nothing of that name occurred.
+bool is_unlisted_zero(const Json& results, std::string_view path) {
+  const std::optional<NamedCount> count = NamedCount::at(path);
+  return count && count->has_known_name() && count->is_zero_in([&results](const std::string& other) {
+    PathMatches found;
+    follow(results, other, found);
+    return !found.empty();
+  });
+}
+
+/// Whether the first list through whose entries the path runs exists, and is empty.
+bool runs_through_empty_list(const Json& results, std::string_view path) {
+  const std::size_t each = path.find("[]");
+  if (each == std::string_view::npos) return false;
+  PathMatches lists;
+  follow(results, path.substr(0, each), lists);
+  return lists.size() == 1 && lists.front()->is_structured() && lists.front()->empty();
+}
+
 void collect(const Json& from, const std::string& path, std::vector<std::string>& paths) {
   if (from.is_number()) return paths.push_back(path);
   if (!from.is_object()) return;
@@ -105,12 +125,15 @@ std::optional<Json> find_result(const Json& results, std::string_view path) {
   const std::size_t open = path.find('(');
   if (open == std::string_view::npos || !path.ends_with(')')) {
     follow(results, path, found);
+    if (found.empty() && is_unlisted_zero(results, path)) return Json(0);
     return found.size() == 1 && !found.partial ? std::optional<Json>(*found.front()) : std::nullopt;
   }
-  follow(results, path.substr(open + 1, path.size() - open - 2), found);
+  const std::string_view entries = path.substr(open + 1, path.size() - open - 2);
+  follow(results, entries, found);
   if (found.partial) return std::nullopt;
   const std::string_view function = path.substr(0, open);
   if (function == "count") return Json(found.size());
+  if (function == "sum" && runs_through_empty_list(results, entries)) return Json(0);
   std::vector<double> values;
   for (const Json* each : found)
     if (const auto number = as_number(*each)) values.push_back(*number);

@@ -15,8 +15,9 @@
 namespace conclave {
 
 /// The value of that name; nothing if there is none, or if no entry of a list has one. A `count` is always there.
-/// No value is computed from a shortened list (core/results/result_detail.hpp): the result is nothing, also for
-/// `count`.
+/// The `sum` of an empty list is 0, and so is a known name that a map of counts leaves out
+/// (core/results/named_counts.hpp). No value is computed from a shortened list (core/results/result_detail.hpp): the
+/// result is nothing, also for `count`.
 std::optional<nlohmann::json> find_result(const nlohmann::json& results, std::string_view path);
 
 /// The same as a number; true counts as 1.
