@@ -68,9 +68,10 @@ struct Event {
   AgentId peer = kNobody;
   std::uint64_t message = 0;
   std::uint64_t amount = 0;
-  Duration held_back{};    ///< of `delivered` and `dropped`: by link rules, part of the latency
+  /// Of `delivered` and `dropped`: by link rules, part of the latency. Of `worked`: the time since the work began.
+  Duration held_back{};
   /// Of `delivered` and `dropped`: 0 the message itself, more what a link rule added. Of `sent`: the number of
-  /// receivers beyond the first. Of `timer`: the key's layer.
+  /// receivers beyond the first. Of `timer`: the key's layer. Of `worked`: 1 for a transfer.
   std::uint32_t copy = 0;
   const RecordType* type = nullptr;  ///< kind of the message or of the emitted record
   RecordPtr record;

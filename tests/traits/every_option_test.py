@@ -1,5 +1,6 @@
 """Changes every option of every component, and requires an effect on the results or a report that there is none.
 
+A new fingerprint is no effect, and neither is a result that only repeats the input.
 An option without a condition must have an effect while its component's switches and choices are at their defaults, so an
 option of another mode fails until it declares `only_if`. An option with a condition must have an effect in some mode, and
 none where it is reported. The options come from `conclave explain --all --json`, and the scenarios from option_scenarios.py.
@@ -39,7 +40,25 @@ CHOSEN_BY = {"mechanism": ("auctioneer", "mechanism"), "scoring": ("auctioneer",
 # A key of a fault, and those that it replaces.
 REPLACES = {"until": ["lasts"], "lasts": ["until"], "at": ["from"], "from": ["at"], "when": ["at"], "after_write": ["at"],
             "after": ["at"]}
-RESULTS = ("fingerprint", "checks", "metrics", "outcome", "work")
+RESULTS = ("checks", "metrics", "outcome", "work", "work_timing")
+# The results that repeat an option, or that are a hash or a sum of options.
+REPEATED_INPUTS = {
+    "checks": {"detail", "reworded", "values"},
+    "consensus": {"proposal", "decision", "digest", "name", "option", "value_ns"},
+    "auction": {"mechanism", "scoring", "weights", "worths", "requirements", "name"},
+    "hierarchy": {"coordination", "complexity", "abilities", "capacity", "remaining", "roles_max", "roles_left", "name"},
+    "delivery": {"retry_schedules"},
+    "models": {"spending_limit"},
+}
+
+
+def effects(value, repeated=frozenset()):
+    """Returns the results without those that repeat the input."""
+    if isinstance(value, list):
+        return [effects(each, repeated) for each in value]
+    if isinstance(value, dict):
+        return {key: effects(each, REPEATED_INPUTS.get(key, repeated)) for key, each in value.items() if key not in repeated}
+    return value
 
 
 def is_mode(option):
@@ -158,7 +177,7 @@ class EveryOptionTest(CliTest):
             print(text, file=self.runner.stdin, flush=True)
             result = json.loads(self.runner.stdout.readline())
             self.assertRegex(result.get("error", "text: error:"), "^text.* error:", text)  # a crash is no rejection
-            self.known[text] = None if "error" in result else ({key: result[key] for key in RESULTS}, result["notes"])
+            self.known[text] = None if "error" in result else (effects({key: result[key] for key in RESULTS}), result["notes"])
         return self.known[text]
 
     def problem_of(self, component, path, option, conditional, places):
@@ -178,8 +197,7 @@ class EveryOptionTest(CliTest):
                 before = first.setdefault(position, not any(replaced) and self.simulate(scenario) or after)
                 if any(f".{dotted(path)}` has no effect" in note for note in after[1]):
                     reported.add(position)
-                    # The fingerprint may change, because some options are copied into messages and events.
-                    if {**after[0], "fingerprint": ""} != {**before[0], "fingerprint": ""}:
+                    if after[0] != before[0]:
                         return f"is reported as unused, but {value} changes scenario {position}"
                 elif after[0] != before[0]:
                     return ""

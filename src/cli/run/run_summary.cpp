@@ -123,7 +123,7 @@ SummaryFigures network_figures(const Report& report, const Placement& placement,
 
   // Flows fill a link without any queueing delay.
   const NetworkSection& network = report.scenario.network;
-  const bool has_flows = metrics.transfers > 0 || network.model == NetworkModel::flow || network.flow_above;
+  const bool has_flows = metrics.transfers_begun > 0 || network.model == NetworkModel::flow || network.flow_above;
   const std::string queueing = queueing_text(metrics);
   if ((queueing.empty() && !has_flows) || busiest_resource(metrics).utilisation < kBusy) return figures;
 
@@ -465,7 +465,7 @@ class RunSummary {
     if (report_.measurements.disk) out += row("disk", disk_figures(*report_.measurements.disk, report_, placement_));
     if (!metrics.energy.empty()) out += row("energy", energy_figures(report_));
     SummaryFigures time;
-    time.add_key(fmt::format("{} simulated in {:.3f} s", rounded(report_.result.last_event.time_since_epoch()),
+    time.add_key(fmt::format("{} simulated in {:.3f} s", rounded(report_.result.simulated_until().time_since_epoch()),
                              report_.provenance.wall_time_s));
     time.add(per_second(metrics.messages_delivered, report_.provenance.wall_time_s) + " deliveries/s");
     if (report_.result.settled_at != kNever) time.add_key("ended when all work had settled");

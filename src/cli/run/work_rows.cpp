@@ -79,7 +79,7 @@ void add_left_out_remarks(const nlohmann::ordered_json& left_out, const WorkCoun
                                     {"in_flight", "in flight at the end"}})
     if (const auto count = left_out.at(key).get<std::uint64_t>(); count > 0)
       parts.push_back(fmt::format("{} {}", count, reason));
-  row.remarks.push_back("not counted: " + join_text(parts, ", "));
+  if (!parts.empty()) row.remarks.push_back("not counted: " + join_text(parts, ", "));
 }
 
 WorkRow work_row(const Report& report, const WorkCount& work, bool full) {
@@ -97,8 +97,7 @@ WorkRow work_row(const Report& report, const WorkCount& work, bool full) {
     row.remarks.push_back(counted(left->second, "request") + " never offered");
 
   if (!report.measurements.work_timing.contains(work.kind)) return row;
-  if (const auto& whole_run = report.measurements.work_timing.at(work.kind); whole_run.contains("left_out"))
-    add_left_out_remarks(whole_run.at("left_out"), work, full, row);
+  add_left_out_remarks(report.measurements.work_timing.at(work.kind).at("left_out"), work, full, row);
 
   const auto& steps = report.scenario.over_time;
   const bool is_steady =

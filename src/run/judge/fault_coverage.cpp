@@ -24,6 +24,8 @@ namespace conclave {
 
 namespace {
 
+constexpr const char* kDeliveriesKey = "affected_deliveries";
+
 using SentKinds = std::map<std::string_view, std::uint64_t>;
 
 MessageRole role_of(std::string_view kind) {
@@ -116,14 +118,18 @@ Advisory never_began_warning(std::string_view option, std::string_view what, Tim
           {{"option", option}, {"due_ns", due}, {"end_ns", end}}};
 }
 
-FaultCoverage::FaultCoverage(const Scenario& scenario)
-    : scenario_(scenario), first_reports_(scenario.fault_wholes.size()), counts_(first_reports_.size()) {
+FaultCoverage::FaultCoverage(const Scenario& scenario, const ResultDetail& detail)
+    : scenario_(scenario),
+      counts_deliveries_(detail.asks_for(kDeliveriesKey)),
+      first_reports_(scenario.fault_wholes.size()),
+      counts_(first_reports_.size()) {
   if (const Value* faults = scenario.resolved.find("faults")) collect_phases(*faults, named_phases_);
 }
 
 EventKinds FaultCoverage::interests() const {
-  if (named_phases_.empty()) return {EventKind::emitted, EventKind::dropped};
-  return {EventKind::emitted, EventKind::dropped, EventKind::sent};
+  return EventKinds{EventKind::emitted, EventKind::dropped} |
+         (named_phases_.empty() ? EventKinds{} : EventKinds{EventKind::sent}) |
+         (counts_deliveries_ ? EventKinds{EventKind::delivered} : EventKinds{});
 }
 
 Advisories FaultCoverage::unknown_phases() const {
@@ -166,14 +172,20 @@ void FaultCoverage::observe(const Event& event) {
     if (fault) first_reports_.at(entry).try_emplace(event.agent, event.time);
     counts_.at(entry).messages += fault ? affected_messages(*fault) : event.kind == EventKind::dropped;
     counts_.at(entry).crashes += fault && effect_of(fault->what) == FaultEffect::crashed;
+    counts_.at(entry).deliveries += event.kind == EventKind::delivered;
   }
 }
 
-nlohmann::ordered_json FaultCoverage::counts_value() const {
-  nlohmann::ordered_json all;
-  for (std::size_t i = 0; i < counts_.size(); i++)
-    if (const auto [messages, crashes] = counts_[i]; messages + crashes > 0)
-      all.push_back({{"entry", fmt::format("faults[{}]", i)}, {"messages", messages}, {"crashes", crashes}});
+nlohmann::ordered_json FaultCoverage::counts_value(const RunResult& result) const {
+  auto all = nlohmann::ordered_json::array();
+  for (const WholeFault& whole : whole_faults(result)) {
+    if (whole.first.type == ListedFault::Type::outage) continue;
+    all.push_back({{"entry", whole.first.entry},
+                   {"messages", whole.counts.messages},
+                   {"crashes", whole.counts.crashes},
+                   {kDeliveriesKey, nullptr}});
+    if (counts_deliveries_) all.back()[kDeliveriesKey] = whole.counts.deliveries;
+  }
   return all;
 }
 
@@ -233,6 +245,7 @@ std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResu
     whole->triggered |= triggered;
     whole->counts.messages += own.messages;
     whole->counts.crashes += own.crashes;
+    whole->counts.deliveries += own.deliveries;
   }
 
   std::size_t samples = scenario_.drawn.size();  // they are the last entries of `faults`

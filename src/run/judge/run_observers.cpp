@@ -77,7 +77,7 @@ RunObservers::RunObservers(const Scenario& scenario, Run& run, ResultDetail& det
     : scenario_(scenario),
       run_(run),
       scope_(scenario),
-      coverage_(scenario),
+      coverage_(scenario, detail),
       faults_(scope_.roster()),
       facts_{scope_.roster(),
              scenario.seed,
@@ -133,13 +133,14 @@ FinishedRun RunObservers::close(RunResult result, const ResultDetail& detail, Ex
   if (!result.end.interrupted) add_advisories(rule_coverage_->advisories(), advisories);
 
   std::vector<std::string> injected_faults = coverage_.injected(result);
+  nlohmann::ordered_json fault_counts = coverage_.counts_value(result);
   return {.scenario = scenario_,
           .plan = run_.plan(),
           .result = std::move(result),
           .detail = detail,
           .expect = std::move(expect),
           .injected_faults = std::move(injected_faults),
-          .fault_counts = coverage_.counts_value(),
+          .fault_counts = std::move(fault_counts),
           .placement = std::move(placement),
           .setup_advisories = std::move(advisories)};
 }

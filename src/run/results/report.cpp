@@ -74,7 +74,7 @@ Json metrics_value(const Report& report) {
   }
 
   if (report.measurements.disk) metrics["disk"] = report.measurements.disk->value();
-  if (!report.fault_counts.is_null()) metrics["faults"] = report.fault_counts;
+  metrics["faults"] = report.fault_counts;
   return metrics;
 }
 
@@ -138,7 +138,7 @@ Json verdict_value(const Report& report) {
            {"work_timing", report.measurements.work_timing},
            {"causes", sentences_of(report.explanation.causes)},
            {"scenario_hash", report.provenance.scenario_hash},
-           {"sim_time_s", seconds(report.result.last_event)}};
+           {"sim_time_s", seconds(report.result.simulated_until())}};
 
   if (!report.measurements.performance.is_null()) out["performance"] = report.measurements.performance;
   for (const OutcomeResult& outcome : report.measurements.outcomes)

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <set>
 
+#include "core/results/named_counts.hpp"
 #include "run/trials/pooled_runs.hpp"
 #include "run/trials/trial.hpp"
 #include "trace/results/result_path.hpp"
@@ -30,15 +32,21 @@ SeedNumbers numbers_in(const nlohmann::json& results) {
 }  // namespace
 
 std::map<std::string, std::vector<double>> SeedResults::numbers() const {
-  std::map<std::string, std::vector<double>> all;
-  std::size_t finished = 0;
-  for (const auto& [seed, run] : runs) {
-    finished += run.verdict.has_result();
-    for (const auto& [path, number] : run.numbers) all[path].push_back(number);
-  }
+  std::set<std::string> seen;
+  for (const auto& [seed, run] : runs)
+    for (const auto& [path, number] : run.numbers) seen.insert(path);
+  const std::vector<std::string> paths(seen.begin(), seen.end());
 
-  for (auto& [path, values] : all)
-    if (path.starts_with("metrics.")) values.resize(finished);
+  std::map<std::string, std::vector<double>> all;
+  for (const auto& [seed, run] : runs) {
+    std::vector<std::string> own;
+    for (const auto& [path, number] : run.numbers) {
+      all[path].push_back(number);
+      own.push_back(path);
+    }
+    std::ranges::sort(own);
+    for (const std::string& path : unlisted_zeros(paths, own)) all[path].push_back(0);
+  }
   return all;
 }
 

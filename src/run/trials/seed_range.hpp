@@ -24,7 +24,7 @@ struct SeedResults {
   std::map<std::uint64_t, SeedRun> runs;  ///< The run of each seed, unless an interrupt has prevented or killed it.
   std::vector<FigureValue> figures;       ///< the main figures of the first run that has the most
 
-  /// The values of each result path, in the order of the seeds. A missing metric counts as zero.
+  /// The values of each result path, in the order of the seeds. A run that has not measured one is left out.
   std::map<std::string, std::vector<double>> numbers() const;
   /// Whether several runs all gave the same numbers. Fingerprints still differ, because keys depend on the seed.
   bool all_equal() const;

@@ -21,7 +21,7 @@ struct FinishedRun {
   ResultDetail detail{};
   Expect expect{};                             ///< the scenario's
   std::vector<std::string> injected_faults{};  ///< those that triggered, in words
-  nlohmann::ordered_json fault_counts{};       ///< the list `faults` of the metrics; null if it is empty
+  nlohmann::ordered_json fault_counts{};       ///< the list `faults` of the metrics
   PlacementSummary placement{};
   Advisories setup_advisories{};  ///< They concern the scenario, its options, the placement and the faults.
 };

@@ -37,10 +37,13 @@ std::string disks_of(const std::vector<std::string>& agents) {
 }
 
 nlohmann::ordered_json disk_times(const DurationHistogram& times) {
-  return {{"mean", times.mean().count()},
-          {"p50", times.percentile(50).count()},
-          {"p99", times.percentile(99).count()},
-          {"max", times.most().count()},
+  const auto figure = [&times](Duration time) {
+    return times.count() > 0 ? nlohmann::ordered_json(time.count()) : nlohmann::ordered_json();
+  };
+  return {{"mean", figure(times.mean())},
+          {"p50", figure(times.percentile(50))},
+          {"p99", figure(times.percentile(99))},
+          {"max", figure(times.most())},
           {"quantiles_within", DurationHistogram::kWithin}};
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <nlohmann/json.hpp>
+#include <tuple>
 #include <vector>
 
 namespace conclave {
@@ -57,10 +58,10 @@ class ServiceGapFinder {
   TimeWindow longest_{kStartOfRun, kStartOfRun}, later_{kStartOfRun, kStartOfRun};
 };
 
-/// Tells lost work from an outage. Both leave units waiting after the last completion. Such a unit is lost if one that
-/// was offered much later, by more than the worst latency, has completed. If most are, the system was still serving,
-/// and the others were only offered too late to be overtaken. Each then waits until the next completion, or until the
-/// last offer if none follows.
+/// Tells lost work from an outage. Both leave units waiting after the last completion. Such a unit waits only until
+/// one that was offered with it or later completes. The others wait until the end, unless most of these units were
+/// overtaken by far, by more than the worst latency. The system was then still serving, and the others were only
+/// offered too late to be overtaken, so they wait until the last offer.
 class LostUnitWaits {
  public:
   LostUnitWaits(const WorkAccount& account, Time end) : end_(end) {
@@ -82,28 +83,37 @@ class LostUnitWaits {
       if (unit.ended <= last_completion_) return;
       left += unit.count;
       if (last_served_offer - unit.offered > worst) lost += unit.count;
-      waits_.push_back({unit.offered, std::max(last_offer, last_completion_)});
+      waits_.push_back({turn_of(unit), kNever});
     });
+    if (waits_.empty()) return;
 
-    if (2 * lost > left)
-      end_at_next_completions(account);
-    else
-      waits_.clear();
+    std::ranges::sort(waits_, {}, &Wait::turn);
+    if (2 * lost > left) waits_.back().until = std::max(last_offer, last_completion_);
+    end_when_overtaken(account);
   }
 
   /// Returns until when a unit of the account counts as waiting.
   Time until(const WorkUnit& unit) const {
     const Time ended = std::min(unit.ended, end_);
     if (waits_.empty() || unit.ended <= last_completion_) return ended;
-    return std::min(ended, std::ranges::lower_bound(waits_, unit.offered, {}, &TimeWindow::from)->until);
+    return std::min(ended, std::ranges::lower_bound(waits_, turn_of(unit), {}, &Wait::turn)->until);
   }
 
  private:
-  void end_at_next_completions(const WorkAccount& account) {
-    std::ranges::sort(waits_, {}, &TimeWindow::from);
+  /// The order in which units are due. It goes beyond their offers, so that the served part of a batch does not hide an
+  /// outage of the rest.
+  using Turn = std::tuple<Time, std::uint64_t, Time>;
+  static Turn turn_of(const WorkUnit& unit) { return {unit.offered, unit.number, unit.started}; }
+
+  struct Wait {
+    Turn turn;
+    Time until;
+  };
+
+  void end_when_overtaken(const WorkAccount& account) {
     account.each_listed(end_, [&](const WorkUnit& unit) {
       if (unit.state != WorkState::completed) return;
-      const auto later = std::ranges::lower_bound(waits_, unit.ended, {}, &TimeWindow::from);
+      const auto later = std::ranges::upper_bound(waits_, turn_of(unit), {}, &Wait::turn);
       if (later != waits_.begin()) later[-1].until = std::min(later[-1].until, unit.ended);
     });
     for (std::size_t i = waits_.size() - 1; i > 0; i--)
@@ -112,7 +122,7 @@ class LostUnitWaits {
 
   Time end_;
   Time last_completion_ = kStartOfRun;
-  std::vector<TimeWindow> waits_;  ///< sorted by their start; empty unless work was lost
+  std::vector<Wait> waits_;  ///< The units that outlast the last completion, sorted by their turns.
 };
 
 }  // namespace

@@ -1,6 +1,6 @@
 // A gap in service is a period in which some unit of work was open at every moment, and none completed. It measures an
 // outage as clients see it. In a system that serves one unit at a time, it equals that unit's latency. Work that is
-// lost while the system goes on serving waits only until the next completion.
+// lost while the system goes on serving waits only until a unit completes that was offered with it or later.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

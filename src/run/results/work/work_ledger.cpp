@@ -68,9 +68,8 @@ nlohmann::ordered_json WorkLedger::timing_value() const {
                  {"bottleneck", nullptr},
                  {"bottleneck_host", nullptr}};
     out[name].update(service_gaps_value(account->owed(), end_));
-    if (left_out.not_counted() + left_out.in_flight > 0)
-      out[name]["left_out"] = {
-          {"byzantine", left_out.byzantine}, {"down", left_out.down}, {"in_flight", left_out.in_flight}};
+    out[name]["left_out"] = {
+        {"byzantine", left_out.byzantine}, {"down", left_out.down}, {"in_flight", left_out.in_flight}};
   }
   return out;
 }

@@ -72,16 +72,11 @@ UndoneWork summarise_work(const WorkAssessment& work, const FinishedRun& run, co
 
 nlohmann::ordered_json work_value(std::span<const WorkCount> work) {
   auto value = nlohmann::ordered_json::object();
-  for (const WorkCount& count : work) {
-    nlohmann::ordered_json& own = value[count.kind] = {
-        {"offered", count.offered}, {"completed", count.completed}, {"failed", count.failed}, {"open", count.open()}};
-    if (count.not_counted > 0) own["not_counted"] = count.not_counted;
-    if (count.excused > 0) own["excused"] = count.excused;
-    if (count.stopped() == 0) continue;
-    own["cancelled"] = count.cancelled;
-    own["expired"] = count.expired;
-    own["refused"] = count.refused;
-  }
+  for (const WorkCount& count : work)
+    value[count.kind] = {
+        {"offered", count.offered},     {"completed", count.completed},     {"failed", count.failed},
+        {"open", count.open()},         {"not_counted", count.not_counted}, {"excused", count.excused},
+        {"cancelled", count.cancelled}, {"expired", count.expired},         {"refused", count.refused}};
   return value;
 }
 
