@@ -30,8 +30,8 @@ SCHEMA = 1
 NAMED_COUNT = re.compile(r"(metrics|(?:instances\.[^.]+\.)?outcome\.\w+)\."
                          r"(?:\w+_by_kind|contract_ends|violations|asked|buffer_high_water|limits_reached)\.")
 # The other counts that versions up to 0.13.0 left out if they were 0.
-OMITTED_COUNT = re.compile(r"work\.\w+\.(not_counted|excused|cancelled|expired|refused)|messages_to_|_by_reason\.range|\.left_out\.|"
-                           r"\.requests_refused|hierarchy\.changes\.|\.jobs_stopped_by_failure|metrics\.faults\[")
+OMITTED_COUNT = re.compile(r"work\.\w+\.(not_counted|excused|cancelled|expired|refused)|messages_to_|_by_reason\.range|"
+                           r"\.left_out\.|\.requests_refused|hierarchy\.changes\.|\.jobs_stopped_by_failure|metrics\.faults\[")
 
 # Factors to the unit in which results hold such a quantity: ns, bytes, bits per second, flops, a share of 1.
 UNITS = {"ns": 1, "us": 1e3, "ms": 1e6, "s": 1e9, "min": 6e10, "h": 3.6e12, "B": 1, "kB": 1e3, "KiB": 2**10, "MB": 1e6,

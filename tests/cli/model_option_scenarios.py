@@ -44,7 +44,8 @@ SCENARIOS = {
           for law in LAWS),
         *(served(calls={"turns": {"mean": 4, "distribution": law}, "tool_time": {"mean": "1s", "distribution": law}})
           for law in LAWS),
-        served(count=2), served(caller={"pace": {"requests": 100}}), served({"errors": "100%"}, {"cooldown": "1s"}), cascade()],
+        served(count=2), served(count=2, limits=RATES),
+        served(caller={"pace": {"requests": 100}}), served({"errors": "100%"}, {"cooldown": "1s"}), cascade()],
 }
 VALUES = {
     "model_provider.spending_limit": [0.01], "model_client.caller.budget": [0.01], "model_client.calls.budget": [0.01],

@@ -51,9 +51,18 @@ def backlog(protocol):
                     star={"latency": "5ms"}, stop_at="1s")
 
 
+def narrowed(protocol):
+    """The derived batches and timers suit the links as they are at the start."""
+    client = group("client", 1, "consensus_client", consensus_client={"outstanding": 40, "closed_loop": True},
+                   workload={"duration": "10s", "payload": "4kB"})
+    return scenario([group("replica", 4, protocol, **{protocol: {}}), client],
+                    [{"link": "bandwidth", "agents": "replica", "limit": "1Mbps", "from": "500ms"}], "10s", {"latency": "20ms"},
+                    edition=4, promised_checks=False, stop_early=False)
+
+
 def replicas(protocol, short_history, *modes):
     """A failed leader with losses; a replica that needs a snapshot; a congested link; a group without a quorum; leaders that stay
-    down; links that become slow."""
+    down; links that become slow, also under large batches."""
     return [consensus(protocol, [LOSS, restart("replica[0]", "8ms")], every="20ms", stop_at="6s"),
             consensus(protocol),
             consensus(protocol, [restart("replica[3]", "1ms", "1s", "lost")], short_history, every="200ms"),
@@ -61,7 +70,8 @@ def replicas(protocol, short_history, *modes):
             consensus(protocol, [cut("replica[0..1]", "5ms", "9s"), cut("replica[0]", "5ms", "9s")], stop_at="12s"),
             consensus(protocol, [crash("replica[1..2]", "0s")], client={"outstanding": 1}, count=7, stop_at="30s"),
             *modes, backlog(protocol),
-            consensus(protocol, [{"link": "bandwidth", "agents": "replica", "limit": "10kbps", "from": "1ms"}], stop_at="10s")]
+            consensus(protocol, [{"link": "bandwidth", "agents": "replica", "limit": "10kbps", "from": "1ms"}], stop_at="10s"),
+            narrowed(protocol)]
 
 
 def delivery(layers, faults=(LOSS,), options=None, traffic=None, requests=12, count=3, **sections):
@@ -110,11 +120,12 @@ def rated(**options):
 
 BERTSEKAS = {"mechanism": "bertsekas", "lot": 2, "epsilon": 5}
 IN_MONEY = {"scoring": "quasi_linear", "criteria": [{**QUALITY, "worth": 20}, COST]}
+QUALITY_LAST = auction(auctioneer={**IN_MONEY, "criteria": IN_MONEY["criteria"][::-1]})
 AUCTIONS = [auction([OVERCLAIM], rated()), auction([LOSS, NO_SHOW], stop_at="8s"), auction(every="1ms"),
             auction(auctioneer=BERTSEKAS, star={"bandwidth": "1Mbps"}), auction(auctioneer=IN_MONEY),
             auction(auctioneer={"scoring": "spotis"}), auction(sellers=2),
             auction(auctioneer={"tasks": [{**TASK, "x": 2, "y": 2}]}, bidder={"members": MEMBERS}),
-            auction(every="1ms", bidder={"capacity": 3})]
+            auction(every="1ms", bidder={"capacity": 3}), auction(every="1ms", bidder={"members": MEMBERS})]
 
 
 def model_auction():
@@ -208,9 +219,22 @@ def growing():
     return scenario([group("member", 9, "hierarchy_member", hierarchy_member={"span": 3, **roles}), *owners])
 
 
+def worth_a_redesign():
+    """After `calm`, a job of one kind finds half of the workers in the role for another kind."""
+    document = growing()
+    member, small, large = document["agents"]
+    member["hierarchy_member"].update(calm="100ms", profiles=[{"first": 0, "count": 9, "abilities": [80, 80, 80]}])
+    small["job_owner"]["job"]["kinds"], large["job_owner"]["job"]["kinds"] = 2, 1
+    return document
+
+
 def gossip(layer, faults=(LOSS,), options=None, stop_at="3s", payload="2kB", **sections):
     return scenario([group("peer", 14, f"{layer} gossip_peer", overlay={"k_out": {"k": 5}}, **{layer: options or {}},
                            gossip_peer={"messages": 3, "every": "20ms", "payload": payload})], faults, stop_at, **sections)
+
+
+def signing(layer):
+    return gossip(layer, [], crypto={"signatures": "modelled", "sign": "1ms", "verify": "1ms"})
 
 
 def overtaken(layer):
@@ -243,12 +267,29 @@ def voting(*faults, replicas=False, **options):
                      *[group("replica", 4, "vote_tally pbft")] * replicas], faults)
 
 
+def judging():
+    """The voters call the last model, and half of them fail on the same tasks as the callers of the first."""
+    document = voting(rule="plurality")
+    for each in document["agents"][0]["model_provider"]["models"]:
+        each["correlation"] = 0.9
+    document["agents"][2]["model_voter"]["caller"] = {"model": "other"}
+    return document
+
+
 def programs(workload, *faults, **options):
     node = {"program": [NODE, workload]}
     client = {"workload": workload, "rate": 40, "time_limit": "500ms", "calm": "100ms", **options}
     return scenario([group("n", 3 if workload == "broadcast" else 1, "maelstrom", maelstrom=node),
                      group("c", 1, "maelstrom_client", maelstrom_client=client),
                      *([group("lin-kv", 1, "maelstrom_kv")] if workload.startswith("txn") else [])], faults, "2s")
+
+
+def overwriting():
+    """Concurrent transactions overwrite each other, which only the weakest isolation allows."""
+    document = programs("txn-list-append", rate=400, time_limit="100ms")
+    document["agents"][0]["maelstrom"]["program"].append("overwrites")
+    document["agents"][1]["count"] = 4
+    return {**document, "platform": {"star": {"hosts": 6, "latency": "2ms"}}}
 
 
 def store(*faults, **options):
@@ -323,6 +364,8 @@ OF_COMPONENT = {
                      consensus("raft", replica=DISK), consensus("raft", options={"fsync": "periodic"}, replica=DISK)),
     "consensus_client": [consensus(faults=[LOSS]), consensus("raft"),
                          consensus(options={"context": {"payload_max": {"bytes": "1B"}}}, client={"proposals": [{"name": "a"}]}),
+                         consensus(options={"context": {"facts": {"region": ["eu"]}}},
+                                   client={"proposals": [{"name": "a", "facts": {"region": "us"}}]}),
                          consensus(client=READS), consensus(client={"outstanding": 1}),
                          with_twin(consensus(), "replica"), consensus(client={"retry": "10ms"}, **CONGESTED),
                          consensus(client={"retry": "300ms"}, options={"batch": 1}, star={"bandwidth": "300kbps"})],
@@ -338,7 +381,7 @@ OF_COMPONENT = {
     "conversations": ordering("conversations", delivery(
         "exactly_once conversations", [{**LOSS, "probability": "40%"}],
         {"conversations": {"orders": ["causal"]}, "exactly_once": {"attempts": 2, "timeout": "20ms"}})),
-    "auctioneer": [*AUCTIONS, auction(auctioneer={"tasks": [{"operations": "5Gf"}]}),
+    "auctioneer": [*AUCTIONS, QUALITY_LAST, auction(auctioneer={"tasks": [{"operations": "5Gf"}]}),
                    with_twin(auction(), "bidder"), model_auction(), auction(auctioneer={"tasks": [{"name": "a"}, {"name": "b"}]})],
     "bidder": [*AUCTIONS, model_auction(), outsourced(job={"memory": "1GB"})],
     "cbba": [bundles(), bundles([cut("bidder[0]", "0s", "1s")]), bundles(travel="tour", operations="100Mf"),
@@ -362,6 +405,7 @@ OF_COMPONENT = {
                          hierarchy([{"behaviour": "withhold", "kinds": ["hierarchy_charter"], "agents": "member[1..6]"}],
                                    {"calm": "500ms"}, stop_at="5s"),
                          hierarchy(member={"all_cores": True, "machine": {"cores": 2}}, job={"cores": 2}),
+                         hierarchy(member={"machine": {"number": 1}}), worth_a_redesign(),
                          hierarchy([crash("member[0]", "200ms")], {"election": "ring", "electors": 6}),
                          hierarchy(member={"profiles": [{"first": 4}]}, job={"memory": "1kB"}), CALLING[0], DELEGATED_CALLS],
     "job_owner": [hierarchy([LOSS]), hierarchy(job={"graph": GRAPH}), hierarchy(member=ROLES),
@@ -369,8 +413,10 @@ OF_COMPONENT = {
                   hierarchy([crash("member", "0s")], star={"bandwidth": "1kbps"}, stop_at="10min"),
                   hierarchy(job={"file": WORKFLOWS[0]}, requests=1), *CHANGING, *CALLING,
                   hierarchy(member={"job_order": "fair_share"}), STOPPED],
-    **{layer: [gossip(layer), overtaken(layer)] for layer in ("flood", "forward_once", "push", "pull", "push_pull", "rumour")},
+    **{layer: [gossip(layer), overtaken(layer), signing(layer)]
+       for layer in ("flood", "forward_once", "push", "pull", "push_pull", "rumour")},
     "gossipsub": [gossip("gossipsub"), overtaken("gossipsub"), gossip("gossipsub", [], {"validation_delay": "100ms"}),
+                  signing("gossipsub"),
                   gossip("gossipsub", [], payload="300kB", star={"bandwidth": "20Mbps"}, stop_at="6s"),
                   gossip("gossipsub", [crash("peer[1..6]", "1500ms")], {"d": 3, "d_low": 3, "d_high": 3}, "12s"),
                   gossip("gossipsub", [{**LOSS, "probability": "60%"}], {"d": 2}),
@@ -383,9 +429,11 @@ OF_COMPONENT = {
     "result_accuracy": [voting()],
     "swim": [membership(), membership(faults=[crash("member[1..6]", "0s")], count=12)],
     "swim_layer": [membership("swim_layer traffic"), membership("swim_layer traffic", [crash("member[1..6]", "0s")], count=12)],
-    "maelstrom_client": [store(LOSS), with_twin(store(), "n"), programs("broadcast"), programs("txn-list-append")],
+    "maelstrom_client": [store(LOSS), with_twin(store(), "n"),
+                         with_twin(store(crash("other", "0s")), "n"), programs("broadcast"), programs("txn-list-append")],
     "maelstrom_kv": [store()],
-    "model_provider": [*models.SCENARIOS["model_provider"], *(models.with_accuracy(CALLING[0], each) for each in ("0%", "100%"))],
+    "model_provider": [*models.SCENARIOS["model_provider"], voting(), judging(),
+                       *(models.with_accuracy(CALLING[0], each) for each in ("0%", "100%"))],
     "model_client": models.SCENARIOS["model_client"],
     "server_errors": models.SCENARIOS["server_errors"],
     "stalled_replies": models.SCENARIOS["stalled_replies"],
@@ -401,10 +449,15 @@ OF_COMPONENT = {
                         {"link": "slow", "senders": "member[6]", "by": "5s", "from": "1s"}],
                        stop_at="4s")],
     "forge_view_change": [with_fault(consensus(faults=[crash("replica[0]", "0s")], options={"view_timeout": "100ms"}, count=7),
-                                     "forge_view_change", "replica[2]")],
+                                     "forge_view_change", liars) for liars in ("replica[2]", "replica[2..4]")],
     "auction_dominance": [auction(), scenario([group("auctioneer", 1, "auctioneer", 1, auctioneer={"mechanism": "vcg", "lot": 15}),
                                                group("bidder", 14, "bidder")], stop_at="500ms")],
-    "transactions": [programs("txn-list-append")],
+    "transactions": [programs("txn-list-append"), overwriting()],
+    "membership_accuracy": [membership(), membership(faults=[cut("member[1]", "1s", "9s")])],
+    "supervision": [*OF_FAMILY["hierarchy"],
+                    with_check(hierarchy([crash("member[4]", "150ms"), crash("member[5]", "900ms")], {"span": 6},
+                                         {"tasks": 24, "work": "400Mf"}, stop_at="5s"), "supervision", restarts=1)],
+    "two_bids": [auction(), auction([{**REORDER, "spread": "3ms"}])],
     "leave_out": [with_fault(programs("echo"), "leave_out", "n", fields=["echo"])],
     "churn": [with_fault(PLAIN, "churn", "replica[3]", up={"mean": "50ms", **shape}, down={"mean": "50ms", **shape}, until="1s")
               for shape in ({}, {"distribution": "pareto"}, {"distribution": "normal"})]
@@ -415,7 +468,7 @@ OF_COMPONENT = {
     "crash": [PLAIN, with_fault(BACKLOGGED, "crash", "replica[0]", after={"kinds": ["pre_prepare"]})],
     "crash_recover": [PLAIN, with_fault(PLAIN, "crash_recover", "replica[0]", at="20ms", lasts="1s"),
                       with_fault(BACKLOGGED, "crash_recover", "replica[0]", after={"kinds": ["pre_prepare"]}, lasts="1s")],
-    "clock_step": [auction()],
+    "clock_step": [with_fault(auction(), "clock_step", "bidder[0..2]", at="20ms", by="2s")],
     "clock_error": [auction()],
     "duplicate": [consensus(faults=[{"link": "duplicate"}])],
     "replay": [with_fault(PLAIN, "replay", "replica[3]", probability="20%")],
@@ -437,6 +490,7 @@ OF_COMPONENT = {
     "silent_views": [with_fault(consensus("hotstuff"), "silent_views", "replica[1]")],
     "two_faced": [with_fault(consensus(count=7), "two_faced", "replica[0]")],
     "progress": [PLAIN, with_check(PLAIN, "progress", delta="100ms", deltas=5),
+                 with_check(STORED, "progress", delta="5ms", deltas=100),
                  with_check(consensus(star=NARROW), "progress", within="200ms")],
     "reliable_broadcast": [scenario([group("peer", 4, "bracha", 2)]),
                            with_check(scenario([group("peer", 4, "bracha", 2)], star=NARROW), "reliable_broadcast",
@@ -475,6 +529,8 @@ VALUES = {
     **{f"{name}.after": [{"when": {"nth": 2}}, {"when": {"nth": 9}}]
        for name in ("crash", "crash_recover", "power_failure", "process_kill", "disk_stall", "disk_slow")},
     "clock_error.speed": [0.5],
+    "clock_error.offset": ["2s", "-2s"],
+    "clock_step.by": ["2s", "-2s"],
     "shown": [{"role": "reply"}],
     "group": ["peer", "replica"],
     "f": [0, 1],
@@ -580,6 +636,14 @@ NOT_SHOWN = {
     **{f"small_segments.{option}": "it needs streams, so python_write_stops_test.py shows it"
        for option in ("from", "until", "bytes")},
     "job_owner.job.types.name": "`creates` refers to it, so it cannot change alone",
+    **{f"job_owner.job.{place}failure_cost": "it is only summed into the job's `complexity`, as its description says"
+       for place in ("", "graph.")},
+    "consensus_client.proposals.name": "it is a label in the results",
+    "hierarchy_member.machine.site": "it is the same for the whole group, and only a difference between sites matters",
+    "false_name.price": "the forged bid is rejected for its signature, whatever its price",
+    "auctioneer.criteria.missing": "the built-in bidders state every measure",
+    "assignment_certificate.gap": "the built-in root's certificates leave no gap",
+    "maelstrom_client.topology": "it is only announced, and node.py ignores it",
     "raft.f": "it is only checked against `count`, and bounds a search, which a note says",
     "wrong_answer.wraps": "it is for a layer that calls models, and no built-in layer does",
     "swim_layer.notify": "no built-in protocol reads the notices",

@@ -85,6 +85,12 @@ class CliTest(unittest.TestCase):
         return sorted(str(path.relative_to(folder)) for path in folder.rglob("*"))
 
 
+def work_counts(**counts):
+    """The entry of `work` that has these counts, and otherwise zeros."""
+    keys = "offered completed failed open not_counted excused cancelled expired refused"
+    return {**dict.fromkeys(keys.split(), 0), **counts}
+
+
 def unwrapped(console):
     """The summary of a run with each failure, warning, cause and note on one line, and the verdict with its command."""
     wrapped = r"^ {2,4}(?:[✘?] |! warning: |[a-z]+(?: [a-z]+)?: ).*(?:\n {10,}\S.*)+"

@@ -25,17 +25,18 @@ def figures(values):
 
 
 def waiting_spans(units, end):
-    """If most units that outlast the last completion were overtaken by far, each waits only for the next completion."""
+    """A unit that outlasts the last completion waits until one completes that was offered with it or later. If most of these
+    units were overtaken by far, the others wait until the last offer."""
     served = [unit for unit in units if unit.state == "completed"]
     last, newest = max((unit.ended for unit in served), default=0), max((unit.offered for unit in served), default=0)
     worst = max((unit.ended - unit.offered for unit in served), default=0)
     left = [unit for unit in units if unit.ended is None or unit.ended > last]
-    lost = set(left) if 2 * sum(unit.offered + worst < newest for unit in left) > len(left) else set()
-    last_offer = max((unit.offered for unit in units), default=0)
+    most_are_lost = 2 * sum(unit.offered + worst < newest for unit in left) > len(left)
+    latest = max(last, *(unit.offered for unit in units)) if most_are_lost else end
     for unit in units:
         until = end if unit.ended is None else unit.ended
-        if unit in lost:
-            until = min(until, min((other.ended for other in served if other.ended > unit.offered), default=last_offer))
+        if unit.ended is None or unit.ended > last:
+            until = min(until, latest, *(other.ended for other in served if other.offered >= unit.offered))
         yield unit.offered, until
 
 

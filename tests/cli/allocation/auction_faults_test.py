@@ -3,7 +3,7 @@
 import itertools
 import unittest
 
-from support import CHECK_FAILED, OK, PROJECT, CliTest
+from support import CHECK_FAILED, OK, PROJECT, CliTest, work_counts
 
 CHECKS = "auction_holders, auction_progress, auction_bids, auction_awards, auction_payments"
 
@@ -43,7 +43,7 @@ class AuctionTest(CliTest):
         return self.run_json(self.write("faults.yaml", text), "--no-trace", code=code)
 
     def assert_work(self, report, offered, completed, failed=0, kind="auctioned_tasks"):
-        expected = {"offered": offered, "completed": completed, "failed": failed, "open": offered - completed - failed}
+        expected = work_counts(offered=offered, completed=completed, failed=failed, open=offered - completed - failed)
         self.assertEqual(expected, report["work"][kind])
 
     def assert_cause(self, report, part):

@@ -7,7 +7,7 @@ import statistics
 import unittest
 
 from sizes import in_both_sizes, only_in_full, sample
-from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
+from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest, work_counts
 
 ALL_DONE = {"completion": {"failed_most": 0, "within": "1000h"}}
 QUIET = {"heartbeat": "0s", "electors": 1, "structure": "flat"}
@@ -68,7 +68,7 @@ class KnownAnswers(JobsTest):
             changes, work = self.changes({"tasks": tasks, "attempts": 100, "review": {"work": "1Mf", "accept": f"{p:.0%}"}})
             self.assertAlmostEqual(1 / p, changes["reviews"] / tasks, delta=4 * math.sqrt((1 - p) / p**2 / tasks))
             self.assertEqual(tasks, changes["reviews"] - changes["rejections"])
-            self.assertEqual({"offered": 2 * tasks, "completed": 2 * tasks, "failed": 0, "open": 0}, work)
+            self.assertEqual(work_counts(offered=2 * tasks, completed=2 * tasks), work)
 
     def test_a_branching_job_has_1_over_1_minus_m_tasks(self):
         tasks = 1000
@@ -178,7 +178,7 @@ class Changes(JobsTest):
         job = {"types": [{"name": "a", "review": {"accept": "0%"}, "creates": [{"count": 1}]}],
                "graph": [{"creates": [{"type": "a"}]}, {"after": [0], "creates": [{"type": "a"}]}]}
         report = self.report(scenario(3, {}, owner(job), checks=["completion"]))
-        self.assertEqual({"offered": 4, "completed": 2, "failed": 2, "open": 0}, report["work"]["job_tasks"])
+        self.assertEqual(work_counts(offered=4, completed=2, failed=2), report["work"]["job_tasks"])
         self.assertEqual(3, report["outcome"]["hierarchy"]["changes"]["rejections"])
         self.assertIn("1 tasks were rejected in their last attempt (`review`, `attempts`)", report["causes"])
 
@@ -191,13 +191,13 @@ class Changes(JobsTest):
     def test_a_runaway_job_meets_its_limit(self):
         job = {"tasks": 1, "work": "1Mf", "creates": [{"count": 2}], "created_most": 100}
         report = self.report(scenario(3, {}, owner(job)), CHECK_FAILED)
-        self.assertEqual({"offered": 101, "completed": 50, "failed": 51, "open": 0}, report["work"]["job_tasks"])
+        self.assertEqual(work_counts(offered=101, completed=50, failed=51), report["work"]["job_tasks"])
         self.assertIn("51 tasks failed because their job had reached its limit on created tasks (`created_most`)",
                       report["causes"][0])
 
     def test_an_endless_chain_meets_the_default_limit(self):
         report = self.report(scenario(1, QUIET, owner({"tasks": 1, "work": "1kf", "creates": [{}]}), checks=["completion"]))
-        self.assertEqual({"offered": 10011, "completed": 10010, "failed": 1, "open": 0}, report["work"]["job_tasks"])
+        self.assertEqual(work_counts(offered=10011, completed=10010, failed=1), report["work"]["job_tasks"])
 
     def test_wrong_estimates_lead_to_no_accusation(self):
         job = {"graph": [{"work": "100Mf", "actual_work": "8Gf"}] * 3 + [{"work": "100Mf"}] * 6}

@@ -6,7 +6,7 @@ import unittest
 
 from allocation_support import AllocationTest, auction, computing_s, group, hierarchy, latency_s, pipeline, scenario
 from sizes import count, in_both_sizes
-from support import CHECK_FAILED
+from support import CHECK_FAILED, work_counts
 
 PROMPT = ("completion", {"job_stop": {"within": "100ms"}})
 LONG_JOB = {"tasks": 60, "work": "30Gf"}
@@ -80,7 +80,7 @@ class JobsTest(AllocationTest):
                 document = hierarchy(16, LONG_JOB, {"structure": structure}, {"deadline": "2s"}, checks=PROMPT)
                 report = self.run_document({**document, "expect": {"warnings": ["untested_check"]}}, "--strict")
                 self.assertEqual(["vacuous", "holds"], [check["state"] for check in report["checks"][:2]])
-                self.assertEqual({"offered": 1, "completed": 0, "failed": 0, "open": 0, "cancelled": 0, "expired": 1, "refused": 0},
+                self.assertEqual(work_counts(offered=1, expired=1),
                                  report["work"]["jobs"])
                 self.assertEqual(60, report["work"]["job_tasks"]["expired"])
                 self.assertLess(max(host["computing_ns"] for host in report["metrics"]["hosts"]), 2e9)

@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from support import CHECK_FAILED, OK, USAGE, CliTest
+from support import CHECK_FAILED, OK, USAGE, CliTest, work_counts
 
 ALL_DONE = {"completion": {"failed_most": 0}}
 TWO_ROLES = [{"skill": "a"}, {"skill": "b"}]
@@ -53,8 +53,8 @@ class Roles(HierarchyTest):
 
     def test_failed_tasks_are_counted_and_explained_if_no_member_is_able(self):
         report = self.report({**self.specialist(0), "checks": ["completion"]})
-        self.assertEqual({"offered": 1, "completed": 0, "failed": 1, "open": 0}, report["work"]["jobs"])
-        self.assertEqual({"offered": 40, "completed": 24, "failed": 16, "open": 0}, report["work"]["job_tasks"])
+        self.assertEqual(work_counts(offered=1, failed=1), report["work"]["jobs"])
+        self.assertEqual(work_counts(offered=40, completed=24, failed=16), report["work"]["job_tasks"])
         self.assertIn("16 tasks failed because no member could take the role `b`", " ".join(report["causes"]))
         self.assertLess(report["outcome"]["hierarchy"]["assignment_efficiency"], 1)
 

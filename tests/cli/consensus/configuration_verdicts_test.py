@@ -4,7 +4,7 @@ import json
 import unittest
 
 from consensus_support import ConsensusTest, scenario
-from support import CHECK_FAILED, OK
+from support import CHECK_FAILED, OK, work_counts
 
 SCRIPTED = """\
 import asyncio
@@ -99,7 +99,7 @@ class Diagnoses(ConsensusTest):
         result = self.stuck("raft", {"behaviour": "crash", "agents": "replica[0]", "at": "1s"},
                             {"link": "partition", "between": ["replica[4]", "replica[0..3]"]})
         self.assertRegex(result["checks"][0]["detail"], r"change 1 of `replica`.* awaits replica\[4\] \(at slot 0 of \d+\)$")
-        self.assertEqual({"offered": 2, "completed": 0, "failed": 0, "open": 2}, result["work"]["member_changes"])
+        self.assertEqual(work_counts(offered=2, open=2), result["work"]["member_changes"])
         self.assertNotRegex(json.dumps(result), "has executed only|no leader of")
 
     def test_faults_count_in_each_configuration_while_it_is_in_force(self):

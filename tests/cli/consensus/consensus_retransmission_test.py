@@ -116,7 +116,8 @@ class EveryProtocol(ConsensusTest):
             for limit, largest in (("35kB", 3), ("1B", 1)):
                 with self.subTest(protocol, limit=limit):
                     content = scenario(protocol, 4, {"requests": 1, "payload": "10kB"}, clients=40, options={"batch_bytes": limit})
-                    self.assertEqual(largest, max(each["requests"] for each in self.complete(content)["consensus"]["rounds"]))
+                    rounds = self.complete(content)["consensus"]["rounds"]
+                    self.assertEqual(largest, max(each["requests"] for each in rounds if each["consensus_reached"]))
 
 
 class Client(ConsensusTest):

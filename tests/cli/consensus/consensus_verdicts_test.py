@@ -5,7 +5,7 @@ import unittest
 
 from consensus_protocols import BYZANTINE, ROTATING
 from consensus_support import ConsensusTest, scenario
-from support import CHECK_FAILED, USAGE
+from support import CHECK_FAILED, USAGE, work_counts
 
 PROGRESS = {"progress": {"within": "1s"}}
 
@@ -40,7 +40,7 @@ class Omissions(ConsensusTest):
 class Backlog(ConsensusTest):
     def test_the_wait_in_the_client_counts(self):
         result = self.simulate(overloaded(), code=CHECK_FAILED)
-        self.assertEqual({"offered": 100, "completed": 47, "failed": 0, "open": 53}, result["work"]["requests"])
+        self.assertEqual(work_counts(offered=100, completed=47, open=53), result["work"]["requests"])
         consensus = result["consensus"]
         self.assertEqual(48, consensus["requests_issued"])
         # Request 47 is offered at 4.6 s, issued at 11.5 s and answered at 11.75 s.
@@ -72,7 +72,7 @@ class BenignFaults(ConsensusTest):
                                  ({"faults": [{"behaviour": "pause", "agents": "client", "from": "2s", "until": "4s"}]}, 0)):
             with self.subTest(sections):
                 work = self.run_with([{"progress": {"within": "1500ms"}}, {"deadlock": {"quiet": "1500ms"}}], **sections)["work"]
-                self.assertEqual({"offered": 50, "completed": 50 - failed, "failed": failed, "open": 0}, work["requests"])
+                self.assertEqual(work_counts(offered=50, completed=50 - failed, failed=failed), work["requests"])
 
     def test_a_later_crash_of_the_client_hides_no_stall(self):
         result = self.run_with(code=CHECK_FAILED, faults=[crash("replica[2..3]", "1s"), crash("client", "29s")])

@@ -4,7 +4,7 @@ import json
 import unittest
 
 from delivery_support import DeliveryTest, pair, peers, wipe
-from support import CHECK_FAILED, PROJECT, USAGE
+from support import CHECK_FAILED, PROJECT, USAGE, work_counts
 
 ONCE = ["exactly_once"]
 WITHIN_1S = [{"conservation": {"within": "1s"}}]
@@ -82,7 +82,7 @@ class Results(DeliveryTest):
     def test_given_up_messages_name_the_option(self):
         scenario = pair(ONCE, 10, "100ms", exactly_once={"deadline": "1s"})
         report = self.simulate(scenario, outages=[{"host": "host-1", "at": "450ms"}])
-        self.assertEqual({"offered": 10, "completed": 5, "failed": 5, "open": 0}, report["work"]["messages"])
+        self.assertEqual(work_counts(offered=10, completed=5, failed=5), report["work"]["messages"])
         self.assert_some("5 messages never arrived: they expired (`deadline`)", report["causes"])
 
     def test_a_retry_storm_is_named(self):

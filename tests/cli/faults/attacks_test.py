@@ -286,11 +286,11 @@ class OwnCode(AttackTest):
             with self.subTest(amount=amount):
                 run = self.simulate_own(fault("add", 0, amount=amount))
                 self.assertEqual(is_idle, bool(run.advisories("idle_behaviour")))
-                self.assertEqual(is_idle, not run.result["metrics"].get("faults"))
+                self.assertEqual(is_idle, run.result["metrics"]["faults"][0]["messages"] == 0)
 
     def test_only_the_copies_that_have_changed_are_counted(self):
         self.assertEqual(2, self.simulate_own(fault("skip", 0)).result["metrics"]["faults"][0]["messages"])
-        self.assertFalse(self.simulate_own(fault("copy", 0)).result["metrics"].get("faults"))
+        self.assertEqual(0, self.simulate_own(fault("copy", 0)).result["metrics"]["faults"][0]["messages"])
 
 
 if __name__ == "__main__":

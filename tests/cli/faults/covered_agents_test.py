@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from support import CHECK_FAILED, OK, CliTest
+from support import CHECK_FAILED, OK, CliTest, work_counts
 
 PBFT = """\
   - { group: replica, count: 4, stack: [pbft] }
@@ -87,7 +87,7 @@ class LossyAgents(ScopeTest):
 
     def test_a_wholly_lossy_group_is_an_ordinary_scenario(self):
         report = self.passes(PEERS, "behaviour: omit, agents: peer, sends: 20%")
-        self.assertEqual({"offered": 500, "completed": 500, "failed": 0, "open": 0}, report["work"]["messages"])
+        self.assertEqual(work_counts(offered=500, completed=500), report["work"]["messages"])
         self.assertEqual([500], [check["cases"]["held"] for check in report["checks"] if check["name"] == "conservation"])
 
     def test_without_retransmissions_only_the_lossy_agents_are_excused(self):
@@ -110,7 +110,7 @@ class LossyAgents(ScopeTest):
     def test_the_requests_of_a_silent_client_count_and_are_excused(self):
         for fault in ("silent", "omit, sends: 100%"):
             report = self.passes(PBFT, f"agents: 'client[1]', behaviour: {fault}")
-            self.assertEqual({"offered": 30, "completed": 15, "failed": 0, "open": 15, "excused": 15}, report["work"]["requests"])
+            self.assertEqual(work_counts(offered=30, completed=15, open=15, excused=15), report["work"]["requests"])
             self.assertEqual(1, report["performance"]["completed_share"])
 
     def test_earlier_work_does_not_pass_a_system_that_falls_silent(self):
@@ -145,7 +145,7 @@ class LaterAttacks(ScopeTest):
 
     def test_earlier_requests_count(self):
         report = self.passes(PBFT, "behaviour: corrupt_bytes, agents: 'client[1]', from: 603ms")
-        self.assertEqual({"offered": 18, "completed": 18, "failed": 0, "open": 0, "not_counted": 12}, report["work"]["requests"])
+        self.assertEqual(work_counts(offered=18, completed=18, not_counted=12), report["work"]["requests"])
 
     def test_a_holding_ends_when_its_bidder_turns(self):
         self.run_json(self.scenario(MARKET, "behaviour: below_specification, agents: 'bidder[0]', from: 603ms"))

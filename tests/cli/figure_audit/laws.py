@@ -13,7 +13,9 @@ ASCENDING = (("min", "least", "p50", "median", "p90", "p95", "p99", "max", "wors
              ("busy_least_ns", "busy_mean_ns", "busy_most_ns"), ("accuracy_low", "accuracy", "accuracy_high"),
              ("time_to_50_ns", "time_to_90_ns", "time_to_99_ns", "time_to_100_ns"), ("coverage_least", "coverage"),
              ("welfare", "optimum"), ("rounds_decided", "rounds_total"), ("met", "jobs"), ("delivered", "sent"),
-             ("work_lower_bound_ns", "makespan_lower_bound_ns", "makespan_ns"))
+             ("load_mean", "load_max"), ("work_lower_bound_ns", "makespan_lower_bound_ns", "makespan_ns"))
+# An object whose `count` is 0 has measured none of these.
+STATISTICS = ("min", "least", "mean", "median", "p50", "p90", "p95", "p99", "max", "worst", "most", "variance")
 # The end of an object's path, its total, and the parts. An object or a list stands for the sum of its entries.
 SUMS = ((r"work\.\w+|job_ends", "offered", "completed failed open cancelled expired refused"),
         ("metrics", "messages_dropped", "messages_dropped_by_reason"), ("metrics", "messages_sent", "messages_by_kind"),
@@ -34,7 +36,7 @@ def catalogue():
     """The unit of each path."""
     text = "".join(subprocess.run([PROGRAM, "explain", name], capture_output=True, text=True, check=True).stdout
                    for name in ("metrics", "outcome"))
-    return dict(re.findall(r"^  (\S+) +(1|ns|s|B|1/s|0\.\.1|sum|\+/-)(?: |$)", text, re.MULTILINE))
+    return dict(re.findall(r"^  (\S+) +(1|ns\^2|ns|s|B|1/s|0\.\.1|sum|\+/-)(?: |$)", text, re.MULTILINE))
 
 
 @functools.cache
@@ -74,11 +76,15 @@ def violations(value, path=""):
         for keys in ASCENDING:
             if (found := [value[key] for key in keys if is_number(value.get(key))]) != sorted(found):
                 yield path, f"{keys} do not ascend: {found}"
+        if value.get("count") == 0 and (found := [key for key in STATISTICS if value.get(key) is not None]):
+            yield path, f"{found} are not null, although the count is 0"
         for total, parts in sums_at(path):
             if total in value and not any(part[0] in value.get("shortened", ()) for part in parts):
                 if not math.isclose(value[total], sum(amount(value, *part) for part in parts), abs_tol=1e-5):
                     yield f"{path}.{total}", f"{value[total]} is not the sum of {parts}"
         for key, inner in value.items():
             yield from violations(inner, f"{path}.{key}".lstrip("."))
+    elif isinstance(value, str) and unit_of(path):
+        yield path, f"a text has the unit {unit_of(path)}"
     elif is_number(value) and unit_of(path) not in (None, "+/-") and not 0 <= value <= (1 if unit_of(path) == "0..1" else math.inf):
         yield path, f"{value} is outside the range of the unit {unit_of(path)}"

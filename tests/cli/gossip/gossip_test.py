@@ -5,7 +5,7 @@ import json
 import unittest
 
 from gossip_support import LAYERS, REGULAR_6, RING, peers, scenario
-from support import CHECK_FAILED, OK, USAGE, CliTest
+from support import CHECK_FAILED, OK, USAGE, CliTest, work_counts
 
 MS = 1_000_000
 ONE = {"messages": 1}
@@ -58,7 +58,7 @@ class Carrying(GossipTest):
         restart = {"behaviour": "crash_recover", "agents": "peer[0]", "at": "500ms", "lasts": "1s", "state": "lost"}
         result = self.simulate(scenario(peers(10, "flood", gossip_peer={"messages": 3, "publishers": 1}), faults=[restart]))
         self.assertEqual(18, result["outcome"]["gossip"]["receipts"])
-        self.assertEqual({"offered": 3, "completed": 2, "failed": 1, "open": 0}, result["work"]["gossip_messages"])
+        self.assertEqual(work_counts(offered=3, completed=2, failed=1), result["work"]["gossip_messages"])
 
     def test_a_relay_cannot_alter_a_signed_message(self):
         def run(sign, code):

@@ -5,7 +5,7 @@ import unittest
 
 import model_known_answers
 from model_support import CALL_COST, client, model, outcome, provider, scenario, simulate, times
-from support import USAGE, CliTest
+from support import USAGE, CliTest, work_counts
 
 ONCE = {"retries": 0}
 
@@ -107,7 +107,7 @@ class Limits(unittest.TestCase):
 
     def test_failed_work_is_explained(self):
         report = simulate(scenario(provider(limits={"concurrency": 1}), client(3, caller=ONCE), stop_at="500ms"))
-        self.assertEqual({"offered": 3, "completed": 0, "failed": 2, "open": 1}, report["work"]["model_requests"])
+        self.assertEqual(work_counts(offered=3, failed=2, open=1), report["work"]["model_requests"])
         self.assertIn("2 of 3 conversations failed because the limit on `concurrency`", json.dumps(report))
         self.assertIn("1 of 3 conversations had a call in progress at the end", json.dumps(report))
 

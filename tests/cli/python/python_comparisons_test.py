@@ -15,7 +15,7 @@ class Comparisons(CliTest):
         own = self.run_json(SERVICES / "qbft.yaml")["metrics"]
         shipped = self.run_json(SERVICES / "qbft.yaml", "--set=agents.node.stack=[tendermint]")["metrics"]
         self.assertEqual(shipped["messages_sent"], own["messages_sent"] - own["messages_to_self"])
-        self.assertNotIn("messages_to_self", shipped)
+        self.assertEqual(0, shipped["messages_to_self"])
         self.assertIn(f"{own['messages_to_self']} by agents to themselves", self.console(SERVICES / "qbft.yaml"))
 
     def test_a_layer_that_reports_no_retransmissions_has_no_such_figure(self):

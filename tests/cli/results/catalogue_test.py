@@ -50,6 +50,8 @@ class Catalogue(CliTest):
                    "work": {"jobs": {"offered": 3, "completed": 2}}, "metrics": {"bytes_sent": -1, "hosts": [{"handling": 1.7}]}}
         self.assertEqual(["performance.completed_share", "performance.latency_ns", "work.jobs.offered", "metrics.bytes_sent"],
                          [path for path, _ in laws.violations(results)])
+        for metrics in {"latency_ns": {"count": 0, "mean": 0}}, {"bytes_sent": "many"}:
+            self.assertEqual(1, len(list(laws.violations({"metrics": metrics}))), metrics)
 
     def test_validate_finds_a_misspelling_at_any_depth(self) -> None:
         meant = {"work_timing.requests.latncy_ns.p99": "work_timing.requests.latency_ns.p99",

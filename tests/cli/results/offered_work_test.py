@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from support import CHECK_FAILED, OK, CliTest
+from support import CHECK_FAILED, OK, CliTest, work_counts
 
 SLOW_START = {"behaviour": "slow", "by": "5s", "until": "1ms"}
 
@@ -63,12 +63,12 @@ class OfferedWork(CliTest):
 
     def test_a_crashed_sender_loses_its_messages(self):
         report = self.simulate(family("messages", 20, faults=[{"behaviour": "crash", "agents": "source", "at": "50ms"}]))
-        self.assertEqual({"offered": 20, "completed": 1, "failed": 19, "open": 0}, report["work"]["messages"])
+        self.assertEqual(work_counts(offered=20, completed=1, failed=19), report["work"]["messages"])
 
     def test_an_outage_from_the_start_is_downtime(self):
         for at in ("0s", "1ns"):
             content = scenario([group("n", 4, "bracha")], "reliable_broadcast", 10, outages=[{"host": "host-3", "at": at}])
-            self.assertEqual({"offered": 40, "completed": 30, "failed": 10, "open": 0},
+            self.assertEqual(work_counts(offered=40, completed=30, failed=10),
                              self.simulate(content)["work"]["broadcasts"])
 
     def test_a_closed_loop_warns_only_if_it_stalls(self):

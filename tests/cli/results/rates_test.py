@@ -6,7 +6,7 @@ import sys
 import unittest
 
 import sizes
-from support import CHECK_FAILED, OK
+from support import CHECK_FAILED, OK, work_counts
 from workload_support import WorkloadTest, senders
 
 SERVICE_MS = 10
@@ -243,7 +243,7 @@ class Liveness(LedgerTest):
                  "clock": {"drift": "500ppm"}}
         report = self.result({"seed": 1, "platform": {"star": {"hosts": 4, "latency": "5ms"}}, "agents": [peers],
                               "stop_at": "1min", "checks": [{"coverage": {"within": "100ms"}}]})
-        self.assertEqual({"offered": 20, "completed": 20, "failed": 0, "open": 0}, report["work"]["gossip_messages"])
+        self.assertEqual(work_counts(offered=20, completed=20), report["work"]["gossip_messages"])
 
     def test_a_failed_model_request_has_ended_unless_all_must_complete(self):
         provider = {"models": [{"name": "m", "first_token": "1s", "errors": "100%"}]}
@@ -261,7 +261,7 @@ class Liveness(LedgerTest):
         scenario = {"seed": 1, "platform": {"star": {"hosts": 1}}, "python": ["idle.py"], "stop_at": "5s",
                     "agents": [{"group": "shop", "count": 1, "stack": ["idle"], "workload": {"requests": 3}}]}
         report = self.result(scenario, environment={"CONCLAVE_PYTHON": sys.executable})
-        self.assertEqual({"orders": {"offered": 3, "completed": 0, "failed": 0, "open": 3}}, report["work"])
+        self.assertEqual({"orders": work_counts(offered=3, open=3)}, report["work"])
 
 
 if __name__ == "__main__":

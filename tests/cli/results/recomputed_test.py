@@ -12,7 +12,7 @@ import sys
 import unittest
 
 import trace_recount as recount
-from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
+from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest, work_counts
 
 os.environ["CONCLAVE_PYTHON"] = sys.executable
 
@@ -104,7 +104,7 @@ class Recomputed(CliTest):
     def compare_totals(self, kind, units):
         states = collections.Counter(unit.state for unit in units)
         counts = {"offered": len(units), **{state: states[state] for state in ("completed", "failed", "open")}}
-        self.assertEqual(counts, self.results["verdict"]["work"][kind])
+        self.assertEqual(work_counts(**counts), self.results["verdict"]["work"][kind])
         row = re.search(rf"\n    {kind.replace('_', ' ')} +(\d+) of (\d+).*((?:\n {{8}}.*)*)", self.console)
         others = {name: int(count) for count, name in re.findall(r"(\d+) (failed|open|cancelled|expired|refused)", row[3])}
         self.assertEqual(counts, {**dict.fromkeys(counts, 0), "completed": int(row[1]), "offered": int(row[2]), **others})

@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from support import CHECK_FAILED, OK, SMALL, USAGE, CliTest
+from support import CHECK_FAILED, OK, SMALL, USAGE, CliTest, work_counts
 
 SAFETY_ONLY = SMALL.replace("validity, integrity, { progress: { within: 1s } }", "integrity")
 # The first of three requests completes; then there is no quorum.
@@ -27,12 +27,12 @@ checks: [agreement]
 class Work(CliTest):
     def test_completed_work_has_no_warning(self):
         report = self.run_json(self.write("s.yaml", SAFETY_ONLY), "--strict")
-        self.assertEqual({"requests": {"offered": 3, "completed": 3, "failed": 0, "open": 0}}, report["work"])
+        self.assertEqual({"requests": work_counts(offered=3, completed=3)}, report["work"])
         self.assertEqual(([], []), (report["warnings"], report["causes"]))
 
     def test_open_work_is_a_warning_beside_pass(self):
         report = self.run_json(self.write("s.yaml", STALLS))
-        self.assertEqual({"offered": 3, "completed": 1, "failed": 0, "open": 2}, report["work"]["requests"])
+        self.assertEqual(work_counts(offered=3, completed=1, open=2), report["work"]["requests"])
         self.assertEqual(["only 1 of 3 requests completed: 2 still open at the end"], report["warnings"])
         self.assertTrue(any("were dropped by a partition" in cause for cause in report["causes"]), report["causes"])
         text = self.expect(OK, self.conclave("run", "s.yaml")).stdout

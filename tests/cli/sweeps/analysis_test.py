@@ -118,6 +118,7 @@ class Run(Sweeps):
             self.assertEqual("pass", run.verdict["verdict"])
             self.assertEqual(report["metrics"]["messages_delivered"], (run.events["event"] == "delivered").sum())
             self.assertEqual([1], list(run.rounds["round_id"]))
+            self.assertEqual(["completed"], list(run.work()["state"]))
 
     def test_warns_about_shortened_rounds(self):
         self.write("long.yaml", "seed: 1\nplatform: { star: { hosts: 2 } }\nstop_at: 12s\nagents:\n"

@@ -6,7 +6,7 @@ import random
 import unittest
 
 from sizes import in_both_sizes, sample
-from support import OK, USAGE
+from support import OK, USAGE, work_counts
 from workload_support import SECOND, WorkloadTest, senders
 
 # Each has a request at 0 s, 1.5 s and 62 s.
@@ -133,7 +133,7 @@ class Replay(WorkloadTest):
     def test_agents_without_a_row_and_the_recorded_scenario(self):
         self.write("t.csv", "time,size\n1s,1kB\n2s,3kB\n")
         report = self.report(senders({"replay": "t.csv"}, count=5))
-        self.assertEqual({"offered": 2, "completed": 2, "failed": 0, "open": 0}, report["work"]["messages"])
+        self.assertEqual(work_counts(offered=2, completed=2), report["work"]["messages"])
         self.assertEqual(report["fingerprint"], self.run_json("out/scenario.yaml")["fingerprint"])
 
     def test_a_bad_row_is_an_error_with_its_position(self):

@@ -2,11 +2,13 @@
 // sources of Perfetto once more.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 
 #include "trace/export/exporters.hpp"
 #include "trace/format/trace_event.hpp"
+#include "trace/results/run_folder.hpp"
 #include "unit/trace/trace_samples.hpp"
 
 using namespace conclave;
@@ -87,7 +89,8 @@ struct SeenArrow {
 struct Seen {
   std::vector<std::string> tracks;  ///< `parent/name`, in the order of the file
   std::vector<SeenEvent> events;
-  std::vector<SeenArrow> arrows;  ///< in the order of their arrival
+  std::vector<SeenArrow> arrows;    ///< in the order of their arrival
+  std::vector<std::string> slices;  ///< `category: name from..until`
 };
 
 class Viewer {
@@ -121,7 +124,8 @@ class Viewer {
   void take_event(std::uint64_t time, const std::vector<Field>& fields) {
     const std::uint64_t track = one(fields, 11).value;
     REQUIRE(tracks_.contains(track));
-    CHECK(one(fields, 9).value == 3);
+    const std::uint64_t type = one(fields, 9).value;
+    if (type != 3) return take_edge(time, track, type == 1, fields);
     SeenEvent event{time, tracks_.at(track), one(fields, 22).bytes, one(fields, 23).bytes, {}};
     for (const Field& field : all(fields, 4)) {
       const std::vector<Field> annotation = decode(field.bytes);
@@ -129,6 +133,17 @@ class Viewer {
     }
     take_flows(fields);
     seen_.events.push_back(event);
+  }
+
+  void take_edge(std::uint64_t time, std::uint64_t track, bool begins, const std::vector<Field>& fields) {
+    if (begins) {
+      CHECK(open_slices_.emplace(track, seen_.slices.size()).second);
+      seen_.slices.push_back(one(fields, 22).bytes + ": " + one(fields, 23).bytes + " " + std::to_string(time) + "..");
+      return;
+    }
+    CHECK(one(fields, 9).value == 2);
+    REQUIRE(open_slices_.contains(track));
+    seen_.slices[open_slices_.extract(track).mapped()] += std::to_string(time);
   }
 
   /// As trace_processor does: an arrow needs an earlier event with its number, and ends that number's use.
@@ -147,6 +162,7 @@ class Viewer {
 
   std::map<std::uint64_t, std::string> tracks_;
   std::map<std::uint64_t, std::size_t> open_flows_;
+  std::map<std::uint64_t, std::size_t> open_slices_;
   Seen seen_;
 };
 
@@ -164,7 +180,23 @@ TEST_CASE("perfetto: a track for each group and agent, in the order of the scena
   Scratch scratch;
   const Seen seen = exported(scratch, small_run(), small_roster());
   CHECK(seen.tracks == std::vector<std::string>{"replica", "replica/replica[0]", "replica/replica[1] (faulty)",
-                                                "client", "client/client[0]"});
+                                                "client", "client/client[0]", "replica[0]/computations",
+                                                "replica[1] (faulty)/downtimes"});
+}
+
+TEST_CASE("perfetto: computations, downtimes and units of work are slices, and those that overlap get a track each") {
+  Scratch scratch;
+  std::vector<Event> events = small_run();
+  std::ranges::find(events, EventKind::worked, &Event::kind)->held_back = Duration(400);
+  write_file(scratch / kWorkTableFile, std::string(kWorkTableHeader) +
+                                           "\nrequests,client[0],1,0,,completed,1,10,10,30,20"
+                                           "\nrequests,client[0],2,0,,open,1,20,,,\n");
+
+  const Seen seen = exported(scratch, events, small_roster());
+  CHECK(seen.slices == std::vector<std::string>{"computation: computation 1999600..2000000",
+                                                "downtime: host down 1700000..1800000", "work: requests 1 10..30",
+                                                "work: requests 2 (open) 20.."});
+  CHECK(std::ranges::count(seen.tracks, "client[0]/requests") == 2);
 }
 
 TEST_CASE("perfetto: an instant for each event, named by what happened") {

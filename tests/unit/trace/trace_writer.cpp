@@ -16,13 +16,13 @@ constexpr std::string_view kGolden =
 {"t":0,"agent":0,"n":0,"event":"started"}
 {"t":1500000,"agent":0,"n":1,"event":"delivered","from":2,"message":7,"kind":"trace_vote","latency_ns":0}
 {"t":1500000,"agent":2,"n":0,"event":"requested","request":1}
-{"t":1500000,"agent":2,"n":1,"event":"sent","message":7,"kind":"trace_vote","to":"many","bytes":200,"body":{"name":"trace_vote","view":18446744073709551615,"weight":-3,"final":true,"note":"a\u000a\"b\"","seen":[4,5]}}
-{"t":1500001,"agent":0,"n":2,"event":"sent","message":1,"kind":"trace_vote","to":2,"bytes":64,"body":{"name":"trace_vote","view":18446744073709551615,"weight":-3,"final":true,"note":"","seen":[4,5]}}
+{"t":1500000,"agent":2,"n":1,"event":"sent","message":7,"kind":"trace_vote","to":"many","bytes":200,"receivers":1,"innermost_kind":"trace_vote","body":{"name":"trace_vote","view":18446744073709551615,"weight":-3,"final":true,"note":"a\u000a\"b\"","seen":[4,5]}}
+{"t":1500001,"agent":0,"n":2,"event":"sent","message":1,"kind":"trace_vote","to":2,"bytes":64,"receivers":1,"innermost_kind":"trace_vote","body":{"name":"trace_vote","view":18446744073709551615,"weight":-3,"final":true,"note":"","seen":[4,5]}}
 {"t":1600000,"agent":1,"n":0,"event":"dropped","from":2,"message":7,"kind":"trace_vote","reason":"link_off"}
 {"t":1700000,"agent":1,"n":1,"event":"stopped"}
 {"t":1800000,"agent":1,"n":2,"event":"restarted"}
 {"t":1900000,"agent":0,"n":3,"event":"timer","timer":2,"id":9}
-{"t":2000000,"agent":0,"n":4,"event":"worked","id":5,"completed":true}
+{"t":2000000,"agent":0,"n":4,"event":"worked","id":5,"completed":true,"duration_ns":0,"activity":"computation"}
 {"t":2100001,"agent":2,"n":2,"event":"delivered","from":0,"message":1,"kind":"trace_vote","latency_ns":600000}
 {"t":9000000000000,"agent":2,"n":3,"event":"emitted","record":{"name":"trace_vote","view":18446744073709551615,"weight":-3,"final":true,"note":"done","seen":[4,5]}}
 )";
