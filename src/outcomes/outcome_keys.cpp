@@ -301,7 +301,7 @@ std::vector<ResultKeys> models_result_keys() {
 
 std::vector<ResultKeys> voting_result_keys() {
   return {
-      {"polls decided undecided{split_vote tie too_few_votes no_tally}", "polls, by their result"},
+      {"polls decided undecided{split_vote tie too_few_votes no_tally} open", "polls, by their result"},
       {"votes{counted abstained missed_deadline not_needed}", "votes of all polls"},
       {"unanimous unanimous_wrong agreed_by_replicas agreed_by_replicas_wrong", "agreement among voters and replicas"},
       {summary_keys("latency"), "latency of polls, in nanoseconds"},

@@ -10,7 +10,7 @@ import statistics
 from fractions import Fraction
 
 NEVER = math.inf
-Unit = collections.namedtuple("Unit", "offered started ended state")
+Unit = collections.namedtuple("Unit", "offered started ended state number", defaults=[0])
 
 
 def figures(values):
@@ -36,7 +36,8 @@ def waiting_spans(units, end):
     for unit in units:
         until = end if unit.ended is None else unit.ended
         if unit.ended is None or unit.ended > last:
-            until = min(until, latest, *(other.ended for other in served if other.offered >= unit.offered))
+            until = min(until, latest, *(other.ended for other in served
+                                         if (other.offered, other.number) >= (unit.offered, unit.number)))
         yield unit.offered, until
 
 
@@ -247,7 +248,7 @@ def operations(trace):
     for time, agent, record in trace.records["operation_ended"]:
         ends[agent, record["process"]].append({"completed" if record["end"] == "ok" else "failed": time})
     return [trace.unit(agent, time, time, **(own.popleft() if (own := ends[agent, record["process"]]) else {}))
-            for time, agent, record in trace.records["operation_begun"]]
+            ._replace(number=number) for number, (time, agent, record) in enumerate(trace.records["operation_begun"])]
 
 
 def orders(trace):

@@ -72,6 +72,7 @@ class VotingOutcome final : public Outcome, public CauseSource {
               {"tie", ended(kTiedVote)},
               {"too_few_votes", ended(kTooFewVotes)},
               {"no_tally", ended(kNoTally)}}},
+            {"open", std::ranges::count_if(polls_, [](const auto& poll) { return poll.second.ended == kNever; })},
             {"votes",
              {{"counted", counted_}, {"abstained", abstained_}, {"missed_deadline", late_}, {"not_needed", spared_}}},
             {"unanimous", unanimous_.all},

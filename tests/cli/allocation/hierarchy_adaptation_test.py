@@ -144,7 +144,7 @@ class Revisions(AdaptationTest):
     def test_a_removal_costs_few_bytes_and_the_next_root_knows_of_it(self):
         document = scenario(140, {"span": 139}, owner({"tasks": 10, "work": "1Gf"}), faults=crash("100..119", "200ms"))
         outcome = self.outcome(document)
-        self.assertLess(outcome["hand_over"]["bytes"], 140 * 44)  # one whole copy
+        self.assertLess(outcome["hand_over"]["bytes"], 2 * 140 * 44)  # one whole copy for each of the two other electors
         lost = {"link": "loss", "kinds": ["hierarchy_constitution"], "until": "200ms"}
         outcome = self.outcome({**document, "faults": [lost, *document["faults"], *crash(0, "800ms")]})
         self.assertEqual((1, 119), (outcome["designs"], outcome["assigned"]))

@@ -25,7 +25,7 @@ SUMS = ((r"work\.\w+|job_ends", "offered", "completed failed open cancelled expi
         ("auction|bundles|hierarchy", "busy_ns", "executions.busy_ns"), ("hierarchy", "busy_ns", "profiles.busy_ns"),
         ("attempts", "count", "distribution.copies"), ("committed|skipped", "total", "direct indirect"),
         ("consensus", "rounds_decided", "rounds.consensus_reached"), ("maelstrom", "operations", "ok fail info"),
-        ("gossip", "duplicates", "by_message.duplicates"), ("voting", "polls", "decided undecided"),
+        ("gossip", "duplicates", "by_message.duplicates"), ("voting", "polls", "decided undecided open"),
         ("calls", "sent", "replied failed timed_out cancelled open"),
         (r"models\.(tasks|conversations)", "begun", "completed failed cancelled open"),
         ("answers", "results", "correct accepted_wrong undecided"))

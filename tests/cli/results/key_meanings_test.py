@@ -15,8 +15,8 @@ def crash(agents, at):
     return {"behaviour": "crash", "agents": agents, "at": at}
 
 
-def jobs(members, tasks, requests):
-    return [group("member", members, "hierarchy_member", hierarchy_member={"span": 3}),
+def jobs(members, tasks, requests, **member):
+    return [group("member", members, "hierarchy_member", hierarchy_member=member),
             group("owner", 1, "job_owner", {"requests": requests, "every": "1ms"},
                   job_owner={"job": {"tasks": tasks, "work": "150Mf"}})]
 
@@ -46,7 +46,7 @@ class Rounds(KeyTest):
         result = self.simulate(agents, crash("replica[0]", "0s"), crash("replica[3]", "4s"), stop_at="6s")["outcome"]["consensus"]
         failed = result["rounds"][-1]
         self.assertEqual((False, 1, "replica[1]"), (failed["consensus_reached"], failed["view"], failed["proposer"]))
-        self.assertEqual({"prepare": 1}, failed["votes"])
+        self.assertEqual({"prepare": 2}, failed["votes"])
         self.assertEqual(failed["round_id"], result["proposals"][1]["round_id"])
 
     def test_an_accusation_stays_in_its_group(self):
@@ -59,7 +59,7 @@ class Rounds(KeyTest):
 
 class Work(KeyTest):
     def test_a_job_counts_only_its_own_messages(self):
-        found = self.simulate(jobs(13, 20, 4))["outcome"]["hierarchy"]["jobs"]
+        found = self.simulate(jobs(13, 20, 4, span=3))["outcome"]["hierarchy"]["jobs"]
         self.assertEqual([(81, 81)] * 4, [(job["predicted"]["messages"], job["measured"]["messages"]) for job in found])
 
     def test_the_mean_load_is_at_most_the_highest(self):

@@ -31,9 +31,9 @@ class ZeroAndNull(CliTest):
         self.file({"scenario": scenario, "parameters": [{"grid": {"faults[0].probability": probabilities}}], "repetitions": 6,
                    "metrics": metrics}, "a.sweep.yaml")
         self.conclave("sweep", "run", "a.sweep.yaml", "--db", "a.sqlite")
-        runs = list(csv.DictReader(self.expect(OK, self.conclave("sweep", "export", "a.sqlite")).printed.splitlines()))
-        return [{name: statistics.mean(float(run[name]) for run in runs[first:first + 6] if run[name]) for name in metrics}
-                for first in range(0, len(runs), 6)]
+        rows = list(csv.DictReader(self.expect(OK, self.conclave("sweep", "export", "a.sqlite")).printed.splitlines()))
+        return [{name: statistics.mean(float(row["value"]) for row in rows if (row["point"], row["metric"]) == (str(point), name))
+                 for name in metrics} for point in range(len(probabilities))]
 
     def test_each_family_obeys_the_laws_if_nothing_completes(self):
         for family, content in FAMILIES.items():
