@@ -112,7 +112,8 @@ class Answers(BoardTest):
         crash = "faults=[{behaviour: crash, agents: 'board[2..3]', at: 0s}]"
         self.assertEqual(["open", "refused"], column(self.simulate(crash, code=CHECK_FAILED), "status"))
         queued = self.simulate(crash, f"{CLIENT}.outstanding=1", code=CHECK_FAILED)
-        self.assertEqual(["no replica had executed it when the run ended", "its client never sent it"], column(queued, "reason"))
+        self.assertEqual(["its round failed in prepare: timed out without a quorum", "its client never sent it"],
+                         column(queued, "reason"))
 
     def test_a_request_without_a_proposal_is_refused_too(self) -> None:
         result = self.simulate(text=SIZES)

@@ -95,7 +95,7 @@ class Recomputed(CliTest):
             self.assertEqual(ended - offered if row["state"] == "completed" else None, latency)
             if row["kind"] == kind:
                 found[recount.Unit(offered, started, ended, row["state"])] += int(row["count"])
-        expected = collections.Counter(units)
+        expected = collections.Counter(unit._replace(number=0) for unit in units)
         self.assertEqual(([], []), (list(expected - found)[:3], list(found - expected)[:3]), kind)
 
     def period(self, kind, units, after=0):
