@@ -84,7 +84,7 @@ TEST_CASE("outcomes: a copy counts once however often it comes, and what never c
   CHECK(value["confirmed"] == 1);
   CHECK(value["unsettled"] == 1);
   CHECK(value["latency_ns"]["worst"] == 10'000'000);
-  CHECK(value["latency_ns"]["moments"] == Json{{"count", 1}, {"mean", 1e7}, {"variance", 0.0}});
+  CHECK(value["latency_ns"]["moments"] == Json{{"count", 1}, {"mean", 1e7}, {"variance", nullptr}});
   CHECK(value["attempts"]["mean"] == 2.0);
 }
 
