@@ -101,7 +101,8 @@ class Questions(CliTest):
         for page in SCENARIOS:
             for term, paths in sample(questions(page).items(), 4):
                 with self.subTest(term):
-                    self.assertEqual(paths, re.findall(r"^  (outcome\.\S+)$", self.explain(term), re.MULTILINE))
+                    answer = self.explain(term).split("metric of a run")[0]
+                    self.assertEqual(paths, re.findall(r"^  (outcome\.\S+)$", answer, re.MULTILINE))
 
     @in_both_sizes
     def test_explain_knows_each_path_and_its_question(self) -> None:
