@@ -25,6 +25,8 @@ namespace conclave {
 
 namespace {
 
+constexpr const char* kDeliveriesKey = "affected_deliveries";
+
 using SentKinds = std::map<std::string_view, std::uint64_t>;
 
 MessageRole role_of(std::string_view kind) {
@@ -121,14 +123,18 @@ Advisory never_began_warning(std::string_view option, std::string_view what, Tim
           {{"option", option}, {"due_ns", due}, {"end_ns", end}}};
 }
 
-FaultCoverage::FaultCoverage(const Scenario& scenario)
-    : scenario_(scenario), first_reports_(scenario.fault_wholes.size()), counts_(first_reports_.size()) {
+FaultCoverage::FaultCoverage(const Scenario& scenario, const ResultDetail& detail)
+    : scenario_(scenario),
+      counts_deliveries_(detail.asks_for(kDeliveriesKey)),
+      first_reports_(scenario.fault_wholes.size()),
+      counts_(first_reports_.size()) {
   if (const Value* faults = scenario.resolved.find("faults")) collect_phases(*faults, named_phases_);
 }
 
 EventKinds FaultCoverage::interests() const {
-  if (named_phases_.empty()) return {EventKind::emitted, EventKind::dropped};
-  return {EventKind::emitted, EventKind::dropped, EventKind::sent};
+  return EventKinds{EventKind::emitted, EventKind::dropped} |
+         (named_phases_.empty() ? EventKinds{} : EventKinds{EventKind::sent}) |
+         (counts_deliveries_ ? EventKinds{EventKind::delivered} : EventKinds{});
 }
 
 Advisories FaultCoverage::unknown_phases() const {
@@ -171,18 +177,20 @@ void FaultCoverage::observe(const Event& event) {
     if (fault) first_reports_.at(entry).try_emplace(event.agent, event.time);
     counts_.at(entry).messages += fault ? affected_messages(*fault) : event.kind == EventKind::dropped;
     counts_.at(entry).crashes += fault && effect_of(fault->what) == FaultEffect::crashed;
+    counts_.at(entry).deliveries += event.kind == EventKind::delivered;
   }
 }
 
 nlohmann::ordered_json FaultCoverage::counts_value(const RunResult& result) const {
-  nlohmann::ordered_json all;
-  for (std::uint32_t i = 0; i < counts_.size(); i++) {
-    const auto [messages, crashes] = counts_[i];
-    const std::vector<std::string> leaders = found_leader_names(i, result, scenario_.roster);
-    if (messages + crashes == 0 && leaders.empty()) continue;
-
-    all.push_back({{"entry", fmt::format("faults[{}]", i)}, {"messages", messages}, {"crashes", crashes}});
-    if (!leaders.empty()) all.back()["leaders"] = leaders;
+  auto all = nlohmann::ordered_json::array();
+  for (const WholeFault& whole : whole_faults(result)) {
+    if (whole.first.type == ListedFault::Type::outage) continue;
+    all.push_back({{"entry", whole.first.entry},
+                   {"messages", whole.counts.messages},
+                   {"crashes", whole.counts.crashes},
+                   {kDeliveriesKey, nullptr}});
+    if (counts_deliveries_) all.back()[kDeliveriesKey] = whole.counts.deliveries;
+    if (!whole.leaders.empty()) all.back()["leaders"] = whole.leaders;
   }
   return all;
 }
@@ -236,6 +244,8 @@ std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResu
     const std::size_t position = counts[fault.type]++;
     const bool triggered = has_triggered(fault, position);
     const std::string name = entry < counts_.size() ? scenario_.fault_wholes[entry] : "";
+    const std::vector<std::string> leaders =
+        found_leader_names(static_cast<std::uint32_t>(entry), result, scenario_.roster);
     const Counts own = entry < counts_.size() ? counts_[entry++] : Counts();
 
     auto whole = name.empty() ? wholes.end() : std::ranges::find(wholes, name, &WholeFault::name);
@@ -243,6 +253,8 @@ std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResu
     whole->triggered |= triggered;
     whole->counts.messages += own.messages;
     whole->counts.crashes += own.crashes;
+    whole->counts.deliveries += own.deliveries;
+    whole->leaders.insert(whole->leaders.end(), leaders.begin(), leaders.end());
   }
 
   std::size_t samples = scenario_.drawn.size();  // they are the last entries of `faults`

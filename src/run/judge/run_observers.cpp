@@ -77,7 +77,7 @@ RunObservers::RunObservers(const Scenario& scenario, Run& run, ResultDetail& det
     : scenario_(scenario),
       run_(run),
       scope_(scenario),
-      coverage_(scenario),
+      coverage_(scenario, detail),
       faults_(scope_.roster()),
       facts_{scope_.roster(),
              scenario.seed,

@@ -75,7 +75,7 @@ Json metrics_value(const FinishedRun& run, const Measurements& measurements) {
   }
 
   if (measurements.disk) metrics["disk"] = measurements.disk->value();
-  if (!run.fault_counts.is_null()) metrics["faults"] = run.fault_counts;
+  metrics["faults"] = run.fault_counts;
   return metrics;
 }
 
@@ -139,7 +139,7 @@ Json verdict_value(const Report& report) {
            {"work_timing", report.measurements.work_timing},
            {"causes", sentences_of(report.explanation.causes)},
            {"scenario_hash", report.provenance.scenario_hash},
-           {"sim_time_s", seconds(report.result.last_event)}};
+           {"sim_time_s", seconds(report.result.simulated_until())}};
 
   if (!report.measurements.performance.is_null()) out["performance"] = report.measurements.performance;
   for (const OutcomeResult& outcome : report.measurements.outcomes)
