@@ -97,6 +97,7 @@ class HotStuff final : public Protocol {
   bool skip_absent_leader(const View& view, Outbox& out);
   void give_up(const View& view, Outbox& out);
   void on_new_view(const View& view, AgentId from, const HotStuffNewView& news, Outbox& out);
+  bool is_from_lagging_replica(const View& view, const HotStuffTimeout& timeout) const;
   void count_timeout(const View& view, AgentId from, const std::shared_ptr<const HotStuffTimeout>& timeout,
                      Outbox& out);
 

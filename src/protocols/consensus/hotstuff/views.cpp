@@ -107,10 +107,20 @@ void HotStuff::on_new_view(const View& view, AgentId from, const HotStuffNewView
   if (!news.high || !learn(view, news.high, from, out)) return;
   enter_after(view, from, news.after, out);
   if (!news.timeout) return;
-  if (news.high->view < high_->view || news.timeout->view < pacemaker_.view())
+  if (news.high->view < high_->view || is_from_lagging_replica(view, *news.timeout))
     out.send(from, share(HotStuffNewView{.view = pacemaker_.view(), .high = high_, .after = pacemaker_.after()}));
   if (news.timeout->view == pacemaker_.view() && accusations_.verify(view, from, news.timeout, from, out))
     count_timeout(view, from, news.timeout, out);
+}
+
+/// A replica leaves a view after a quorum of timeouts, so up to f more are still on their way. Their senders have the
+/// same certificate by then, and need no answer. One that has missed it repeats its timeout later, and is answered
+/// then.
+bool HotStuff::is_from_lagging_replica(const View& view, const HotStuffTimeout& timeout) const {
+  if (timeout.view >= pacemaker_.view()) return false;
+
+  const bool is_certified = pacemaker_.after() && pacemaker_.after()->view == timeout.view;
+  return !is_certified || view.now - entered_at_ >= std::min(resend_, pacemaker_.patience());
 }
 
 void HotStuff::count_timeout(const View& view, AgentId from, const std::shared_ptr<const HotStuffTimeout>& timeout,
