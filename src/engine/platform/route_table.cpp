@@ -45,6 +45,18 @@ bool same_link(const sg::Link* link, const std::string& name) {
   return full == name || full == name + "_UP" || full == name + "_DOWN";
 }
 
+/// The entries of `uses` whose names same_link() accepts for this link.
+std::vector<LinkUse*> uses_of(const sg::Link& link, std::map<std::string, LinkUse>& uses) {
+  const std::string& full = link.get_name();
+  std::vector<LinkUse*> found;
+  for (const std::string_view half : {"", "_UP", "_DOWN"}) {
+    if (!full.ends_with(half)) continue;
+    const auto use = uses.find(full.substr(0, full.size() - half.size()));
+    if (use != uses.end()) found.push_back(&use->second);
+  }
+  return found;
+}
+
 bool is_fat_pipe(const sg::Link* link) {
   return link->get_sharing_policy() == sg::Link::SharingPolicy::FATPIPE;
 }
@@ -339,19 +351,17 @@ class Builder {
   }
 
   void note_link_uses(std::map<std::string, LinkUse>& uses) const {
-    for (auto& [link_name, use] : uses) {
-      const std::string& name = link_name;  // clang 14 captures no structured binding
-      for (const std::uint32_t host : used_) {
-        if (!zones_[table_.zone[host]].has_access_links) continue;
-        if (same_link(up_[host], name)) use.up.push_back(host);
-        if (same_link(down_[host], name)) use.down.push_back(host);
-      }
-      for (const CoreLinks& core : core_links_) {
-        if (std::any_of(core.links.begin(), core.links.end(),
-                        [&](const sg::Link* link) { return same_link(link, name); })) {
-          use.zone_pairs.emplace_back(core.from, core.to);
-        }
-      }
+    if (uses.empty()) return;
+    for (const std::uint32_t host : used_) {
+      if (!zones_[table_.zone[host]].has_access_links) continue;
+      for (LinkUse* use : uses_of(*up_[host], uses)) use->up.push_back(host);
+      for (LinkUse* use : uses_of(*down_[host], uses)) use->down.push_back(host);
+    }
+    for (const CoreLinks& core : core_links_) {
+      const std::pair zones(core.from, core.to);
+      for (const sg::Link* link : core.links)
+        for (LinkUse* use : uses_of(*link, uses))
+          if (use->zone_pairs.empty() || use->zone_pairs.back() != zones) use->zone_pairs.push_back(zones);
     }
   }
 
