@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/delivery/vector_clock.hpp"
 #include "checkers/delivery_checker.hpp"
 #include "checkers/delivery_scope.hpp"
 #include "observe/delivery/copy_book.hpp"
@@ -58,7 +59,7 @@ class CausalOrder final : public DeliveryChecker {
     } else if (const auto* received = event.record->as<MessageReceived>(); received && judges(event.agent)) {
       on_received(event, received->message);
     } else if (incarnations_.observe(event)) {
-      knows_[index(event.agent)].clear();
+      knows_[index(event.agent)] = VectorClock();
       independent_[index(event.agent)].clear();
     }
   }
@@ -70,30 +71,10 @@ class CausalOrder final : public DeliveryChecker {
   }
 
  private:
-  /// Missing entries are 0.
-  using Clock = std::vector<std::uint32_t>;
-  struct ClockEntry {
-    std::uint32_t entry, number;
-  };
   struct Stamp {
-    Clock clock;                ///< released when no receiver is left
+    ClockSnapshot clock;        ///< released when no receiver is left
     std::uint32_t entry = 0;    ///< of its author in all clocks
     std::uint32_t awaited = 0;  ///< copies that have not been received
-    std::vector<ClockEntry> nonzero{};  ///< replaces `clock` between compress() and expand()
-
-    /// A message to a crashed agent keeps its stamp for ever, and most entries of a long clock are often zero.
-    void compress() {
-      constexpr std::ptrdiff_t kLongClock = 256;
-      if (std::ssize(clock) < kLongClock || 4 * std::ranges::count(clock, 0U) < 3 * std::ssize(clock)) return;
-      for (std::uint32_t at = 0; at < clock.size(); at++)
-        if (clock[at] != 0) nonzero.push_back({at, clock[at]});
-      clock = Clock();
-    }
-    void expand() {
-      if (nonzero.empty()) return;
-      clock.resize(nonzero.back().entry + 1);
-      for (const ClockEntry& known : std::exchange(nonzero, {})) clock[known.entry] = known.number;
-    }
   };
   struct Delivery {
     Time at;
@@ -114,10 +95,9 @@ class CausalOrder final : public DeliveryChecker {
     if (!scope_.covers(event.agent, submitted)) return void(book_.submit(event.agent, submitted, {0, true}));
     const auto unused = static_cast<std::uint32_t>(entries_.size());
     const std::uint32_t entry = entries_.try_emplace({event.agent, submitted.life}, unused).first->second;
-    Clock& own = knows_[index(event.agent)];
-    if (own.size() <= entry) own.resize(entry + 1);
-    own[entry] = static_cast<std::uint32_t>(submitted.number);
-    Stamp stamp{own, entry, 0};
+    VectorClock& own = knows_[index(event.agent)];
+    own.set(entry, static_cast<std::uint32_t>(submitted.number));
+    Stamp stamp{{}, entry, 0};
     submitted.to.each(event.agent, [&](AgentId to) { stamp.awaited += judges(to); });
     stamp.awaited += submitted.to.list.empty() && submitted.to.count == 1 && submitted.to.first == event.agent;
     if (stamp.awaited == 0) return void(book_.submit(event.agent, submitted, {0, true}));
@@ -126,7 +106,7 @@ class CausalOrder final : public DeliveryChecker {
       stamps_.emplace_back();
     }
     if (!book_.submit(event.agent, submitted, {vacant_.back(), false})) return;
-    stamp.compress();
+    stamp.clock = ClockSnapshot(own);
     stamps_[vacant_.back()] = std::move(stamp);
     vacant_.pop_back();
     submitted.to.each(event.agent, [&](AgentId to) {
@@ -141,24 +121,19 @@ class CausalOrder final : public DeliveryChecker {
     return found != authors.end() && found->entry == entry ? found : authors.insert(found, {entry});
   }
 
-  /// Requires that the receiver's clock is at least as long as that of the message.
-  void join_clocks(const Event& receipt, const Clock& theirs) {
-    Clock& own = knows_[index(receipt.agent)];
+  void join_clocks(const Event& receipt, const ClockSnapshot& theirs) {
+    VectorClock& own = knows_[index(receipt.agent)];
     for (AwaitedAuthor& author : awaited_[index(receipt.agent)])
-      if (author.entry < theirs.size() && theirs[author.entry] > own[author.entry])
-        author.raised_by = {receipt.time, receipt.number};
-    std::transform(theirs.begin(), theirs.end(), own.begin(), own.begin(),
-                   [](std::uint32_t a, std::uint32_t b) { return std::max(a, b); });
+      if (theirs.at(author.entry) > own.at(author.entry)) author.raised_by = {receipt.time, receipt.number};
+    own.join(theirs);
   }
 
   /// A receipt is a case if its message depends on one that the receiver has had.
   void count_case(AgentId receiver, const Stamp& stamp) {
     std::vector<ClockEntry>& earlier = independent_[index(receiver)];
-    const auto precedes = [&](const ClockEntry& other) {
-      return other.entry < stamp.clock.size() && other.number <= stamp.clock[other.entry];
-    };
+    const auto precedes = [&](const ClockEntry& other) { return other.number <= stamp.clock.at(other.entry); };
     if (std::ranges::any_of(earlier, precedes)) return void(compared_++);
-    earlier.push_back({stamp.entry, stamp.clock[stamp.entry]});
+    earlier.push_back({stamp.entry, stamp.clock.at(stamp.entry)});
   }
 
   void on_received(const Event& event, const MessageName& message) {
@@ -167,11 +142,8 @@ class CausalOrder final : public DeliveryChecker {
     const std::uint32_t position = std::exchange(*copy, {0, true}).stamp;
     received_++;
     Stamp& stamp = stamps_[position];
-    stamp.expand();
-    Clock& own = knows_[index(event.agent)];
-    if (own.size() < stamp.clock.size()) own.resize(stamp.clock.size());
     const auto author = awaited_author(event.agent, stamp.entry);
-    if (own[stamp.entry] >= message.number) {
+    if (knows_[index(event.agent)].at(stamp.entry) >= message.number) {
       Subject both = about(event, message);
       const Delivery& dependent = author->raised_by;
       both.events.insert(both.events.begin(), place_of(dependent.at, event.agent, dependent.event));
@@ -185,14 +157,14 @@ class CausalOrder final : public DeliveryChecker {
     if (author->copies-- <= 1) awaited_[index(event.agent)].erase(author);
     join_clocks(event, stamp.clock);
     if (--stamp.awaited > 0) return;
-    stamp.clock = Clock();
+    stamp.clock = ClockSnapshot();
     vacant_.push_back(position);
   }
 
   const ConversationScope scope_;
   Incarnations incarnations_;
   std::map<std::pair<AgentId, std::uint64_t>, std::uint32_t> entries_;  ///< by author and life
-  std::vector<Clock> knows_;                         ///< by agent: the messages that happened before its next one
+  std::vector<VectorClock> knows_;                   ///< by agent: the messages that happened before its next one
   std::vector<std::vector<AwaitedAuthor>> awaited_;  ///< by receiver, in ascending order of the entries
   /// By receiver: the messages that depended on none of its earlier ones.
   std::vector<std::vector<ClockEntry>> independent_;
