@@ -20,10 +20,12 @@ namespace {
 BatchSizer::Rules batch_sizer_rules(std::optional<ByteCount> batch_bytes, Duration timeout,
                                     const Deployment& deployment) {
   const Group& replicas = deployment.group;
+  const std::optional<BulkEstimate> bulk =
+      bulk_estimate(deployment.estimate, replicas) ? client_load(deployment, replicas).bulk : std::nullopt;
   return {.usual_bytes = batch_bytes ? batch_bytes->bytes : ByteBudget::kUnlimited,
           .time = timeout / (replica_traits(replicas).rotates_leader ? 3 : 12),
           .peers = deployment.estimate.between(replicas.agents, replicas.agents),
-          .bulk = bulk_estimate(deployment.estimate, replicas) ? client_load(deployment, replicas).bulk : std::nullopt};
+          .bulk = bulk ? std::make_shared<const BulkEstimate>(*bulk) : nullptr};
 }
 
 Bandwidth reduced_link_rate(const View& view) {

@@ -1,6 +1,7 @@
 #include "protocols/consensus/detail/batch_sizer.hpp"
 
 #include <algorithm>
+#include <optional>
 
 #include "core/assert.hpp"
 #include "protocols/consensus/client_load.hpp"
@@ -27,7 +28,8 @@ std::uint64_t BatchSizer::suitable_bytes(TransportReading reading) const {
   const double loss = std::min(peers.segment_loss.lasting + reading.excess_loss, 1.0);
   const std::uint64_t carried = std::min(usual_bytes(), bytes_despite_loss(peers, loss, rules_->time));
 
-  std::optional<BulkEstimate> bulk = rules_->bulk;
+  std::optional<BulkEstimate> bulk;
+  if (rules_->bulk) bulk = *rules_->bulk;
   peers.bandwidth = reading.reduced_rate;
   if (bulk) bulk->direct.bandwidth = reading.reduced_rate;
   std::optional<ByteCount> limited;

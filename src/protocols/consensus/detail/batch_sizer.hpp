@@ -5,7 +5,6 @@
 
 #include <cstdint>
 #include <memory>
-#include <optional>
 
 #include "core/estimate.hpp"
 #include "core/estimates/relay_estimate.hpp"
@@ -27,7 +26,7 @@ class BatchSizer {
     /// The time in which a batch must reach all replicas.
     Duration time{};
     PathEstimate peers{};
-    std::optional<BulkEstimate> bulk{};
+    std::shared_ptr<const BulkEstimate> bulk{};  ///< It is large, and null unless a layer relays large broadcasts.
   };
   explicit BatchSizer(const Rules& rules);
 
