@@ -117,5 +117,24 @@ TEST_CASE("thin messages that link faults spare bypass their TCP connections, an
     compare_tcp_paths(tcp_scenario(seed), kFaults[seed % 7], seed % 2 == 0 ? 1 : 3);
 }
 
+TEST_CASE("thin messages that bypass their TCP connections until a limit or an outage change no result") {
+  for (std::uint64_t seed = 0; seed < 60; seed++) {
+    // The times vary, so that some disturbances find copies in flight, and others find them in a receiver's queue.
+    const std::uint64_t begins_us = 3000 + seed * seed * 137;
+    const std::string limit =
+        fmt::format("{{ link: bandwidth, limit: 1Mbps, agents: 'g[{}]', from: {}us, until: 1s }},",
+                    seed % 4 == 0 ? "0..6" : "3", begins_us);
+    const std::string outage = fmt::format("outages: [{{ host: host-3, at: {}us, until: {}us }}]\n", begins_us,
+                                           begins_us + (seed % 4 == 1 ? 500 : 200'000));
+    const bool has_outage = seed % 2 == 1;
+    const std::string loss = seed % 3 == 0 ? "{ link: loss, probability: 1% }," : "";
+    const std::string scenario = tcp_scenario(seed, seed % 8 < 4 ? "star: { hosts: 7, latency: 1ms, bandwidth: 8Mbps }"
+                                                                 : "star: { hosts: 7, latency: 2ms, upload: 80Mbps, "
+                                                                   "download: 2Mbps }");
+    compare_tcp_paths(has_outage ? scenario + outage : scenario, has_outage ? loss : limit + loss,
+                      seed % 7 < 4 ? 1 : 3);
+  }
+}
+
 }  // namespace
 }  // namespace conclave::stage

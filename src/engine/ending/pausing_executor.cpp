@@ -120,8 +120,9 @@ PendingInputs PausingExecutor::pending_inputs(Time now) const {
   if (pending.messages) {
     const AgentRange all{AgentId{0}, static_cast<std::uint32_t>(simulation_.agents.size())};
     const PathEstimate path = simulation_.estimate->unheld().between(all, all);
-    // Under TCP the executors see only the messages that link faults spare, on which the end must not depend.
-    const bool partial = simulation_.tcp && (simulation_.link_faults.any() || simulation_.link_faults.cuts());
+    // Under TCP the executors see only the messages that faults spare, on which the end must not depend.
+    const bool partial = simulation_.tcp &&
+                         (simulation_.link_faults.any() || simulation_.link_faults.cuts() || simulation_.outages.any());
     until = std::max(until, now + path.message({partial ? 0 : simulation_.largest_message}));
   }
   if (until > kStartOfRun) pending.until = until;

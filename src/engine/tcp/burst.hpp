@@ -12,7 +12,6 @@
 
 #include "core/estimates/tcp.hpp"
 #include "engine/copy_id.hpp"
-#include "engine/pool.hpp"
 
 namespace conclave {
 
@@ -154,30 +153,6 @@ struct Burst {
     const auto* start = reinterpret_cast<const char*>(this);
     for (std::size_t line = 0; line < sizeof(Burst) + kCacheLine; line += kCacheLine) __builtin_prefetch(start + line);
   }
-};
-
-/// The bursts that the entries of one event queue refer to.
-class BurstStore {
- public:
-  QueueEntry put(QueueEntry entry, Burst&& burst) {
-    if (tcp_event_of(entry) >= TcpEvent::timer) return entry;
-    entry.slot = pool_.take();
-    pool_[entry.slot] = std::move(burst);
-    return entry;
-  }
-  /// Removes and returns the entry's burst, or an empty one if the event has none.
-  Burst take(const QueueEntry& entry) {
-    if (tcp_event_of(entry) >= TcpEvent::timer) return {};
-    pool_.give_back(entry.slot);
-    return std::move(pool_[entry.slot]);
-  }
-  /// Prefetches the entry's burst. Requires a TCP entry.
-  [[gnu::always_inline]] void fetch_ahead(const QueueEntry& entry) const {
-    if (tcp_event_of(entry) < TcpEvent::timer) pool_[entry.slot].fetch_ahead();
-  }
-
- private:
-  Pool<Burst> pool_;
 };
 
 /// The event queue of an executor, as the transport uses it.

@@ -32,8 +32,28 @@ bool is_thin(const NetworkSection& options, std::uint64_t in_flight, std::uint64
          in_flight + segments <= std::min<std::uint64_t>(options.initial_window, buffer) / 2;
 }
 
+TcpConnection::Flow& TcpConnection::flow() {
+  if (flow_) return *flow_;
+
+  flow_ = std::make_unique<Flow>(
+      Flow{CongestionWindow(options_.initial_window), SocketBuffers(options_), least_round_trip_});
+  flow_->buffers.acknowledge(acknowledged_);
+  return *flow_;
+}
+
+TcpConnection::Repair& TcpConnection::repair() {
+  flow();
+  if (!repair_) repair_ = std::make_unique<Repair>();
+  return *repair_;
+}
+
+Duration TcpConnection::held(Time now) const {
+  if (!flow_) return {};
+  return flow_->held + (now > flow_->held_since ? now - flow_->held_since : Duration());
+}
+
 Duration TcpConnection::timeout() const {
-  return smoothed_ + std::max(kRetransmissionMarginMin, 4 * variation_);
+  return flow_->smoothed + std::max(kRetransmissionMarginMin, 4 * flow_->variation);
 }
 
 Duration TcpConnection::stalled(Time now) const {
@@ -43,23 +63,24 @@ Duration TcpConnection::stalled(Time now) const {
 }
 
 Duration TcpConnection::window_wait(Time now) const {
-  if (unsent_bytes() == 0) return {};
+  if (unsent_bytes() == 0 || !flow_) return {};
 
-  const std::uint64_t segments = segments_for(unsent_bytes()), window = window_.segments();
+  const std::uint64_t segments = segments_for(unsent_bytes()), window = flow_->window.segments();
   const std::uint64_t windows = (segments - 1) / window + 1;
   // In slow start, k round trips carry 2^(k+1) - 2 windows.
   const auto doublings = static_cast<std::uint64_t>(std::bit_width(windows + 1)) - 1;
   const std::uint64_t largest = std::min(usable_send_buffer(options_), options_.receive_buffer.bytes);
-  Duration rounds =
-      repeated(smoothed_, std::max(window_.in_slow_start() ? doublings : windows, unsent_bytes() / largest));
+  Duration rounds = repeated(flow_->smoothed,
+                             std::max(flow_->window.in_slow_start() ? doublings : windows, unsent_bytes() / largest));
 
   // Behind a busy receiver, the next message will wait about as long as the oldest has.
-  if (held_since_ != kNever && buffers_.reader_lags() && !messages_.empty())
+  if (flow_->held_since != kNever && flow_->buffers.reader_lags() && !messages_.empty())
     rounds = std::max(rounds, now - messages_.front().id.departed);
 
   if (repair_ && repair_->backoff > 0 && deadline() != kNever) return std::max(deadline(), now) - now + rounds;
   constexpr Duration kShortest = std::chrono::microseconds(10);
-  return std::max({rounds - std::clamp(now - last_sent_, Duration::zero(), smoothed_), smoothed_ / 4, kShortest});
+  return std::max(
+      {rounds - std::clamp(now - last_sent_, Duration::zero(), flow_->smoothed), flow_->smoothed / 4, kShortest});
 }
 
 void TcpConnection::write(Time now, TcpMessage message, std::uint64_t bytes) {
@@ -71,17 +92,18 @@ void TcpConnection::write(Time now, TcpMessage message, std::uint64_t bytes) {
   message.stalled_before = stalled(now);
   message.held_before = held(now);
 
-  if (message.awaited) buffers_.await(message.id.number, written_);
+  if (message.awaited) flow().buffers.await(message.id.number, written_);
   messages_.push(std::move(message));
 }
 
 /// Resumes an idle connection: nothing is in flight, and there are new bytes to send.
 void TcpConnection::resume(Time now) {
-  window_.pause(now, now - last_sent_);
-  progress_ = now;
   const Duration silence = now - last_sent_;
-  if (options_.idle_restart && silence > timeout()) window_.restart(silence / timeout());
-  last_sent_ = now;
+  progress_ = last_sent_ = now;
+  if (!flow_) return;
+
+  flow_->window.pause(now, silence);
+  if (options_.idle_restart && silence > timeout()) flow_->window.restart(silence / timeout());
 }
 
 void TcpConnection::bypass(Time now, std::uint64_t bypassed) {
@@ -101,12 +123,12 @@ void TcpConnection::adopt(Time now, std::uint64_t bytes, Burst& burst) {
 
 std::uint32_t TcpConnection::burst_limit() const {
   const std::uint32_t most = options_.queue == QueueDiscipline::fair ? kFairBurstSegmentsMax : kBurstSegmentsMax;
-  return std::clamp((window_.segments() + 1) / 2, kWholeBurstSegments, most);
+  return std::clamp((window_segments() + 1) / 2, kWholeBurstSegments, most);
 }
 
 bool TcpConnection::fill(Time now, Burst& burst) {
   const bool forced = repair_ && std::exchange(repair_->forced, false);
-  const std::uint32_t free = window_.segments() - std::min(window_.segments(), in_flight_);
+  const std::uint32_t free = window_segments() - std::min(window_segments(), in_flight_);
   const std::uint64_t room = std::min(burst_limit(), std::max(free, forced ? 1U : 0U)) * kSegmentBytes;
   if (room == 0) return false;
 
@@ -127,25 +149,31 @@ bool TcpConnection::fill(Time now, Burst& burst) {
   if (in_flight_ == 0) armed_ = now;
   in_flight_ += burst.segments;
   last_burst_ = burst.number;
-  if (!burst.thin) window_.note_in_flight(in_flight_);
+  if (!burst.thin) flow().window.note_in_flight(in_flight_);
   burst.sparse = burst.segments == 1 && in_flight_ <= kWholeBurstSegments;
   return true;
 }
 
 bool TcpConnection::take_new_bytes(Time now, std::uint64_t room, Burst& burst) {
   if (sent_ == written_) return false;
-  if (sent_ == buffers_.limit()) {
-    held_since_ = std::min(held_since_, now);
-    return false;
+
+  // Thin messages fill at most half of each buffer, so a connection without a Flow has no limit to obey.
+  std::uint64_t end = written_;
+  if (flow_) {
+    if (sent_ == flow_->buffers.limit()) {
+      flow_->held_since = std::min(flow_->held_since, now);
+      return false;
+    }
+    flow_->held = held(now);
+    flow_->held_since = kNever;
+    end = std::min(end, flow_->buffers.limit());
   }
 
-  held_ = held(now);
-  held_since_ = kNever;
-  burst.range = {sent_, std::min({written_, buffers_.limit(), sent_ + room})};
+  burst.range = {sent_, std::min(end, sent_ + room)};
   sent_ = burst.range.end;
 
   burst.thin = only_thin_in_flight() && sent_ == written_ && is_thin(options_, in_flight_, burst.range.size());
-  if (!burst.thin) thick_end_ = sent_;
+  if (!burst.thin) flow().thick_end = sent_;
   return true;
 }
 
@@ -202,6 +230,9 @@ void TcpConnection::depart(Burst& burst, const SegmentLosses& losses, TcpMetrics
     completed_ = messages_.front().end;
     burst.messages.push_back(messages_.pop());
   }
+
+  // There can be a thin connection for each pair of agents, so it keeps no room for its next message.
+  if (!flow_ && messages_.empty()) messages_ = {};
 }
 
 void TcpConnection::note_holes(Burst& burst, const SegmentLosses& losses) {
@@ -234,8 +265,8 @@ void TcpConnection::note_cut(const Burst& burst) {
 /// Updates the estimate of the round trip. Each segment of the burst would have been one sample.
 void TcpConnection::measure(Duration round_trip, std::uint32_t samples) {
   for (std::uint32_t i = 0; i < samples; i++) {
-    variation_ += (std::chrono::abs(round_trip - smoothed_) - variation_) / 4;
-    smoothed_ += (round_trip - smoothed_) / 8;
+    flow_->variation += (std::chrono::abs(round_trip - flow_->smoothed) - flow_->variation) / 4;
+    flow_->smoothed += (round_trip - flow_->smoothed) / 8;
   }
 }
 
@@ -252,34 +283,38 @@ void TcpConnection::acknowledge(Time now, const Burst& burst) {
   in_flight_ -= acknowledged;
   if (burst.advances) progress_ = now;
 
-  if (options_.hystart && !burst.thin && burst.range.end > round_end_) {
-    round_end_ = sent_;
-    window_.note_queueing(burst.queued, least_round_trip_);
+  if (options_.hystart && !burst.thin && burst.range.end > flow_->round_end) {
+    flow_->round_end = sent_;
+    flow_->window.note_queueing(burst.queued, least_round_trip_);
   }
 
   if (repair_) {
     acknowledge_with_losses(now, burst, acknowledged);
     if (in_flight_ == 0 && repair_->resend.empty()) acknowledged_ = sent_;  // it stands for lost acknowledgements too
   } else {
-    if (!burst.thin || !only_thin_in_flight()) window_.grow(now, acknowledged, least_round_trip_);
+    if (!burst.thin || !only_thin_in_flight()) flow_->window.grow(now, acknowledged, least_round_trip_);
     armed_ = now;
   }
 
-  const std::uint64_t consumed = buffers_.consumed();
-  buffers_.acknowledge(std::min(acknowledged_, in_order()));
+  if (!flow_) return;
+  const std::uint64_t consumed = flow_->buffers.consumed();
+  flow_->buffers.acknowledge(std::min(acknowledged_, in_order()));
   tune_receiver(now, consumed);
 }
 
 void TcpConnection::note_read(Time now, std::uint64_t number) {
-  const std::uint64_t consumed = buffers_.consumed();
-  buffers_.read(number);
+  if (!flow_) return;
+
+  const std::uint64_t consumed = flow_->buffers.consumed();
+  flow_->buffers.read(number);
   tune_receiver(now, consumed);
-  if (in_flight_ == 0 && held_since_ != kNever && sent_ < buffers_.limit()) resume(now);
+  if (in_flight_ == 0 && flow_->held_since != kNever && sent_ < flow_->buffers.limit()) resume(now);
 }
 
 /// Thin bursts alone never fill the first window, so they are left out.
 void TcpConnection::tune_receiver(Time now, std::uint64_t consumed_before) {
-  if (consumed_before < thick_end_) buffers_.tune(now, buffers_.consumed() - consumed_before, smoothed_);
+  if (consumed_before < flow_->thick_end)
+    flow_->buffers.tune(now, flow_->buffers.consumed() - consumed_before, flow_->smoothed);
 }
 
 void TcpConnection::acknowledge_with_losses(Time now, const Burst& burst, std::uint32_t acknowledged) {
@@ -293,7 +328,7 @@ void TcpConnection::acknowledge_with_losses(Time now, const Burst& burst, std::u
     hole.passed_by += same ? burst.last_arrived + 1U - hole.position - hole.segments : burst.arrived;
   }
 
-  if (!state.recovering) window_.grow(now, acknowledged, least_round_trip_);
+  if (!state.recovering) flow_->window.grow(now, acknowledged, least_round_trip_);
   if (passed) {
     retransmit_passed(now, state.recovering || state.backoff > 0 ? 1 : kDuplicateThreshold);
     const bool unsure = !state.holes.empty() && state.holes.front().passed_by > 0;
@@ -338,7 +373,7 @@ void TcpConnection::give_up(std::size_t holes) {
 }
 
 void TcpConnection::reduce() {
-  window_.reduce();
+  flow_->window.reduce();
   repair_->recover = last_burst_;
 }
 
@@ -351,7 +386,7 @@ Time TcpConnection::deadline() const {
 
   if (may_probe()) {
     // The receiver may delay the acknowledgement of a single segment.
-    const Duration wait = 2 * smoothed_ + (in_flight_ == 1 ? kRetransmissionMarginMin : kProbeMargin);
+    const Duration wait = 2 * flow_->smoothed + (in_flight_ == 1 ? kRetransmissionMarginMin : kProbeMargin);
     due = std::min(due, std::max(since, last_sent_) + wait);
   }
   return std::min({due, repair_->reordering_ends, progress_ + options_.user_timeout});
@@ -381,7 +416,7 @@ bool TcpConnection::expire(Time now, TcpMetrics& metrics) {
     reduce();
   }
 
-  window_.collapse();
+  flow_->window.collapse();
   state.recovering = false;
   state.recover = last_burst_;
   in_flight_ -= std::exchange(state.unheard, 0);

@@ -8,7 +8,7 @@
 //
 // A burst is thin if it leaves at most half of the initial window in flight, all of it thin, on a connection that has
 // never lost anything. Such a window limits nothing and does not grow. So the round trips of thin bursts are not
-// measured, and a connection that has sent nothing else is like a new one.
+// measured, and a connection that has sent nothing else is like a new one. It then has no state for its windows.
 #pragma once
 
 #include <cstdint>
@@ -45,17 +45,13 @@ class TcpConnection {
  public:
   /// Borrows the options. The connection is established, and has measured this round-trip time.
   TcpConnection(const NetworkSection& options, Duration round_trip)
-      : options_(options),
-        window_(options.initial_window),
-        buffers_(options),
-        smoothed_(round_trip),
-        least_round_trip_(round_trip) {}
+      : options_(options), least_round_trip_(round_trip) {}
 
   /// True if all written bytes are acknowledged.
   bool idle() const { return in_flight_ == 0 && unsent_bytes() == 0; }
   /// True if a new connection would behave in the same way.
-  bool is_initial() const { return idle() && thick_end_ == 0 && !repair_ && !buffers_.awaits_reader(); }
-  std::uint32_t window_segments() const { return window_.segments(); }
+  bool is_initial() const { return idle() && thick_end() == 0 && !repair_ && !awaits_reader(); }
+  std::uint32_t window_segments() const { return flow_ ? flow_->window.segments() : options_.initial_window; }
   std::uint64_t unsent_bytes() const { return written_ - sent_ + (repair_ ? repair_->resend.bytes() : 0); }
   std::uint64_t unacknowledged_bytes() const { return idle() ? 0 : written_ - acknowledged_; }
   /// The number of messages that no burst has completed yet.
@@ -68,7 +64,7 @@ class TcpConnection {
   /// True if a message would be thin, and no state would depend on its bytes. `bypassed` segments are in flight
   /// beside those of the connection.
   bool may_bypass(std::uint64_t bypassed, std::uint64_t bytes) const {
-    return sends_thin(bypassed, bytes) && !buffers_.awaits_reader();
+    return sends_thin(bypassed, bytes) && !awaits_reader();
   }
   /// Records that a message is sent without the connection. Requires may_bypass().
   void bypass(Time now, std::uint64_t bypassed);
@@ -116,6 +112,17 @@ class TcpConnection {
     Time left;
     std::uint32_t passed_by = 0;  ///< the number of later segments that are acknowledged
   };
+  /// The state of congestion control and flow control, which thin bursts neither read nor change.
+  struct Flow {
+    CongestionWindow window;
+    SocketBuffers buffers;
+    Duration smoothed;
+    Duration variation{};
+    std::uint64_t thick_end = 0;  ///< the end of the last burst that was not thin
+    std::uint64_t round_end = 0;  ///< the first acknowledgement beyond this offset begins a round of HyStart
+    Time held_since = kNever;
+    Duration held{};  ///< the value of held() at `held_since`
+  };
   /// The state that only a connection with losses needs.
   struct Repair {
     std::vector<Hole> holes;    ///< the holes are in the order of their sending
@@ -134,8 +141,12 @@ class TcpConnection {
     DropReason reason = DropReason::loss;
   };
 
-  Repair& repair() { return repair_ ? *repair_ : *(repair_ = std::make_unique<Repair>()); }
-  bool only_thin_in_flight() const { return !repair_ && acknowledged_ >= thick_end_; }
+  /// These two create their state on the first call. A connection with a Repair also has a Flow.
+  Flow& flow();
+  Repair& repair();
+  std::uint64_t thick_end() const { return flow_ ? flow_->thick_end : 0; }
+  bool awaits_reader() const { return flow_ && flow_->buffers.awaits_reader(); }
+  bool only_thin_in_flight() const { return !repair_ && acknowledged_ >= thick_end(); }
   bool sends_thin(std::uint64_t bypassed, std::uint64_t bytes) const {
     return only_thin_in_flight() && sent_ == written_ && is_thin(options_, in_flight_ + bypassed, bytes);
   }
@@ -144,7 +155,7 @@ class TcpConnection {
   void release(TcpMessage& message, Time now, TcpMetrics& metrics) const;
   void tune_receiver(Time now, std::uint64_t consumed_before);
   /// The total time until now in which only the socket buffers kept bytes back.
-  Duration held(Time now) const { return held_ + (now > held_since_ ? now - held_since_ : Duration()); }
+  Duration held(Time now) const;
   std::size_t first_ending_after(std::uint64_t byte) const;
   std::uint64_t in_order() const;
   Duration timeout() const;
@@ -161,26 +172,19 @@ class TcpConnection {
   void probe();
 
   const NetworkSection& options_;
-  CongestionWindow window_;
-  SocketBuffers buffers_;
   Fifo<TcpMessage> messages_;       ///< the messages that no burst has completed
   std::uint64_t written_ = 0;       ///< bytes written by the agent
   std::uint64_t sent_ = 0;          ///< bytes assigned to bursts
   std::uint64_t left_ = 0;          ///< bytes that have passed the sender's link
   std::uint64_t completed_ = 0;     ///< the end of the last message that a burst has completed
   std::uint64_t acknowledged_ = 0;  ///< the end of the furthest acknowledged burst
-  std::uint64_t thick_end_ = 0;     ///< the end of the last burst that was not thin
-  std::uint64_t round_end_ = 0;     ///< the first acknowledgement beyond this offset begins a round of HyStart
   std::uint64_t last_burst_ = 0;
   std::uint32_t in_flight_ = 0;  ///< the number of segments in flight
-  Duration smoothed_;
-  Duration variation_{};
   Duration least_round_trip_;
   Time last_sent_{};
-  Time held_since_ = kNever;
-  Duration held_{};  ///< the value of held() at `held_since_`
   Time armed_{};     ///< the retransmission timer counts from here
   Time progress_{};  ///< `user_timeout` counts from here
+  std::unique_ptr<Flow> flow_;
   std::unique_ptr<Repair> repair_;
 };
 

@@ -1,7 +1,7 @@
 // Thin messages that bypass their connections; direct_sends.hpp gives the reason. Each condition here ensures that the
 // copy reaches its receiver when, and in the order in which, a burst would.
 //
-// A connection takes about 700 bytes while it has unacknowledged data, and permanently once a burst was not thin.
+// A connection takes about 450 bytes while it has unacknowledged data, and permanently once a burst was not thin.
 // Avoiding that matters for all-to-all voting among thousands of agents.
 
 #include <algorithm>
@@ -43,14 +43,27 @@ Duration mean_wait_of_copies(Duration wait, Duration turn, std::int64_t copies) 
 }  // namespace
 
 bool TcpTransport::may_go_directly(const Outgoing& message) {
-  if (!network_.allows_direct(message.from.id)) return false;
+  const Time horizon = network_.horizon(message.from.id);
+  if (horizon == kStartOfRun) return false;
   if (message.datagram) return !simulation_.link_faults.any();
 
   TcpEndpoint& endpoint = network_.endpoint(message.from.id);
   endpoint.direct.forget_acknowledged(now_);
   endpoint.crossing.forget_acknowledged(now_);
-  return !endpoint.direct.full() && !endpoint.has_stragglers && !message.sampled &&
+  return now_ < horizon && !endpoint.direct.full() && !endpoint.has_stragglers && !message.sampled &&
          is_thin(simulation_.scenario.network, 0, message.payload);
+}
+
+/// True if so many copies would have left the sender, passed an idle receiver's link of the rate `down`, and been
+/// acknowledged before the horizon.
+bool TcpTransport::ends_before(Time horizon, const Outgoing& message, std::uint32_t copies, Duration round_trip,
+                               SerialisationRate down) const {
+  if (horizon == kNever) return true;
+
+  const Departure& departure = message.departure;
+  const Duration turn = simulation_.routes.access[message.from.host].up.of(departure.bytes);
+  const Time begins = std::max(departure.id.departed, message.from.uplink_free);
+  return horizon - begins > repeated(turn, copies) + down.of(departure.bytes) + round_trip;
 }
 
 template <class Visit>
@@ -76,7 +89,7 @@ TcpTransport::DirectFlight TcpTransport::direct_flight(const Agent& from, AgentI
 }
 
 TcpTransport::DirectFlight TcpTransport::direct_flight(const Agent& from, AgentId to, const TcpSocket* socket) const {
-  if (!network_.allows_direct(from.id) || index(to) >= simulation_.destinations.size()) return {};
+  if (network_.horizon(from.id) == kStartOfRun || index(to) >= simulation_.destinations.size()) return {};
   const RouteTable& routes = simulation_.routes;
   const std::uint32_t there = simulation_.destinations[index(to)].host;
   return direct_flight(from, to, routes.latency(from.host, there) + routes.latency(there, from.host), socket);
@@ -89,11 +102,11 @@ bool TcpTransport::may_bypass(const Outgoing& message, const TcpSocket* socket, 
   if (!connection.may_bypass(segments, message.payload) || socket->clear_at > message.departure.id.departed)
     return false;
   // Link rules may still affect a burst in flight. A socket in its initial state ends with its next acknowledgement.
-  return !simulation_.link_faults.any() || (connection.idle() && !connection.is_initial());
+  return !network_.mirrors_sockets() || (connection.idle() && !connection.is_initial());
 }
 
-/// Link rules sample the fate of a burst by its number. So a direct copy takes the numbers that its burst and a new
-/// socket would have, by advancing `bursts`. Returns false instead if the copy needs its connection.
+/// Where sockets are mirrored, a direct copy takes the numbers that its burst and a new socket would have, by advancing
+/// `bursts`. Returns false instead if the copy needs its connection.
 bool TcpTransport::take_numbers(const Outgoing& message, const DirectCopy& copy, std::uint64_t& bursts) const {
   const Departure& departure = message.departure;
   const SerialisationRate up = simulation_.routes.access[message.from.host].up;
@@ -153,7 +166,7 @@ bool TcpTransport::bypass_range(const Outgoing& message) {
   endpoint.sockets.each([&](AgentId peer, const TcpSocket& socket) {
     allowed = allowed && (!range.contains(peer) || may_bypass(message, &socket, segments));
   });
-  if (!allowed || (simulation_.link_faults.any() && !take_numbers_of_range(message))) return false;
+  if (!allowed || (network_.mirrors_sockets() && !take_numbers_of_range(message))) return false;
 
   endpoint.sockets.each([&](AgentId peer, TcpSocket& socket) {
     if (range.contains(peer))
@@ -166,8 +179,11 @@ bool TcpTransport::broadcast_directly(const Outgoing& message) {
   const Departure& departure = message.departure;
   const AgentRange range = departure.to.as_range();
   Agent& from = message.from;
-  if (departure.to.is_one() || departure.to.as_list() || !network_.uniform_from(from, range)) return false;
+  if (departure.to.is_one() || departure.to.as_list() || !network_.uniform_from(from)) return false;
   const Access& own = simulation_.routes.access[from.host];
+  const Time horizon = std::min(network_.horizon(from.id), network_.earliest_horizon(range));
+  if (!ends_before(horizon, message, message.copies, network_.longest_round_trip(), own.down)) return false;
+
   const std::optional<Duration> offset = first_segment_offset(own.up, own.down, departure.bytes);
   if (!offset || (!message.datagram && !bypass_range(message))) return false;
 
@@ -194,8 +210,9 @@ bool TcpTransport::send_directly(const Outgoing& message, AgentId to, const TcpP
   const RouteTable& routes = simulation_.routes;
   const Destination& there = simulation_.destinations[index(to)];
   if (path.local || !path.hops.empty() || path.pace != SerialisationRate::instant()) return false;
-  if (!network_.allows_direct(to) || !routes.has_access_link(from.host) || !routes.has_access_link(there.host))
-    return false;
+  if (!routes.has_access_link(from.host) || !routes.has_access_link(there.host)) return false;
+  const Time horizon = std::min(network_.horizon(from.id), network_.horizon(to));
+  if (!ends_before(horizon, message, 1, path.round_trip(), there.down)) return false;
 
   const SerialisationRate up = routes.access[from.host].up;
   const std::optional<Duration> offset = first_segment_offset(up, there.down, departure.bytes);
@@ -217,16 +234,16 @@ bool TcpTransport::bypass_one(const Outgoing& message, AgentId to, const TcpPath
   if (endpoint.direct.full() || !may_bypass(message, socket, segments)) return false;
 
   const Time leaves = std::max(departure.id.departed, from.uplink_free);
-  const bool has_rules = simulation_.link_faults.any();
   const DirectCopy copy{to, socket, segments > 0, leaves, path.latency, path.round_trip()};
-  if (has_rules && !take_numbers(message, copy, endpoint.bursts)) return false;
+  if (network_.mirrors_sockets() && !take_numbers(message, copy, endpoint.bursts)) return false;
 
   if (socket) socket->connection.bypass(departure.id.departed, segments);
   counters().segments += segments_for(message.payload);
   const SerialisationRate up = simulation_.routes.access[from.host].up;
   const Time head = leaves + up.of(std::min(departure.bytes, with_segment_headers(kSegmentBytes)));
 
-  if (has_rules && message.copies > 1) {  // the copies that rules select would divide the message into many entries
+  // The copies that faults keep from this path would divide the message into many entries.
+  if (network_.mirrors_sockets() && message.copies > 1) {
     endpoint.direct.list(departure, message.payload, to, head + path.round_trip());
     return true;
   }
@@ -240,11 +257,12 @@ bool TcpTransport::bypass_one(const Outgoing& message, AgentId to, const TcpPath
 }
 
 /// Sends one copy of a broadcast over core links as a bypassing burst, or returns false if it needs its connection.
-/// Link rules could not be asked about its acknowledgement, whose time is not known yet.
+/// The time of its acknowledgement is not known yet, so neither link rules nor horizons could be asked about it.
 bool TcpTransport::cross_directly(const Outgoing& message, AgentId to, const TcpPath& path) {
   if (path.hops.empty() || path.pace != SerialisationRate::instant() || message.datagram || message.copies == 1)
     return false;
-  if (simulation_.link_faults.any() || !network_.allows_direct(to)) return false;
+  if (network_.mirrors_sockets() || network_.horizon(message.from.id) != kNever || network_.horizon(to) != kNever)
+    return false;
 
   const Departure& departure = message.departure;
   const Time sent = departure.id.departed;
@@ -272,7 +290,7 @@ void TcpTransport::adopt_direct(const Agent& from, AgentId to, const TcpPath& pa
                                 std::uint64_t number) {
   TcpEndpoint& endpoint = network_.endpoint(from.id);
   each_direct_in_flight(from, to, path.round_trip(), &socket, [&](const DirectSends::Copies& copies, Time at) {
-    if (!simulation_.link_faults.any()) endpoint.bursts++;  // otherwise it has taken a number already
+    if (!network_.mirrors_sockets()) endpoint.bursts++;  // otherwise it has taken a number already
     Burst burst{.from = from.id, .to = to, .number = endpoint.bursts, .connection = socket.id};
     socket.connection.adopt(now_, copies.payload, burst);
     if (at == kNever)

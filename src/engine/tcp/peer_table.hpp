@@ -28,6 +28,7 @@ template <class Item>
 class PeerTable {
  public:
   bool empty() const { return peers_.empty(); }
+  std::size_t size() const { return peers_.size(); }
   /// The peer with the lowest id. Requires one.
   AgentId first() const { return peers_.front(); }
 

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/assert.hpp"
 #include "engine/tcp/segment_faults.hpp"
 #include "engine/tcp/transport.hpp"
 
@@ -93,9 +94,13 @@ void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath&
     return enter_uplink(from, std::move(burst), path.local);
   }
 
+  const OutageList& outages = simulation_.outages.of_host(simulation_.destinations[index(to)].host);
+  const bool meets_outage = !outages.empty() && outages.front().from <= now + path.latency;
+  if (meets_outage) adopt_before_outage(from, to, path, copy.id.number);
+
   TcpSocket* socket = open(from, to, path, now);
   if (!socket) return deliver_later(from, to, {std::move(copy)}, DropReason::host_off);
-  adopt_direct(from, to, path, *socket, copy.id.number);
+  if (!meets_outage) adopt_direct(from, to, path, *socket, copy.id.number);
   copy.awaited = message.sampled;
   socket->connection.write(now, std::move(copy), message.payload);
   pump(from, to, *socket, path.local);
@@ -110,12 +115,26 @@ TcpSocket* TcpTransport::open(Agent& from, AgentId to, const TcpPath& path, Time
   const auto [outages, goes_down] = next_outage(simulation_, to, now + path.latency);
   if (goes_down <= now + path.latency) return nullptr;
 
-  // Under link rules, a direct message in flight has taken the socket's number already (see take_numbers).
-  if (!simulation_.link_faults.any() || direct_flight(from, to, path.round_trip(), nullptr).segments == 0)
+  // A direct message in flight may have taken the number of the first socket already (see take_numbers).
+  if (!network_.mirrors_sockets() || outages > 0 || direct_flight(from, to, path.round_trip(), nullptr).segments == 0)
     endpoint.bursts++;
   TcpSocket socket{TcpConnection(simulation_.scenario.network, path.round_trip()), endpoint.bursts, outages,
                    goes_down == kNever ? kNever : goes_down + path.back, now};
   return &endpoint.sockets.add(to, std::move(socket));
+}
+
+/// Gives the direct messages in flight to `to` the socket that their bursts would have opened. The message `number`
+/// arrives too late to open it, because the receiver's host has gone down by then.
+void TcpTransport::adopt_before_outage(Agent& from, AgentId to, const TcpPath& path, std::uint64_t number) {
+  TcpEndpoint& endpoint = network_.endpoint(from.id);
+  if (direct_flight(from, to, path.round_trip(), nullptr).segments == 0) return;
+  if (!endpoint.adopted_before_outage.insert(to).second) return;
+
+  // These messages are acknowledged before the outage, so it is not too late for a socket that opens at the run's
+  // start.
+  TcpSocket* socket = open(from, to, path, kStartOfRun);
+  CONCLAVE_ASSERT(socket != nullptr);
+  adopt_direct(from, to, path, *socket, number);
 }
 
 /// Returns the socket to `to`, or null if there is none. A socket that the receiver has reset is closed instead.

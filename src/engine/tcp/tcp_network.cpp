@@ -8,20 +8,18 @@ namespace conclave {
 
 namespace {
 
-/// A behaviour in Python need not declare that it restarts its agent.
-std::vector<AgentId> agents_without_direct_path(const Simulation& simulation) {
-  const Scenario& scenario = simulation.scenario;
-  std::vector<AgentId> agents;
-  for (const AgentId id : AgentRange{AgentId{0}, scenario.roster.size()})
-    if (simulation.link_faults.cuts(id)) agents.push_back(id);
-  for (const BehaviourFault& fault : scenario.faults) {
-    const BenignFault kind = benign_fault(fault.behaviour.name);
-    const bool unknown = kind == BenignFault::undeclared && !scenario.python.empty();
-    if (kind == BenignFault::restart || unknown || loses_unsent(fault.behaviour) || controls_disk(fault.behaviour))
-      agents.insert(agents.end(), fault.agents.begin(), fault.agents.end());
-  }
-  std::ranges::sort(agents);
-  return agents;
+/// True if the behaviour may reset its agent's connections. One in Python need not declare that it restarts its agent.
+bool may_reset_connections(const Scenario& scenario, const BehaviourFault& fault) {
+  const BenignFault kind = benign_fault(fault.behaviour.name);
+  const bool unknown = kind == BenignFault::undeclared && !scenario.python.empty();
+  return kind == BenignFault::restart || unknown || loses_unsent(fault.behaviour) || controls_disk(fault.behaviour);
+}
+
+/// An outage of a link can lose a copy in its receiver's queue, however early it was sent, and only a connection could
+/// send it again. The queue of a host that goes down is lost for good.
+bool may_have_direct_path(const Simulation& simulation) {
+  return simulation.has_fixed_links() && !simulation.link_faults.counts() && !simulation.traffic &&
+         simulation.scenario.network.queue == QueueDiscipline::fifo;
 }
 
 /// Returns the value of TcpPath::pace. `slowest` is the rate of the slowest link between the two zones.
@@ -40,9 +38,9 @@ SerialisationRate pace_of(const RouteTable& routes, std::uint32_t from_host, std
 TcpNetwork::TcpNetwork(Simulation& simulation)
     : simulation_(simulation),
       core_(simulation),
-      allows_direct_(simulation.has_fixed_routes() && !simulation.link_faults.counts() && !simulation.traffic &&
-                     simulation.scenario.network.queue == QueueDiscipline::fifo),
-      excluded_(agents_without_direct_path(simulation)),
+      allows_direct_(may_have_direct_path(simulation)),
+      mirrors_sockets_(simulation.link_faults.any() || simulation.outages.any()),
+      horizons_(simulation.scenario.roster.size()),
       tenants_(simulation.routes.access.size()) {
   const RouteTable& routes = simulation.routes;
   endpoints_.reserve(simulation.destinations.size());
@@ -61,10 +59,24 @@ TcpNetwork::TcpNetwork(Simulation& simulation)
   longest_round_trip_ = 2 * (up + between + down);
 }
 
-bool TcpNetwork::uniform_from(const Agent& from, AgentRange to) const {
+void TcpNetwork::find_horizons() {
+  for (const BehaviourFault& fault : simulation_.scenario.faults) {
+    if (!may_reset_connections(simulation_.scenario, fault)) continue;
+    for (const AgentId id : fault.agents) horizons_.lower(id, kStartOfRun);
+  }
+
+  for (const Agent& each : simulation_.agents) {
+    horizons_.lower(each.id, simulation_.link_faults.first_cut(each.id));
+
+    // A process that restarts with its host resets the connections of all peers that have ever reached it.
+    const OutageList& outages = simulation_.outages.of_host(each.host);
+    const bool may_restart = each.process || each.disk_layer != 0;
+    if (!outages.empty()) horizons_.lower(each.id, may_restart ? kStartOfRun : outages.front().from);
+  }
+}
+
+bool TcpNetwork::uniform_from(const Agent& from) const {
   const RouteTable& routes = simulation_.routes;
-  const auto excluded = std::ranges::lower_bound(excluded_, to.first);
-  if (excluded != excluded_.end() && to.contains(*excluded)) return false;
   return equal_downlinks_ && routes.trunks.empty() && !routes.narrow(from.host) && tenants_[from.host] == 1;
 }
 
@@ -94,6 +106,12 @@ void TcpNetwork::note_crossed(const Burst& burst, TcpScheduler& scheduler) {
   if (auto adopted = sender.adopted_early.extract({burst.range.first, burst.to}))
     scheduler.post(tcp_entry(TcpEvent::acknowledgement, at, burst.from, index(burst.to), burst.number),
                    std::move(adopted.mapped()));
+}
+
+std::uint64_t TcpNetwork::connections() const {
+  std::uint64_t count = 0;
+  for (const TcpEndpoint& each : endpoints_) count += each.sockets.size();
+  return count;
 }
 
 void TcpNetwork::conclude(TcpMetrics& metrics) const {

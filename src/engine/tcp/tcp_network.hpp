@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <mutex>
+#include <set>
 #include <span>
 #include <tuple>
 #include <utility>
@@ -15,6 +16,7 @@
 #include "engine/tcp/burst_queue.hpp"
 #include "engine/tcp/connection.hpp"
 #include "engine/tcp/core_links.hpp"
+#include "engine/tcp/direct_horizons.hpp"
 #include "engine/tcp/direct_sends.hpp"
 #include "engine/tcp/peer_table.hpp"
 #include "engine/tcp/reassembly.hpp"
@@ -61,6 +63,8 @@ struct TcpEndpoint {
   DirectSends crossing;  ///< the direct messages to peers behind core links
   /// The acknowledgements that a connection has adopted before their time was known, by message and peer.
   std::map<std::pair<std::uint64_t, AgentId>, Burst> adopted_early;
+  /// The peers whose direct messages a socket has adopted because the peer's host was about to go down.
+  std::set<AgentId> adopted_before_outage;
   /// A link fault has held back a burst that no socket keeps later messages behind, so these must be bursts too.
   bool has_stragglers = false;
   PeerTable<TcpSocket> sockets;  ///< the socket of each peer, except those that are in their initial state
@@ -84,21 +88,31 @@ class TcpNetwork {
   /// Borrows the simulation. Requires its routes, destinations, outages and link faults.
   explicit TcpNetwork(Simulation& simulation);
 
+  /// Call it once before the run, when the simulation has its agents.
+  void find_horizons();
+
   TcpEndpoint& endpoint(AgentId id) { return endpoints_[index(id)]; }
   TcpCoreLinks& core() { return core_; }
   /// Throws PlatformError if a direction has no route.
   TcpPath path(const Agent& from, AgentId to);
 
-  /// True if thin messages from and to this agent may bypass their connections; see direct_sends.hpp.
-  bool allows_direct(AgentId id) const { return allows_direct_ && !std::ranges::binary_search(excluded_, id); }
-  /// True if that holds for all these receivers, and their copies take the same time on each link.
-  bool uniform_from(const Agent& from, AgentRange to) const;
+  /// Thin messages from and to this agent may bypass their connections if they are acknowledged before this time; see
+  /// direct_sends.hpp.
+  Time horizon(AgentId id) const { return allows_direct_ ? horizons_.of(id) : kStartOfRun; }
+  Time earliest_horizon(AgentRange agents) const { return horizons_.earliest_of(agents); }
+  /// True if results depend on which sockets exist, and on the numbers of their bursts. Link rules sample by these
+  /// numbers, and a host that is down refuses only a new socket. A direct message must then leave both as a burst does.
+  bool mirrors_sockets() const { return mirrors_sockets_; }
+  /// True if all copies of the agent's broadcasts take the same time on each link.
+  bool uniform_from(const Agent& from) const;
   /// Requires uniform_from() for some agent.
   Duration longest_round_trip() const { return longest_round_trip_; }
 
   /// Called by the last core link of a bypassing burst, while no agent runs. The burst's `head` is at its receiver.
   void note_crossed(const Burst& burst, TcpScheduler& scheduler);
 
+  /// The number of sockets. Requires that no agent is running.
+  std::uint64_t connections() const;
   /// Counts what is left in the connections at the end of the run.
   void conclude(TcpMetrics& metrics) const;
 
@@ -111,8 +125,8 @@ class TcpNetwork {
   std::vector<TcpEndpoint> endpoints_;
   TcpCoreLinks core_;
   const bool allows_direct_;
-  /// The agents whose connections may be reset, or whose link slows down, in ascending order.
-  std::vector<AgentId> excluded_;
+  const bool mirrors_sockets_;
+  DirectHorizons horizons_;
   std::vector<std::uint32_t> tenants_;  ///< the number of agents on each host
   bool equal_downlinks_ = true;
   Duration longest_round_trip_{};

@@ -58,6 +58,14 @@ void TcpTransport::send(Time now, Agent& from, const Departure& departure, std::
   });
 }
 
+void TcpTransport::receive_as_burst(Time now, Agent& to, const Carried& message, std::uint64_t bytes) {
+  now_ = now;
+  Burst burst{.from = message.id.from, .to = to.id, .bytes = bytes, .head = now, .tail = now, .departed = true};
+  if (!travels_as_datagram(*message.body)) burst.connection = Burst::kBypassing;
+  burst.messages.push_back({.id = message.id, .body = message.body});
+  enter_downlink(to, std::move(burst));
+}
+
 void TcpTransport::handle(const QueueEntry& entry, Burst&& burst) {
   now_ = entry.time;
   Agent& agent = simulation_.agents[index(entry.agent)];

@@ -14,6 +14,7 @@
 
 #include "engine/departure.hpp"
 #include "engine/handover.hpp"
+#include "engine/tcp/burst_store.hpp"
 #include "engine/tcp/tcp_network.hpp"
 
 namespace conclave {
@@ -44,6 +45,8 @@ class TcpTransport final : private ConnectionsView {
   std::uint64_t bytes_on_wire(const Record& body, std::uint64_t payload) const;
   /// `payload` is the size without any header.
   void send(Time now, Agent& from, const Departure& departure, std::uint64_t payload);
+  /// Takes over a direct copy that arrives now, but would wait for its receiver's link until a limit or an outage.
+  void receive_as_burst(Time now, Agent& to, const Carried& message, std::uint64_t bytes);
   /// Handles a TCP event at an agent.
   void handle(const QueueEntry& entry, Burst&& burst);
   /// Reports to the sender that the agent has read an awaited message, which opens the receive window.
@@ -104,6 +107,8 @@ class TcpTransport final : private ConnectionsView {
 
   // direct_path.cpp
   bool may_go_directly(const Outgoing& message);
+  bool ends_before(Time horizon, const Outgoing& message, std::uint32_t copies, Duration round_trip,
+                   SerialisationRate down) const;
   bool may_bypass(const Outgoing& message, const TcpSocket* socket, std::uint64_t segments) const;
   bool bypass_range(const Outgoing& message);
   bool take_numbers(const Outgoing& message, const DirectCopy& copy, std::uint64_t& bursts) const;
@@ -124,6 +129,7 @@ class TcpTransport final : private ConnectionsView {
   // sender.cpp
   void send_copy(const Outgoing& message, AgentId to, const TcpPath& path);
   TcpSocket* open(Agent& from, AgentId to, const TcpPath& path, Time now);
+  void adopt_before_outage(Agent& from, AgentId to, const TcpPath& path, std::uint64_t number);
   TcpSocket* find_live(Agent& from, AgentId to, Time now);
   void close(Agent& from, AgentId to, DropReason reason, std::uint64_t& counter);
   void empty_queue(Agent& agent, BurstQueue& queue);

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/tcp/burst_store.hpp"
 #include "engine/tcp/core_links.hpp"
 
 namespace conclave {

@@ -67,12 +67,15 @@ WindowedExecutor::WindowedExecutor(Simulation& simulation, Poll poll, unsigned t
     EventStream& stream = workers_.empty() ? simulation.stream : *simulation.stream.another();
     workers_.push_back(std::make_unique<WindowWorker>(state_, AgentRange{conclave::agent(first), size}, stream, count));
     workers_.back()->prepare_all();
+    simulation.unmerged_metrics.push_back(&workers_.back()->metrics);
   }
   if (simulation.tcp) core_.emplace(simulation.tcp->core());
   if (workers_.size() > 1) crew_ = std::make_unique<WindowCrew>(workers_.size(), threads);
 }
 
-WindowedExecutor::~WindowedExecutor() = default;
+WindowedExecutor::~WindowedExecutor() {
+  state_.simulation.unmerged_metrics.clear();
+}
 
 /// It never asks anything of SimGrid: see why_not().
 void WindowedExecutor::finished(Ticket, Time, bool, std::uint64_t) {}
