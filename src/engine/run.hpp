@@ -12,6 +12,7 @@
 #include "engine/agents/behaviour_changes.hpp"
 #include "engine/ending/end_rule.hpp"
 #include "engine/platform/platform.hpp"
+#include "engine/run_cost.hpp"
 #include "scenario/scenario.hpp"
 #include "trace/counters/metrics.hpp"
 
@@ -93,6 +94,9 @@ class Run {
   RunResult start(const RunOptions& options);
   /// The number of events of start() so far. A poll may call it. It visits every agent.
   std::uint64_t events() const;
+  /// These two are described in run_cost.hpp.
+  std::uint64_t weighted_events() const;
+  TrafficSoFar traffic_so_far() const;
 
   /// Runs a variant of the scenario, any number of times and without moving SimGrid's clock. Only faults, the seed, who
   /// is faulty and `heal_at` may differ. Messages take what they take in start(); a computation has a core for itself
