@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <cstdint>
+#include <cstring>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
@@ -51,6 +53,25 @@ class TreeSink final : public JsonSink {
   Tree& root_;
   std::vector<Open> open_;
 };
+
+/// True if JSON escapes none of these characters. Every key of large results is tested, so this tests 8 bytes at once.
+bool is_plain_json_text(std::string_view text) {
+  constexpr std::uint64_t kEachByte = 0x0101'0101'0101'0101;
+  std::uint64_t word = 0;
+  if (text.size() < sizeof word)
+    return std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; });
+
+  // The highest bit of some byte is set exactly if some byte is a control character, not ASCII, a quote or a backslash.
+  const auto marks_at = [&](std::size_t at) {
+    std::memcpy(&word, text.data() + at, sizeof word);
+    return word | (word + kEachByte) | (word - ' ' * kEachByte) | ((word ^ ('"' * kEachByte)) - kEachByte) |
+           ((word ^ ('\\' * kEachByte)) - kEachByte);
+  };
+  const std::size_t last = text.size() - sizeof word;
+  std::uint64_t marks = marks_at(last);
+  for (std::size_t at = 0; at < last; at += sizeof word) marks |= marks_at(at);
+  return (marks & (0x80 * kEachByte)) == 0;
+}
 
 class TextSink final : public JsonSink {
  public:
@@ -105,8 +126,7 @@ class TextSink final : public JsonSink {
     put({digits.data(), nlohmann::detail::to_chars(digits.data(), digits.data() + digits.size(), number)});
   }
   void put_string(std::string_view text) {
-    const auto plain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
-    if (!std::ranges::all_of(text, plain)) return put(json_line(nlohmann::ordered_json(text)));
+    if (!is_plain_json_text(text)) return put(json_line(nlohmann::ordered_json(text)));
     text_.push_back('"');
     put(text);
     text_.push_back('"');
