@@ -122,6 +122,25 @@ std::vector<Row> realistic_consensus_rows() {
                         {times_the_time(1, 4)})};
 }
 
+/// Faults that must not make a large group much more expensive than it is without them.
+std::vector<Row> realistic_fault_rows() {
+  const auto beside_no_fault = [](std::string_view title, std::string_view name, double limit) {
+    const std::string file = scenario_file(name);
+    return realistic_row(title, {whole_run("conclave", file), whole_run("no fault", file, {"faults=[]"})},
+                         {times_the_time(1, limit)});
+  };
+  const std::string late = scenario_file("late_limit");
+  const Settings outage{"faults=[]", "outages=[{ host: host-7, at: 5s, until: 6s }]"};
+  return {realistic_row("failed_view: HotStuff with a crashed leader, n = 2000",
+                        {whole_run("conclave", scenario_file("failed_view"))}, {within_mebibytes(141)}),
+          beside_no_fault("slow_replicas: 50 link faults among 500 PBFT replicas", "slow_replicas", 2.5),
+          beside_no_fault("partition_schedule: 20 partitions among 500 PBFT replicas", "partition_schedule", 2.5),
+          beside_no_fault("late_limit: 500 PBFT replicas under TCP, and a later limit", "late_limit", 1.2),
+          realistic_row("late_outage: the same with a later outage",
+                        {whole_run("conclave", late, outage), whole_run("no fault", late, {"faults=[]"})},
+                        {times_the_time(1, 1.2)})};
+}
+
 /// Those of the shipped pipeline, with `causal_order` in place of `fifo_order`.
 constexpr const char* kCausalPipelineChecks =
     "checks=[{tree: {orphaned: 2s}}, {completion: {within: 4s, failed_most: 0}}, {role_holder: {exclusive: true}}, "
@@ -192,7 +211,7 @@ std::vector<Row> realistic_other_rows() {
 
 std::vector<Row> realistic_rows() {
   std::vector<Row> rows;
-  for (const auto& part : {realistic_consensus_rows, realistic_causal_rows, realistic_other_rows})
+  for (const auto& part : {realistic_consensus_rows, realistic_fault_rows, realistic_causal_rows, realistic_other_rows})
     for (Row& row : part()) rows.push_back(std::move(row));
   return rows;
 }

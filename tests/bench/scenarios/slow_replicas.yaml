@@ -1,0 +1,57 @@
+title: 500 PBFT replicas, of which 50 have a delay of their own
+edition: 4
+platform: { star: { latency: 10ms } }
+agents:
+  - { group: replica, count: 500, stack: [pbft] }
+  - { group: client, stack: [consensus_client], workload: { requests: 5, every: 1s } }
+faults:
+  - { link: slow, agents: "replica[343]", by: 9ms }
+  - { link: slow, agents: "replica[345]", by: 3ms }
+  - { link: slow, agents: "replica[92]", by: 1ms }
+  - { link: slow, agents: "replica[187]", by: 4ms }
+  - { link: slow, agents: "replica[99]", by: 3ms }
+  - { link: slow, agents: "replica[312]", by: 4ms }
+  - { link: slow, agents: "replica[100]", by: 2ms }
+  - { link: slow, agents: "replica[156]", by: 4ms }
+  - { link: slow, agents: "replica[153]", by: 2ms }
+  - { link: slow, agents: "replica[499]", by: 5ms }
+  - { link: slow, agents: "replica[366]", by: 9ms }
+  - { link: slow, agents: "replica[128]", by: 6ms }
+  - { link: slow, agents: "replica[303]", by: 7ms }
+  - { link: slow, agents: "replica[35]", by: 7ms }
+  - { link: slow, agents: "replica[218]", by: 1ms }
+  - { link: slow, agents: "replica[8]", by: 2ms }
+  - { link: slow, agents: "replica[110]", by: 7ms }
+  - { link: slow, agents: "replica[286]", by: 2ms }
+  - { link: slow, agents: "replica[39]", by: 5ms }
+  - { link: slow, agents: "replica[108]", by: 9ms }
+  - { link: slow, agents: "replica[266]", by: 3ms }
+  - { link: slow, agents: "replica[262]", by: 7ms }
+  - { link: slow, agents: "replica[342]", by: 6ms }
+  - { link: slow, agents: "replica[63]", by: 1ms }
+  - { link: slow, agents: "replica[388]", by: 1ms }
+  - { link: slow, agents: "replica[431]", by: 1ms }
+  - { link: slow, agents: "replica[124]", by: 7ms }
+  - { link: slow, agents: "replica[59]", by: 9ms }
+  - { link: slow, agents: "replica[353]", by: 7ms }
+  - { link: slow, agents: "replica[149]", by: 3ms }
+  - { link: slow, agents: "replica[477]", by: 6ms }
+  - { link: slow, agents: "replica[54]", by: 6ms }
+  - { link: slow, agents: "replica[101]", by: 9ms }
+  - { link: slow, agents: "replica[350]", by: 3ms }
+  - { link: slow, agents: "replica[300]", by: 6ms }
+  - { link: slow, agents: "replica[368]", by: 6ms }
+  - { link: slow, agents: "replica[344]", by: 5ms }
+  - { link: slow, agents: "replica[3]", by: 9ms }
+  - { link: slow, agents: "replica[139]", by: 3ms }
+  - { link: slow, agents: "replica[28]", by: 3ms }
+  - { link: slow, agents: "replica[221]", by: 3ms }
+  - { link: slow, agents: "replica[47]", by: 3ms }
+  - { link: slow, agents: "replica[146]", by: 3ms }
+  - { link: slow, agents: "replica[163]", by: 2ms }
+  - { link: slow, agents: "replica[461]", by: 2ms }
+  - { link: slow, agents: "replica[294]", by: 3ms }
+  - { link: slow, agents: "replica[357]", by: 5ms }
+  - { link: slow, agents: "replica[7]", by: 9ms }
+  - { link: slow, agents: "replica[215]", by: 2ms }
+  - { link: slow, agents: "replica[182]", by: 9ms }
