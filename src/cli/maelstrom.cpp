@@ -267,7 +267,7 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
 
   Report report = record_run(scenario, run, recording, std::move(options));
   logs.publish(report.provenance.folder);
-  progress.clear();
+  progress.finish(report.result.end.at);
 
   report.provenance.command = repeat_command(command, test);
   report.provenance.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();

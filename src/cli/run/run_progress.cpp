@@ -29,7 +29,8 @@ std::string wall_time_estimate(double time_s) {
 
 RunProgressLine::RunProgressLine(const Scenario& scenario, const Run& run, RunOptions& options)
     : forecast_{std::min(end_of_plan(scenario, run.estimate()), Time(scenario.stop_at)), Time(scenario.stop_at)},
-      solver_notice_(line_, scenario.network.model == NetworkModel::flow || scenario.network.flow_above) {
+      solver_notice_(line_, scenario.network.model == NetworkModel::flow || scenario.network.flow_above),
+      memory_notice_(run, line_) {
   // SimGrid has installed its own handlers by now.
   hear_interrupts();
   report_out_of_memory_on_terminate();
@@ -57,6 +58,7 @@ void RunProgressLine::poll(Time now) {
   const double elapsed_s = line_.seconds();
   PollPace::entries = elapsed_s - polled_s_ > kSlowPollSeconds ? 1 : std::min(2 * PollPace::entries, kEntriesMost);
   polled_s_ = elapsed_s;
+  memory_notice_.poll(now, elapsed_s);
 
   if (line_.has_terminal()) return line_.show([&] { return status(now); });
   if (elapsed_s < logged_s_ + kLogSeconds) return;

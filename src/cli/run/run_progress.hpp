@@ -4,6 +4,7 @@
 #include <string>
 
 #include "cli/progress.hpp"
+#include "cli/run/memory_notice.hpp"
 #include "cli/run/solver_notice.hpp"
 #include "engine/run.hpp"
 #include "run/judge/decided_end.hpp"
@@ -22,19 +23,24 @@ class RunProgressLine final : public Observer, public EndForecastReader {
   void observe(const Event&) override {}
   void note_forecast(const EndForecast& forecast) override { forecast_ = forecast; }
 
-  /// Takes the line away from the terminal, at the end of the run.
+  /// Measures the memory a last time, and takes the line away from the terminal.
+  void finish(Time end) {
+    memory_notice_.measure(end);
+    clear();
+  }
+
+ private:
   void clear() {
     line_.clear();
     SolverNotice::stop();
   }
-
- private:
   void poll(Time now);
   std::string status(Time now) const;
 
   Progress line_{std::chrono::seconds(1)};
   EndForecast forecast_;
   SolverNotice solver_notice_;
+  MemoryNotice memory_notice_;
   double polled_s_ = 0;
   double logged_s_ = 0;
 };

@@ -1,6 +1,7 @@
 #include "run/trials/memory_estimate.hpp"
 
 #include <sys/resource.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <fstream>
@@ -8,6 +9,8 @@
 #include <string>
 
 #include "core/component.hpp"
+#include "core/hosting/host_sockets.hpp"
+#include "scenario/faults/link_loss.hpp"
 
 namespace conclave {
 
@@ -24,6 +27,20 @@ bool votes_all_to_all(const ReplicaTraits& traits) {
          (traits.quorum != QuorumRule::undeclared || !traits.executes_requests);
 }
 
+/// The least share of all votes that cannot take TCP's direct path (engine/tcp/direct_sends.hpp).
+double share_with_connections(const Scenario& scenario) {
+  const auto is_of_link = [](const OutageSection& outage) { return outage.link.has_value(); };
+  if (scenario.network.queue == QueueDiscipline::fair || std::ranges::any_of(scenario.outages, is_of_link)) return 1;
+
+  double share = 0;
+  for (const LinkFault& fault : scenario.link_faults) {
+    if (!is_permanent(fault) || !fault.directions.empty() || !fault.kinds.empty() || fault.when) continue;
+    const auto rule = fault.rule.make({scenario.roster, Stream(0, "check")});
+    if (!dynamic_cast<const StreamResetRule*>(rule.get())) share = std::max(share, fault.probability.value());
+  }
+  return share;
+}
+
 }  // namespace
 
 std::uint64_t least_voting_bytes(const Roster& roster) {
@@ -33,6 +50,25 @@ std::uint64_t least_voting_bytes(const Roster& roster) {
     if (votes_all_to_all(traits)) bytes += std::uint64_t{group.agents.count} * group.agents.count / 8 * traits.phases;
   }
   return bytes;
+}
+
+std::uint64_t least_connection_bytes(const Scenario& scenario) {
+  constexpr double kConnectionBytes = 350;  // a socket with one vote in flight
+  if (!scenario.network.tcp()) return 0;
+
+  double pairs = 0;
+  for (const Group& group : scenario.roster.groups()) {
+    const auto count = static_cast<double>(group.agents.count);
+    if (votes_all_to_all(traits_of(ProtocolKind::kName, group.protocol).replica)) pairs += count * (count - 1);
+  }
+  return static_cast<std::uint64_t>(pairs * share_with_connections(scenario) * kConnectionBytes);
+}
+
+std::uint64_t resident_memory() {
+  std::uint64_t all_pages = 0;
+  std::uint64_t resident_pages = 0;
+  std::ifstream("/proc/self/statm") >> all_pages >> resident_pages;
+  return resident_pages * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
 }
 
 std::uint64_t free_memory() {
