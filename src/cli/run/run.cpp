@@ -180,8 +180,8 @@ Report record_with_progress(const RunCommand& command, const Scenario& scenario,
   recording.causes = &parts.causes;
   recording.amend = [&](Report& report) {
     if (parts.second) check_determinism(report, *parts.second);
-    progress.clear();
-    if (parts.causes.will_repeat(report)) preview.show(report);
+    progress.finish(report.result.end.at);
+    if (parts.causes.will_repeat(report, run)) preview.show(report);
   };
 
   Report report = record_streamed_run(scenario, run, recording, std::move(options), parts.outcome);
@@ -233,14 +233,16 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
 
 /// False after saying that the machine's memory will not do.
 bool fits_memory(const RunCommand& command, const Scenario& scenario) {
-  const std::uint64_t needed = least_voting_bytes(scenario.roster);
+  const std::uint64_t connections = least_connection_bytes(scenario);
+  const std::uint64_t needed = least_voting_bytes(scenario.roster) + connections;
   if (command.any_memory || needed == 0) return true;
   const std::uint64_t free = free_memory();
   if (needed <= free) return true;
   fmt::print(stderr,
-             "{}: error: this run needs about {} of memory or more for its all-to-all votes, but only {} is free\n"
+             "{}: error: this run needs about {} of memory or more for its all-to-all votes{}, but only {} is free\n"
              "      = use fewer agents, or run it anyway with `--any-memory`\n",
-             command.file, rounded_bytes(needed), rounded_bytes(free));
+             command.file, rounded_bytes(needed), connections > 0 ? " and their TCP connections" : "",
+             rounded_bytes(free));
   return false;
 }
 

@@ -154,8 +154,8 @@ bool has_faults(const Scenario& scenario) {
 }
 
 /// The control run has the events of the failed one, and must leave room for another run of that size.
-bool is_too_large_to_repeat(const Report& report, const CauseBudget& budget) {
-  return budget.events && report.result.events > *budget.events / kCauseRunsLeast;
+bool is_too_large_to_repeat(const Run& run, const CauseBudget& budget) {
+  return budget.events && run.weighted_events() > *budget.events / kCauseRunsLeast;
 }
 
 }  // namespace
@@ -167,12 +167,12 @@ CauseTester::CauseTester(const Scenario& scenario, const CauseBudget& budget) : 
   });
 }
 
-bool CauseTester::will_repeat(const Report& report) const {
+bool CauseTester::will_repeat(const Report& report, const Run& run) const {
   return standby_ && report.verdict() == "fail" && !failed_checks_of(report).empty() &&
-         !is_too_large_to_repeat(report, budget_);
+         !is_too_large_to_repeat(run, budget_);
 }
 
-std::optional<CauseTest> CauseTester::test(const Report& report, const Value& resolved) {
+std::optional<CauseTest> CauseTester::test(const Report& report, const Run& run, const Value& resolved) {
   if (report.verdict() != "fail") return std::nullopt;
   const CauseJson failed = failed_checks_of(report);
   if (failed.empty()) return untested_causes("none of the scenario's checks failed");
@@ -182,7 +182,7 @@ std::optional<CauseTest> CauseTester::test(const Report& report, const Value& re
     if (!standby_)
       return untested_causes(
           fmt::format("`--cause-runs` is {}, and a test takes at least {}", budget_.runs, kCauseRunsLeast));
-    if (is_too_large_to_repeat(report, budget_))
+    if (is_too_large_to_repeat(run, budget_))
       return untested_causes(
           fmt::format("the run is too large to repeat by default; `--cause-runs {}` "
                       "repeats it without each fault",

@@ -17,8 +17,9 @@ namespace conclave {
 
 struct CauseBudget {
   std::uint64_t runs = 20;
-  std::optional<std::uint64_t> events = 5'000'000;  ///< The budget of all runs. A run beyond it gives no result.
-  Duration time = std::chrono::seconds(30);         ///< The wall time of all runs.
+  /// The budget of all runs, in Run::weighted_events(). A run beyond it gives no result.
+  std::optional<std::uint64_t> events = 5'000'000;
+  Duration time = std::chrono::seconds(30);  ///< The wall time of all runs.
 
   /// The budget of `--cause-runs`.
   static CauseBudget of_runs(std::uint64_t count) { return {count, std::nullopt, std::chrono::minutes(10)}; }
@@ -30,9 +31,9 @@ class CauseTester {
   CauseTester(const Scenario& scenario, const CauseBudget& budget);
 
   /// Whether test() will repeat this run.
-  bool will_repeat(const Report& report) const;
+  bool will_repeat(const Report& report, const Run& run) const;
   /// Returns nothing unless the run has failed. `resolved` is Run::resolved(). Call it at most once.
-  std::optional<CauseTest> test(const Report& report, const Value& resolved);
+  std::optional<CauseTest> test(const Report& report, const Run& run, const Value& resolved);
   /// How long test() has waited for the repeated runs.
   double wall_time_s() const { return wall_time_s_; }
 

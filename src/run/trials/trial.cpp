@@ -49,9 +49,11 @@ TrialResult<std::uint64_t> run_limited_trial(const Scenario& scenario, std::uint
   std::uint64_t events = 0;
   RunVerdict verdict = with_trial_run(scenario, [&](Run& run) {
     std::size_t polls = 0;
-    const auto is_over_limit = [&](Time) { return ++polls % polls_per_count == 0 && run.events() > events_most; };
+    const auto is_over_limit = [&](Time) {
+      return ++polls % polls_per_count == 0 && run.weighted_events() > events_most;
+    };
     RunVerdict judged = judge_trial_run(scenario, run, {.run = {.observers = {}, .poll = is_over_limit}});
-    events = run.events();
+    events = run.weighted_events();
     return judged;
   });
   return {std::move(verdict), events};

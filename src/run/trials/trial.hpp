@@ -38,7 +38,7 @@ struct TrialResult {
   auto members() { return std::tie(verdict, figures); }
 };
 
-/// A trial whose figure is its number of events. It is interrupted soon after that number exceeds `events_most`.
+/// A trial whose figure is Run::weighted_events(). It is interrupted soon after that number exceeds `events_most`.
 TrialResult<std::uint64_t> run_limited_trial(const Scenario& scenario, std::uint64_t events_most);
 
 /// Returns the output of the child's job.

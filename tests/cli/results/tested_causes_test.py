@@ -30,6 +30,16 @@ stop_at: 45s
 checks: [{ progress: { within: 1s } }]
 """
 
+MANY_VOTES = """\
+edition: 4
+agents:
+  - { group: replica, count: 900, stack: [pbft] }
+  - { group: client, stack: [consensus_client], workload: { requests: 3, every: 1s } }
+faults: [{ behaviour: crash, agents: "replica[0..699]", at: 1500ms }]
+stop_at: 4s
+checks: [{ progress: { within: 1s } }]
+"""
+
 # Its answers depend on how often it has been started.
 COUNTING_NODE = """#!/usr/bin/python3 -S
 import json, sys
@@ -106,6 +116,13 @@ class Causes(CliTest):
                              (test["status"], test["runs"], test["reason"]))
             self.assertEqual(["not tested: which faults the failure needs, because the budget of 5000000 events is spent "
                               "(`--cause-runs`)"], test["summary"])
+
+        def test_the_votes_of_a_large_group_weigh_little(self):
+            scenario = self.write("a.yaml", MANY_VOTES)
+            result = self.run_json(scenario, code=CHECK_FAILED)
+            self.assertGreater(result["metrics"]["messages_delivered"], 2_500_000)
+            self.assertEqual("tested", result["cause_test"]["status"])
+            self.assertEqual([0], self.roles(result["cause_test"])[0])
 
     def at_terminal(self, *arguments, kind="xterm"):
         """What the command writes to standard error."""
