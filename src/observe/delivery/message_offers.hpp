@@ -34,7 +34,10 @@ class MessageOffers {
   class Waits {
    public:
     explicit Waits(const MessageOffers& offers) : offers_(offers) {}
-    Duration of(const MessageName& message) {
+    Duration of(const MessageName& message) { return offers_.waits_.empty() ? Duration::zero() : look_up(message); }
+
+   private:
+    [[gnu::noinline]] Duration look_up(const MessageName& message) {
       if (const std::pair<AgentId, std::uint64_t> life(message.author, message.life); life != life_) {
         const auto known = offers_.waits_.find(life);
         table_ = known == offers_.waits_.end() ? nullptr : &known->second;
@@ -43,7 +46,6 @@ class MessageOffers {
       return table_ ? table_->get(message.number).value_or(Duration::zero()) : Duration::zero();
     }
 
-   private:
     const MessageOffers& offers_;
     std::pair<AgentId, std::uint64_t> life_{kNobody, 0};
     const PackedTable<Duration>* table_ = nullptr;

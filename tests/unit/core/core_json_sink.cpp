@@ -42,4 +42,16 @@ TEST_CASE("streamed JSON equals the text of its tree, and comes in small pieces"
   CHECK(longest < text.size() / 4);
 }
 
+TEST_CASE("streamed JSON escapes each byte that needs it, wherever it stands in a long text") {
+  for (int byte = 0; byte < 256; byte++) {
+    for (std::size_t position = 0; position < 19; position++) {
+      std::string name(19, 'a');
+      name[position] = static_cast<char>(byte);
+      std::string text;
+      stream_json([&](JsonSink& sink) { sink.value(name); }, [&](std::string_view piece) { text += piece; });
+      REQUIRE(text == json_line(nlohmann::ordered_json(name)));
+    }
+  }
+}
+
 }  // namespace conclave
