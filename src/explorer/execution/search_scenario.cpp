@@ -62,12 +62,12 @@ void require_searchable(const Scenario& scenario, const std::string& file) {
   if (workload && !requests) throw UserError(file + ": the workload has no requests, so there is nothing to explore");
 }
 
-/// The default is 20% of the run, enough for 12 views to time out, and no earlier than the end of the scenario's
-/// temporary faults.
-Duration default_heal_at(const Scenario& scenario) {
+/// The default is 20% of the run, and no earlier than the end of the scenario's temporary faults. Without measured
+/// timers, it also covers enough latencies for about 12 views to time out.
+Duration default_heal_at(const Scenario& scenario, bool has_measured_timers) {
   constexpr std::int64_t kLatencies = 4000;
   Duration heal = scenario.stop_at / 5;
-  if (const auto* star = std::get_if<StarPlatform>(&scenario.platform))
+  if (const auto* star = std::get_if<StarPlatform>(&scenario.platform); star && !has_measured_timers)
     heal = std::max(heal, kLatencies * std::min(star->latency, kLongestDuration / kLatencies));
 
   const auto outlast = [&heal](Time time) {
@@ -406,8 +406,10 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
       !options.lossy && (needs_reliable_links(given) || needs_timely_gossip(given)) && leave_out_losses(given, common);
 
   const bool derives = given.heal_at == Duration::zero();
+  const bool has_measured_timers = options.least_heal_at > Duration::zero();
   const Duration heal =
-      derives ? std::max(default_heal_at(given), latest_start(given) + options.least_heal_at) : given.heal_at;
+      derives ? std::max(default_heal_at(given, has_measured_timers), latest_start(given) + options.least_heal_at)
+              : given.heal_at;
   common.push_back(fmt::format("heal_at={}", text(heal)));
 
   std::vector<std::string> concurrent = common, paced = common, sustained = common;
