@@ -37,12 +37,12 @@ template <class Derived>
     agent.handled_ahead = {};
   } else if (sync && sync->deadline <= now_) {
     waived_handling_ = agent.handling;
-    take_up(agent, {.kind = WaitingInput::Kind::timer, .of = *sync});
+    take_up_waiting(agent, {.kind = WaitingInput::Kind::timer, .of = *sync, .since = sync->deadline});
   } else if (!sync || !handle_ahead(agent, sync->deadline)) {
     const WaitingInput next = agent.inbox.pop();
     waived_handling_ = std::exchange(agent.handled_ahead, {});
     agent.stepping.waited += now_ - next.since - simulation_.processors.scaled(agent.host, waived_handling_);
-    take_up(agent, next);
+    take_up_waiting(agent, next);
   }
   waived_handling_ = {};  // not every input becomes a step
 }

@@ -21,6 +21,7 @@ template <class Act>
 void Mechanics<Derived>::act_as_host(Agent& agent, const Act& act) {
   out_.clear();
   act(view_of(agent), out_);
+  if (simulation_.step_recorder) simulation_.step_recorder->note_host_step(agent, now_, out_);
   if (!out_.empty()) execute(agent, now_);
 }
 
@@ -32,11 +33,13 @@ void Mechanics<Derived>::start_process(Agent& agent) {
 }
 
 template <class Derived>
-[[gnu::noinline]] void Mechanics<Derived>::step_of_process(Agent& agent, const Input& input) {
+[[gnu::noinline]] void Mechanics<Derived>::step_of_process(Agent& agent, const Input& input, const Carried* carried_message) {
   AgentProcess& process = *agent.process;
   if (process.state() == Process::State::down) {
     const auto* message = std::get_if<Message>(&input);
     if (message) metrics_.messages_to_crashed++;
+    if (carried_message && simulation_.step_recorder)
+      simulation_.step_recorder->note_missed(agent, *carried_message, now_);
     if (!message || !process.has_sockets()) return;
     return act_as_host(agent, [&](const View& view, Outbox& out) { process.answer(view, *message, out); });
   }
@@ -44,6 +47,8 @@ template <class Derived>
   CONCLAVE_ASSERT(process.state() == Process::State::up && !process.step);
   const Duration work = run_protocol(agent, input);
   process.note_step();
+  if (simulation_.step_recorder && !out_.empty())
+    simulation_.step_recorder->note_process_input(agent, cause_of_step(input, carried_message));
   continue_step(agent, now_, simulation_.processors.scaled(agent.host, work));
 }
 
@@ -69,6 +74,7 @@ void Mechanics<Derived>::continue_step(Agent& agent, Time begun, Duration left) 
 
   const bool has_effects = !out_.empty();
   process.finish_step(begun, done, out_);
+  if (has_effects && simulation_.step_recorder) simulation_.step_recorder->note_process_effects(agent, done, out_);
   if (has_effects) execute(agent, done);
   if (process.next_alarm() <= now_) {
     on_alarm(agent);

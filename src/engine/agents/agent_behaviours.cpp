@@ -4,9 +4,11 @@
 #include <string>
 
 #include "core/assert.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "core/messages/rule_stack.hpp"
 #include "engine/platform/platform.hpp"
 #include "engine/setup/derived_options.hpp"
+#include "engine/steps/stack_elements.hpp"
 #include "engine/windowed/windowed.hpp"
 
 namespace conclave {
@@ -34,14 +36,15 @@ AgentBehaviours::AgentBehaviours(Simulation& simulation)
   for (const BehaviourFault& fault : simulation.scenario.faults) {
     const LayerGate* gate = fault.leader_only ? &choose_leader(fault, simulation) : nullptr;
     faults_.push_back({fault.behaviour, fault.entry, gate});
-    faults_.back().behaviour.make = [make = fault.behaviour.make, entry = fault.entry, gate,
-                                     &changes = simulation.behaviour_changes](const Deployment& deployment) {
+    const auto make_layer = [make = fault.behaviour.make, entry = fault.entry, gate,
+                             &changes = simulation.behaviour_changes](const Deployment& deployment) {
       std::unique_ptr<Layer> layer = make(deployment);
       layer->set_fault(entry);
       if (FirstChange* change = changes.find({entry, deployment.self})) layer->watch_for_change(*change);
       if (gate) layer->set_gate(*gate);
       return layer;
     };
+    faults_.back().behaviour.make = BehaviourLayer{make_layer, fault.entry, controls_disk(fault.behaviour)};
 
     // A benign fault acts on the process, the disk or the clock, which its layer does not contain.
     const bool is_watched = fault_class_of(fault.behaviour.name) != FaultClass::benign;

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/steps/step_recorder.hpp"
 #include "engine/tcp/segment_faults.hpp"
 #include "engine/tcp/transport.hpp"
 
@@ -272,6 +273,9 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
 
   for (const TcpMessage& message : burst.messages) {
     note_wait(simulation_, from, message, burst.sent, start);
+    if (StepRecorder* recorder = simulation_.step_recorder)
+      recorder->note_tcp_copy(from, to, message,
+                              {burst.sent, start, burst.sent - message.released, socket.lost_to, fate.delay, fate.delayed_by});
     const Duration held_back = fate.delay + (burst.sent - message.released);
     if (held_back > Duration::zero() && traces_delays(simulation_))
       network_.note_fate(message.id, to,
@@ -285,6 +289,9 @@ void TcpTransport::depart_datagram(Agent& from, Burst&& burst, Time start, const
   note_wait(simulation_, from, burst.messages.front(), burst.sent, start);
   metrics_.messages_duplicated += fate.copies;
   burst.lost = fate.lost;
+  if (StepRecorder* recorder = simulation_.step_recorder; recorder && fate.delay > Duration::zero())
+    recorder->note_tcp_copy(from, burst.to, burst.messages.front(),
+                            {.released = burst.sent, .leaves = start, .delay = fate.delay, .delayed_by = fate.sources});
 
   for (std::uint32_t copy = 0; copy <= fate.copies; copy++) {
     Burst each = burst;

@@ -60,6 +60,9 @@ struct PyTypeSpec {
   F(PyImport_AddModule, Py(const char*))                               \
   F(PyImport_ImportModule, Py(const char*))                            \
   F(PySys_GetObject, Py(const char*))                                  \
+  F(PyEval_GetFrame, Py())                                             \
+  F(PyFrame_GetCode, Py(Py))                                           \
+  F(PyFrame_GetLineNumber, int(Py))                                    \
   F(PyThreadState_GetDict, Py())                                       \
   F(PyCFunction_NewEx, Py(PyMethodDef*, Py, Py))                       \
   F(PyObject_CallFunctionObjArgs, Py(Py, ...))                         \

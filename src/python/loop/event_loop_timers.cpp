@@ -7,6 +7,7 @@
 #include "python/library.hpp"
 #include "python/loop/event_loop.hpp"
 #include "python/natives/native_effects.hpp"
+#include "python/natives/timer_labelling.hpp"
 
 namespace conclave::python {
 
@@ -39,16 +40,20 @@ Object EventLoop::deadline_after(Py delay) {
 Object EventLoop::call_at(const Object& when, Py callback, std::span<const Py> arguments, Py context) {
   const std::uint64_t number = new_number();
   Object handle = asyncio_.new_timer_handle(self_, callback, arguments, context, when, number);
-  if (in_step_ || can_act())
+  if (in_step_ || can_act()) {
     arm({.number = number, .deadline_seconds = when.as<double>(), .handle = handle, .owner = current_task()});
+    label_timer_by_place(loop_timer_key(number));
+  }
   return handle;
 }
 
 std::uint64_t EventLoop::resolve_later(Py delay, Object future, Object owner) {
   const auto deadline = deadline_after(delay).as<double>();
   const std::uint64_t number = new_number();
-  if (in_step_ || can_act())
+  if (in_step_ || can_act()) {
     arm({.number = number, .deadline_seconds = deadline, .future = std::move(future), .owner = std::move(owner)});
+    label_timer_by_place(loop_timer_key(number));
+  }
   return number;
 }
 

@@ -13,6 +13,7 @@
 #include "python/cpython/native.hpp"
 #include "python/declarations/records.hpp"
 #include "python/library.hpp"
+#include "python/natives/timer_labelling.hpp"
 
 namespace conclave::python {
 
@@ -89,6 +90,12 @@ const bool registered =
     add_native<3>(
         "set_timer",
         [](Arguments given) { current_step().out->set_timer(key_of<TimerKey>(given), delay_of(given[2])); }) &&
+    add_native<4>("set_named_timer",
+                  [](Arguments given) {
+                    const auto key = key_of<TimerKey>(given);
+                    current_step().out->set_timer(key, delay_of(given[2]));
+                    label_timer_by_key(key, given[3]);
+                  }) &&
     add_native<0>("end_run", [](Arguments) { current_step().out->emit(RunEndRequested{}); }) &&
     add_native<2>("cancel_timer", [](Arguments given) { current_step().out->cancel_timer(key_of<TimerKey>(given)); }) &&
     add_native<1>("spend", [](Arguments given) { current_step().out->spend(delay_of(given[0])); }) &&

@@ -235,7 +235,7 @@ class Participant(Component, Mobile):
         if type(key) is int and 0 <= key < 2**64:  # the common case, without a further call
             native.set_timer(NUMBERED, key, seconds)
         else:
-            native.set_timer(*self._conclave_number_of(key, "timer"), seconds)
+            native.set_named_timer(*self._conclave_number_of(key, "timer"), seconds, key)
 
     def cancel_timer(self, key: Hashable) -> None:
         name, number = self._conclave_number_of(key, "timer")
