@@ -21,6 +21,7 @@ void add_shrink(const Command& app);
 void add_sweep(const Command& app);
 void add_diff(const Command& app);
 void add_report(const Command& app);
+void add_waits(const Command& app);
 void add_trace(const Command& app);
 void add_table(const Command& app);
 void add_list(const Command& app);

@@ -114,7 +114,8 @@ int run_command_line(int argc, char** argv) {
   const Command program(app, exit_code);
   add_group(app, program, "Write and run scenarios", {add_new, add_run, add_validate, add_list, add_explain});
   add_group(app, program, "Find bugs", {add_test, add_swarm, add_explore, add_shrink, add_maelstrom});
-  add_group(app, program, "Measure and examine runs", {add_sweep, add_report, add_diff, add_trace, add_table});
+  add_group(app, program, "Measure and examine runs",
+            {add_sweep, add_report, add_waits, add_diff, add_trace, add_table});
   add_group(app, program, "Set up an editor or shell", {add_schema, add_completion, add_manual});
   // `conclave help run` means `conclave run --help`.
   std::vector<const char*> arguments(argv, argv + argc);

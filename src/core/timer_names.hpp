@@ -17,10 +17,10 @@ inline constexpr std::uint32_t kOtherTimers = UINT32_MAX;
 
 /// The texts must live as long as the process.
 struct TimerName {
-  std::uint32_t key_name = 0;        ///< The `name` in the timer's key.
-  std::string_view name;             ///< The option that sets its length, or else a word for its purpose.
-  std::string_view if_unset{};       ///< The option that applies while the option `name` has no value.
-  std::string_view if_repeating{};   ///< The name of the timer when its own expiry has set it again.
+  std::uint32_t key_name = 0;       ///< The `name` in the timer's key.
+  std::string_view name;            ///< The option that sets its length, or else a word for its purpose.
+  std::string_view if_unset{};      ///< The option that applies while the option `name` has no value.
+  std::string_view if_repeating{};  ///< The name of the timer when its own expiry has set it again.
 };
 
 /// Replaces an earlier declaration. Call it before main(), or while no scenario is running. Returns true.

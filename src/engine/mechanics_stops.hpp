@@ -33,7 +33,8 @@ void Mechanics<Derived>::start_process(Agent& agent) {
 }
 
 template <class Derived>
-[[gnu::noinline]] void Mechanics<Derived>::step_of_process(Agent& agent, const Input& input, const Carried* carried_message) {
+[[gnu::noinline]] void Mechanics<Derived>::step_of_process(Agent& agent, const Input& input,
+                                                           const Carried* carried_message) {
   AgentProcess& process = *agent.process;
   if (process.state() == Process::State::down) {
     const auto* message = std::get_if<Message>(&input);

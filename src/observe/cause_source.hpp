@@ -30,6 +30,7 @@ struct RunCause {
   enum Kind : std::uint8_t {
     assumption,    ///< The faults exceeded what a component tolerates, or a quorum was lost.
     quorum_gap,    ///< A cut took the quorum away for a time, which explains only a delay.
+    waits,         ///< The critical paths of the late units divide their latency.
     resource,      ///< A link, processor or disk delayed the work.
     setting,       ///< A setting does not suit such a resource.
     reason,        ///< A component has recorded why work failed.
@@ -61,7 +62,6 @@ struct RunCause {
   std::string text{};  ///< It does not include `options`.
   Kind kind = reason;
   CauseOptions options{};
-  Duration timeout{};  ///< If a symptom counts the expiries of a timer, this is its longest value without backoff.
   Fault fault = Fault::none;
 };
 using RunCauses = std::vector<RunCause>;

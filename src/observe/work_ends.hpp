@@ -21,7 +21,7 @@ struct WorkEndMark {
 };
 
 struct WorkEndRule {
-  std::uint32_t tag;  ///< The tag of a kind of record.
+  std::uint32_t tag;                        ///< The tag of a kind of record.
   WorkEndMark (*mark)(const Event& event);  ///< It requires an emitted record of that kind.
 };
 
@@ -34,8 +34,9 @@ inline std::vector<WorkEndRule>& work_end_rules() {
 /// `Mark` is a lambda without captures, which takes the emitting agent and the record.
 template <class Kind, class Mark>
 bool add_work_end_rule(Mark) {
-  work_end_rules().push_back(
-      {kRecordTag<Kind>, [](const Event& event) -> WorkEndMark { return Mark()(event.agent, *event.record->as<Kind>()); }});
+  work_end_rules().push_back({kRecordTag<Kind>, [](const Event& event) -> WorkEndMark {
+                                return Mark()(event.agent, *event.record->as<Kind>());
+                              }});
   return true;
 }
 

@@ -39,12 +39,10 @@ bool add_message_end_rules() {
   add_work_end_rule<GossipReceived>([](AgentId, const GossipReceived& received) {
     return WorkEndMark{.kind = kGossipWork, .owner = received.id.origin, .number = received.id.sequence};
   });
-  add_work_end_rule<MemberDead>([](AgentId, const MemberDead& dead) {
-    return WorkEndMark{.kind = "detections", .peer = dead.member};
-  });
-  return add_work_end_rule<MemberAlive>([](AgentId, const MemberAlive& alive) {
-    return WorkEndMark{.kind = "rejoins", .peer = alive.member};
-  });
+  add_work_end_rule<MemberDead>(
+      [](AgentId, const MemberDead& dead) { return WorkEndMark{.kind = "detections", .peer = dead.member}; });
+  return add_work_end_rule<MemberAlive>(
+      [](AgentId, const MemberAlive& alive) { return WorkEndMark{.kind = "rejoins", .peer = alive.member}; });
 }
 
 bool add_task_end_rules() {

@@ -43,7 +43,8 @@ void name_consensus_timers() {
 
 void name_delivery_timers() {
   declare_timers_of_each({"at_least_once", "exactly_once"}, timers_in_order({"timeout", "notice", "delayed_ack"}));
-  declare_timers_of_each({"fifo", "per_key"}, {{.key_name = kOtherTimers, .name = "patience", .if_repeating = "retry"}});
+  declare_timers_of_each({"fifo", "per_key"},
+                         {{.key_name = kOtherTimers, .name = "patience", .if_repeating = "retry"}});
   declare_timers("causal", timers_in_order({"again", "again", "patience"}));
   declare_timers("dag", timers_in_order({"again"}));
   declare_timers("conversations", {{kOtherTimers, "repair"}});
@@ -57,17 +58,18 @@ void name_delivery_timers() {
 }
 
 void name_task_timers() {
-  std::vector<TimerName> auctioneer =
-      timers_in_order({"bid_window", "round", "answer_within", "result_deadline", "data_within", "call_again", "overdue_bids"});
+  std::vector<TimerName> auctioneer = timers_in_order(
+      {"bid_window", "round", "answer_within", "result_deadline", "data_within", "call_again", "overdue_bids"});
   declare_timers("auctioneer", auctioneer);
   auctioneer.push_back({100, "backoff"});
   declare_timers("auctioned", std::move(auctioneer));
-  declare_timers("bidder", timers_in_order({"thinking", "reservation", "forget", "patience", "lease", "overdue_data", "resend"}));
+  declare_timers("bidder",
+                 timers_in_order({"thinking", "reservation", "forget", "patience", "lease", "overdue_data", "resend"}));
   declare_timers("cbba", timers_in_order({"round", "journey", "link"}));
 
   declare_timers("hierarchy_member",
-                 timers_in_order({"register_for", "join_within", "heartbeat", "timeout", "join_within", "lease", "backoff",
-                                  "answer_within", "election_retry", "removal", "root_search"}));
+                 timers_in_order({"register_for", "join_within", "heartbeat", "timeout", "join_within", "lease",
+                                  "backoff", "answer_within", "election_retry", "removal", "root_search"}));
   declare_timers("job_owner", timers_in_order({"retry", "deadline"}));
 }
 

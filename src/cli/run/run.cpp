@@ -40,6 +40,7 @@
 #include "run/trials/flow_estimate.hpp"
 #include "run/trials/given_scenario.hpp"
 #include "run/trials/memory_estimate.hpp"
+#include "run/waits/wait_demand.hpp"
 #include "scenario/files/file_kind.hpp"
 #include "trace/output.hpp"
 
@@ -60,6 +61,7 @@ struct RunCommand {
   bool with_trace = false;
   bool no_trace = false;
   bool tables = false;
+  bool waits = false;
   bool compress = false;
   bool swarm = false;
   bool any_memory = false;
@@ -147,6 +149,7 @@ Recording recording_of(const RunCommand& command, const Scenario& scenario) {
   Recording recording{results_folder(command, scenario), trace_of(command, scenario)};
   recording.finds_settled_point = !scenario.resolved.find("edition") && !scenario.resolved.find("stop_early");
   if (command.tables) recording.keep_tables();
+  if (command.waits) ask_for_waits(recording.detail);
   return recording;
 }
 
@@ -249,6 +252,7 @@ int execute(const RunCommand& command) {
     throw UserError("`--seeds` writes no results: omit `--out`, or use `conclave sweep`");
   if (command.seeds > 1 && command.twice) throw UserError("`--twice` is for one seed: omit `--seeds`");
   if (command.seeds > 1 && command.tables) throw UserError("`--seeds` writes no results: omit `--tables`");
+  if (command.seeds > 1 && command.waits) throw UserError("`--waits` is for one seed: omit `--seeds`, or use a sweep");
   if (command.seeds > 1 && command.with_trace) throw UserError("`--seeds` writes no results: omit `--trace`");
   if (command.seeds == 1 && command.time_limit != kNoTimeLimit)
     throw UserError("`--time-limit` needs `--seeds` above 1");
@@ -315,6 +319,7 @@ void add_run(const Command& app) {
   run.flag("--no-trace", command->no_trace, "do not write the trace; the fingerprint is the same");
   run.flag("--tables", command->tables,
            "keep every list in the results whole, and write work_units.csv even without a trace");
+  run.flag("--waits", command->waits, "divide the latency into its parts even if the run is large");
   run.flag("--strict", command->strict,
            "fail on any warning that `expect` does not state; short for --set strict=true");
   run.flag("--swarm", command->swarm, "generate random faults for this seed from the scenario's `swarm` section");

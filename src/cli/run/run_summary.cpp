@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "cli/run/instance_summary.hpp"
+#include "cli/run/waits_row.hpp"
 #include "cli/run/work_rows.hpp"
 #include "cli/style.hpp"
 #include "core/derivation.hpp"
@@ -445,6 +446,7 @@ class RunSummary {
   std::string figures() const {
     std::string out;
     for (const InstanceLine& line : work_rows(report_, full_)) out += row(line.name, line.text);
+    out += row("waits", waits_row(report_));
     for (const OutcomeResult& outcome : report_.measurements.outcomes) out += row(outcome.family, outcome.summary);
     for (const InstanceLine& line : instance_lines(report_.measurements.instances, full_))
       out += row(line.name, line.text);

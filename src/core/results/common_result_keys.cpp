@@ -46,6 +46,26 @@ std::vector<ResultKeys> work_timing_keys() {
   };
 }
 
+std::vector<ResultKeys> waits_keys() {
+  const auto parts = [](std::string_view key) {
+    return fmt::format(
+        "{}{{travel link fault_delay tcp handling stopped computation transfer disk timer later_work earlier_work}}",
+        key);
+  };
+  const std::string times = "mean_ns median_ns slowest_ns", circumstance = "position what$ agent$ text$ " + times;
+  return {
+      {"units without_path", "completed units whose critical path is known, and the other units"},
+      {"walked", "units whose paths give the parts; fewer than `units` if the paths are very long"},
+      {parts("mean_ns"), "one part of the mean latency; the parts add up to it"},
+      {parts("median_ns"), "one part of the mean latency of the middle 10% of the units"},
+      {parts("slowest_ns"), "one part of the mean latency of the slowest 5% of the units"},
+      {fmt::format("timers[]{{name$ option$ length_ns {}}}", times), "the part `timer`, by timer"},
+      {fmt::format("timers[]{{faults[]{{{}}}}}", circumstance), "the faults that stood beside that timer; an estimate"},
+      {fmt::format("faults[]{{position name$ {}}}", times), "the part `fault_delay`, by entry of `faults`"},
+      {fmt::format("circumstances[]{{part$ {}}}", circumstance), "the faults that stood beside the other parts"},
+  };
+}
+
 std::vector<ResultKeys> time_series_keys() {
   return {
       {"from_ns until_ns", "the measurement period after the warm-up"},
@@ -180,6 +200,7 @@ std::vector<ResultKeys> common_result_keys() {
                      {"not_counted", "units left out because an agent was Byzantine or down; absent if 0"},
                      {"excused", "failed or open units of agents that withheld messages; absent if 0"}});
   add("work_timing{KIND{", work_timing_keys());
+  add("work_timing{KIND{waits{", waits_keys());
   add("over_time{KIND{", time_series_keys());
   add("metrics{", network_keys());
   add("metrics{tcp{", tcp_keys());

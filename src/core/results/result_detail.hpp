@@ -24,6 +24,7 @@ class ResultDetail {
   /// Limits all lists that no covered path names to one entry, for results that are only read through such paths. Call
   /// it before cover().
   void omit_unread() { uncovered_ = Uncovered::omitted; }
+  bool omits_unread() const { return uncovered_ == Uncovered::omitted; }
   /// Makes the lists complete that a path into the results names, as `rounds` in
   /// `p99(outcome.consensus.rounds[].view)`.
   void cover(std::string_view path);

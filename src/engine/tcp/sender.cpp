@@ -274,8 +274,9 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   for (const TcpMessage& message : burst.messages) {
     note_wait(simulation_, from, message, burst.sent, start);
     if (StepRecorder* recorder = simulation_.step_recorder)
-      recorder->note_tcp_copy(from, to, message,
-                              {burst.sent, start, burst.sent - message.released, socket.lost_to, fate.delay, fate.delayed_by});
+      recorder->note_tcp_copy(
+          from, to, message,
+          {burst.sent, start, burst.sent - message.released, socket.lost_to, fate.delay, fate.delayed_by});
     const Duration held_back = fate.delay + (burst.sent - message.released);
     if (held_back > Duration::zero() && traces_delays(simulation_))
       network_.note_fate(message.id, to,

@@ -50,7 +50,6 @@
 #include "outcomes/consensus/leader_slots.hpp"
 #include "outcomes/consensus/proposal_results.hpp"
 #include "outcomes/consensus/request_summary.hpp"
-#include "outcomes/consensus/retried_requests.hpp"
 #include "outcomes/consensus/stake_results.hpp"
 #include "outcomes/consensus/timer_costs.hpp"
 #include "outcomes/consensus/twin_proposals.hpp"
@@ -79,16 +78,14 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
         workload_(facts),
         changes_(facts),
         diagnosis_(facts, workload_.timeline(), *changes_),
-        timers_(facts, workload_.timeline(), diagnosis_),
-        retries_(facts, workload_.timeline()),
+        timers_(facts),
         lagging_(facts.roster, workload_.timeline(), *changes_),
         twins_(facts.roster),
         batch_limits_(facts),
         proposals_(facts, workload_.account()) {}
 
   EventKinds interests() const override {
-    return RequestLedger::kInterests | EventKinds{EventKind::dropped} |
-           (timers_.needs_timer_events() ? EventKinds{EventKind::timer} : EventKinds{});
+    return RequestLedger::kInterests | (timers_.needs_timer_events() ? EventKinds{EventKind::timer} : EventKinds{});
   }
 
   bool reads_record(const RecordType& kind) const override {
@@ -100,8 +97,7 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
   bool follows_agent(AgentId id) const override { return timers_.has_retry_timer(id); }
 
   void observe(const Event& event) override {
-    if (event.kind == EventKind::dropped) retries_.note_drop(event);
-    if (event.kind == EventKind::timer || event.kind == EventKind::dropped) return timers_.observe(event);
+    if (event.kind == EventKind::timer) return timers_.observe(event);
     workload_.observe(event);
     changes_.observe(event);
     if (event.kind != EventKind::emitted) return;
@@ -114,8 +110,7 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
     } else if (const auto* proposed = record.as<Proposed>()) {
       on_proposed(event, *proposed);
     } else if (const auto* completed = record.as<RequestCompleted>()) {
-      if (const auto ordering = requests_.complete({event.agent, completed->request}))
-        retries_.add(event.agent, {ordering->from, event.time}, ordering->until);
+      requests_.complete({event.agent, completed->request});
       timers_.set_open(!requests_.open().empty(), event.time);
     } else if (const auto* refusal = record.as<RefusalAccepted>()) {
       requests_.refuse({event.agent, refusal->request});
@@ -227,9 +222,6 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
 
   std::vector<Advisory> notes(const RunEnd& end) const override {
     std::vector<Advisory> notes = batch_limits_.notes();
-    std::optional<Advisory> timer = timers_.note(end.at);
-    if (!timer && timers_.has_losses()) timer = retries_.note();
-    if (timer) notes.push_back(std::move(*timer));
     for (const auto& [first, rounds] : groups_.entries())
       if (std::optional<Advisory> lag = lag_note(*rounds.group, rounds.value, end)) notes.push_back(std::move(*lag));
     if (std::optional<Advisory> twins = twins_.note(); twins && rounds_split_ == 0) notes.push_back(std::move(*twins));
@@ -245,8 +237,7 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
   RunCauses find_delay_causes(const RunEnd& end) const override {
     RunCauses causes = stuck_changes(*changes_, end.at);
     if (!causes.empty() && rounds_decided_ > 0) return causes;
-    for (RunCause& cause : diagnosis_.late_first_leaders(workload_.account(), end.at))
-      causes.push_back(std::move(cause));
+    for (RunCause& cause : diagnosis_.missing_elections()) causes.push_back(std::move(cause));
     return causes;
   }
 
@@ -668,7 +659,6 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
   WorkView<MemberChanges> changes_;
   ConsensusDiagnosis diagnosis_;
   TimerCosts timers_;
-  RetriedRequests retries_;
   LaggingReplicas lagging_;
   TwinProposals twins_;
   BatchLimits batch_limits_;

@@ -62,7 +62,7 @@ void ConsensusDiagnosis::observe(const Event& event) {
   std::uint64_t& reached = reached_[event.agent];
   if (event.record->as<DiskRecovered>()) disk_recoveries_.emplace(event.agent, event.time);
 
-  const auto note_leader = [&](Replicas& replicas) { replicas.led_from = std::min(replicas.led_from, event.time); };
+  const auto note_leader = [](Replicas& replicas) { replicas.had_leader = true; };
   dispatch_to(
       *event.record,
       [&](const Voted& voted) {
@@ -110,23 +110,6 @@ std::uint64_t ConsensusDiagnosis::quorum(const Group& group, const Configuration
                                                          : (total + f) / 2 + 1;
 }
 
-bool ConsensusDiagnosis::could_reach_quorum(AgentId id, TimeWindow window) const {
-  const bool is_replica = groups_.contains(roster_.group_of(id).agents.first);
-  const auto answers = [&](AgentId other) {
-    return !AgentExcuses(roster_, Standing::withholding).for_work(other, window) &&
-           !timeline_.was_down(other, window) && !(connectivity_ && connectivity_->separates(id, other, window));
-  };
-
-  for (const auto& [first, replicas] : groups_) {
-    const Group& group = roster_.group_of(first);
-    if (is_replica && !group.agents.contains(id)) continue;
-    for (const ConfigurationPeriod& members : changes_.periods(group))
-      if (members.window.contains(window.until) && weight_in(group, members, answers) < quorum(group, members))
-        return false;
-  }
-  return true;
-}
-
 std::string ConsensusDiagnosis::untolerated_liars(const Group& group, const ConfigurationPeriod& members,
                                                   std::string_view verb) const {
   const std::uint64_t liars = weight_in(group, members, [&](AgentId id) { return !roster_.truthful(id); });
@@ -153,24 +136,14 @@ RunCauses ConsensusDiagnosis::causes(const WorkAccount& requests, Time end) cons
   return causes;
 }
 
-RunCauses ConsensusDiagnosis::late_first_leaders(const WorkAccount& requests, Time end) const {
-  Time first_offer = end;
-  Duration longest_wait{};
-  requests.each(end, [&](const WorkUnit& request) {
-    first_offer = std::min(first_offer, request.offered);
-    longest_wait = std::max(longest_wait, std::min(request.ended, end) - request.offered);
-  });
-
+RunCauses ConsensusDiagnosis::missing_elections() const {
   RunCauses causes;
   for (const auto& [first, replicas] : groups_) {
     const Group& group = roster_.group_of(first);
     // Elections that all failed have causes of their own.
-    const bool waited = replicas.led_from == kNever
-                            ? replicas.elections.empty() && !replica_traits(group).leader_timeout_spread.empty()
-                            : !replicas.elections.empty();
-    if (!waited || 2 * (std::min(replicas.led_from, end) - first_offer) <= longest_wait) continue;
-    causes.push_back({fmt::format("no leader of `{}` was elected until {}", group.name,
-                                  replicas.led_from == kNever ? "the end" : rounded(replicas.led_from - kStartOfRun)),
+    if (replicas.had_leader || !replicas.elections.empty() || replica_traits(group).leader_timeout_spread.empty())
+      continue;
+    causes.push_back({fmt::format("no leader of `{}` was elected until the end", group.name),
                       RunCause::symptom,
                       {CauseOption(leader_timeout_option(estimate_, group))}});
   }
@@ -286,15 +259,13 @@ bool ConsensusDiagnosis::lacks_quorum(const Group& group, const ConfigurationPer
 
 void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& replicas, RunCauses& causes) const {
   const std::string_view option = leader_timeout_option(estimate_, group);
-  const Duration timeout = leader_timeout(estimate_, group);
   if (replicas.elections.empty()) {
     if (const std::size_t views = replicas.timed_out.size(); views > 0)
       causes.push_back(
           {fmt::format("{} {}{} of `{}` timed out", views, replica_traits(group).rounds_per_slot ? "round" : "view",
                        views == 1 ? "" : "s", group.name),
            RunCause::symptom,
-           {CauseOption(option)},
-           timeout});
+           {CauseOption(option)}});
     return;
   }
 
@@ -310,8 +281,7 @@ void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& 
   causes.push_back({fmt::format("`{}` held {}, of which {} found a leader and {} ended with split votes", group.name,
                                 counted(replicas.elections.size(), "election"), won, split),
                     RunCause::symptom,
-                    {CauseOption(always_splits ? spread : option)},
-                    timeout});
+                    {CauseOption(always_splits ? spread : option)}});
 }
 
 /// A member is behind if it has been up, and has lacked a slot that others executed, for two leader timeouts.

@@ -29,15 +29,12 @@ class ConsensusDiagnosis {
   void observe(const Event& event);
   /// The causes that lie with the replicas.
   RunCauses causes(const WorkAccount& requests, Time end) const;
-  /// Names each group whose first election took at least half as long as the longest wait of a request.
-  RunCauses late_first_leaders(const WorkAccount& requests, Time end) const;
+  /// Names each group that elects its leader, and had not begun an election by the end of the run.
+  RunCauses missing_elections() const;
   /// The weight of faulty replicas that the group is configured to tolerate. Without stake that is their number.
   std::uint64_t tolerated(const Group& group, const ConfigurationPeriod& members) const;
   /// Says that a protocol for crashes has Byzantine members, or returns an empty text. `verb` is "are" or "were".
   std::string untolerated_liars(const Group& group, const ConfigurationPeriod& members, std::string_view verb) const;
-  /// True if the agent could reach a quorum of honest replicas that were up in the whole window. A replica needs that
-  /// of its own group, and a client those of all groups.
-  bool could_reach_quorum(AgentId id, TimeWindow window) const;
 
  private:
   struct Election {
@@ -54,7 +51,7 @@ class ConsensusDiagnosis {
     std::set<std::pair<std::uint64_t, std::uint64_t>> timed_out;
     PackedTable<Execution> first_executed;  ///< The first execution of each slot, in ascending order.
     std::uint64_t highest_executed = 0;
-    Time led_from = kNever;  ///< The time of the first sign of a leader.
+    bool had_leader = false;
   };
 
   std::uint64_t quorum(const Group& group, const ConfigurationPeriod& members) const;

@@ -25,20 +25,18 @@ void IssuedRequests::issue(const Event& event, const RequestIssued& issued) {
   if (replaced != unsettled_.end() && replaced->second.read_only) unsettled_.erase(replaced);
 }
 
-std::optional<TimeWindow> IssuedRequests::complete(const Name& name) {
+void IssuedRequests::complete(const Name& name) {
   const auto client = rows_.find(name.first);
   Row* const row = client == rows_.end() ? nullptr : client->second.find(name.second);
-  if (!row) return std::nullopt;
+  if (!row) return;
   completed_ += !row->completed;  // A client can complete a request again after a restart from disk.
   row->completed = 1;
 
   const auto open = open_.extract(name);
   const auto request = open ? unsettled_.find(digest_hash(open.mapped())) : unsettled_.end();
-  if (request == unsettled_.end()) return std::nullopt;
+  if (request == unsettled_.end()) return;
   request->second.completed = true;
-  const Unsettled known = request->second;
   settle_if_done(request);
-  return known.executed ? std::optional(TimeWindow{known.issued, *known.executed}) : std::nullopt;
 }
 
 void IssuedRequests::refuse(const Name& name) {

@@ -18,8 +18,7 @@ class IssuedRequests {
   using Name = std::pair<AgentId, std::uint64_t>;  ///< The client and its number for the request.
 
   void issue(const Event& event, const RequestIssued& issued);
-  /// Returns the period from its issue to its first execution, if the request was open and has been executed.
-  std::optional<TimeWindow> complete(const Name& name);
+  void complete(const Name& name);
   /// The client has accepted a refusal, so the request is no longer open.
   void refuse(const Name& name);
   /// Notes an honest replica's execution. Returns when the request was first issued, if a client was seen to issue it.

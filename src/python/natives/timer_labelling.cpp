@@ -99,7 +99,8 @@ void label_timer_by_place(TimerKey timer) {
   Object frame = Object::borrow(innermost);
   for (int depth = 0; depth < kLibraryFramesMax && !frame.is_none(); depth++) {
     if (CodePlaces& places = places_of_frame(frame.get()); places.is_users())
-      return TimerLabels::current->label(current_step().self, timer, places.label(api.PyFrame_GetLineNumber(frame.get())));
+      return TimerLabels::current->label(current_step().self, timer,
+                                         places.label(api.PyFrame_GetLineNumber(frame.get())));
     frame = frame.attribute<"f_back">();
   }
 }

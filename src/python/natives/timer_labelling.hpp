@@ -1,5 +1,5 @@
-// Names the timers of Python code for the results' `waits`. Both functions require a step, and do nothing unless the run
-// measures its waits.
+// Names the timers of Python code for the results' `waits`. Both functions require a step, and do nothing unless the
+// run measures its waits.
 #pragma once
 
 #include "core/ids.hpp"

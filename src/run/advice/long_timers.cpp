@@ -9,7 +9,8 @@
 #include "core/derivation.hpp"
 #include "core/text/join_text.hpp"
 #include "core/units.hpp"
-#include "run/advice/stall_traffic.hpp"
+#include "run/results/work/work_summary.hpp"
+#include "run/waits/measured_waits.hpp"
 
 namespace conclave {
 
@@ -60,54 +61,24 @@ std::optional<Advisory> outlasting_timers_warning(const std::vector<DerivedTimer
                   {{"options", paths}, {"stop_at_ns", stop_at}});
 }
 
-/// True if even the fastest unit that missed the first half of the stall took nearly as long as the stall.
-bool is_one_ordinary_latency(const TimeWindow& stall, const WorkLedger& ledger) {
-  const Duration length = stall.until - stall.from;
-  Duration fastest = Duration::max();
-  for (const WorkLedger::Entry& entry : ledger.entries()) {
-    if (entry.account->kind().role == WorkRole::auxiliary) continue;
-    entry.account->each(ledger.end(), [&](const WorkUnit& unit) {
-      if (unit.state == WorkState::completed && (unit.ended <= stall.from || unit.offered >= stall.from + length / 2))
-        fastest = std::min(fastest, unit.ended - unit.offered);
-    });
-  }
-  return fastest != Duration::max() && fastest >= length / 4 * 3;
-}
-
-/// Events do not say which option a timer belongs to. So this names each long timer whose length fits the time from an
-/// agent's lasting fault to the end of the longest stall.
-std::optional<Advisory> stalling_timer_note(std::vector<DerivedTimer> timers, const WorkLedger& ledger,
-                                            const std::vector<ListedFault>& faults) {
+/// Names the first long derived timer for which work has waited for a long time while a fault acted.
+std::optional<Advisory> long_timer_note(const std::vector<DerivedTimer>& timers, const MeasuredWaits& waits) {
   constexpr Duration kNotedWaitMin = std::chrono::seconds(3);
-  std::erase_if(timers, [&](const DerivedTimer& timer) { return !timer.is_long() || timer.value < kNotedWaitMin; });
-  if (timers.empty() || faults.empty()) return std::nullopt;
-
-  const TimeWindow stall = longest_stall(ledger);
-  const Duration length = stall.until - stall.from;
-  std::erase_if(timers, [&](const DerivedTimer& timer) {
-    return std::ranges::none_of(faults, [&](const ListedFault& fault) {
-      const Duration wait = stall.until - fault.window.from;
-      return fault.type != ListedFault::Type::link && fault.window.until > stall.until && length >= wait / 2 &&
-             wait >= timer.value / 4 * 3 && wait / 2 <= timer.value;
-    });
-  });
-  if (timers.empty() || length < kNotedWaitMin || stall.until >= ledger.end()) return std::nullopt;
-  if (is_one_ordinary_latency(stall, ledger)) return std::nullopt;
-
-  std::vector<std::string> named;
-  named.reserve(timers.size());
-  for (const DerivedTimer& timer : timers) named.push_back(fmt::format("`{}` ({})", timer.path, rounded(timer.value)));
-  const DerivedTimer& first = timers.front();
-  return Advisory("long_timer",
-                  fmt::format("no work ended for {} after a fault, about as long as the derived {}", rounded(length),
-                              join_text(named, " or ")),
-                  {{"option", first.path}, {"value_ns", first.value}, {"default_ns", first.plain}});
+  for (const TimerStalls& stalls : waits.timer_stalls) {
+    const auto timer = std::ranges::find(timers, stalls.timer.option, &DerivedTimer::path);
+    if (timer == timers.end() || !timer->is_long() || std::min(timer->value, stalls.longest) < kNotedWaitMin) continue;
+    return Advisory(
+        "long_timer",
+        fmt::format("after a fault, {} waited {} for the derived `{}` ({})", kind_in_words(stalls.kind->name),
+                    rounded(stalls.longest), timer->path, rounded(timer->value)),
+        {{"option", timer->path}, {"value_ns", timer->value}, {"default_ns", timer->plain}});
+  }
+  return std::nullopt;
 }
 
 }  // namespace
 
-std::vector<std::string> advise_on_long_timers(const Value& derived, const RunEvidence& evidence,
-                                               const std::vector<ListedFault>& faults, Advisories& advice) {
+std::vector<std::string> advise_on_long_timers(const Value& derived, const RunEvidence& evidence, Advisories& advice) {
   const Scenario& scenario = evidence.run.scenario;
   const WorkLedger& ledger = evidence.ledger;
   const Value *before = scenario.resolved.find("agents"), *after = derived.find("agents");
@@ -124,9 +95,10 @@ std::vector<std::string> advise_on_long_timers(const Value& derived, const RunEv
   const auto vacuous = [](const CheckResult& check) { return check.state() == CheckState::vacuous; };
   if (std::ranges::any_of(evidence.measurements.work, open) || std::ranges::any_of(evidence.verdicts.checks, vacuous))
     if (auto warning = outlasting_timers_warning(timers, scenario.stop_at)) advice.warnings.push_back(*warning);
-  if (std::ranges::count(advice.notes, "costly_timer", &Advisory::kind) > 0)
-    return long_timers;  // an outcome saw it expire
-  if (auto note = stalling_timer_note(timers, ledger, faults)) advice.notes.push_back(*note);
+
+  if (const MeasuredWaits* waits = ledger.waits())
+    if (auto note = waits->costly_timer ? waits->costly_timer : long_timer_note(timers, *waits))
+      advice.notes.push_back(*note);
   return long_timers;
 }
 

@@ -5,15 +5,12 @@
 #include <vector>
 
 #include "core/value.hpp"
-#include "run/causes/fault_list.hpp"
 #include "run/results/phases/run_evidence.hpp"
 
 namespace conclave {
 
 /// Returns the long timers in words. Most of them do no harm, so only a run with work left undone is warned of those
-/// that outlast it, and only a stall after a fault gets a note. `derived` is Run::resolved(), and `advice` already has
-/// the notes of the outcomes.
-std::vector<std::string> advise_on_long_timers(const Value& derived, const RunEvidence& evidence,
-                                               const std::vector<ListedFault>& faults, Advisories& advice);
+/// that outlast it, and only a timer for which work has waited after a fault gets a note. `derived` is Run::resolved().
+std::vector<std::string> advise_on_long_timers(const Value& derived, const RunEvidence& evidence, Advisories& advice);
 
 }  // namespace conclave

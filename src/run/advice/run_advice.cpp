@@ -30,13 +30,10 @@ std::vector<std::string> RunAdvice::conclude(const Run& run, const RunEvidence& 
   for (Advisory& note : measurement_notes(evidence, faults)) notes.push_back(std::move(note));
   if (auto note = load_generator_note(run, evidence)) notes.push_back(*note);
 
-  std::vector<ListedFault> listed;
-  listed.reserve(faults.size());
-  for (const TriggeredFault& fault : faults) listed.push_back(fault.listed);
-  std::vector<std::string> long_timers = advise_on_long_timers(run.resolved(), evidence, listed, advice);
+  std::vector<std::string> long_timers = advise_on_long_timers(run.resolved(), evidence, advice);
 
   Time first_fault = kNever;
-  for (const ListedFault& fault : listed) first_fault = std::min(first_fault, fault.window.from);
+  for (const TriggeredFault& fault : faults) first_fault = std::min(first_fault, fault.listed.window.from);
   if (first_fault != kNever) explain_timers_by_later_peak(scenario, run.estimate(), first_fault, notes);
 
   for (Advisory& note : session_limit_notes(ledger, scenario, run.estimate())) notes.push_back(std::move(note));

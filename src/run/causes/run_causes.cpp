@@ -15,6 +15,7 @@
 #include "run/judge/fault_log.hpp"
 #include "run/results/usage/tcp_summary.hpp"
 #include "run/results/work/work_summary.hpp"
+#include "run/waits/late_work.hpp"
 #include "scenario/planned_times.hpp"
 
 namespace conclave {
@@ -153,18 +154,6 @@ void add_outcome_causes(const ExplainingOutcomes& outcomes, bool is_late, const 
     if (!bystanders.contains(cause)) causes.push_back(cause);
 }
 
-/// Adds the measured delay to each symptom whose timeout is shorter than a round trip.
-void explain_timeouts_by_latency(const Metrics& metrics, RunCauses& causes) {
-  // On a saturated resource, the delays are symptoms too.
-  if (metrics.latency.count() == 0 || std::ranges::count(causes, RunCause::resource, &RunCause::kind) > 0) return;
-  const Duration median = metrics.latency.percentile(50);
-
-  for (RunCause& cause : causes)
-    if (cause.timeout > Duration::zero() && 2 * median > cause.timeout)
-      cause.text = fmt::format("the median message took {}, so a round trip outlasted the timeout of {}: {}",
-                               rounded(median), rounded(cause.timeout), cause.text);
-}
-
 bool is_stop_at(const CauseOption& option) {
   return option.name == "stop_at";
 }
@@ -231,6 +220,7 @@ RunCauses find_run_causes(const RunFacts& facts, const RunEvidence& evidence, co
 
   // The order of these steps matters only among causes of the same kind.
   const FaultLog faults(facts.roster, facts.faults->timeline());
+  std::ranges::move(late_work_causes(facts, evidence), std::back_inserter(causes));
   if (measurements.disk) add_disk_causes(*measurements.disk, failed, is_late, causes);
   add_saturation(evidence, faults, may_be_late, causes);
   if (undone.is_overdue)
@@ -238,8 +228,8 @@ RunCauses find_run_causes(const RunFacts& facts, const RunEvidence& evidence, co
 
   add_causes(losses_in_downtime(ledger), may_be_late ? RunCause::circumstance : RunCause::reason, causes);
   add_outcome_causes(outcomes, is_late, run, causes);
-  if (!run.scenario.link_faults.empty()) explain_timeouts_by_latency(result.metrics, causes);
-  for (std::string& period : faults.causes(result.end.at, run.scenario.faults, result.leaders_found))
+  for (std::string& period :
+       faults.causes(result.end.at, run.scenario.faults, result.leaders_found, undone.is_incomplete))
     causes.push_back({.text = std::move(period), .kind = RunCause::circumstance, .fault = RunCause::Fault::of_agents});
 
   // No delay explains a violation of safety.
@@ -247,7 +237,7 @@ RunCauses find_run_causes(const RunFacts& facts, const RunEvidence& evidence, co
     add_tcp_causes(result.metrics, causes);
   else
     std::erase_if(causes, [](const RunCause& cause) {
-      return cause.kind != RunCause::assumption && cause.kind != RunCause::reason &&
+      return cause.kind != RunCause::assumption && cause.kind != RunCause::waits && cause.kind != RunCause::reason &&
              cause.kind != RunCause::circumstance;
     });
   if (undone.is_incomplete) add_drops(result.metrics, causes);

@@ -47,10 +47,10 @@ std::vector<AgentId> FaultLog::slowed_by(const BehaviourFault& fault) const {
 }
 
 std::vector<std::string> FaultLog::causes(Time end, std::span<const BehaviourFault> faults,
-                                          const std::vector<bool>& leaders_found) const {
+                                          const std::vector<bool>& leaders_found, bool has_unfinished_work) const {
   std::map<std::tuple<Time, Time, std::string_view>, std::set<AgentId>> periods;
   std::size_t leader_faults = 0;
-  for (const BehaviourFault& fault : faults) {
+  for (const BehaviourFault& fault : has_unfinished_work ? faults : faults.first(0)) {
     if (fault.leader_only && !leaders_found.at(leader_faults++)) continue;
     const TimeWindow window = fault.behaviour.window;
     if (window.from >= end || benign_fault(fault.behaviour.name) != BenignFault::slowness) continue;

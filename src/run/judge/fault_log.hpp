@@ -18,8 +18,9 @@ class FaultLog {
 
   bool any_slow() const;
   /// Returns one clause for each of the earliest periods. `leaders_found` comes from the RunResult for these `faults`.
+  /// Slow agents are named only for unfinished work, because the paths of completed units show whether they mattered.
   std::vector<std::string> causes(Time end, std::span<const BehaviourFault> faults,
-                                  const std::vector<bool>& leaders_found) const;
+                                  const std::vector<bool>& leaders_found, bool has_unfinished_work) const;
 
  private:
   std::vector<AgentId> slowed_by(const BehaviourFault& fault) const;

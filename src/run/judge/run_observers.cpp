@@ -111,6 +111,7 @@ RunObservers::RunObservers(const Scenario& scenario, Run& run, ResultDetail& det
     observers.push_back(disks_.get());
   }
   performance_ = std::make_unique<PerformanceMeter>(scenario, detail, observers);
+  waits_ = WaitMeter::subscribe(detail, observers);
   early_ends_ =
       std::make_unique<EarlyEnds>(scenario, facts_, checkers_, outcomes_, *user_work_, finds_settled_point, options);
 }
@@ -173,6 +174,7 @@ MeasuredWork RunObservers::measure(const FinishedRun& finished, const Verdicts& 
 
   WorkLedger ledger =
       collect_work(outcomes_, *user_work_, event_work_, instances.work, {*resources_, facts_}, finished, advisories);
+  if (waits_) ledger.set_waits(waits_->conclude(scenario_, facts_, ledger));
   if (disks_)
     figures.disk = disks_->conclude(facts_, result.last_event, result.end, ledger.open_periods(), result.metrics);
   figures.bottleneck = busiest_resource(result.metrics, figures.disk ? figures.disk->resource() : ResourceUse());
@@ -181,7 +183,7 @@ MeasuredWork RunObservers::measure(const FinishedRun& finished, const Verdicts& 
   figures.never_offered = compare_plan_with_run(ledger, run_.estimate(), finished, advisories);
 
   const std::vector<const Outcome*> outcomes = without_names(outcomes_);
-  WorkAssessment work = assess_work(ledger, outcomes, result.end, result.metrics, [&] { return figures.bottleneck; });
+  WorkAssessment work = assess_work(ledger, outcomes, result.end, [&] { return figures.bottleneck; });
   add_instance_findings(instances.work, work);
   std::vector<Advisory> outcome_notes = notes_of_outcomes(outcomes, result.end, verdicts, advisories);
   figures.undone = summarise_work(work, finished, figures.over_time, advisories);

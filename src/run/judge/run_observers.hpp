@@ -19,6 +19,8 @@
 //   ComputationReader      learns how long computations have used a core           engine/run.cpp
 //   MovementReader         gets the log of the agents' movement                    engine/run.cpp
 //   LinkContentionReader   learns about contention on links                        engine/run.cpp
+//   StepLogReader          gets the log of the steps with effects                  engine/run.cpp
+//   PathReader             gets the critical paths of the work                     WaitMeter
 //   LinkCutsReader         gets the scheduled cuts of links                        engine/network/scheduled_cuts.cpp
 //   IdleRunReader          learns that a longer run would have had no more events  engine/ending/idle_run.cpp
 //   SendSampler            needs only a sample of the sent messages                trace/event_stream.cpp
@@ -49,6 +51,7 @@
 #include "run/results/usage/bottleneck.hpp"
 #include "run/results/usage/disk_use.hpp"
 #include "run/results/work/performance.hpp"
+#include "run/waits/wait_meter.hpp"
 
 namespace conclave {
 
@@ -102,6 +105,7 @@ class RunObservers {
   std::unique_ptr<RunAdvice> advice_;
   std::unique_ptr<DiskObserver> disks_;  ///< It is null unless a group stores on a disk.
   std::unique_ptr<PerformanceMeter> performance_;
+  std::unique_ptr<WaitMeter> waits_;  ///< It is null if nothing reads the waits.
   std::unique_ptr<EarlyEnds> early_ends_;
 
   std::unique_ptr<const PartResources> resources_;  ///< close() sets it.

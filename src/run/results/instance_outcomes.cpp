@@ -137,8 +137,8 @@ WorkAssessment InstanceOutcomes::add_figures(const Entry& entry, const PartResou
     result.outcomes.push_back({name, {}, outcome->summary_figures(end)});
   }
 
-  WorkAssessment work = assess_work(ledger, outcomes, end, run.result.metrics,
-                                    [&] { return resources.busiest(entry.part->facts().roster, end.measured); });
+  WorkAssessment work =
+      assess_work(ledger, outcomes, end, [&] { return resources.busiest(entry.part->facts().roster, end.measured); });
   work.instance = result.name;
   result.value["work"].update(work_value(work.counts));
   result.value["work_timing"].update(work.timing);

@@ -46,7 +46,7 @@ Scenario for_report(Loaded loaded) {
 
 /// Returns the fingerprint. Throws std::runtime_error.
 std::string record_events(const Scenario& scenario, const fs::path& folder, CauseTester* causes,
-                          TraceSubstitute::Make substitute) {
+                          const TraceSubstitute::Make& substitute) {
   try {
     Run run(scenario);
     const auto events = substitute ? substitute(trace_header(scenario, run.plan()), scenario.roster) : nullptr;
@@ -67,7 +67,7 @@ std::string record_events(const Scenario& scenario, const fs::path& folder, Caus
 }
 
 void record_source(const RunSource& source, const fs::path& folder, const std::optional<CauseBudget>& causes,
-                   TraceSubstitute::Make substitute) {
+                   const TraceSubstitute::Make& substitute) {
   const Scenario scenario = for_report(load_scenario(source.path, source.overrides));
   std::optional<CauseTester> tester;
   if (causes) tester.emplace(scenario, *causes);
@@ -93,7 +93,7 @@ bool pass_code_gate(const RunSource& source, RepeatedWith inputs, Duration time_
 
 /// The new folder gets the verdict of the original, which has the tested causes. Throws std::runtime_error.
 void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs, bool with_code,
-                TraceSubstitute::Make substitute) {
+                const TraceSubstitute::Make& substitute) {
   const nlohmann::json stored = stored_verdict(original);
   if (stored.value("verdict", "") == "interrupted")
     throw std::runtime_error("it was interrupted\n      = run its scenario again with `--trace`");
@@ -118,7 +118,7 @@ void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith i
 
 /// Python code can read files that a run does not see, as a compiled library does. The copies then lack them.
 bool repeats_with_originals(const RunSource& source, const fs::path& folder, const JobOptions& options,
-                            TraceSubstitute::Make substitute) {
+                            const TraceSubstitute::Make& substitute) {
   if (input_copies_in(stored_verdict(source.path)).empty()) return false;
   const bool with_code = pass_code_gate(source, RepeatedWith::originals, options.time_limit);
   const auto job = [&](std::size_t) {
@@ -143,14 +143,17 @@ bool has_omitted_trace(const fs::path& folder) {
 }
 
 std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const fs::path& scratch, Duration time_limit,
-                                    const std::optional<CauseBudget>& causes, TraceSubstitute::Make substitute) {
+                                    const std::optional<CauseBudget>& causes, const TraceSubstitute::Make& substitute) {
   std::vector<fs::path> folders;
   std::vector<std::size_t> to_run;
   std::vector<bool> with_code;
   for (const RunSource& source : sources) {
     if (!source.is_folder()) require_scenario(source.path);
-    const bool repeated = source.is_folder() && lacks_trace(source.path);
-    if (repeated) fmt::print(stderr, "conclave: {} has no trace, so its run is repeated\n", source.path.string());
+    if (source.always_repeated && source.is_folder() && !is_run_folder(source.path))
+      throw UserError(fmt::format("{} is not the folder of a run: it has no {}", source.path.string(), kVerdictFile));
+    const bool repeated = source.is_folder() && (source.always_repeated || lacks_trace(source.path));
+    if (repeated && !source.always_repeated)
+      fmt::print(stderr, "conclave: {} has no trace, so its run is repeated\n", source.path.string());
     with_code.push_back(repeated && pass_code_gate(source, RepeatedWith::copies, time_limit));
     const bool runs = repeated || !source.is_folder();
     if (runs) to_run.push_back(folders.size());

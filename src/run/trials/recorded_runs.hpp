@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -20,6 +21,7 @@ struct RunSource {
   std::filesystem::path path;  ///< a run folder or a scenario
   Overrides overrides;
   FolderCode code = FolderCode::ask;
+  bool always_repeated = false;  ///< The run of a folder is repeated even if the folder has a trace.
 
   bool is_folder() const;
 };
@@ -36,7 +38,7 @@ bool has_omitted_trace(const std::filesystem::path& folder);
 class TraceSubstitute : public Observer {
  public:
   /// `header` and `roster` are as for a TraceWriter. The roster outlives the substitute.
-  using Make = std::unique_ptr<TraceSubstitute> (*)(std::string header, const Roster& roster);
+  using Make = std::function<std::unique_ptr<TraceSubstitute>(std::string header, const Roster& roster)>;
   /// It is called after the run.
   virtual void write(const std::filesystem::path& folder) = 0;
 };
@@ -47,6 +49,6 @@ class TraceSubstitute : public Observer {
 std::vector<std::filesystem::path> recorded_runs(const std::vector<RunSource>& sources,
                                                  const std::filesystem::path& scratch, Duration time_limit,
                                                  const std::optional<CauseBudget>& causes = std::nullopt,
-                                                 TraceSubstitute::Make substitute = nullptr);
+                                                 const TraceSubstitute::Make& substitute = nullptr);
 
 }  // namespace conclave

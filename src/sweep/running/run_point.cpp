@@ -16,6 +16,7 @@
 #include "run/results/verdicts/advisory_json.hpp"
 #include "run/trials/pooled_runs.hpp"
 #include "run/trials/trial.hpp"
+#include "run/waits/wait_demand.hpp"
 #include "sweep/settings/point_settings.hpp"
 #include "sweep/statistics/verdict_metrics.hpp"
 #include "sweep/storage/named_inputs.hpp"
@@ -114,6 +115,12 @@ void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& result
   }
 }
 
+/// A run measures the waits of all kinds of work or of none.
+bool has_measured_waits(const SortedJson& results) {
+  const SortedJson timing = results.value("work_timing", SortedJson::object());
+  return std::all_of(timing.begin(), timing.end(), [](const SortedJson& kind) { return kind.contains(kWaitsKey); });
+}
+
 std::string given_keys(const Value& options) {
   std::set<std::string> keys;
   for (const Value::Entry& entry : options.entries) keys.insert(entry.key + '{' + given_keys(entry.value) + '}');
@@ -172,7 +179,10 @@ RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenar
     };
   options.recording.detail.omit_unread();
   for (const MetricSpec& metric : campaign.sweep.metrics)
-    for (const std::string& path : metric.paths()) options.recording.detail.cover(path);
+    for (const std::string& path : metric.paths()) {
+      options.recording.detail.cover(path);
+      if (names_waits(path)) ask_for_waits(options.recording.detail);
+    }
 
   RunVerdict verdict = run_trial(scenario, std::move(options));
   if (!verdict.has_result()) return verdict;
@@ -237,7 +247,8 @@ std::optional<RunRecord> with_metrics_of(const Campaign& campaign, RunRecord sto
   if (!results) return std::nullopt;
   for (const MetricSpec& metric : campaign.sweep.metrics)
     for (const std::string& path : metric.paths())
-      if (meets_shortened_list(*results, path)) return std::nullopt;
+      if (meets_shortened_list(*results, path) || (names_waits(path) && !has_measured_waits(*results)))
+        return std::nullopt;
 
   PointFigures figures;
   keep_metrics(campaign.sweep.metrics, *results, figures);

@@ -13,6 +13,7 @@
 #include "import/file_report.hpp"
 #include "observe/served_work.hpp"
 #include "run/results/work/work_summary.hpp"
+#include "run/waits/measured_waits.hpp"
 #include "trace/counters/metrics.hpp"
 
 namespace conclave {
@@ -40,20 +41,19 @@ Advisory incomplete_warning(const WorkCount& work, const std::optional<ServiceSt
   return warning;
 }
 
-/// True if the wait for the window is most of a message's latency, and a notable part of the work's, which can take
-/// several messages.
-bool waits_for_congestion_window(const Metrics& metrics, Duration work_latency) {
-  constexpr std::int64_t kMessagesInRowMost = 10;
-  if (!metrics.tcp) return false;
-  const Duration wait = metrics.tcp->mean(metrics.tcp->window_wait_us);
-  return wait > metrics.latency.mean() / 2 && wait > work_latency / kMessagesInRowMost;
+/// True if the waits for TCP are the largest part of the latency.
+bool waits_mostly_for_tcp(const MeasuredWaits* waits, const std::string& kind) {
+  const KindPaths* paths = waits && waits->paths ? waits->paths->find(kind) : nullptr;
+  return paths && paths->mean.of(WaitPart::tcp) > Duration::zero() &&
+         paths->mean.of(WaitPart::tcp) == std::ranges::max(paths->mean.parts);
 }
 
-/// A limit of the protocol that the run has measured, or an empty text. An outcome names it in one of its notes.
-std::string measured_limit(const WorkAccount& account, std::span<const Outcome* const> outcomes, const RunEnd& end,
-                           const Metrics& metrics) {
+/// A limit of the protocol that the run has measured, or an empty text. A note names it in its value `bottleneck`.
+std::string measured_limit(const WorkLedger::Entry& entry, const MeasuredWaits* waits,
+                           std::span<const Outcome* const> outcomes, const RunEnd& end) {
+  const WorkAccount& account = *entry.account;
   std::string limit;
-  if (waits_for_congestion_window(metrics, account.latency(end.at).mean)) limit = "TCP's congestion window";
+  if (waits_mostly_for_tcp(waits, entry.name)) limit = "TCP's congestion window";
   // A request starts when a session of its client is free.
   if (account.kind().name == kRequestsWork &&
       account.summary(WorkSpan::wait, end.at).mean > account.latency(end.at).mean / 2)
@@ -62,6 +62,9 @@ std::string measured_limit(const WorkAccount& account, std::span<const Outcome* 
   for (const Outcome* outcome : outcomes)
     for (const Advisory& note : outcome->notes(end))
       if (const std::string_view seen = text_named(note.values, "bottleneck"); !seen.empty()) limit = seen;
+  if (waits && waits->costly_timer)
+    if (const std::string_view seen = text_named(waits->costly_timer->values, "bottleneck"); !seen.empty())
+      limit = seen;
   return limit;
 }
 
@@ -162,7 +165,7 @@ std::vector<SharedFinding> shared_findings(std::span<const WorkAssessment> insta
 }  // namespace
 
 WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const RunEnd& end,
-                           const Metrics& metrics, const std::function<ResourceUse()>& find_busiest) {
+                           const std::function<ResourceUse()>& find_busiest) {
   WorkAssessment found;
   found.timing = ledger.timing_value();
   const auto require_done = [&](const WorkCount& work, const WorkCount& owed, const std::optional<ServiceStop>& stop) {
@@ -180,7 +183,7 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
 
     if (entry.backlog.saturated != true) continue;
     Advisory note = saturation_note(entry, ledger.resources().named(find_busiest()),
-                                    measured_limit(*entry.account, outcomes, end, metrics));
+                                    measured_limit(entry, ledger.waits(), outcomes, end));
     add_unsteady_throughput(*entry.account, end.at, note);
     copy_bottleneck(note, found.timing[entry.name]);
     found.saturated.push_back(std::move(note));

@@ -25,7 +25,7 @@ struct WorkAssessment {
 
 /// `find_busiest` is called only for saturated work.
 WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const RunEnd& end,
-                           const Metrics& metrics, const std::function<ResourceUse()>& find_busiest);
+                           const std::function<ResourceUse()>& find_busiest);
 
 /// Adds what the totals have hidden, and names the instances in the advisories.
 void add_instance_findings(std::span<const WorkAssessment> instances, WorkAssessment& totals);

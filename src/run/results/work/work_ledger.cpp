@@ -6,6 +6,9 @@
 #include "run/results/phases/finished_run.hpp"
 #include "run/results/work/service_gaps.hpp"
 #include "run/results/work/time_series.hpp"
+#include "run/waits/measured_waits.hpp"
+#include "run/waits/wait_demand.hpp"
+#include "run/waits/waits_json.hpp"
 #include "scenario/planned_times.hpp"
 
 namespace conclave {
@@ -71,6 +74,10 @@ nlohmann::ordered_json WorkLedger::timing_value() const {
     if (left_out.not_counted() + left_out.in_flight > 0)
       out[name]["left_out"] = {
           {"byzantine", left_out.byzantine}, {"down", left_out.down}, {"in_flight", left_out.in_flight}};
+
+    if (!waits_) continue;
+    const RunPaths* paths = waits_->paths;
+    out[name][std::string(kWaitsKey)] = paths ? waits_value(*paths, *paths->find(name)) : nlohmann::ordered_json();
   }
   return out;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
@@ -15,6 +16,8 @@
 namespace conclave {
 
 struct FinishedRun;
+
+struct MeasuredWaits;
 
 class WorkLedger {
  public:
@@ -40,6 +43,11 @@ class WorkLedger {
   /// Borrows the account. A kind of which nothing was offered gets an entry only if a workload declares it.
   void add(const WorkAccount& account, Scope scope = Scope::plain);
 
+  /// Takes the critical paths of all entries.
+  void set_waits(std::shared_ptr<const MeasuredWaits> waits) { waits_ = std::move(waits); }
+  /// Returns null if nothing reads the run's waits, and for the ledger of an instance.
+  const MeasuredWaits* waits() const { return waits_.get(); }
+
   Time end() const { return end_; }
   const std::vector<Entry>& entries() const { return entries_; }
   const WorkResources& resources() const { return resources_; }
@@ -60,6 +68,7 @@ class WorkLedger {
   Time cut_off_at_;
   WorkResources resources_;
   std::vector<Entry> entries_;
+  std::shared_ptr<const MeasuredWaits> waits_;
 };
 
 }  // namespace conclave

@@ -1,0 +1,13 @@
+// The row `waits` of a run's summary: where the time of its main kind of work went.
+#pragma once
+
+#include <string>
+
+#include "run/results/report.hpp"
+
+namespace conclave {
+
+/// Returns the row's lines, or an empty text if no work has taken any time.
+std::string waits_row(const Report& report);
+
+}  // namespace conclave

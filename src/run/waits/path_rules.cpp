@@ -1,0 +1,171 @@
+#include "run/waits/path_rules.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <utility>
+
+namespace conclave {
+
+namespace {
+
+/// A wait is routine if it is on this share of the paths, and if they have at least so many different ones. A single
+/// timeout can delay all units of a short run.
+constexpr std::uint64_t kRoutinePercent = 90;
+constexpr std::size_t kRoutineWaitsLeast = 5;
+constexpr std::int64_t kBusyLinkPercent = 90;
+/// The rule `polls` examines at most so many expiries of each timer.
+constexpr std::ptrdiff_t kLongerExpiriesMax = 64;
+
+bool is_hop(const LoggedStep& step) {
+  return step.input == LoggedStep::Input::message || step.input == LoggedStep::Input::work;
+}
+
+/// Counts the paths that wait for one timer, or for later work.
+class WaitTally {
+ public:
+  void add(const EndedUnit& unit, StepId step) {
+    if (std::exchange(last_unit_, &unit) != &unit) paths_++;
+    if (steps_.size() < kRoutineWaitsLeast) steps_.insert(step);
+  }
+  bool is_common(std::uint64_t all_paths) const {
+    return 100 * paths_ >= kRoutinePercent * all_paths && steps_.size() >= kRoutineWaitsLeast;
+  }
+  /// Requires a wait.
+  AgentId some_agent() const { return steps_.begin()->agent; }
+
+ private:
+  const EndedUnit* last_unit_ = nullptr;
+  std::uint64_t paths_ = 0;
+  std::set<StepId> steps_;
+};
+
+}  // namespace
+
+UsualPath PathRules::survey(std::span<const EndedUnit> units, std::size_t stride) {
+  std::uint64_t paths = 0, fewest_hops = std::numeric_limits<std::uint64_t>::max();
+  std::map<std::uint32_t, WaitTally> timers;
+  WaitTally later_work;
+  for (std::size_t i = 0; i < units.size(); i += stride) {
+    const EndedUnit& unit = units[i];
+    if (unit.latency() == Duration::zero()) continue;
+
+    std::uint64_t hops = 0;
+    for (StepId id = unit.last; id && graph_[id].done > unit.offered;) {
+      const LoggedStep& step = graph_[id];
+      if (is_hop(step)) hops++;
+      if (step.arrived <= unit.offered) break;
+
+      const StepGraph::Origin origin = graph_.origin(id);
+      if (step.input == LoggedStep::Input::request) later_work.add(unit, id);
+      if (step.input == LoggedStep::Input::timer && origin.start)
+        if (const std::uint32_t timer = timers_.role_of(id.agent, *origin.start).timer; timer != kNoTimer)
+          timers[timer].add(unit, id);
+      id = origin.parent;
+    }
+    paths++;
+    fewest_hops = std::min(fewest_hops, hops);
+  }
+  if (paths == 0) return {};
+
+  UsualPath usual{.hops = std::max<std::uint64_t>(fewest_hops, 1), .waits_for_later_work = later_work.is_common(paths)};
+  for (const auto& [timer, tally] : timers)
+    if (tally.is_common(paths) && mostly_expires(timer, tally.some_agent())) usual.routine_timers.insert(timer);
+  return usual;
+}
+
+/// A timeout is usually cancelled or set again, even if a faulty leader in each rotation puts it on every path.
+bool PathRules::mostly_expires(std::uint32_t timer, AgentId agent) {
+  const AgentSteps& own = graph_.log().agents[index(agent)];
+  std::uint64_t settings = 0, expiries = 0;
+  for (const LoggedStart& start : own.starts)
+    if (start.kind == LoggedStart::Kind::timer && timers_.role_of(agent, start).timer == timer) settings++;
+
+  for (std::uint32_t i = 0; i < own.steps.size(); i++) {
+    const LoggedStart* start =
+        own.steps[i].input == LoggedStep::Input::timer ? graph_.origin({agent, i}).start : nullptr;
+    if (start && timers_.role_of(agent, *start).timer == timer) expiries++;
+  }
+  return 2 * expiries > settings;
+}
+
+void PathRules::apply(const EndedUnit& unit, const UsualPath& usual, std::span<PathSegment> segments) {
+  if (segments.size() > 2 * usual.hops) mark_backlog(usual.hops, segments);
+
+  for (PathSegment& segment : segments) {
+    const bool is_timer = segment.part == WaitPart::timer;
+    if (!is_timer && segment.part != WaitPart::later_work) continue;
+    if (is_timer && ran_on_busy_link(segment)) {
+      segment.part = WaitPart::link;
+      segment.timer = kNoTimer;
+      continue;
+    }
+    if (is_timer ? usual.routine_timers.contains(segment.timer) : usual.waits_for_later_work) continue;
+
+    StepId expiry = segment.step;
+    prefer_longer_timer(unit, segment, expiry);
+    segment.beside = faults_.beside(expiry, unit.offered);
+  }
+}
+
+void PathRules::mark_backlog(std::uint64_t usual_hops, std::span<PathSegment> segments) const {
+  std::uint64_t hops = 0;
+  std::size_t own_segments = 0;
+  for (std::size_t i = 0; i < segments.size() && hops <= 2 * usual_hops; i++) {
+    if ((i == 0 || segments[i].step != segments[i - 1].step) && is_hop(graph_[segments[i].step])) hops++;
+    if (hops <= usual_hops) own_segments = i + 1;
+  }
+  if (hops <= 2 * usual_hops) return;
+
+  for (PathSegment& segment : segments.subspan(own_segments))
+    if (segment.part == WaitPart::travel) segment.part = WaitPart::earlier_work;
+}
+
+bool PathRules::ran_on_busy_link(const PathSegment& segment) {
+  const StepId setter = graph_.origin(segment.step).parent;
+  if (!setter) return false;
+  const LoggedStep &set = graph_[setter], &expired = graph_[segment.step];
+  if (set.input != LoggedStep::Input::timer || set.source != expired.source || set.layer != expired.layer) return false;
+
+  return expired.uplink_busy - set.uplink_busy >= (expired.done - set.done) / 100 * kBusyLinkPercent;
+}
+
+void PathRules::prefer_longer_timer(const EndedUnit& unit, PathSegment& segment, StepId& expiry) {
+  if (!std::exchange(has_expiries_, true)) collect_expiries();
+
+  const LoggedStart* own = graph_.origin(segment.step).start;
+  Duration longest = own ? 2 * std::min(own->after, kLongestDuration) : Duration::zero();
+  for (std::uint32_t timer = 0; timer < expiries_.size(); timer++) {
+    if (expiries_[timer].longest <= longest) continue;
+    const std::vector<Expiry>& all = expiries_[timer].by_time;
+    const auto first = std::ranges::lower_bound(all, segment.until, {}, &Expiry::at);
+    for (auto each = first; each != all.end() && each->at <= unit.ended && each - first < kLongerExpiriesMax; ++each) {
+      if (each->length <= longest || each->at - each->length > segment.from) continue;
+      longest = each->length;
+      segment.part = WaitPart::timer;
+      segment.timer = timer;
+      expiry = each->step;
+    }
+  }
+}
+
+void PathRules::collect_expiries() {
+  const std::vector<AgentSteps>& agents = graph_.log().agents;
+  for (std::uint32_t each = 0; each < agents.size(); each++)
+    for (std::uint32_t i = 0; i < agents[each].steps.size(); i++) {
+      const LoggedStep& step = agents[each].steps[i];
+      const StepId id{AgentId{each}, i};
+      const LoggedStart* start =
+          step.input == LoggedStep::Input::timer && step.sends ? graph_.origin(id).start : nullptr;
+      const std::uint32_t timer = start ? timers_.role_of(id.agent, *start).timer : kNoTimer;
+      if (timer == kNoTimer) continue;
+
+      if (expiries_.size() <= timer) expiries_.resize(timer + std::size_t{1});
+      expiries_[timer].by_time.push_back({step.arrived, start->after, id});
+      expiries_[timer].longest = std::max(expiries_[timer].longest, start->after);
+    }
+
+  for (Expiries& expiries : expiries_) std::ranges::stable_sort(expiries.by_time, {}, &Expiry::at);
+}
+
+}  // namespace conclave

@@ -1,0 +1,66 @@
+// The four rules that correct a plain path where it would mislead. They rename segments, and never change a length.
+//
+//   backlog  On a path with over twice the hops of the shortest, travel beyond that many hops is `earlier_work`.
+//   busy     A timer that set itself again, and ran while its agent's uplink was 90% busy, is `link`.
+//   polls    If a timer over twice as long ran throughout, and then sent something while the unit was open, the time is
+//            that timer's.
+//   blame    A fault that met the timer stands beside it (fault_finder.hpp).
+//
+// The last two leave out the routine waits, such as the delay of a batch, which no fault has caused.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <span>
+#include <vector>
+
+#include "run/waits/fault_finder.hpp"
+#include "run/waits/step_graph.hpp"
+#include "run/waits/timer_catalog.hpp"
+
+namespace conclave {
+
+/// What is usual on the paths of one kind of work.
+struct UsualPath {
+  std::uint64_t hops = 1;  ///< The fewest steps with a message or with work that any path has, and at least 1.
+  std::set<std::uint32_t> routine_timers{};
+  bool waits_for_later_work = false;
+};
+
+class PathRules {
+ public:
+  /// Borrows all arguments.
+  PathRules(StepGraph& graph, TimerCatalog& timers, FaultFinder& faults)
+      : graph_(graph), timers_(timers), faults_(faults) {}
+
+  /// Examines the paths of every `stride`-th unit.
+  UsualPath survey(std::span<const EndedUnit> units, std::size_t stride);
+  /// `segments` is the unit's plain path, the latest first.
+  void apply(const EndedUnit& unit, const UsualPath& usual, std::span<PathSegment> segments);
+
+ private:
+  /// The expiry of a component's timer, whose step has sent something.
+  struct Expiry {
+    Time at;
+    Duration length;
+    StepId step;
+  };
+  struct Expiries {
+    std::vector<Expiry> by_time;
+    Duration longest{};
+  };
+
+  bool mostly_expires(std::uint32_t timer, AgentId agent);
+  void mark_backlog(std::uint64_t usual_hops, std::span<PathSegment> segments) const;
+  bool ran_on_busy_link(const PathSegment& segment);
+  void prefer_longer_timer(const EndedUnit& unit, PathSegment& segment, StepId& expiry);
+  void collect_expiries();
+
+  StepGraph& graph_;
+  TimerCatalog& timers_;
+  FaultFinder& faults_;
+  bool has_expiries_ = false;
+  std::vector<Expiries> expiries_;  ///< The index is the timer.
+};
+
+}  // namespace conclave
