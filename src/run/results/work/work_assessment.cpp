@@ -12,9 +12,9 @@
 #include "core/units.hpp"
 #include "import/file_report.hpp"
 #include "observe/served_work.hpp"
+#include "run/results/work/window_limit.hpp"
 #include "run/results/work/work_summary.hpp"
 #include "run/waits/measured_waits.hpp"
-#include "trace/counters/metrics.hpp"
 
 namespace conclave {
 
@@ -73,7 +73,7 @@ std::string rate_in_note(double per_s) {
 }
 
 /// A system that works at its capacity completes equally much in both halves of its time.
-void add_unsteady_throughput(const WorkAccount& account, Time end, Advisory& note) {
+void add_unsteady_throughput(const WorkAccount& account, Time end, bool has_busy_resource, Advisory& note) {
   constexpr double kFactorLeast = 1.5, kDeviationsLeast = 2;
   const Time from = account.offer_period(end).from, until = account.active_until(end);
   const Duration half = (until - from) / 2;
@@ -86,7 +86,10 @@ void add_unsteady_throughput(const WorkAccount& account, Time end, Advisory& not
   note.text += fmt::format(
       ". The throughput depends on the end of the run too: it was {} per second until {}, and then {}",
       rate_in_note(first / seconds(half)), rounded(from + half - kStartOfRun), rate_in_note(second / seconds(half)));
-  if (account.kind().name == kRequestsWork) note.text += ". To measure the capacity, limit the clients' `outstanding`";
+
+  // Without a busy resource, a limit on the open requests would itself be the bottleneck.
+  if (has_busy_resource && account.kind().name == kRequestsWork)
+    note.text += ". To measure the capacity, limit the clients' `outstanding`";
   note.values.emplace_back("first_half_per_s", first / seconds(half));
   note.values.emplace_back("second_half_per_s", second / seconds(half));
 }
@@ -119,6 +122,12 @@ Advisory saturation_note(const WorkLedger::Entry& entry, const Bottleneck& busie
        {"utilisation", found.utilisation}}};
   if (!found.host.empty()) note.values.emplace_back("bottleneck_host", found.host);
   return note;
+}
+
+void add_window_advice(const WindowLimit& window, Advisory& note) {
+  note.text += ". " + window.advice;
+  note.values.emplace_back("options", window.options);
+  note.values.emplace_back("needed_window", window.needed);
 }
 
 void copy_bottleneck(const Advisory& note, nlohmann::ordered_json& timing) {
@@ -182,9 +191,14 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
     if (kind.role == WorkRole::workload) require_done(entry.count, owed, entry.stop);
 
     if (entry.backlog.saturated != true) continue;
-    Advisory note = saturation_note(entry, ledger.resources().named(find_busiest()),
-                                    measured_limit(entry, ledger.waits(), outcomes, end));
-    add_unsteady_throughput(*entry.account, end.at, note);
+    const Bottleneck busiest = ledger.resources().named(find_busiest());
+    const bool has_busy_resource = busiest.utilisation >= kBottleneckLeast || entry.backlog.bottleneck;
+    const std::optional<WindowLimit> window =
+        has_busy_resource ? std::nullopt : find_window_limit(*entry.account, end.at, ledger.resources().facts());
+    const std::string limit = window ? window->name : measured_limit(entry, ledger.waits(), outcomes, end);
+    Advisory note = saturation_note(entry, busiest, limit);
+    if (window) add_window_advice(*window, note);
+    add_unsteady_throughput(*entry.account, end.at, has_busy_resource, note);
     copy_bottleneck(note, found.timing[entry.name]);
     found.saturated.push_back(std::move(note));
   }
