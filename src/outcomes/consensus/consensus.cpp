@@ -91,8 +91,8 @@ class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
   bool reads_record(const RecordType& kind) const override {
     return is_kind_among<RequestIssued, Proposed, Voted, Certified, Decided, Executed, RequestCompleted>(kind) ||
            is_kind_among<ProposalRefused, PhaseTimedOut, ViewEntered, Checkpointed, Accused, DagLeaderDecided>(kind) ||
-           is_kind_among<DiskRecovered, BatchLimitChanged, RefusalAccepted>(kind) || TimerCosts::reads_record(kind) ||
-           workload_.reads_record(kind) || changes_.reads_record(kind);
+           is_kind_among<DiskRecovered, BatchLimitChanged, RefusalAccepted, FaultInjected>(kind) ||
+           TimerCosts::reads_record(kind) || workload_.reads_record(kind) || changes_.reads_record(kind);
   }
   bool follows_agent(AgentId id) const override { return timers_.has_retry_timer(id); }
 

@@ -89,10 +89,11 @@ bool PathRules::mostly_expires(std::uint32_t timer, AgentId agent) {
   return 2 * expiries > settings;
 }
 
-void PathRules::apply(const EndedUnit& unit, const UsualPath& usual, std::span<PathSegment> segments) {
+void PathRules::apply(const EndedUnit& unit, const UsualPath& usual, std::vector<PathSegment>& segments) {
   if (segments.size() > 2 * usual.hops) mark_backlog(usual.hops, segments);
 
-  for (PathSegment& segment : segments) {
+  for (std::size_t i = 0; i < segments.size(); i++) {
+    PathSegment& segment = segments[i];
     const bool is_timer = segment.part == WaitPart::timer;
     if (!is_timer && segment.part != WaitPart::later_work) continue;
     if (is_timer && ran_on_busy_link(segment)) {
@@ -102,9 +103,19 @@ void PathRules::apply(const EndedUnit& unit, const UsualPath& usual, std::span<P
     }
     if (is_timer ? usual.routine_timers.contains(segment.timer) : usual.waits_for_later_work) continue;
 
-    StepId expiry = segment.step;
-    prefer_longer_timer(unit, segment, expiry);
-    segment.beside = faults_.beside(expiry, unit.offered);
+    const Expiry* longer = longer_timer(unit, segment);
+    if (!longer || longer->at < segment.until) segment.beside = faults_.beside(segment.step, unit.offered);
+    if (!longer) continue;
+
+    // The time after the longer timer's expiry stays what it was.
+    const PathSegment renamed{segment.from,  std::min(longer->at, segment.until),       segment.step, WaitPart::timer,
+                              longer->timer, faults_.beside(longer->step, unit.offered)};
+    if (renamed.until == segment.until) {
+      segment = renamed;
+    } else {
+      segment.from = renamed.until;
+      segments.insert(segments.begin() + static_cast<std::ptrdiff_t>(++i), renamed);
+    }
   }
 }
 
@@ -130,23 +141,26 @@ bool PathRules::ran_on_busy_link(const PathSegment& segment) {
   return expired.uplink_busy - set.uplink_busy >= (expired.done - set.done) / 100 * kBusyLinkPercent;
 }
 
-void PathRules::prefer_longer_timer(const EndedUnit& unit, PathSegment& segment, StepId& expiry) {
+const PathRules::Expiry* PathRules::longer_timer(const EndedUnit& unit, const PathSegment& segment) {
   if (!std::exchange(has_expiries_, true)) collect_expiries();
 
   const LoggedStart* own = graph_.origin(segment.step).start;
-  Duration longest = own ? 2 * std::min(own->after, kLongestDuration) : Duration::zero();
-  for (std::uint32_t timer = 0; timer < expiries_.size(); timer++) {
-    if (expiries_[timer].longest <= longest) continue;
-    const std::vector<Expiry>& all = expiries_[timer].by_time;
-    const auto first = std::ranges::lower_bound(all, segment.until, {}, &Expiry::at);
+  const Duration least = own ? 2 * std::min(own->after, kLongestDuration) : Duration::zero();
+  // The timer that covers most of the segment wins, and among those the longest.
+  const auto rank = [&](const Expiry& expiry) { return std::pair(std::min(expiry.at, segment.until), expiry.length); };
+  const Expiry* best = nullptr;
+  for (const Expiries& expiries : expiries_) {
+    if (expiries.longest <= least) continue;
+    const std::vector<Expiry>& all = expiries.by_time;
+
+    // Later work has no length of its own to compare with, so only a timer that ran throughout can replace it.
+    const auto first = std::ranges::lower_bound(all, own ? segment.from + Duration(1) : segment.until, {}, &Expiry::at);
     for (auto each = first; each != all.end() && each->at <= unit.ended && each - first < kLongerExpiriesMax; ++each) {
-      if (each->length <= longest || each->at - each->length > segment.from) continue;
-      longest = each->length;
-      segment.part = WaitPart::timer;
-      segment.timer = timer;
-      expiry = each->step;
+      const bool qualifies = each->length > least && each->at - each->length <= segment.from;
+      if (qualifies && (!best || rank(*each) > rank(*best))) best = &*each;
     }
   }
+  return best;
 }
 
 void PathRules::collect_expiries() {
@@ -161,7 +175,7 @@ void PathRules::collect_expiries() {
       if (timer == kNoTimer) continue;
 
       if (expiries_.size() <= timer) expiries_.resize(timer + std::size_t{1});
-      expiries_[timer].by_time.push_back({step.arrived, start->after, id});
+      expiries_[timer].by_time.push_back({step.arrived, start->after, id, timer});
       expiries_[timer].longest = std::max(expiries_[timer].longest, start->after);
     }
 

@@ -1,9 +1,9 @@
-// The four rules that correct a plain path where it would mislead. They rename segments, and never change a length.
+// The four rules that correct a plain path where it would mislead. They rename segments, and never change their sum.
 //
 //   backlog  On a path with over twice the hops of the shortest, travel beyond that many hops is `earlier_work`.
 //   busy     A timer that set itself again, and ran while its agent's uplink was 90% busy, is `link`.
-//   polls    If a timer over twice as long ran throughout, and then sent something while the unit was open, the time is
-//            that timer's.
+//   polls    If a timer over twice as long was running already, and then sent something while the unit was open, the
+//            time up to its expiry is that timer's.
 //   blame    A fault that met the timer stands beside it (fault_finder.hpp).
 //
 // The last two leave out the routine waits, such as the delay of a batch, which no fault has caused.
@@ -36,7 +36,7 @@ class PathRules {
   /// Examines the paths of every `stride`-th unit.
   UsualPath survey(std::span<const EndedUnit> units, std::size_t stride);
   /// `segments` is the unit's plain path, the latest first.
-  void apply(const EndedUnit& unit, const UsualPath& usual, std::span<PathSegment> segments);
+  void apply(const EndedUnit& unit, const UsualPath& usual, std::vector<PathSegment>& segments);
 
  private:
   /// The expiry of a component's timer, whose step has sent something.
@@ -44,6 +44,7 @@ class PathRules {
     Time at;
     Duration length;
     StepId step;
+    std::uint32_t timer;
   };
   struct Expiries {
     std::vector<Expiry> by_time;
@@ -53,7 +54,8 @@ class PathRules {
   bool mostly_expires(std::uint32_t timer, AgentId agent);
   void mark_backlog(std::uint64_t usual_hops, std::span<PathSegment> segments) const;
   bool ran_on_busy_link(const PathSegment& segment);
-  void prefer_longer_timer(const EndedUnit& unit, PathSegment& segment, StepId& expiry);
+  /// Returns null if the rule `polls` finds no timer for the segment.
+  const Expiry* longer_timer(const EndedUnit& unit, const PathSegment& segment);
   void collect_expiries();
 
   StepGraph& graph_;

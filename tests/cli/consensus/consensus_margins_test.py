@@ -111,13 +111,15 @@ class BusyRaft(ConsensusTest):
             self.assertEqual(not faults, '"phase":"heartbeat"' in (self.folder / "out/trace.jsonl").read_text())
 
     def test_the_cause_names_only_the_leader_that_was_slow(self):
-        for by, name in ("30ms", "replica[2]"), ("1h", "the leader"):  # a step that outlasts the run leaves no event
+        # A step that outlasts the run leaves no event, and its requests have no path.
+        for by, words in ("30ms", ", while replica[2] was slow"), ("1h", "the leader was slow from 1 s until the end"):
             with self.subTest(by):
                 content = group("raft", 5, {"rate": "10/s", "duration": "2s"}, replica={"raft": {"first_leader": 2}},
                                 faults=[{"behaviour": "slow", "agents": "replica[leader]", "by": by, "from": "1s"}],
                                 checks=[{"progress": {"within": "20ms"}}], stop_at="5s")
                 causes = self.simulate(content, CHECK_FAILED)["causes"]
-                self.assertEqual([f"{name} was slow from 1 s until the end"], [each for each in causes if " slow from " in each])
+                cause, = (each for each in causes if " was slow" in each)
+                self.assertIn(words, cause)
 
     def test_followers_pass_on_all_requests_of_clients_that_choose_them(self):
         content = self.busy(400, 1, client={"ask": "spread"})

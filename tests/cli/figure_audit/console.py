@@ -18,6 +18,8 @@ WORK = ("^<completed> of <offered>", "<failed> failed", "<open> open", "<cancell
         "<excused> excused", "<left_out.byzantine> of Byzantine", "<left_out.down> whose", "<left_out.in_flight> in flight",
         "completions from <from_ns> to <until_ns>",
         "measured? from <>", "<> requests? never offered")  # restate the scenario
+# The trace does not say when a timer was set, so waits_test.py tests the parts. Their sum is the ledger's mean latency.
+WAITS = ("<waits.without_path> more without a path", "mean <latency_ns.mean>: [^·]*", "slowest 5%: [^·]*")
 PHRASES = {
     "consensus": (
         "<rounds_decided> of <rounds_total> slots? decided", "<rounds_decided> slots? decided",
@@ -118,6 +120,10 @@ def figures(summary, found, results):
         text, kind = re.sub(r"\n +", " · ", lines), name.replace(" ", "_")
         if kind in results["work"]:
             yield from read_row("work", text, WORK, work_figures(kind, results, "from " in text))
+        elif name == "waits":
+            named = re.match(r"([a-z ]+), mean", text)
+            timing = results["work_timing"][named[1].replace(" ", "_")] if named else next(iter(results["work_timing"].values()))
+            yield from read_row(name, re.sub(r"\n +(?!slowest|the loop)", " ", lines).replace("\n", " · "), WAITS, timing)
         elif instance := results.get("instances", {}).get(name):
             own = {key: value for family in found["instances"][name].values() for key, value in family.items()}
             own["work"] = {each: work_figures(each, instance, False) for each in instance["work"]}

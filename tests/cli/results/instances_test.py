@@ -155,6 +155,8 @@ class Figures(InstancesTest):
             alone = self.results("".join(line for line in SHARDS.splitlines(keepends=True) if other not in line))
             self.assertNotIn("instances", alone)
             own = results["instances"][name]
+            for timing in alone["work_timing"].values():
+                del timing["waits"]  # only the totals have them
             self.assertEqual((alone["work"], alone["work_timing"]), (own["work"], own["work_timing"]))
             self.assertEqual(alone["outcome"]["consensus"]["round_latency_ns"], own["outcome"]["consensus"]["round_latency_ns"])
 

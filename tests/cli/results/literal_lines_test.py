@@ -46,7 +46,7 @@ class Lines(Console):
     def test_a_late_first_election_is_the_cause(self):
         crash = {"behaviour": "crash", "agents": "replica[leader]", "at": "2s"}
         text = self.summary(cluster("raft", crash, options={"election_timeout": "2s"}, within="1s"), code=CHECK_FAILED)
-        self.assertRegex(text, r"cause: no leader of `replica` was elected until 2\.\d+ s \(`election_timeout`\)")
+        self.assertRegex(text, r"cause: the \d+ late requests .* waited for `agents.replica.raft.election_timeout`")
         self.assertIn("there was no leader at 2 s", text)
         self.assertNotIn("no leader", self.summary(cluster("raft", {**crash, "agents": "replica"}, requests=30), code=CHECK_FAILED))
 

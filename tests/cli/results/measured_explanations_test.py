@@ -79,12 +79,12 @@ class Causes(ExplanationTest):
             summary = self.summary(content, "--set=agents.client.workload.payload=5kB", *edits, code=CHECK_FAILED)
             return "\n".join(re.findall(r"cause: .*", summary))
 
-        self.assertRegex(causes("client"), r"^cause: client\[0\]'s uplink was saturated.* \(`limit` of")
+        self.assertRegex(causes("client"), r"queueing at links\ncause: client\[0\]'s uplink was saturated.* \(`limit` of")
         self.assertNotIn("downlink", causes("replica[3]", "--set=platform={ star: { latency: 100ms } }"))
 
-    def test_elections_on_slow_links_come_with_the_measured_delay(self):
+    def test_elections_that_never_find_a_leader_are_the_cause(self):
         self.assertRegex(self.report(CLUSTER % ("raft", "{ link: slow, by: 300ms }") + PROMPT)["causes"][0],
-                         r"^the median message took 3\d\d(\.\d)? ms, so a round trip outlasted the timeout .* split votes$")
+                         r"^`replica` held \d+ elections, of which 0 found a leader .* split votes$")
 
     def test_the_first_late_request_has_the_earliest_deadline(self):
         outages = "outages: [{ host: host-0, at: 1s, until: 9s }, { host: host-1, at: 1s, until: 9s }]\n"

@@ -45,7 +45,7 @@ class OfferedWork(CliTest):
                 self.simulate(family(kind, 1))
                 report = self.simulate(family(kind, 1, faults=[{**SLOW_START, "agents": "source"}]), CHECK_FAILED)
                 self.assertEqual(1, report["work"][kind]["completed"])
-                self.assertIn("source[0] was slow from the start until 1 ms", report["causes"])
+                self.assertIn("while source[0] was slow", report["causes"][0])
 
     def test_work_that_is_never_taken_up_is_open_and_late(self):
         stuck = {"behaviour": "slow", "agents": "source", "by": "1min", "from": "950ms"}

@@ -1,0 +1,306 @@
+"""The parts of a latency along its critical path: `work_timing.KIND.waits`, the row `waits`, and `conclave waits`."""
+
+import json
+import re
+import unittest
+
+from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
+
+MS = 10**6
+PARTS = ["travel", "link", "fault_delay", "tcp", "handling", "stopped", "computation", "transfer", "disk", "timer",
+         "later_work", "earlier_work"]
+LOAD = {"rate": "10/s", "duration": "2s", "start": "1s"}
+
+# The other tests have the remaining kinds.
+KINDS = {"broadcasts": "consensus/bracha_7.yaml", "member_changes": "raft/joint_consensus.yaml",
+         "bundle_tasks": "auction/cbba_stream.yaml", "gossip_messages": "gossip/flood.yaml",
+         "detections": "membership/crash.yaml"}
+
+ERRANDS = '''\
+import asyncio
+
+import conclave
+
+
+@conclave.message
+class Errand:
+    number: int
+
+
+@conclave.protocol("errands", traits=conclave.Traits(serves="errands"))
+class Errands(conclave.Agent):
+    """The first agent collects each errand for 30 ms. The second sleeps for 20 ms, and then ends it."""
+
+    def on_request(self, number, payload_bytes):
+        self.emit(conclave.WorkUnitStarted(kind="errands", number=number, request=number))
+        self.set_timer(("collect", number), 0.03)
+
+    def on_timer(self, key):
+        self.send(1, Errand(key[1]))
+
+    @conclave.on(Errand)
+    async def errand(self, sender, errand):
+        await asyncio.sleep(0.02)
+        self.emit(conclave.WorkUnitEnded(kind="errands", number=errand.number, owner=sender))
+'''
+
+
+def cluster(protocol, *faults, count=4, replica=None, load=LOAD, **keys):
+    return {"edition": 4, "faults": list(faults), **keys, "agents": [
+        {"group": "replica", "count": count, "stack": [protocol], **(replica or {})},
+        {"group": "client", "stack": ["consensus_client"], "workload": load}]}
+
+
+def peers(*stack, faults=(), node=None, load=LOAD, **keys):
+    return {"edition": 4, "faults": list(faults), **keys,
+            "agents": [{"group": "node", "count": 2, "stack": [*stack, "traffic"], "workload": load, **(node or {})}]}
+
+
+def market(**auctioneer):
+    return {"edition": 4, "agents": [
+        {"group": "node", "count": 3, "stack": ["bidder"]},
+        {"group": "user", "stack": ["auctioneer"], "workload": {"requests": 5, "every": "1s"},
+         "auctioneer": {"tasks": [{"operations": "100Mf", "input": "1MB"}], **auctioneer}}]}
+
+
+HIERARCHY = {"edition": 4, "agents": [
+    {"group": "node", "count": 5, "stack": ["hierarchy_member"]},
+    {"group": "user", "stack": ["job_owner"], "job_owner": {"job": {"tasks": 3, "work": "100Mf"}},
+     "workload": {"requests": 3, "every": "1s", "start": "2s"}}]}
+LEADER_CRASH = {"behaviour": "crash", "agents": "replica[leader]", "at": "2s"}
+LATE_BATCHES = cluster("pbft", replica={"pbft": {"batch_delay": "100ms"}}, load={"rate": "5/s", "duration": "2s"})
+
+
+class WaitsTest(CliTest):
+    def report(self, document, *flags, code=OK):
+        return self.run_json(self.write("a.yaml", json.dumps(document)), "--no-trace", "--cause-runs=0", *flags, code=code)
+
+    def waits(self, document, *flags, code=OK):
+        """The waits of the first kind of work. Those of each kind must add up to its mean latency."""
+        timings = list(self.report(document, *flags, code=code)["work_timing"].values())
+        for timing in timings:
+            self.assert_complete(timing)
+        return timings[0]["waits"]
+
+    def assert_complete(self, timing):
+        waits = timing["waits"]
+        self.assertEqual(timing["latency_ns"]["count"], waits["units"])
+        self.assertEqual(timing["latency_ns"]["mean"], sum(waits["mean_ns"].values()))
+        for key in "mean_ns", "median_ns", "slowest_ns":
+            self.assertEqual(PARTS, list(waits[key]))
+
+    def largest(self, document, key="mean_ns", code=OK):
+        parts = self.waits(document, code=code)[key]
+        return max(parts, key=parts.get)
+
+    def summary(self, document, *flags, code=OK):
+        return self.expect(code, self.conclave("run", self.write("a.yaml", json.dumps(document)), *flags)).stdout
+
+
+class Parts(WaitsTest):
+    def test_a_request_of_pbft_crosses_five_routes_and_waits_for_its_batch(self):
+        waits = self.waits({**LATE_BATCHES, "platform": {"star": {"latency": "3ms"}}})
+        self.assertEqual((5 * 6 * MS, 100 * MS), (waits["mean_ns"]["travel"], waits["mean_ns"]["timer"]))
+        timer, = waits["timers"]
+        self.assertEqual(("pbft.batch_delay", "agents.replica.pbft.batch_delay"), (timer["name"], timer["option"]))
+
+    def test_each_fault_has_its_own_delay(self):
+        faults = [{"link": "slow", "by": "7ms"}, {"link": "slow", "by": "20ms"},
+                  {"behaviour": "delay", "agents": "node", "by": "3ms"}]
+        waits = self.waits(peers("exactly_once", faults=faults))
+        self.assertEqual([(1, 20 * MS), (0, 7 * MS), (2, 3 * MS)], [(each["position"], each["mean_ns"]) for each in waits["faults"]])
+
+    def test_a_replica_that_no_quorum_needs_delays_nothing(self):
+        def delay(agents):
+            return self.waits(cluster("pbft", {"link": "slow", "agents": agents, "by": "50ms"}))["mean_ns"]["fault_delay"]
+
+        self.assertEqual(0, delay("replica[3]"))
+        self.assertGreaterEqual(delay("replica[2..3]"), 50 * MS)
+
+    def test_each_resource_has_its_part(self):
+        large = {"rate": "1/s", "duration": "3s", "payload": "400kB"}
+        far = {"star": {"latency": "20ms", "bandwidth": "1Gbps"}}
+        for part, document in (("handling", cluster("pbft", crypto={"sign": "3ms", "verify": "3ms"})),
+                               ("disk", cluster("raft", replica={"disk": {"sync": "20ms"}})),
+                               ("link", peers("exactly_once", load=large, platform={"star": {"bandwidth": "10Mbps"}})),
+                               ("link", peers("exactly_once", load=large, network={"model": "flow"},
+                                              platform={"star": {"bandwidth": "10Mbps"}})),
+                               ("link", peers("exactly_once", load=large, network={"transport": "tcp"},
+                                              platform={"star": {"bandwidth": "10Mbps"}})),
+                               ("tcp", peers("exactly_once", load=large, network={"transport": "tcp"}, platform=far)),
+                               ("computation", HIERARCHY),
+                               ("transfer", {**market(), "platform": {"star": {"bandwidth": "20Mbps"}}})):
+            with self.subTest(part=part, network=document.get("network")):
+                self.assertEqual(part, self.largest(document))
+
+    def test_a_pause_holds_the_inputs_of_its_agent(self):
+        pause = {"behaviour": "pause", "agents": "replica[0]", "at": "2s", "until": "2500ms"}
+        waits = self.waits(cluster("pbft", pause))
+        self.assertAlmostEqual(500 * MS, waits["slowest_ns"]["stopped"], delta=5 * MS)
+        circumstance, = waits["circumstances"]
+        self.assertEqual(("paused", "replica[0]", 0), (circumstance["what"], circumstance["agent"], circumstance["position"]))
+
+    def test_the_timer_of_a_layer_keeps_its_name_beside_faults_disks_and_clocks(self):
+        faults = [{"link": "loss", "probability": "30%"}, {"behaviour": "delay", "agents": "node[0]", "by": "1ms"}]
+        node = {"disk": {"sync": "1ms"}, "clock": {"drift": "10ppm"}, "exactly_once": {"durable": True}}
+        timers = self.waits(peers("exactly_once", faults=faults, node=node))["timers"]
+        self.assertEqual("agents.node.exactly_once.timeout", timers[0]["option"])
+        self.assertEqual(("lost", 0), (timers[0]["faults"][0]["what"], timers[0]["faults"][0]["position"]))
+
+    def test_python_names_a_timer_by_its_key_and_an_await_by_its_place(self):
+        self.write("errands.py", ERRANDS)
+        waits = self.waits({"edition": 4, "python": ["errands.py"], "agents": [
+            {"group": "desk", "stack": ["errands"], "workload": LOAD}, {"group": "runner", "stack": ["errands"]}]})
+        line = ERRANDS[:ERRANDS.index("await asyncio")].count("\n") + 1
+        self.assertEqual([("errands.collect", 30 * MS), (f"errands.py:{line}", 20 * MS)],
+                         [(each["name"], each["mean_ns"]) for each in waits["timers"]])
+
+    def test_every_kind_of_work_has_paths(self):
+        for kind, name in KINDS.items():
+            with self.subTest(kind):
+                report = self.run_json(PROJECT / "scenarios" / name, "--no-trace", "--waits")
+                self.assertGreater(report["work_timing"][kind]["waits"]["units"], 0)
+                self.assert_complete(report["work_timing"][kind])
+
+
+class Rules(WaitsTest):
+    def test_retries_during_an_election_wait_for_the_election(self):
+        document = cluster("raft", LEADER_CRASH, count=5, replica={"raft": {"first_leader": 0, "election_timeout": "1s"}})
+        document["agents"][1]["consensus_client"] = {"retry": "50ms"}
+        self.assertRegex(self.summary(document), r"slowest 5%: .* more for `raft.election_timeout`, while replica\[0\] was down")
+
+    def test_a_routine_timer_has_no_fault_beside_it(self):
+        report = self.report({**LATE_BATCHES, "faults": [{"behaviour": "crash", "agents": "replica[3]", "at": "0s"}]})
+        self.assertGreater(report["metrics"]["messages_to_crashed"], 0)
+        self.assertEqual([[]], [timer["faults"] for timer in report["work_timing"]["requests"]["waits"]["timers"]])
+
+    def test_travel_behind_a_window_is_earlier_work(self):
+        document = peers("exactly_once", node={"exactly_once": {"window": 1}}, load={"rate": "40/s", "duration": "2s"},
+                         platform={"star": {"latency": "40ms"}})
+        self.assertEqual("earlier_work", self.largest(document))
+
+    def test_heartbeats_on_a_full_link_wait_for_the_link(self):
+        load = {"rate": "20/s", "duration": "5s", "start": "1s", "payload": "10kB", "arrivals": "poisson"}
+        self.assertEqual("link", self.largest(cluster("raft", count=5, load=load,
+                                                      platform={"star": {"latency": "1ms", "bandwidth": "4Mbps"}})))
+
+    def test_long_paths_are_sampled_and_still_add_up(self):
+        document = peers("exactly_once", node={"exactly_once": {"window": 1}}, load={"requests": 400, "burst": 400})
+        waits = self.waits(document)
+        self.assertLess(waits["walked"], waits["units"])
+        self.assertIn(f"from a sample of {waits['walked']} of 800", self.summary(document))
+
+
+class Determinism(WaitsTest):
+    def test_executors_and_threads_agree(self):
+        faults = [{"link": "jitter", "mean": "1ms", "from": "1500ms"}, {"link": "loss", "probability": "2%"},
+                  {"behaviour": "pause", "agents": "replica[0]", "at": "1200ms", "until": "1500ms"}, LEADER_CRASH]
+        for transport, replica in ("datagram", {"handling": "200us"}), ("tcp", {"disk": {"sync": "1ms"}}):
+            with self.subTest(transport):
+                network = {"network": {"transport": "tcp"}} if transport == "tcp" else {}
+                document = cluster("pbft", *faults, count=7, replica=replica, load={**LOAD, "payload": "20kB"}, **network)
+                exact = self.waits(document, "--set=executor=exact")
+                for threads in 1, 3:
+                    self.assertEqual(exact, self.waits(document, "--set=executor=windowed", f"--threads={threads}"))
+
+    def test_a_large_run_measures_only_on_request_and_keeps_its_fingerprint(self):
+        document = peers(load={"requests": 51_000, "every": "100us"})
+        plain, asked = self.report(document), self.report(document, "--waits")
+        self.assertIsNone(plain["work_timing"]["messages"]["waits"])
+        self.assert_complete(asked["work_timing"]["messages"])
+        self.assertEqual(plain["fingerprint"], asked["fingerprint"])
+
+
+class Expectations(WaitsTest):
+    def test_expect_can_bound_a_part(self):
+        for bound, code in ("<= 101ms", OK), ("<= 99ms", CHECK_FAILED):
+            self.write("a.yaml", json.dumps({**LATE_BATCHES, "expect": {"values": {"work_timing.requests.waits.mean_ns.timer": bound}}}))
+            self.expect(code, self.conclave("test", "a.yaml"))
+
+    def test_only_the_first_metric_of_waits_repeats_the_runs_of_a_sweep(self):
+        self.write("a.yaml", json.dumps(LATE_BATCHES))
+        metrics = {"mean": "work_timing.requests.latency_ns.mean"}
+
+        def runs():
+            self.write("s.yaml", json.dumps({"scenario": "a.yaml", "repetitions": 1, "metrics": metrics,
+                                             "parameters": [{"grid": {"agents.replica.pbft.batch_delay": ["10ms", "50ms"]}}]}))
+            printed = self.expect(OK, self.conclave("sweep", "run", "s.yaml"))
+            done = re.search(r"(\d+) runs done", printed.stdout + printed.stderr)
+            return int(done[1]) if done else 0
+
+        self.assertEqual(2, runs())
+        metrics["timer"] = "work_timing.requests.waits.mean_ns.timer"
+        self.assertEqual(2, runs())
+        metrics["travel"] = "work_timing.requests.waits.slowest_ns.travel"
+        self.assertEqual(0, runs())
+
+
+class Causes(WaitsTest):
+    def first_cause(self, document, within, code=CHECK_FAILED):
+        return self.report({**document, "checks": [{"progress": {"within": within}}]}, code=code)["causes"][0]
+
+    def test_a_missed_deadline_names_the_timer(self):
+        self.assertRegex(self.first_cause(LATE_BATCHES, "80ms"),
+                         r"^the 10 late requests took 105.* ms on average, of which 100 ms waited for "
+                         r"`agents.replica.pbft.batch_delay`$")
+
+    def test_only_the_late_units_count(self):
+        cause = self.first_cause(cluster("pbft", {"link": "slow", "by": "120ms", "from": "2450ms"}), "400ms")
+        self.assertRegex(cause, r"^the 5 late requests .* 600 ms was delay by `slow` \(`faults\[0\]`\)$")
+
+    def test_a_harmless_fault_is_not_named(self):
+        document = cluster("pbft", {"link": "slow", "agents": "replica[3]", "by": "100ms"}, platform={"star": {"latency": "30ms"}})
+        self.assertRegex(self.first_cause(document, "250ms"), r"of which 300 ms was travel on the platform's routes$")
+
+    def test_a_missed_latency_of_expect_has_the_same_cause(self):
+        report = self.report({**LATE_BATCHES, "expect": {"values": {"performance.latency_ns.p99": "<= 80ms"}}})
+        self.assertRegex(report["causes"][0], r"^the 10 late requests .* `agents.replica.pbft.batch_delay`$")
+
+    def test_a_stalled_disk_is_not_blamed_on_the_retry(self):
+        stalls = [{"behaviour": "disk_stall", "agents": "replica[0]", "at": at, "lasts": "2900ms"} for at in ("2s", "6s", "10s")]
+        replica = {"disk": {"sync": "2ms"}, "raft": {"first_leader": 0, "election_timeout": "5s", "leader_sync": "before_send"}}
+        report = self.report(cluster("raft", *stalls, count=3, replica=replica, load={**LOAD, "duration": "13s"}))
+        parts = report["work_timing"]["requests"]["waits"]["mean_ns"]
+        self.assertEqual("disk", max(parts, key=parts.get))
+        self.assertNotIn("costly_timer", [each["kind"] for each in report["advisories"]])
+
+    def test_a_costly_timer_of_a_delivery_layer_gets_the_note(self):
+        document = peers("exactly_once", faults=[{"link": "loss", "probability": "20%"}], node={"exactly_once": {"timeout": "200ms"}},
+                         load={"rate": "2/s", "duration": "20s"})
+        note, = (each["values"] for each in self.report(document)["advisories"] if each["kind"] == "costly_timer")
+        self.assertEqual("agents.node.exactly_once.timeout", note["option"])
+
+
+class Command(WaitsTest):
+    def setUp(self):
+        super().setUp()
+        self.summary(cluster("pbft", LEADER_CRASH), "--out=out")
+
+    def printed(self, *flags):
+        return self.expect(OK, self.conclave("waits", "out", *flags)).stdout
+
+    def test_the_table_has_timers_faults_messages_and_the_slowest_unit(self):
+        table = self.printed()
+        self.assertRegex(table, r"\n    agents.replica.pbft.view_timeout +[\d.]+ m?s .*\n      while replica\[0\] was down ")
+        self.assertRegex(table, r"\n    pre_prepare +[\d.]+ [um]s")
+        slowest = re.search(r"the slowest is (client\[0\]:\d+),", table)[1]
+        self.assertEqual(self.printed("--unit", "slowest"), self.printed("--unit", slowest))
+
+    def test_the_path_of_a_unit_lists_its_messages_in_order(self):
+        self.assertEqual(["request", "pre_prepare", "prepare", "commit", "reply"],
+                         re.findall(r" travel +\S+ +(\w+) from", self.printed("--unit", "client[0]:2")))
+
+    def test_repetitions_are_folded(self):
+        self.write("queue.yaml", json.dumps(peers("exactly_once", node={"exactly_once": {"window": 1}},
+                                                  load={"requests": 100, "burst": 100})))
+        path = self.expect(OK, self.conclave("waits", "queue.yaml", "--unit", "slowest")).stdout
+        self.assertRegex(path, r"lines come 9\d times")
+        self.assertLess(path.count("\n"), 25)
+
+    def test_unknown_names_are_rejected(self):
+        for flags, hint in (("--unit", "client[0]:99"), "such as `client[0]:1`"), (("--kind", "request"), "`requests`"):
+            self.assertIn(hint, self.expect(USAGE, self.conclave("waits", "out", *flags)).stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
