@@ -19,6 +19,7 @@
 #include "run/results/usage/tcp_summary.hpp"
 #include "run/results/work/work_summary.hpp"
 #include "run/waits/late_work.hpp"
+#include "run/waits/measured_waits.hpp"
 #include "scenario/planned_times.hpp"
 
 namespace conclave {
@@ -246,8 +247,8 @@ RunCauses find_run_causes(const RunFacts& facts, const RunEvidence& evidence, co
 
   add_causes(losses_in_downtime(ledger), may_be_late ? RunCause::circumstance : RunCause::reason, causes);
   add_outcome_causes(outcomes, is_late, run, causes);
-  for (std::string& period :
-       faults.causes(result.end.at, run.scenario.faults, result.leaders_found, undone.is_incomplete()))
+  const bool has_all_paths = !undone.is_incomplete() && ledger.waits() && ledger.waits()->paths;
+  for (std::string& period : faults.causes(result.end.at, run.scenario.faults, result.leaders_found, has_all_paths))
     causes.push_back({.text = std::move(period), .kind = RunCause::circumstance, .fault = RunCause::Fault::of_agents});
 
   // No delay explains a violation of safety.

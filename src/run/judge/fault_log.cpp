@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <string_view>
@@ -29,10 +30,12 @@ std::string_view downtime_text(Downtime::Cause cause) {
 }  // namespace
 
 bool FaultLog::any_slow() const {
-  for (const AgentId id : AgentRange{agent(0), roster_->size()})
-    for (const Impairment& impairment : timeline_->impairments(id))
-      if (impairment.kind == BenignFault::slowness) return true;
-  return false;
+  const AgentRange all{agent(0), roster_->size()};
+  return std::any_of(all.begin(), all.end(), [&](AgentId id) { return was_slow(id); });
+}
+
+bool FaultLog::was_slow(AgentId id) const {
+  return std::ranges::count(timeline_->impairments(id), BenignFault::slowness, &Impairment::kind) > 0;
 }
 
 /// A step that outlasts the run leaves no event, so the plan names the agents. Only events show who was the leader, and
@@ -47,15 +50,16 @@ std::vector<AgentId> FaultLog::slowed_by(const BehaviourFault& fault) const {
 }
 
 std::vector<std::string> FaultLog::causes(Time end, std::span<const BehaviourFault> faults,
-                                          const std::vector<bool>& leaders_found, bool has_unfinished_work) const {
+                                          const std::vector<bool>& leaders_found, bool has_all_paths) const {
   std::map<std::tuple<Time, Time, std::string_view>, std::set<AgentId>> periods;
   std::size_t leader_faults = 0;
-  for (const BehaviourFault& fault : has_unfinished_work ? faults : faults.first(0)) {
+  for (const BehaviourFault& fault : faults) {
     if (fault.leader_only && !leaders_found.at(leader_faults++)) continue;
     const TimeWindow window = fault.behaviour.window;
     if (window.from >= end || benign_fault(fault.behaviour.name) != BenignFault::slowness) continue;
     for (const AgentId id : slowed_by(fault))
-      if (id == kNobody || roster_->truthful(id)) periods[{window.from, window.until, "slow"}].insert(id);
+      if (id == kNobody || (roster_->truthful(id) && !(has_all_paths && was_slow(id))))
+        periods[{window.from, window.until, "slow"}].insert(id);
   }
 
   for (const AgentId id : AgentRange{agent(0), roster_->size()}) {

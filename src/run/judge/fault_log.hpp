@@ -18,11 +18,13 @@ class FaultLog {
 
   bool any_slow() const;
   /// Returns one clause for each of the earliest periods. `leaders_found` comes from the RunResult for these `faults`.
-  /// Slow agents are named only for unfinished work, because the paths of completed units show whether they mattered.
+  /// If all units have critical paths, these show whether slow steps mattered, so it leaves out the agents that took
+  /// any.
   std::vector<std::string> causes(Time end, std::span<const BehaviourFault> faults,
-                                  const std::vector<bool>& leaders_found, bool has_unfinished_work) const;
+                                  const std::vector<bool>& leaders_found, bool has_all_paths) const;
 
  private:
+  bool was_slow(AgentId id) const;
   std::vector<AgentId> slowed_by(const BehaviourFault& fault) const;
 
   const Roster* roster_;

@@ -21,16 +21,20 @@ class PathWalker::Cutter {
   TimeWindow rest() const { return {floor_, now_}; }
   bool has_reached_offer() const { return now_ <= offered_; }
 
-  void take_from(Time from, WaitPart part, const Circumstance& beside = {}, std::uint32_t timer = kNoTimer) {
+  [[gnu::always_inline]] void take_from(Time from, WaitPart part, const Circumstance& beside = {},
+                                        std::uint32_t timer = kNoTimer) {
     from = std::max(from, floor_);
     if (from >= now_) return;
     segments_.push_back({from, now_, step_, part, timer, beside});
     now_ = from;
   }
-  void take(Duration length, WaitPart part, const Circumstance& beside = {}, std::uint32_t timer = kNoTimer) {
+  [[gnu::always_inline]] void take(Duration length, WaitPart part, const Circumstance& beside = {},
+                                   std::uint32_t timer = kNoTimer) {
     take_from(now_ - std::min(length, now_ - floor_), part, beside, timer);
   }
-  void take_rest(WaitPart part, const Circumstance& beside = {}) { take_from(floor_, part, beside); }
+  [[gnu::always_inline]] void take_rest(WaitPart part, const Circumstance& beside = {}) {
+    take_from(floor_, part, beside);
+  }
 
  private:
   const Time offered_;

@@ -16,16 +16,16 @@ std::pair<bool, TimerKey> identity_of(const LoggedStart& start) {
 /// Returns the last step whose `first` is at most `number`.
 StepId last_step_up_to(const StepLog& log, AgentId agent, std::uint64_t LoggedStep::*first, std::uint64_t number) {
   const std::vector<LoggedStep>& steps = log.agents[index(agent)].steps;
-  std::size_t low = 0, high = steps.size();
-  while (low < high) {
-    const std::size_t middle = (low + high) / 2;
-    if (steps[middle].*first <= number) {
-      low = middle + 1;
-    } else {
-      high = middle;
-    }
+  if (steps.empty() || steps.front().*first > number) return {};
+
+  // This search has fewer branches than std::upper_bound, and is the largest cost of a walk.
+  const LoggedStep* found = steps.data();
+  for (std::size_t left = steps.size(); left > 1;) {
+    const std::size_t half = left / 2;
+    found = found[half].*first <= number ? found + half : found;
+    left -= half;
   }
-  return low == 0 ? StepId() : StepId{agent, static_cast<std::uint32_t>(low - 1)};
+  return {agent, static_cast<std::uint32_t>(found - steps.data())};
 }
 
 }  // namespace
@@ -40,13 +40,7 @@ StepGraph::StepGraph(const StepLog& log) : log_(log) {
   origins_.assign(count, kUnknown);
 }
 
-const StepDetails& StepGraph::details(AgentId agent) const {
-  static const StepDetails kNoDetails;
-  const auto& details = log_.agents[index(agent)].details;
-  return details ? *details : kNoDetails;
-}
-
-StepGraph::Origin StepGraph::origin(StepId id) {
+StepGraph::Origin StepGraph::find_origin(StepId id) {
   const LoggedStep& step = (*this)[id];
   std::uint32_t& known = origins_[first_of_agent_[index(id.agent)] + id.position];
 

@@ -25,9 +25,18 @@ class StepGraph {
 
   const StepLog& log() const { return log_; }
   const LoggedStep& operator[](StepId id) const { return log_.agents[index(id.agent)].steps[id.position]; }
-  const StepDetails& details(AgentId agent) const;
+  [[gnu::always_inline]] const StepDetails& details(AgentId agent) const {
+    const StepDetails* own = log_.agents[index(agent)].details.get();
+    return own ? *own : no_details_;
+  }
 
-  Origin origin(StepId id);
+  /// Each path is walked several times, and most of its steps have a message whose sender is known by then.
+  [[gnu::always_inline]] Origin origin(StepId id) {
+    const LoggedStep& step = (*this)[id];
+    const std::uint32_t known = origins_[first_of_agent_[index(id.agent)] + id.position];
+    if (step.input == LoggedStep::Input::message && known < kNone) return {{AgentId{step.source}, known}};
+    return find_origin(id);
+  }
   StepId sender_of(AgentId from, std::uint64_t message) const;
   /// Returns the step that has emitted this event at this time, if it is in the log.
   StepId emitter_of(AgentId agent, std::uint64_t event, Time time) const;
@@ -38,11 +47,13 @@ class StepGraph {
  private:
   static constexpr std::uint32_t kUnknown = UINT32_MAX, kNone = UINT32_MAX - 1;
 
+  Origin find_origin(StepId id);
   std::uint32_t find_start(StepId id);
   /// The positions of an agent's starts, ordered by their keys and then by time.
   std::span<const std::uint32_t> starts_by_key(AgentId agent);
 
   const StepLog& log_;
+  const StepDetails no_details_{};
   std::vector<std::size_t> first_of_agent_;  ///< The position of each agent's first step in `origins_`.
   /// The position of the parent of a step with a message, or of the start of a step with a timer or work.
   std::vector<std::uint32_t> origins_;

@@ -19,7 +19,8 @@ namespace {
 /// A timer gets the note from this many stalls on, if they make up this share of the time with open work.
 constexpr std::uint64_t kStallsForNote = 3;
 constexpr double kStalledShareForNote = 0.2;
-/// Fewer stalls must make up this share, unless the timer has at least this length.
+/// With fewer stalls, the units that waited must have been open for this share, unless the timer has at least this
+/// length.
 constexpr double kStalledShareOfFew = 0.5;
 constexpr Duration kAlwaysCostlyTimer = std::chrono::seconds(5);
 /// Other requests complete while one waits for its client's retry, so that timer counts by its share of the latencies.
@@ -40,12 +41,16 @@ std::vector<TimeWindow> joined_periods(std::vector<TimeWindow> periods) {
   return joined;
 }
 
+Duration time_covered_by(std::vector<TimeWindow> periods) {
+  Duration covered{};
+  for (const TimeWindow& period : joined_periods(std::move(periods))) covered += period.until - period.from;
+  return covered;
+}
+
 Duration time_with_open_units(const WorkAccount& account, Time end) {
   std::vector<TimeWindow> open;
   account.each(end, [&](const WorkUnit& unit) { open.push_back({unit.offered, std::min(unit.ended, end)}); });
-  Duration busy{};
-  for (const TimeWindow& period : joined_periods(std::move(open))) busy += period.until - period.from;
-  return busy;
+  return time_covered_by(std::move(open));
 }
 
 /// Returns the ends of all downtimes in ascending order.
@@ -66,8 +71,8 @@ bool can_be_timers_cost(const RunPaths& paths, const WaitItem& item) {
 std::vector<TimerStalls> stalls_of_kind(RunPaths& paths, const KindPaths& kind, Time end) {
   struct Waits {
     std::vector<TimeWindow> periods;
+    std::vector<TimeWindow> units;
     const EndedUnit* last_unit = nullptr;
-    std::uint64_t units = 0;
   };
   std::map<std::uint32_t, Waits> by_timer;
   double latency_s = 0;
@@ -81,14 +86,15 @@ std::vector<TimerStalls> stalls_of_kind(RunPaths& paths, const KindPaths& kind, 
       if (!can_be_timers_cost(paths, {segment.part, segment.timer, segment.beside})) continue;
       Waits& waits = by_timer[segment.timer];
       waits.periods.push_back({segment.from, segment.until});
-      if (std::exchange(waits.last_unit, &unit) != &unit) waits.units++;
+      if (std::exchange(waits.last_unit, &unit) != &unit) waits.units.push_back({unit.offered, unit.ended});
     }
   });
 
   std::vector<TimerStalls> found;
   const Duration busy = by_timer.empty() ? Duration() : time_with_open_units(*kind.account, end);
   for (auto& [timer, waits] : by_timer) {
-    TimerStalls stalls{.kind = &kind, .timer = paths.timer(timer), .busy = busy, .units = waits.units};
+    TimerStalls stalls{.kind = &kind, .timer = paths.timer(timer), .busy = busy, .units = waits.units.size()};
+    stalls.affected = time_covered_by(std::move(waits.units));
     for (const TimeWindow& period : waits.periods)
       stalls.waited = std::min(stalls.waited + (period.until - period.from), kLongestDuration);
     stalls.latency_share = seconds(stalls.waited) / latency_s;
@@ -133,7 +139,8 @@ std::optional<Advisory> note_on_stalls(const TimerStalls& found, const NetworkEs
   const Duration length = found.timer.value.value_or(Duration());
   const double share = seconds(found.stalled) / seconds(found.busy);
   const bool is_frequent = found.stalls >= kStallsForNote;
-  const bool takes_much = share >= (is_frequent ? kStalledShareForNote : kStalledShareOfFew);
+  const bool takes_much =
+      is_frequent ? share >= kStalledShareForNote : seconds(found.affected) >= kStalledShareOfFew * seconds(found.busy);
   const bool is_long = length >= kAlwaysCostlyTimer && found.longest >= length / 2;
   if (!is_long && (!takes_much || found.latency_share < kStalledShareForNote)) return std::nullopt;
 

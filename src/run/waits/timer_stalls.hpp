@@ -21,6 +21,7 @@ struct TimerStalls {
   std::uint64_t stalls = 0;  ///< The separate periods in which some unit waited for the timer.
   Duration stalled{};        ///< The total length of those periods.
   Duration longest{};        ///< The longest of them.
+  Duration affected{};       ///< The time in which some unit was open that has waited for the timer.
   Duration busy{};           ///< The time in which some unit of the kind was open.
   std::uint64_t units = 0;   ///< The walked units that have waited for the timer.
   Duration waited{};         ///< The sum of their waits.

@@ -26,7 +26,7 @@ using ItemTimes = std::array<std::int64_t, 3>;
 /// The lists of faults have at most so many entries, because every agent of a large group can fail.
 constexpr std::size_t kListedCircumstancesMax = 20;
 
-constexpr std::array<std::string_view, 9> kCircumstanceNames{"",           "down", "paused", "slow",   "slow_disk",
+constexpr std::array<std::string_view, 9> kCircumstanceNames{"",           "down", "paused", "slow_steps", "slow_disk",
                                                              "misbehaved", "lost", "cut",    "delayed"};
 
 /// Returns the name of the behaviour or link rule, or an empty text.

@@ -8,7 +8,7 @@ namespace conclave {
 
 namespace {
 
-bool ends_before(const WorkEnds::End& a, const WorkEnds::End& b) {
+[[gnu::always_inline]] inline bool ends_before(const WorkEnds::End& a, const WorkEnds::End& b) {
   if (a.time != b.time) return a.time < b.time;
   return std::tie(a.owner, a.number, a.peer) < std::tie(b.owner, b.number, b.peer);
 }
@@ -25,7 +25,7 @@ void WorkEnds::close() {
   // Only the events of one instant can be out of order.
   for (auto first = ends_.begin(); first != ends_.end();) {
     const auto after = std::find_if(first, ends_.end(), [&](const End& end) { return end.time != first->time; });
-    if (!std::is_sorted(first, after, ends_before)) std::stable_sort(first, after, ends_before);
+    if (after - first > 1) std::stable_sort(first, after, [](const End& a, const End& b) { return ends_before(a, b); });
     first = after;
   }
 }

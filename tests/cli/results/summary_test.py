@@ -96,12 +96,12 @@ class Summary(CliTest):
         short = LONG_JOB.replace("12590Gf", "2Gf")
         self.assertNotIn("hierarchy_member.", self.printed(short))
         self.assertIn("hierarchy_member.lease` is 40 s", self.printed(short, "--verbose"))
-        self.assertRegex(self.printed(short + CRASH.replace("replica", "member")), r"(?s)note: no work ended .*\.lease`\s+\(40 s\)")
+        self.assertRegex(self.printed(short + CRASH.replace("replica", "member")), r"note: the timer `\S+\.timeout` \(35 s\)")
 
     def test_an_ordinary_latency_is_not_blamed_on_a_timer(self):
         """A request takes five steps of 1.8 s, with or without the backup."""
         far = SERVICE.replace("1ms", "900ms").replace("10/s, duration: 4s", "1/s, duration: 10s")
-        self.assertNotIn("no work ended", self.printed(far + CRASH.replace("leader", "3")))
+        self.assertNotIn("view_timeout", self.printed(far + CRASH.replace("leader", "3")))
 
     def test_one_long_failover_in_a_long_run_is_named(self):
         slow = SERVICE.replace("1ms", "250ms").replace("10/s, duration: 4s", "1/s, duration: 100s")

@@ -108,7 +108,8 @@ class Parts(WaitsTest):
         faults = [{"link": "slow", "by": "7ms"}, {"link": "slow", "by": "20ms"},
                   {"behaviour": "delay", "agents": "node", "by": "3ms"}]
         waits = self.waits(peers("exactly_once", faults=faults))
-        self.assertEqual([(1, 20 * MS), (0, 7 * MS), (2, 3 * MS)], [(each["position"], each["mean_ns"]) for each in waits["faults"]])
+        self.assertEqual([(1, 20 * MS), (0, 7 * MS), (2, 3 * MS)],
+                         [(each["position"], each["mean_ns"]) for each in waits["faults"]])
 
     def test_a_replica_that_no_quorum_needs_delays_nothing(self):
         def delay(agents):
@@ -195,9 +196,8 @@ class Determinism(WaitsTest):
     def test_executors_and_threads_agree(self):
         faults = [{"link": "jitter", "mean": "1ms", "from": "1500ms"}, {"link": "loss", "probability": "2%"},
                   {"behaviour": "pause", "agents": "replica[0]", "at": "1200ms", "until": "1500ms"}, LEADER_CRASH]
-        for transport, replica in ("datagram", {"handling": "200us"}), ("tcp", {"disk": {"sync": "1ms"}}):
-            with self.subTest(transport):
-                network = {"network": {"transport": "tcp"}} if transport == "tcp" else {}
+        for network, replica in ({}, {"handling": "200us"}), ({"network": {"transport": "tcp"}}, {"disk": {"sync": "1ms"}}):
+            with self.subTest(network):
                 document = cluster("pbft", *faults, count=7, replica=replica, load={**LOAD, "payload": "20kB"}, **network)
                 exact = self.waits(document, "--set=executor=exact")
                 for threads in 1, 3:
@@ -214,7 +214,8 @@ class Determinism(WaitsTest):
 class Expectations(WaitsTest):
     def test_expect_can_bound_a_part(self):
         for bound, code in ("<= 101ms", OK), ("<= 99ms", CHECK_FAILED):
-            self.write("a.yaml", json.dumps({**LATE_BATCHES, "expect": {"values": {"work_timing.requests.waits.mean_ns.timer": bound}}}))
+            values = {"work_timing.requests.waits.mean_ns.timer": bound}
+            self.write("a.yaml", json.dumps({**LATE_BATCHES, "expect": {"values": values}}))
             self.expect(code, self.conclave("test", "a.yaml"))
 
     def test_only_the_first_metric_of_waits_repeats_the_runs_of_a_sweep(self):
@@ -265,8 +266,8 @@ class Causes(WaitsTest):
         self.assertNotIn("costly_timer", [each["kind"] for each in report["advisories"]])
 
     def test_a_costly_timer_of_a_delivery_layer_gets_the_note(self):
-        document = peers("exactly_once", faults=[{"link": "loss", "probability": "20%"}], node={"exactly_once": {"timeout": "200ms"}},
-                         load={"rate": "2/s", "duration": "20s"})
+        document = peers("exactly_once", faults=[{"link": "loss", "probability": "20%"}],
+                         node={"exactly_once": {"timeout": "200ms"}}, load={"rate": "2/s", "duration": "20s"})
         note, = (each["values"] for each in self.report(document)["advisories"] if each["kind"] == "costly_timer")
         self.assertEqual("agents.node.exactly_once.timeout", note["option"])
 
