@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <string_view>
@@ -29,14 +30,17 @@ std::string_view downtime_text(Downtime::Cause cause) {
 }  // namespace
 
 bool FaultLog::any_slow() const {
-  for (const AgentId id : AgentRange{agent(0), roster_->size()})
-    for (const Impairment& impairment : timeline_->impairments(id))
-      if (impairment.kind == BenignFault::slowness) return true;
-  return false;
+  const AgentRange all{agent(0), roster_->size()};
+  return std::any_of(all.begin(), all.end(), [&](AgentId id) { return was_slow(id); });
+}
+
+bool FaultLog::was_slow(AgentId id) const {
+  return std::ranges::count(timeline_->impairments(id), BenignFault::slowness, &Impairment::kind) > 0;
 }
 
 std::vector<std::string> FaultLog::causes(Time end, std::span<const BehaviourFault> faults,
-                                          const std::multimap<std::uint32_t, AgentId>& leaders_found) const {
+                                          const std::multimap<std::uint32_t, AgentId>& leaders_found,
+                                          bool has_all_paths) const {
   std::map<std::tuple<Time, Time, std::string_view>, std::set<AgentId>> periods;
   for (const BehaviourFault& fault : faults) {
     const auto leader = leaders_found.find(fault.entry);
@@ -45,7 +49,8 @@ std::vector<std::string> FaultLog::causes(Time end, std::span<const BehaviourFau
     if (window.from >= end || benign_fault(fault.behaviour.name) != BenignFault::slowness) continue;
     // A step that outlasts the run leaves no event, so the plan names the agents.
     for (const AgentId id : fault.leader_only ? std::vector{leader->second} : fault.agents)
-      if (roster_->truthful(id)) periods[{window.from, window.until, "slow"}].insert(id);
+      if (roster_->truthful(id) && !(has_all_paths && was_slow(id)))
+        periods[{window.from, window.until, "slow"}].insert(id);
   }
 
   for (const AgentId id : AgentRange{agent(0), roster_->size()}) {

@@ -14,7 +14,7 @@
 #include "observe/served_work.hpp"
 #include "run/results/work/window_limit.hpp"
 #include "run/results/work/work_summary.hpp"
-#include "trace/counters/metrics.hpp"
+#include "run/waits/measured_waits.hpp"
 
 namespace conclave {
 
@@ -41,20 +41,19 @@ Advisory incomplete_warning(const WorkCount& work, const std::optional<ServiceSt
   return warning;
 }
 
-/// True if the wait for the window is most of a message's latency, and a notable part of the work's, which can take
-/// several messages.
-bool waits_for_congestion_window(const Metrics& metrics, Duration work_latency) {
-  constexpr std::int64_t kMessagesInRowMost = 10;
-  if (!metrics.tcp) return false;
-  const Duration wait = metrics.tcp->mean(metrics.tcp->window_wait_us);
-  return wait > metrics.latency.mean() / 2 && wait > work_latency / kMessagesInRowMost;
+/// True if the waits for TCP are the largest part of the latency.
+bool waits_mostly_for_tcp(const MeasuredWaits* waits, const std::string& kind) {
+  const KindPaths* paths = waits && waits->paths ? waits->paths->find(kind) : nullptr;
+  return paths && paths->mean.of(WaitPart::tcp) > Duration::zero() &&
+         paths->mean.of(WaitPart::tcp) == std::ranges::max(paths->mean.parts);
 }
 
-/// A limit of the protocol that the run has measured, or an empty text. An outcome names it in one of its notes.
-std::string measured_limit(const WorkAccount& account, std::span<const Outcome* const> outcomes, const RunEnd& end,
-                           const Metrics& metrics) {
+/// A limit of the protocol that the run has measured, or an empty text. A note names it in its value `bottleneck`.
+std::string measured_limit(const WorkLedger::Entry& entry, const MeasuredWaits* waits,
+                           std::span<const Outcome* const> outcomes, const RunEnd& end) {
+  const WorkAccount& account = *entry.account;
   std::string limit;
-  if (waits_for_congestion_window(metrics, account.latency(end.at).mean)) limit = "TCP's congestion window";
+  if (waits_mostly_for_tcp(waits, entry.name)) limit = "TCP's congestion window";
   // A request starts when a session of its client is free.
   if (account.kind().name == kRequestsWork &&
       account.summary(WorkSpan::wait, end.at).mean > account.latency(end.at).mean / 2)
@@ -63,6 +62,9 @@ std::string measured_limit(const WorkAccount& account, std::span<const Outcome* 
   for (const Outcome* outcome : outcomes)
     for (const Advisory& note : outcome->notes(end))
       if (const std::string_view seen = text_named(note.values, "bottleneck"); !seen.empty()) limit = seen;
+  if (waits && waits->costly_timer)
+    if (const std::string_view seen = text_named(waits->costly_timer->values, "bottleneck"); !seen.empty())
+      limit = seen;
   return limit;
 }
 
@@ -172,7 +174,7 @@ std::vector<SharedFinding> shared_findings(std::span<const WorkAssessment> insta
 }  // namespace
 
 WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const RunEnd& end,
-                           const Metrics& metrics, const std::function<ResourceUse()>& find_busiest) {
+                           const std::function<ResourceUse()>& find_busiest) {
   WorkAssessment found;
   found.timing = ledger.timing_value();
   const auto require_done = [&](const WorkCount& work, const WorkCount& owed, const std::optional<ServiceStop>& stop) {
@@ -193,8 +195,8 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
     const bool has_busy_resource = busiest.utilisation >= kBottleneckLeast || entry.backlog.bottleneck;
     const std::optional<WindowLimit> window =
         has_busy_resource ? std::nullopt : find_window_limit(*entry.account, end.at, ledger.resources().facts());
-    Advisory note =
-        saturation_note(entry, busiest, window ? window->name : measured_limit(*entry.account, outcomes, end, metrics));
+    const std::string limit = window ? window->name : measured_limit(entry, ledger.waits(), outcomes, end);
+    Advisory note = saturation_note(entry, busiest, limit);
     if (window) add_window_advice(*window, note);
     add_unsteady_throughput(*entry.account, end.at, has_busy_resource, note);
     copy_bottleneck(note, found.timing[entry.name]);
