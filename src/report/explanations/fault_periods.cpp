@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "core/faults/fault_traits.hpp"
@@ -22,9 +23,18 @@ std::vector<TimeWindow> merged_periods(std::vector<TimeWindow> periods) {
   return merged;
 }
 
+void count_effect(const CausalTraceRow& row, TracedEffects& counts) {
+  counts.lost += row.kind == EventKind::dropped;
+  counts.delivered += row.kind == EventKind::delivered;
+  counts.duplicates += row.kind == EventKind::delivered && row.copy > 0;
+  counts.reports += row.kind == EventKind::emitted;
+}
+
 /// Returns the periods of each fault's effects: from the sending of each affected message to its arrival or loss, or
-/// each action of a behaviour. The actions of a disk fault are its beginning and its end.
-std::vector<std::vector<TimeWindow>> fault_effect_periods(const CausalTrace& trace, const KnownFaults& faults) {
+/// each action of a behaviour. The actions of a disk fault are its beginning and its end. Also counts the effects in
+/// `counted`, which has an element for each fault.
+std::vector<std::vector<TimeWindow>> fault_effect_periods(const CausalTrace& trace, const KnownFaults& faults,
+                                                          std::span<FaultPeriods> counted) {
   std::vector<std::vector<TimeWindow>> effects(faults.size());
   std::map<std::pair<std::size_t, std::uint32_t>, std::size_t> open;  // by fault and agent
   const CausalRows& rows = trace.rows();
@@ -33,6 +43,7 @@ std::vector<std::vector<TimeWindow>> fault_effect_periods(const CausalTrace& tra
     const CausalTraceRow row = rows[i];
     const Time at{Duration(row.time_ns)};
     for (const std::size_t source : faults.sources_of(row)) {
+      count_effect(row, counted[source].effects);
       std::vector<TimeWindow>& own = effects[source];
       if (row.arrival()) {
         if (faults[source].selective) own.push_back({Time(Duration(rows[row.cause].time_ns)), at});
@@ -55,17 +66,20 @@ std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFau
                                         std::span<const DownPeriod> down) {
   std::vector<FaultPeriods> found;
   for (std::size_t i = 0; i < faults.size(); i++)
-    found.push_back({faults[i].what, faults[i].name.empty() ? "outage" : faults[i].name, {}});
+    found.push_back({faults[i].what, faults[i].name.empty() ? "outage" : faults[i].name, {}, faults[i].entry});
   found.push_back({"other downtime", "downtime", {}});
 
+  std::set<std::pair<std::size_t, std::uint32_t>> stopped;  // Each pair is a fault and an agent.
   for (const DownPeriod& period : down) {
     std::vector<std::size_t> sources = faults.sources_of(trace.rows()[period.row]);
     if (sources.empty()) sources.push_back(faults.size());
-    for (const std::size_t source : sources)
+    for (const std::size_t source : sources) {
       found[source].periods.push_back({Time(Duration(period.from_ns)), Time(Duration(period.until_ns))});
+      found[source].effects.stopped += stopped.emplace(source, period.agent).second;
+    }
   }
 
-  const std::vector<std::vector<TimeWindow>> effects = fault_effect_periods(trace, faults);
+  const std::vector<std::vector<TimeWindow>> effects = fault_effect_periods(trace, faults, found);
   for (std::size_t i = 0; i < faults.size(); i++) {
     // Under TCP a link fault drops segments, of which the trace has no event.
     const bool in_force =
@@ -76,7 +90,7 @@ std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFau
   }
 
   for (FaultPeriods& one : found) one.periods = merged_periods(std::move(one.periods));
-  std::erase_if(found, [](const FaultPeriods& one) { return one.periods.empty(); });
+  if (found.back().periods.empty()) found.pop_back();
   return found;
 }
 

@@ -1,5 +1,5 @@
-// The data of a run's report: its results, and its trace as columns. The report of two runs has no trace, but shows
-// where they diverge.
+// The data of a run's report: its results, and its trace as columns. The report of two runs has no trace, but compares
+// their work and shows where they diverge.
 
 #include <fmt/format.h>
 
@@ -320,9 +320,10 @@ ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const
                              check ? check->value("name", "") : "");
     run.down = down_periods(*trace, faults);
     run.faults = fault_periods(*trace, faults, run.down);
-    run.story = check                ? tell(*trace, traced_check(*check, *trace, faults))
-                : run.faults.empty() ? tell_of_first(*trace)
-                                     : tell_of_slowest(*trace, faults);
+    const bool has_faults = !std::ranges::all_of(run.faults, [](const auto& fault) { return fault.periods.empty(); });
+    run.story = check        ? tell(*trace, traced_check(*check, *trace, faults))
+                : has_faults ? tell_of_slowest(*trace, faults)
+                             : tell_of_first(*trace);
     date_steps_of_pauses(run, *trace);
   } else if (check) {
     run.story.sentence = shown_detail(*check);
@@ -383,11 +384,16 @@ Json down_json(const std::vector<DownPeriod>& periods) {
 /// Each period is the beginning, and the end or null.
 Json fault_timeline_json(const std::vector<FaultPeriods>& faults) {
   Json out = Json::array();
-  for (const auto& [fault, kind, windows] : faults) {
+  for (const auto& [fault, kind, windows, entry, effects] : faults) {
     Json periods = Json::array();
     for (const TimeWindow& window : windows)
       periods.push_back({nanoseconds(window.from), window.until == kNever ? Json() : Json(nanoseconds(window.until))});
-    out.push_back({{"fault", fault}, {"kind", kind}, {"periods", std::move(periods)}});
+    out.push_back({{"fault", fault}, {"kind", kind}, {"entry", entry}, {"periods", std::move(periods)}});
+    out.back()["effects"] = {{"stopped", effects.stopped},
+                             {"lost", effects.lost},
+                             {"delivered", effects.delivered},
+                             {"duplicates", effects.duplicates},
+                             {"reports", effects.reports}};
   }
   return out;
 }
@@ -479,6 +485,30 @@ Json totals_after_warm_up(const fs::path& folder) {
   return totals;
 }
 
+/// Adds the plots of the run's work, and the list of its main figures. `trace` may be null.
+void add_work_data(Json& about, const fs::path& folder, const CausalTrace* trace) {
+  about["work_plots"] = work_plots(folder, about["verdict"], trace);
+  if (about["verdict"].contains("work_timing")) about["after_warm_up"] = totals_after_warm_up(folder);
+  for (const MainFigure& figure : known_main_figures(about["verdict"])) {
+    about["main_figures"].push_back(main_figure_json(figure));
+    about["main_figures"].back()["unit"] = unit_of_path(figure.path);
+  }
+}
+
+/// The number and the time of the first event that differs.
+Json divergence_json(const Parting& parting) {
+  Time time = kNever;
+  for (const PartingSide* side : {&parting.a, &parting.b})
+    if (side->event) time = std::min(time, side->event->time);
+  return {{"number", parting.number}, {"time", nanoseconds(time)}};
+}
+
+std::string divergence_sentence(const std::optional<Parting>& parting) {
+  if (!parting) return "The two runs are equal, event by event.";
+  if (parting->number == 0) return "The runs diverge at their first event.";
+  return fmt::format("The runs diverge at event {0}; the {0} before are equal.", parting->number);
+}
+
 /// One side of a divergence: the events that led to it, and the event that only this run has.
 Json side_json(const PartingSide& side, const CausalTrace& trace) {
   Json events = Json::array();
@@ -520,14 +550,8 @@ ReportPage report_of_run(const RunResults& run) {
     about["rows"] = {{"all", trace->rows().size()}, {"shown", chosen.size()}, {"share", share}, {"sampled", sampled}};
   }
 
-  about["work_plots"] = work_plots(run.folder, about["verdict"], trace ? &*trace : nullptr);
-  if (about["verdict"].contains("work_timing")) about["after_warm_up"] = totals_after_warm_up(run.folder);
+  add_work_data(about, run.folder, trace ? &*trace : nullptr);
   about["story"] = story_json(explained, trace, places);
-  for (const MainFigure& figure : known_main_figures(about["verdict"])) {
-    about["main_figures"].push_back(main_figure_json(figure));
-    about["main_figures"].back()["unit"] = unit_of_path(figure.path);
-  }
-
   about["setup"] = run_setup(resolved);
   about["map"] = map_data(run.folder);
   about["effects"] = fault_effects(resolved);
@@ -567,13 +591,14 @@ ReportPage report_of_two(const RunResults& a, const RunResults& b) {
     Json side = results_json(*run);
     const ExplainedRun story = explain_run(side["verdict"], side["scenario"], &*trace);
     side["story"] = story_json(story, trace, std::vector<std::uint32_t>(trace->rows().size()));
+    side["faults"] = fault_timeline_json(story.faults);
+    add_work_data(side, run->folder, nullptr);
     if (parting) side["parting"] = side_json(run == &a ? parting->a : parting->b, *trace);
     about["runs"].push_back(std::move(side));
   }
 
-  const std::string sentence =
-      parting ? fmt::format("The runs diverge at event {}; the {} before are equal.", parting->number, parting->number)
-              : "The two runs are equal, event by event.";
+  const std::string sentence = divergence_sentence(parting);
+  if (parting) about["divergence"] = divergence_json(*parting);
   about["sentence"] = sentence;
   return {"two runs", sentence, Columns().pack(std::move(about))};
 }

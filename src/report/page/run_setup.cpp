@@ -64,7 +64,7 @@ std::string setup_network(const Value& resolved) {
 }
 
 std::string setup_faults(const Value& resolved) {
-  constexpr std::size_t kFaultsMax = 3;
+  constexpr std::size_t kFaultsMax = 10;
   std::vector<std::string> faults;
   for (const ListedFault& fault : list_faults(resolved)) faults.push_back(fault.what + fault.when);
   return faults.empty() ? "none" : join_text(setup_list(faults, kFaultsMax), "; ");

@@ -69,6 +69,38 @@ std::int64_t wanted_plot_steps(const std::vector<WorkUnit>& units, Time until) {
   return steps * std::clamp<std::int64_t>(whole / active, 1, kStepsWithWaitMax / steps);
 }
 
+/// The ranks, from 1, at which the distribution of `count` latencies is drawn. Among many units they are evenly spaced,
+/// and their distance then halves towards the slowest unit, so that the tail keeps its shape.
+std::vector<std::size_t> distribution_ranks(std::size_t count) {
+  constexpr std::size_t kEvenRanks = 400;
+  const std::size_t stride = count / kEvenRanks + 1;
+  std::vector<std::size_t> ranks;
+  for (std::size_t rank = 1; rank <= count; rank += std::clamp<std::size_t>((count - rank) / 2, 1, stride))
+    ranks.push_back(rank);
+  return ranks;
+}
+
+/// Adds the members `distribution` and `ranks`.
+void add_distribution(const std::vector<WorkUnit>& units, nlohmann::ordered_json& plots) {
+  std::vector<Duration> latencies;
+  for (const WorkUnit& unit : units)
+    if (unit.state == WorkState::completed) latencies.push_back(unit.ended - unit.offered);
+  std::ranges::sort(latencies);
+
+  const std::vector<std::size_t> ranks = distribution_ranks(latencies.size());
+  nlohmann::ordered_json steps = nlohmann::ordered_json::array();
+  std::size_t covered = 0;
+  for (const std::size_t rank : ranks) {
+    if (rank <= covered) continue;
+    const Duration latency = latencies[rank - 1];
+    covered = static_cast<std::size_t>(std::ranges::upper_bound(latencies, latency) - latencies.begin());
+    steps.push_back({latency.count(), covered});
+  }
+
+  plots["distribution"] = std::move(steps);
+  plots["ranks"] = ranks.size() < latencies.size() ? nlohmann::ordered_json(ranks.size()) : nlohmann::ordered_json();
+}
+
 /// The units are final, so no fault timeline changes them.
 nlohmann::ordered_json plots_of(const std::vector<WorkUnit>& units, Time end, const CausalTrace* trace) {
   const Roster nobody;
@@ -95,7 +127,10 @@ nlohmann::ordered_json plots_of(const std::vector<WorkUnit>& units, Time end, co
   }
 
   auto records = trace ? records_by_step(*trace, borders) : nlohmann::ordered_json::object();
-  return {{"steps", std::move(steps)}, {"latencies", std::move(latencies)}, {"records", std::move(records)}};
+  nlohmann::ordered_json plots{
+      {"steps", std::move(steps)}, {"latencies", std::move(latencies)}, {"records", std::move(records)}};
+  add_distribution(units, plots);
+  return plots;
 }
 
 }  // namespace

@@ -11,6 +11,8 @@ namespace conclave {
 /// For each kind in the verdict's `work_timing`:
 /// - `steps`: as in `over_time`, with the borders of report/page/plot_steps.hpp
 /// - `latencies`: the end and the latency of each completed unit, or null if there are too many to draw
+/// - `distribution`: ascending latencies, each with the number of completed units that took at most as long
+/// - `ranks`: the number of ranks at which `distribution` was taken, or null if it has every latency
 /// - `records`: how often each kind of record was emitted in each step; empty without a trace
 ///
 /// Null if the folder has no work_units.csv. Throws UserError if that is damaged.

@@ -127,6 +127,13 @@ Json declared_figures(const SweepPlan& plan) {
   return plan.presentation.empty() ? Json::array() : parse_json<Json>(plan.presentation).at("figures");
 }
 
+/// A paired difference in the unit of size `factor`. It has `low` and `high` if it has an interval.
+Json difference_json(const PointEstimate& paired, double factor) {
+  Json out{{"value", paired.mean / factor}, {"pairs", paired.values}, {"text", estimate_text(paired, factor, true)}};
+  if (paired.interval) out.update({{"low", paired.interval->low / factor}, {"high", paired.interval->high / factor}});
+  return out;
+}
+
 /// A sentence for each metric whose name has another path in a later sweep.
 std::vector<std::string> differing_metrics(const std::vector<StoredSweep>& sweeps) {
   std::map<std::string, std::string> paths;
@@ -193,6 +200,7 @@ class SweepPages {
         const PointCaveats caveats = statistics_.caveats(points.size() - 1);
         points.back().update({{"saturated", caveats.is_saturated()},
                               {"saturated_runs", caveats.saturated},
+                              {"with_results", caveats.with_results},
                               {"failed", caveats.failed},
                               {"incomplete", caveats.incomplete}});
         if (own.planned == 0) points.back()["skipped"] = true;  // by the search for a limit
@@ -305,9 +313,7 @@ class SweepPages {
         Json metrics = Json::object();
         for (std::size_t i = 0; i < named.size(); i++)
           if (const PointEstimate paired = named[i]->difference(point, baseline); paired.values > 0)
-            metrics[named[i]->name] = {{"value", paired.mean / factors[i]},
-                                       {"pairs", paired.values},
-                                       {"text", estimate_text(paired, factors[i], true)}};
+            metrics[named[i]->name] = difference_json(paired, factors[i]);
         if (!metrics.empty())
           list.push_back({{"point", point}, {"baseline", baseline}, {"metrics", std::move(metrics)}});
       }

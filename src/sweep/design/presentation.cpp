@@ -67,7 +67,7 @@ const ParamTable& FigureSection::params() {
           .add("panels", &FigureSection::panels, "a parameter with a panel for each of its values")
           .add("where", &FigureSection::where, "the points to draw, as in `--where`")
           .add("marks", &FigureSection::marks,
-               "the marks of points to draw, among `saturated`, `failed` and `incomplete`; by default all")
+               "the marks of points to draw, among `saturated`, `failed`, `incomplete` and `missing`; by default all")
           .add("columns", &FigureSection::columns, "panels in a row; 1 fits a paper's column, and more its page",
                {.least = 1, .most = 4});
   return table;
@@ -160,7 +160,7 @@ class PresentationReader {
 
  private:
   const std::vector<std::string>& marks(const std::vector<std::string>& names, Location at) {
-    const std::vector<std::string> known{"saturated", "failed", "incomplete"};
+    const std::vector<std::string> known{"saturated", "failed", "incomplete", "missing"};
     for (const std::string& name : names)
       if (std::ranges::count(known, name) == 0)
         diagnostics_.error(at, fmt::format("unknown mark `{}`", name), suggestion(name, known));

@@ -7,6 +7,7 @@ import { FAULT_KEY, legend, savedDrawing } from "./saved_drawing.js";
 import { quantity, rounded, tickLabel, ticks, timeUnit } from "./units.js";
 
 const COLOURS = ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c7"];
+const DOT_SIZE = 5;
 const CHARACTER_WIDTH = 7.5; // of a 12 px font, at most
 
 const colourOf = (line, i) => line.colour ?? COLOURS[i % COLOURS.length];
@@ -56,7 +57,7 @@ function segmentsOf({ values, spansGaps }) {
 }
 
 /** The indices of the values that get a dot. A value between two gaps needs one, because it has no stroke. */
-const dotsOf = (line) => segmentsOf(line).filter((segment) => line.dots || line.values.length < 40 || segment.length === 1).flat();
+const dotsOf = (line) => segmentsOf(line).filter((segment) => line.dots || (line.values.length < 40 && !line.isBare) || segment.length === 1).flat();
 
 const labelWidth = (labels) => Math.max(...labels.map((label) => label.length), 1) * CHARACTER_WIDTH;
 
@@ -86,7 +87,7 @@ function drawing(shown) {
     const place = (j) => [across(x.values[j]), up(line.values[j])];
     return [
       !line.dots && segmentsOf(line).map((segment) => svg("polyline", { points: segment.map(place).join(" "), fill: "none", stroke, "stroke-width": 1.6 })),
-      dotsOf(line).map(place).map(([cx, cy]) => svg("circle", { cx, cy, r: 2.5, fill: stroke })),
+      dotsOf(line).map(place).map(([cx, cy]) => svg("circle", { cx, cy, r: (line.dotSize ?? DOT_SIZE) / 2, fill: stroke })),
     ];
   });
 
@@ -159,7 +160,7 @@ function plotOptions({ x, y, lines, faults, height = 240 }, width) {
       width: line.dots ? 0 : 1.6,
       value: legendValue,
       spanGaps: Boolean(line.spansGaps),
-      points: line.dots ? { show: true, size: 5, fill: colour(colourOf(line, i)) } : { show: true, filter: dotsOf(line) },
+      points: line.dots ? { show: true, size: line.dotSize ?? DOT_SIZE, fill: colour(colourOf(line, i)) } : { show: true, filter: dotsOf(line) },
     }))],
     hooks: { drawClear: [(plot) => paintShades(plot, faults.spans)], drawAxes: [(plot) => paintStarts(plot, faults.starts, room)] },
   };
@@ -170,7 +171,8 @@ function plotOptions({ x, y, lines, faults, height = 240 }, width) {
  * - `x` is { name, values, unit?, range?, isCount? }: the values ascend. The range is read when the plot is drawn, after the page is complete.
  * - `y` is the title of the y axis.
  * - `x.unit` and `yUnit` are given for times. The CSV file has these units, whereas the plot chooses suitable ones.
- * - `lines` are { name, values, dots?, spansGaps?, colour? }: a value or null for each x. A colour is a variable of style.css.
+ * - `lines` are { name, values, dots?, dotSize?, isBare?, spansGaps?, colour? }: a value or null for each x.
+ *   A short line has dots unless it `isBare`. A colour is a variable of style.css.
  * - `faults` are those of fault_intervals.js, in the unit of the x axis.
  */
 export function curve(shown) {

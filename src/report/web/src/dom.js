@@ -22,6 +22,9 @@ export const h = (name, attributes = {}, ...children) =>
 export const svg = (name, attributes = {}, ...children) =>
   fill(document.createElementNS(SVG, name), attributes, children);
 
+/** The elements of a drawing of figure/markup.js. */
+export const elementOf = (tree) => (typeof tree === "string" ? tree : svg(tree.name, tree.attributes, tree.children.map(elementOf)));
+
 /** True on a phone, where drawings get a layout of their own. style.css has the same width. */
 export const isNarrow = () => matchMedia("(max-width: 560px)").matches;
 
@@ -41,6 +44,13 @@ export function csvCell(value) {
 }
 
 export const csv = (rows) => rows.map((row) => row.map(csvCell).join(",") + "\r\n").join("");
+
+/** Content that is hidden until the reader opens it. Printing opens it too. */
+export function folded(summary, ...children) {
+  const element = h("details", { class: "fold" }, h("summary", {}, summary), ...children);
+  addEventListener("beforeprint", () => (element.open = true));
+  return element;
+}
 
 /** A section with a heading of its own. */
 export function section(title, ...children) {

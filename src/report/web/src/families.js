@@ -13,7 +13,7 @@ import { organisation } from "./organisation.js";
 import { overlay } from "./overlay.js";
 import { inSeconds, points, rates, recordPlot, seconds, shortenedNote, timeAxis, whole } from "./plots.js";
 import { routeMap } from "./route_map.js";
-import { table } from "./table.js";
+import { foldedTable } from "./table.js";
 import { byteSize, duration, moment, rounded } from "./units.js";
 import { awardReason } from "./wording.js";
 
@@ -36,7 +36,7 @@ function highestView(trace, word, faults) {
 
 function proposals(outcome) {
   if (!outcome.proposals) return null;
-  return h("div", {}, shortenedNote(outcome, "proposals", "proposals"), table([
+  return h("div", {}, shortenedNote(outcome, "proposals", "proposals"), foldedTable([
     { name: "proposal", value: (one) => one.name },
     { name: "client", value: (one) => one.client },
     { name: "status", value: (one) => one.status },
@@ -45,7 +45,7 @@ function proposals(outcome) {
     { name: "participants", value: (one) => one.participants.join(", ") },
     { name: "confidence", value: (one) => one.confidence, show: (one) => `${Math.round(100 * one.confidence)}%` },
     { name: "detected as Byzantine", value: (one) => one.byzantine_detected.map((each) => `${each.agent} (${each.type})`).join(", ") },
-  ], outcome.proposals, "proposals"));
+  ], outcome.proposals, "proposals", "proposal"));
 }
 
 function consensus(outcome, { trace, faults, work, lead }) {
@@ -60,7 +60,7 @@ function consensus(outcome, { trace, faults, work, lead }) {
       whole(trace, ["view_entered"], `Highest ${word}`, () => highestView(trace, word, faults))),
     lead(dagFigures(trace)),
     shortenedNote(outcome, "rounds", "slots"),
-    table([
+    foldedTable([
       { name: "slot", value: (round) => round.round_id },
       { name: "group", value: (round) => round.group },
       { name: "view", value: (round) => round.view },
@@ -70,7 +70,7 @@ function consensus(outcome, { trace, faults, work, lead }) {
       { name: "decided by", value: (round) => (round.participants || []).join(", ") },
       { name: "quorums by phase", value: phases },
       ms("latency", (round) => round.latency_ns),
-    ], rounds, "rounds"));
+    ], rounds, "rounds", "slot"));
 }
 
 /** `tasks` are those of the outcome, with their names. */
@@ -126,7 +126,7 @@ function auction(outcome, { trace, faults, lead }) {
       whole(trace, ["capability_assessed"], "Assessed reliability", () => assessments("Assessed reliability", trace, faults))),
     h("h3", {}, "Tasks"),
     shortenedNote(outcome, "auctions", "auctions"),
-    table([
+    foldedTable([
       ...auctioneer,
       { name: "auction", value: (task) => task.auction },
       { name: "task", value: (task) => task.task },
@@ -135,10 +135,10 @@ function auction(outcome, { trace, faults, lead }) {
       real("payment", (task) => task.payment),
       { name: "status", value: (task) => task.status },
       { name: "reason", value: (task) => task.reason, show: (task) => awardReason(task.reason ?? "") },
-    ], tasks, "tasks"),
+    ], tasks, "tasks", "task"),
     bids.length > 0 && h("h3", {}, "Bids"),
     outcome.auctions.some((one) => one.shortened?.bids) && h("p", { class: "note" }, "The table leaves out some losing bids of large auctions. A run with --tables lists all."),
-    bids.length > 0 && table([
+    bids.length > 0 && foldedTable([
       ...auctioneer,
       { name: "auction", value: (bid) => bid.auction },
       { name: "task", value: (bid) => bid.task },
@@ -147,18 +147,18 @@ function auction(outcome, { trace, faults, lead }) {
       real("score", (bid) => bid.score),
       { name: "score by criterion", value: (bid) => scores(bid, String), show: (bid) => scores(bid, (value) => rounded(value, 4)) },
       { name: "why infeasible", value: (bid) => bid.infeasible },
-    ], bids, "bids"));
+    ], bids, "bids", "bid"));
 }
 
 function bundles(outcome, { trace, faults, lead }) {
   return section("Task bundles",
     lead(trace && routeMap(trace), holdings(trace, faults)),
-    table([
+    foldedTable([
       { name: "agent", value: (one) => one.agent },
       { name: "tasks in route order", value: (one) => (one.tasks || []).join(", ") },
       { name: "agreed", value: (one) => (one.agreed ? "yes" : "no") },
       { name: "rounds", value: (one) => one.rounds },
-    ], outcome.bundles, "bundles"));
+    ], outcome.bundles, "bundles", "bundle"));
 }
 
 /** A job's id holds its owner in the upper 32 bits and its number in the lower. */
@@ -173,14 +173,14 @@ function hierarchy(outcome, { trace, faults, lead, failed }) {
     reviews > 0 && h("p", {}, `Reviews: ${reviews}. Rejections: ${rejections}. The table of jobs counts the reviews of a task as one more task.`),
     failed && chart ? [lead(chart), tree] : lead(tree, chart),
     bars.length > 1 && load(bars, faults),
-    table([
+    foldedTable([
       { name: "job", value: (job) => jobName(job.job, trace) },
       { name: reviews ? "tasks completed, with reviews" : "tasks completed", value: (job) => job.completed },
       { name: "tasks failed", value: (job) => job.failed },
       ms("predicted makespan", (job) => job.predicted?.makespan),
       ms("measured makespan", (job) => job.measured?.makespan_ns),
       ms("turnaround time", (job) => job.turnaround_ns),
-    ], outcome.jobs, "jobs"),
+    ], outcome.jobs, "jobs", "job"),
     shortenedNote(outcome, "jobs", "jobs"));
 }
 
@@ -250,7 +250,7 @@ function maelstrom(outcome, { trace, faults, work, lead }) {
       !work && points("Operation latency", "latency", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults, "ms"),
       rates("Operations by result", Object.entries({ ok: "--good", fail: "--bad", info: "--c5" }).map(([end, colour]) => [end, ends(end), colour]), faults, work?.operations)),
     lead(whole(trace, records, "Operations of each client", () => gantt("Operations of each client", trace, operations.map(bar), faults))),
-    operations.length > 0 && table([
+    operations.length > 0 && foldedTable([
       { name: "client", value: (one) => trace.nameOf(one.agent) },
       { name: "invoked", unit: "ns", value: (one) => one.from, show: (one) => moment(one.from) },
       ms("latency", (one) => (one.until === undefined ? null : one.until - one.from)),
@@ -258,7 +258,7 @@ function maelstrom(outcome, { trace, faults, work, lead }) {
       { name: "argument", value: (one) => one.argument },
       { name: "outcome", value: (one) => one.end },
       { name: "result", value: (one) => one.result },
-    ], operations, "operations"),
+    ], operations, "operations", "operation"),
     facts(outcome));
 }
 

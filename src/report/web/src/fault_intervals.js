@@ -1,7 +1,7 @@
 // The fault timeline (src/report/explanations/fault_periods.hpp): a figure of its own, and the intervals that plots shade.
 // The figure also marks the changes of members.
 import { h, section, svg } from "./dom.js";
-import { count, duration } from "./units.js";
+import { count, counted, duration } from "./units.js";
 
 const FAULTS_MAX = 40;
 const LABEL_LENGTH_MAX = 28;
@@ -16,7 +16,7 @@ const throughout = (period, end) => period[0] === 0 && neverEnds(period, end);
  * A period that never ends has only a start, and a fault that lasts the whole run has neither.
  */
 export function faultIntervals(faults = [], end = 0) {
-  const timed = faults.filter(({ periods }) => !throughout(periods[0], end));
+  const timed = faults.filter(({ periods }) => periods.length > 0 && !throughout(periods[0], end));
   const all = timed.flatMap(({ periods }) => periods).filter((period) => !neverEnds(period, end)).map((period) => [...period]).sort((a, b) => a[0] - b[0]);
 
   const spans = [];
@@ -33,8 +33,23 @@ export function faultIntervals(faults = [], end = 0) {
 
 function periodsText(periods, end) {
   const text = ([from, until]) => until !== null && duration(from) === duration(until) ? `at ${duration(from)}` : `from ${from ? duration(from) : "the start"} until ${(until ?? end) >= end ? "the end" : duration(until)}`;
+  if (!periods.length) return "never in force";
   if (throughout(periods[0], end)) return "the whole run";
   return periods.slice(0, PERIODS_NAMED).map(text).join(", ") + (periods.length > PERIODS_NAMED ? `, and ${count(periods.length - PERIODS_NAMED)} more` : "");
+}
+
+/** What a fault did to messages, if it did the same to all. A fault that duplicates is named only by the further copies. */
+function verbOf({ lost, delivered, duplicates }) {
+  if (lost > 0 === delivered > 0) return "affected";
+  return lost > 0 ? "lost" : duplicates === delivered ? "duplicated" : "delayed";
+}
+
+/** What a fault did. `counts` is its entry of `metrics.faults`, which older runs can lack. `effects` come from the trace. */
+function effectText({ effects }, counts) {
+  // The metrics also count the messages that a behaviour changes, of which the trace has only summaries.
+  const messages = counts?.messages || effects.lost + effects.delivered;
+  const parts = [effects.stopped > 0 && `${counted(effects.stopped, "agent")} stopped`, messages > 0 && `${counted(messages, "message")} ${verbOf(effects)}`];
+  return parts.filter(Boolean).join(", ") || (effects.reports > 0 ? `${counted(effects.reports, "action")} recorded` : "no effect recorded");
 }
 
 /** An entry of `outcome.consensus.changes` in the form of a fault. */
@@ -45,13 +60,15 @@ function changeInterval({ group, change, added, removed, reweighted, awaits, at_
   return { fault: `change ${change} of ${group} (${parts.join("; ")})`, periods: [[at, latency === undefined ? null : at + latency]] };
 }
 
-export function faultTimeline(faults, trace, changes = []) {
+export function faultTimeline({ faults, metrics, outcome }, trace) {
+  const changes = outcome?.consensus?.changes ?? [];
   if (!faults.length && !changes.length) return null;
   const end = Math.max(trace.end, 1);
   const x = (time) => (Math.min(time ?? end, end) / end) * 1000;
-  const row = ({ fault, periods }) => h("li", {}, `${fault}: ${periodsText(periods, end)}`,
+  const effect = (one) => [" · ", h("strong", {}, effectText(one, metrics.faults?.find(({ entry }) => entry === one.entry)))];
+  const row = (one) => h("li", {}, `${one.fault}: ${periodsText(one.periods, end)}`, one.effects && one.periods.length > 0 && effect(one),
     svg("svg", { viewBox: "0 0 1000 10", preserveAspectRatio: "none", "aria-hidden": "true" },
-      periods.map(([from, until]) => svg("rect", { x: x(from), width: Math.max(x(until) - x(from), 1), height: 10 }))));
+      one.periods.map(([from, until]) => svg("rect", { x: x(from), width: Math.max(x(until) - x(from), 1), height: 10 }))));
   const list = (noun, all) => all.length > 0 && [
     h("ul", { class: `timeline ${noun}s`, "aria-label": `${noun} timeline` }, all.slice(0, FAULTS_MAX).map(row)),
     all.length > FAULTS_MAX && h("p", { class: "note" }, `The first ${FAULTS_MAX} of ${count(all.length)} ${noun}s are listed.`)];

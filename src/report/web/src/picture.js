@@ -1,8 +1,8 @@
 import { h, isNarrow } from "./dom.js";
 
-/** The SVG diagram that Conclave has drawn of an explanation. `wide` is the version for any screen but a phone's. */
-export function picture(story, wide = story.picture) {
-  const text = isNarrow() ? story.narrow_picture : wide;
+/** The SVG diagram that Conclave has drawn of an explanation. */
+export function picture(story) {
+  const text = isNarrow() ? story.narrow_picture : story.column_picture;
   const drawing = new DOMParser().parseFromString(text, "image/svg+xml").documentElement;
   return h("div", { class: "picture", tabindex: 0, role: "region", "aria-label": "Space-time diagram of these events" }, document.importNode(drawing, true));
 }

@@ -19,15 +19,25 @@ export function shortenedNote(object, key, entries) {
 }
 
 const plottedPeriod = [0, 0];
+let sharedUntilMax = Infinity;
 
-/** The x axis for ascending times in seconds. All such axes of the page share one range, which covers the times of each. */
+export const endOfSteps = (steps) => Math.max(0, ...steps.map((step) => step.at_s + step.length_s));
+
+/** Keeps the shared range of the time axes close to this time, in seconds. Call it before the first plot is made. */
+export function limitSharedPeriod(until) {
+  const OVERHANG_MAX = 1.1;
+  sharedUntilMax = OVERHANG_MAX * until;
+}
+
+/** The x axis for ascending times in seconds. All such axes of the page share one range, except those that exceed its limit. */
 export function timeAxis(values, until = values[values.length - 1] ?? 0) {
+  if (until > sharedUntilMax) return { name: "time", unit: "s", values, range: [0, until] };
   plottedPeriod[1] = Math.max(plottedPeriod[1], until);
   return { name: "time", unit: "s", values, range: plottedPeriod };
 }
 
-const stepAxis = (steps) =>
-  timeAxis(steps.map((step) => step.at_s + step.length_s / 2), Math.max(...steps.map((step) => step.at_s + step.length_s)));
+export const middleOf = (step) => step.at_s + step.length_s / 2;
+const stepAxis = (steps) => timeAxis(steps.map(middleOf), endOfSteps(steps));
 
 /** Says how far a point of the rate plots can lie from the events that it counts. */
 export const intervalNote = ({ steps }) => steps.length > 0 && h("p", { class: "quiet" },
@@ -65,6 +75,16 @@ export function points(title, name, found, faults, yUnit) {
   });
 }
 
+/**
+ * Puts several lines on one x axis. Each has `points` [x, y] in ascending order of x, and any other keys of a line of curve.js.
+ * Returns the `values` of the axis, and the `lines`.
+ */
+export function overlaid(series) {
+  const all = series.flatMap((line, owner) => line.points.map(([x, y]) => ({ owner, x, y }))).sort((a, b) => a.x - b.x);
+  const lines = series.map((line, i) => ({ ...line, values: all.map(({ owner, y }) => (owner === i ? y : null)), spansGaps: true }));
+  return { values: all.map(({ x }) => x), lines };
+}
+
 export function rates(title, named, faults, work) {
   const seen = named.filter(([, times]) => times.length);
   if (!seen.length) return null;
@@ -81,7 +101,7 @@ export const timesOf = (trace, name) => {
 };
 
 /** Units that were offered together have a latency that only repeats the time of their completion. */
-function isDiagonal({ latencies, steps }) {
+export function isDiagonal({ latencies, steps }) {
   const OFFERS_SHARE_MAX = 0.1;
   const completed = (some) => some.reduce((sum, step) => sum + step.done_per_s * step.length_s, 0);
   const lastOffer = steps.map((step) => step.begun_per_s > 0).lastIndexOf(true);

@@ -7,14 +7,20 @@ import { failureSummary, faultEffects, possibleCauses, stuckWork } from "./failu
 import { families } from "./families.js";
 import { faultIntervals, faultTimeline } from "./fault_intervals.js";
 import { instancesSection } from "./instances.js";
+import { latencySection } from "./latency.js";
 import { movement } from "./movement.js";
-import { legendOf, picture } from "./picture.js";
+import { legendOf } from "./picture.js";
 import { SpaceTime } from "./space_time.js";
-import { table } from "./table.js";
+import { storySteps, storyTitle } from "./story.js";
+import { foldedTable, table } from "./table.js";
 import { Trace } from "./trace.js";
 import { byteSize, count, counted, duration, moment } from "./units.js";
+import { bottleneckText, usageTables } from "./utilisation.js";
 import { withMicro, withUnits } from "./wording.js";
-import { plottedWork, workSections } from "./work.js";
+import { limitPlotsToWork, plottedWork, workSections } from "./work.js";
+
+/** From this number of agents on, a picture with a mark for each of them says little at a glance. */
+const MANY_AGENTS = 200;
 
 /** The agents, beside the network, the faults and the console's line for each family. Older runs lack those lines. */
 function setup({ agents, groups, network, faults }, summaries = {}) {
@@ -27,19 +33,9 @@ function setup({ agents, groups, network, faults }, summaries = {}) {
     Object.keys(summaries).length > 0 && h("dl", { class: "summaries" }, Object.entries(summaries).map(entry)));
 }
 
-/** The events that explain the verdict, beside their diagram. A click shows one in the space-time diagram. */
+/** The events that explain the verdict. A click shows one in the space-time diagram. */
 function causes(story, passed, pick) {
-  if (!story.steps.length) return null;
-  const step = (one) => h("li", { class: one.fault ? "fault" : null },
-    h("time", {}, moment(one.time)),
-    h("button", { type: "button", onclick: () => pick(one.row) }, withMicro(one.text), one.fault && h("span", { class: "mark" }, one.fault.replaceAll("_", " "))));
-  return section(passed ? `The ${story.which} ${story.work}, step by step` : "Events leading to the failure",
-    story.stuck && stuckWork(story.stuck),
-    h("div", { class: "explanation" },
-      picture(story, story.column_picture),
-      h("div", {},
-        h("ol", { class: "causes" }, story.steps.map(step)),
-        story.values.length > 0 && h("p", { class: "quiet" }, story.values.map(([name, meaning]) => `${name}: ${meaning}`).join(" · ")))));
+  return story.steps.length > 0 ? section(storyTitle(story, passed), story.stuck && stuckWork(story.stuck), storySteps(story, pick)) : null;
 }
 
 function checksOf(checks, story) {
@@ -50,13 +46,15 @@ function checksOf(checks, story) {
   const checked = ({ cases, judged }) => (cases ? cases.held + cases.violated : judged);
   const isHeadline = ({ name, shown }) => name === story.check && story.sentence.toLowerCase().endsWith(`${shown}.`.toLowerCase());
   const unjudged = ["excused", "undecided"].filter((name) => checks.some((check) => check.cases?.[name] > 0));
-  return section("Checks", table([
+  const columns = [
     { name: "check", value: (check) => check.name },
     { name: "verdict", value: state, show: mark },
     ...(checks.some((check) => checked(check) !== undefined) ? [{ name: "cases checked", value: checked }] : []),
     ...unjudged.map((name) => ({ name: name === "excused" ? "skipped" : name, value: (check) => check.cases?.[name] })),
     { name: "detail", value: (check) => check.shown, show: (check) => (isHeadline(check) ? "see the headline" : withMicro(check.shown)) },
-  ], checks, "checks"));
+  ];
+  const isUneventful = checks.every((check) => state(check) === "pass" || check.applies === false);
+  return section("Checks", isUneventful ? foldedTable(columns, checks, "checks", "check") : table(columns, checks, "checks"));
 }
 
 function messageCounts({ messages_sent: sent, messages_duplicated: duplicated = 0, messages_delivered: delivered, messages_dropped: dropped,
@@ -69,11 +67,14 @@ function messageCounts({ messages_sent: sent, messages_duplicated: duplicated = 
 function numbers(metrics, verdict) {
   const latency = metrics.latency_ns || {};
   const { disk, tcp } = metrics;
-  const dropped = Object.entries(metrics.messages_dropped_by_reason || {}).filter(([, value]) => value);
+  const byName = (counts) => Object.entries(counts ?? {}).filter(([, value]) => value > 0).sort((a, b) => b[1] - a[1])
+    .map(([name, value]) => `${name.replaceAll("_", " ")}: ${count(value)}`).join(", ");
+  const [kinds, dropped] = [byName(metrics.messages_by_kind), byName(metrics.messages_dropped_by_reason)];
   const facts = [
     ["simulated time", duration(verdict.sim_time_s * 1e9)],
     ["messages", messageCounts(metrics)],
-    dropped.length && ["dropped, by reason", dropped.map(([reason, value]) => `${reason.replaceAll("_", " ")}: ${count(value)}`).join(", ")],
+    kinds && ["sent, by kind", kinds],
+    dropped && ["dropped, by reason", dropped],
     latency.count && ["message latency", `median about ${duration(latency.p50)}, 99th percentile about ${duration(latency.p99)}, maximum ${duration(latency.max)}`],
     ["bytes sent", byteSize(metrics.bytes_sent)],
     tcp && ["TCP", `${count(tcp.segments)} segments, ${count(tcp.lost_segments)} lost, ${count(tcp.timeouts)} timeouts`],
@@ -171,6 +172,7 @@ export function runReport(about) {
     view.canvas.scrollIntoView({ block: "center" });
   };
 
+  limitPlotsToWork(about);
   const { movement: travel, ...outcomes } = about.outcome;
   const { leading, others } = families(about.map ? outcomes : about.outcome, trace, faults, plottedWork(about), failed);
   const map = about.map && travel && movement(travel, about.map, faults);
@@ -181,22 +183,30 @@ export function runReport(about) {
   // A Gantt chart shows where late work lost its time. Without a chart, the picture of an agreement or an auction is its pattern of messages.
   const leadsWithSteps = steps && (failed ? !(story.stuck && leading?.querySelector(".bar"))
     : !leading && ["request", "broadcast", "auction", "auctioned"].includes(story.work.split(" ")[0]));
+  const isCrowded = !failed && about.setup.agents >= MANY_AGENTS && (!leading || Boolean(leading.querySelector(".picture")));
   const [first, second] = leadsWithSteps ? [h("div", { class: "lead" }, steps), leading] : [leading, steps];
   const evidence = [failed && faultEffects(about.effects), possibleCauses(verdict), about.lost && noReturn(about.lost)];
-  const results = [work.main, instancesSection(verdict.instances), notes];
+  const results = [instancesSection(verdict.instances), notes];
+  const latency = latencySection(about);
+  const timeline = trace && faultTimeline(about, trace);
 
+  const bottleneck = bottleneckText(verdict);
   const head = [
     h("p", { class: "title" }, verdict.title),
     h("h1", {}, badge(verdict), " ", withMicro(story.sentence)),
-    setup(about.setup, failed ? {} : verdict.summaries), // the cause of a failure needs the room
+    setup(about.setup, { ...(!failed && verdict.summaries), ...(bottleneck && { bottleneck }) }), // the cause of a failure needs the room
     failed && failureSummary(about),
     verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${withUnits(warning)}`)),
   ];
 
+  // The list of contents follows the first entry of the opening.
+  const openings = {
+    failed: [first, leadsWithSteps ? [evidence, second] : [second, evidence], work.main, results, latency, map, timeline],
+    crowded: [work.main, steps, latency, timeline, results, evidence, leading, map],
+    usual: [first, work.main, results, evidence, latency, map, second, timeline],
+  };
   const body = [
-    first,
-    failed ? [leadsWithSteps ? [evidence, second] : [second, evidence], results, map] : [results, evidence, map, second],
-    trace && faultTimeline(about.faults, trace, about.outcome?.consensus?.changes),
+    ...openings[failed ? "failed" : isCrowded ? "crowded" : "usual"],
     work.other,
     section("Reproduce this run", commandLine(about.command),
       failed && [h("p", {}, "Shrink the failure to a minimal scenario:"), commandLine(about.smaller)]),
@@ -204,9 +214,8 @@ export function runReport(about) {
     trace ? h("div", {}, view.view(about.rows.share), details.element)
       : h("p", { class: "note" }, "This run was recorded without a trace, so the report has no space-time diagram. To get one, run the command above with --trace."),
     others,
-    work.breakdown,
-    section("Metrics", numbers(about.metrics, verdict)),
+    section("Metrics", numbers(about.metrics, verdict), usageTables(about.metrics)),
     section("Resolved scenario", h("details", {}, h("summary", {}, "Show the scenario with all defaults"), h("pre", { tabindex: 0 }, about.scenario))),
   ];
-  return [head, first, contents(body), body.slice(1)];
+  return [head, body[0], contents(body), body.slice(1)];
 }

@@ -4,10 +4,12 @@ import { h, section } from "./dom.js";
 import { axesOf, exactly } from "./figure/axes.js";
 import { firstPlot } from "./figure/lines.js";
 import { referenceColumns } from "./figure/references.js";
+import { numbersOf } from "./figure/view.js";
 import { declaredFigure, figureSection, rankingFigure } from "./sweep_figure.js";
 import { problemSections } from "./sweep_problems.js";
+import { differenceSection, resultSentence } from "./sweep_result.js";
 import { table } from "./table.js";
-import { counted, estimateText, quantity } from "./units.js";
+import { estimateText, quantity } from "./units.js";
 
 function sweepOf(about) {
   const { columns, points } = about;
@@ -56,19 +58,6 @@ function pointsSection(sweep) {
   ].filter(Boolean), sweep.all, "points"));
 }
 
-/** `rows` are those of report_sweep_data.cpp. A difference omits the seeds for which only one design has a value. */
-function differenceSection(sweep, rows) {
-  const column = ({ name, title, estimates }) => {
-    const show = ({ point, baseline, metrics: { [name]: paired } }) =>
-      (!paired ? "–" : paired.text + (paired.pairs < Math.max(estimates[point].size, estimates[baseline].size) ? ` (${counted(paired.pairs, "pair")})` : ""));
-    return { name: title, value: (row) => row.metrics[name]?.value, show };
-  };
-  return section("Differences between designs",
-    h("p", { class: "quiet" }, "Each design minus the first design, paired by seed, with the 95% confidence interval."),
-    table([...sweep.parameterColumns((row) => row.point), ...sweep.metrics.filter(({ name }) => rows.some((row) => row.metrics[name])).map(column)],
-      rows, "differences"));
-}
-
 const textColumns = (names) => Object.entries(names).map(([key, name]) => ({ name, value: (row) => row[key] }));
 
 const limitSection = ({ heading, rows, remarks }) => section("Limit", h("p", {}, `The ${heading}:`),
@@ -80,9 +69,9 @@ const correlationSection = (rows) => section("Sampled parameters", table([
   { name: "rank correlation, with its 95% interval", value: (row) => row.value, show: (row) => row.text },
 ], rows, "correlations"));
 
-/** The figures of a sweep that declares none. Numbers, time series and distributions each need a figure of their own. */
+/** The figures of a sweep that declares none. Numbers, parts of a latency, time series and distributions each need their own. */
 function defaultFigures(sweep, about) {
-  const numbers = sweep.metrics.filter((metric) => !metric.entry_of);
+  const numbers = numbersOf(sweep);
   const { x, y } = firstPlot(sweep, sweep.parameters); // of the figure with controls
   const hasFurther = sweep.hasNamedMetrics && !sweep.hasDefaultMetrics && !about.sensitivity && numbers.some((metric) => metric !== x && metric !== y);
   const hasLines = sweep.parameters.some((axis) => axis.named || axis.sampled) || (hasFurther && sweep.parameters.length > 0);
@@ -90,8 +79,10 @@ function defaultFigures(sweep, about) {
   const curves = sweep.series.filter(({ isTime, shape }) => isTime || shape === "histogram").map(({ name }) => ({ x: { metric: name } }));
   const steps = sweep.series.filter(({ shape }) => shape === "steps");
   if (steps.length > 0 && !steps.some(({ isTime }) => isTime)) curves.push({ y: steps.map(({ name }) => ({ metric: name })) });
-  if (!curves.length) return hasLines ? [{}] : [];
-  return numbers.length > 0 && sweep.parameters.length > 0 ? [{ hasCurvesBeside: true }, ...curves] : curves;
+
+  const others = [...sweep.stacks.map(({ name }) => ({ bars: { metric: name } })), ...curves];
+  if (!others.length) return hasLines ? [{ omitsConstants: true }] : [];
+  return numbers.length > 0 && sweep.parameters.length > 0 ? [{ omitsConstants: true, hasFiguresBeside: true }, ...others] : others;
 }
 
 export function sweepReport(about) {
@@ -103,6 +94,8 @@ export function sweepReport(about) {
     h('h1', {}, about.sentence),
     about.sensitivity && rankingFigure(about.sensitivity),
     ...about.limits.map(limitSection),
+    !about.sensitivity && !about.limits.length && resultSentence(sweep, about.differences),
+    !about.sensitivity && about.differences.length > 0 && differenceSection(sweep, about.differences),
     ...figures.map((declared) => declaredFigure(sweep, declared)),
     !about.sensitivity && sweep.metrics.length > 0 && sweep.parameters.length > 0 && figureSection(sweep, figures),
     about.correlations.length > 0 && correlationSection(about.correlations),
@@ -111,7 +104,6 @@ export function sweepReport(about) {
     problems.warnings,
     problems.notes,
     !about.sensitivity && pointsSection(sweep),
-    !about.sensitivity && about.differences.length > 0 && differenceSection(sweep, about.differences),
     problems.runs,
     h('p', {class: 'quiet'}, `${about.scenario}: ${about.runs_done}.`),
   ];

@@ -1,7 +1,8 @@
 // The figures of a sweep's page: the declared ones, and one with controls for any metric against a parameter or another metric.
-import { h, isNarrow, section, svg } from "./dom.js";
+import { elementOf, h, isNarrow, section } from "./dom.js";
 import { figure } from "./figure.js";
 import { suitsLogarithm } from "./figure/axes.js";
+import { barRows } from "./figure/latency_parts.js";
 import { firstPlot, linesOf } from "./figure/lines.js";
 import { markup } from "./figure/markup.js";
 import { PAGE_COLOURS, PRINT_COLOURS, plot } from "./figure/plot.js";
@@ -16,9 +17,12 @@ const NARROW_SIZE = { width: 360, height: 200 };
 const PIXELS_PER_UNIT = 1.35;
 
 const isMetric = (axis) => !axis.isParameter;
-const elementOf = (tree) => (typeof tree === "string" ? tree : svg(tree.name, tree.attributes, tree.children.map(elementOf)));
 const labelsOf = (axes) => axes.map(({ label }) => label).join(", ");
-const titleOf = ({ xs, ys, colour }) => (colour ? `${colour.label} against ${labelsOf([...xs, ...ys])}` : `${labelsOf(ys)} against ${labelsOf(xs)}`);
+
+function titleOf({ xs, ys, colour, bars, label }) {
+  if (bars) return `The parts of ${label}`;
+  return colour ? `${colour.label} against ${labelsOf([...xs, ...ys])}` : `${labelsOf(ys)} against ${labelsOf(xs)}`;
+}
 
 /** A row for each step or bucket of the curves that are drawn. */
 const curveRows = ({ x, panels }) => [["panel", "line", x.title, "quantity", "value", "low", "high", "number of values"],
@@ -42,8 +46,10 @@ function rowsOf({ parameters, points }, { lines, x, ys, colour }) {
       ...references.map(({ value }) => value(point))])];
 }
 
-const savedFigure = (sweep, view, picture) =>
-  figure(titleOf(view), { drawing: () => `${markup(plot(view, PRINT_COLOURS).tree)}\n`, rows: () => (view.isCurves ? curveRows(view) : rowsOf(sweep, view)) }, picture);
+function savedFigure(sweep, view, picture) {
+  const rows = () => (view.bars ? barRows(view) : view.isCurves ? curveRows(view) : rowsOf(sweep, view));
+  return figure(titleOf(view), { drawing: () => `${markup(plot(view, PRINT_COLOURS).tree)}\n`, rows }, picture);
+}
 
 /** `zoom` gets the range of x values that the pointer was dragged across, or null after a double click. */
 function zoomablePlot(view, description, zoom) {

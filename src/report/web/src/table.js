@@ -1,9 +1,10 @@
 // A table that can be sorted, filtered and saved as CSV.
-import { csv, h, save } from "./dom.js";
-import { count } from "./units.js";
+import { csv, folded, h, save } from "./dom.js";
+import { count, counted } from "./units.js";
 
 const ROWS_MAX = 300;
 const SEEN_AT_ONCE = 12; // fewer rows need no filter
+const UNFOLDED_ROWS_MAX = 20;
 
 /**
  * `columns` are { name, value(row), unit?, order(row)?, show(row)?, onlyInCsv? }. `value` goes into the CSV file, in `unit`.
@@ -73,4 +74,10 @@ export function table(all, rows, name) {
       h("button", { type: "button", onclick: () => save(`${name}.csv`, "text/csv", asCsv()) }, "CSV"),
       rows.length > SEEN_AT_ONCE && status),
     h("div", { class: "table", tabindex: 0, role: "region", "aria-label": name }, h("table", {}, h("thead", {}, h("tr", {}, head)), body)));
+}
+
+/** A table of details. If it is long, it is folded behind a line that counts its rows, each of which is a `noun`. */
+export function foldedTable(columns, rows, name, noun) {
+  const whole = table(columns, rows, name);
+  return rows.length > UNFOLDED_ROWS_MAX ? folded(`Show the ${counted(rows.length, noun)}`, whole) : whole;
 }

@@ -11,8 +11,12 @@ export function timeUnit(ns) {
   return { unit: unit.replace("us", "µs"), factor };
 }
 
+/** The text for a figure that was not measured. */
+export const NO_VALUE = "–";
+
 /** `4.029 ms` or `3.5 h` */
 export function duration(ns) {
+  if (ns == null) return NO_VALUE;
   const { unit, factor } = timeUnit(ns);
   return `${unit === "h" ? rounded(ns / factor, 3) : trimmed(ns / factor, 4)} ${unit}`;
 }
@@ -48,6 +52,7 @@ export function timeTicks(from, until, wanted) {
 
 /** `12345` or `0.1235`: `digits` significant digits, but never fewer than the integer part has. */
 export function rounded(value, digits) {
+  if (value == null) return NO_VALUE;
   return Math.abs(value) >= 10 ** (digits - 1) ? count(Math.round(value)) : trimmed(value, digits);
 }
 
@@ -98,7 +103,7 @@ function withDecimals(value, decimals) {
 
 /** `4.03 ± 0.12`, or `96.7 [83.3, 99.4]` if the interval is not symmetric. It rounds as estimate_text() of sweep/statistics/comparison.cpp does. */
 export function estimateText({ mean, half, low, high }) {
-  if (mean === null) return "–";
+  if (mean === null) return NO_VALUE;
   const spread = half || (high - low) / 2;
   const isWhole = Math.abs(mean - Math.round(mean)) <= 1e-12 * Math.abs(mean);
   const decimals = spread > 0 ? Math.min(decimalsFor(spread, 2), decimalsFor(Math.max(Math.abs(mean), spread), 4)) : isWhole ? 0 : decimalsFor(mean, 4);

@@ -1,11 +1,11 @@
 // The run's work by kind: its counts, its latency and its course over time.
 import { h, section } from "./dom.js";
 import { olderPlots } from "./older_runs.js";
-import { intervalNote, latencyPlot, throughputPlot } from "./plots.js";
+import { endOfSteps, intervalNote, latencyPlot, limitSharedPeriod, throughputPlot } from "./plots.js";
 import { table } from "./table.js";
-import { byteSize, counted, duration, rounded } from "./units.js";
+import { NO_VALUE, byteSize, counted, duration, rounded } from "./units.js";
 
-const inWords = (kind) => kind.replaceAll("_", " ");
+export const inWords = (kind) => kind.replaceAll("_", " ");
 
 /** The titles and lines that differ from the defaults of `plotsOf`. */
 const LABELS = new Map([
@@ -27,24 +27,37 @@ const [PLOTTED_UNITS_LEAST, FEW_UNITS] = [5, 8];
 export const plottedWork = ({ verdict, work_plots: work }) =>
   work && Object.fromEntries(Object.entries(work).filter(([kind]) => (verdict.work?.[kind]?.offered ?? Infinity) >= PLOTTED_UNITS_LEAST));
 
-/** A row of plots for each kind: the measured kind first, unless it has few units. */
-function plotRows(about, trace, faults) {
-  const [{ verdict, outcome }, work] = [about, plottedWork(about)];
+/** Sorts kinds of work for their plots: the measured kind first, unless it has few units. */
+export function rankedKinds({ verdict }, kinds) {
   const rank = (kind) => (verdict.work?.[kind]?.offered >= FEW_UNITS ? 2 : 0) + Number(kind === verdict.performance?.kind);
-  const kinds = Object.keys(work ?? {}).sort((a, b) => rank(b) - rank(a));
-  const rows = work ? kinds.map((kind) => plotsOf(kind, work[kind], faults)) : olderPlots(outcome, trace, faults);
+  return [...kinds].sort((a, b) => rank(b) - rank(a));
+}
+
+/** Messages that only carry other work go on after its end, as heartbeats do. They must not stretch the plots of that work. */
+export function limitPlotsToWork({ work_plots: work }) {
+  const { messages, ...others } = work ?? {};
+  const ends = Object.values(others).map(({ steps }) => endOfSteps(steps));
+  if (messages && ends.length > 0) limitSharedPeriod(Math.max(...ends));
+}
+
+/** A row of plots for each kind. */
+function plotRows(about, trace, faults) {
+  const work = plottedWork(about);
+  const kinds = rankedKinds(about, Object.keys(work ?? {}));
+  const rows = work ? kinds.map((kind) => plotsOf(kind, work[kind], faults)) : olderPlots(about.outcome, trace, faults);
   return rows.map((plots, i) => plots.some(Boolean) && [h("div", { class: "figures" }, plots), work && intervalNote(work[kinds[i]])]).filter(Boolean);
 }
 
 /** As in the console, the figures are those after the warm-up if there is one. */
-function timingOf({ verdict, after_warm_up: totals }, kind) {
+export function timingOf({ verdict, after_warm_up: totals }, kind) {
   const series = totals?.[kind];
   return series ? { ...series, completed_per_s: series.done_per_s } : verdict.work_timing?.[kind];
 }
 
-const valueAt = (object, path) => path.split(".").reduce((inner, key) => inner?.[key], object);
+export const valueAt = (object, path) => path.split(".").reduce((inner, key) => inner?.[key], object);
 
-function figureText({ unit, share }, value) {
+export function figureText({ unit, share }, value) {
+  if (value == null) return NO_VALUE;
   if (share) return `${rounded(100 * value, 4)}%`;
   if (unit === "B") return byteSize(value);
   if (unit === "1/s" && value > 0 && value < 0.001) return `${rounded(value * 3600, 4)}/h`; // as on the console
@@ -58,16 +71,6 @@ function otherFigures(about) {
     [i > 0 && " · ", h("span", {}, `${figure.label} ${figureText(figure, valueAt(about, figure.path))}`)]));
 }
 
-/** The two parts of the latency that the work ledger measures. A kind whose units never wait has only one. */
-function latencyBreakdown({ work_timing: timings }) {
-  const rows = Object.entries(timings ?? {}).filter(([, timing]) => timing.wait_ns?.mean > 0);
-  const mean = (name, key) => ({ name, unit: "ns", value: ([, timing]) => timing[key].mean, show: ([, timing]) => duration(timing[key].mean) });
-  return rows.length > 0 && section("Latency breakdown", h("p", { class: "quiet" }, "Means of the completed units of the whole run."), table([
-    { name: "kind", value: ([kind]) => inWords(kind) },
-    mean("from offer to start", "wait_ns"), mean("from start to completion", "service_ns"), mean("latency", "latency_ns"),
-  ], rows, "latency"));
-}
-
 /** The columns of the console. The CSV file also has each count and the period of measurement. */
 function workTable(about) {
   const rows = Object.entries(about.verdict.work ?? {}).map(([kind, counts]) => ({ kind, ...counts, timing: timingOf(about, kind) }));
@@ -75,7 +78,7 @@ function workTable(about) {
   const remark = (row, name) => row[name] > 0 && h("div", { class: name === "failed" || name === "open" ? "bad" : "quiet" }, `${row[name]} ${inWords(name)}`);
   const measure = (name, read, unit = "ns") => {
     const value = (row) => row.timing && read(row.timing);
-    return { name, unit, value, order: (row) => value(row) ?? -1, show: (row) => (value(row) == null ? "–" : figureText({ unit }, value(row))) };
+    return { name, unit, value, order: (row) => value(row) ?? -1, show: (row) => figureText({ unit }, value(row)) };
   };
   const latency = (name, key) => measure(name, (timing) => timing.latency_ns[key]);
   return rows.length > 0 && table([
@@ -103,6 +106,5 @@ export function workSections(about, trace, faults) {
   return {
     main: section("Work", content),
     other: rest.length > 0 && section("Other work over time", rest),
-    breakdown: latencyBreakdown(about.verdict),
   };
 }

@@ -1,5 +1,8 @@
 // The parameters and metrics of a sweep as axes. Each has an estimate { mean, half, low, high, size } for every point.
-import { inSuitableUnit, parseQuantity } from "../units.js";
+import { inSuitableUnit, parseQuantity, timeUnit } from "../units.js";
+
+/** The caveats of a point that a figure can mark. */
+export const MARKS = ["saturated", "failed", "incomplete", "missing"];
 
 const UNSET = "not set";
 const LOGARITHMIC_RATIO_LEAST = 50; // of the largest value to the smallest
@@ -69,6 +72,17 @@ function seriesOf(metrics) {
   return { name, label: label.slice(0, label.lastIndexOf("[")), unit, factor, shape, median, isTime, is_duration, entries };
 }
 
+/** The metric that stands for all parts of a latency. Its `parts` are metrics, each with the key of its `part`. */
+function partsOf(parts) {
+  const sums = parts[0].estimates.map((_, point) => parts.reduce((sum, { estimates }) => sum + (estimates[point][1] ?? 0), 0));
+  const { part_of: name, whole_label: label, stored_unit: stored } = parts[0];
+  const { unit, factor } = timeUnit(sums.reduce((a, b) => Math.max(a, b), 0));
+  return { name, label, parts, ...(stored === "ns" ? { unit, factor } : { unit: stored, factor: 1 }) };
+}
+
+/** Whether some runs of a point are not done, or lack the value of an estimate. The console marks such a mean with M. */
+export const lacksValues = ({ planned, with_results: withResults }, { size }) => Boolean(planned) || size < withResults;
+
 /** Builds the axes from the data of report_sweep_data.cpp. `all` leaves out the points that the search for a limit has skipped. */
 export const axesOf = ({ points, parameters, metrics, correlations, has_named_metrics: hasNamedMetrics, has_default_metrics: hasDefaultMetrics }) => ({
   points,
@@ -77,7 +91,9 @@ export const axesOf = ({ points, parameters, metrics, correlations, has_named_me
   correlations,
   all: points.map((_, point) => point).filter((point) => !points[point].skipped),
   parameters: parameters.map((parameter, i) => parameterAxis(parameter, points.map(({ values }) => values[i] ?? UNSET))),
-  metrics: metrics.filter((metric) => !metric.entry_of || metric.shape === "list").map(metricAxis),
+  metrics: metrics.filter((metric) => !metric.entry_of || metric.shape === "list").map(metricAxis)
+    .filter((metric) => !metric.part_of || metric.estimates.some(({ mean }) => mean > 0)),
+  stacks: grouped(metrics.filter((metric) => metric.part_of), (metric) => metric.part_of).map(partsOf),
   series: grouped(metrics.filter((metric) => metric.entry_of), (metric) => metric.entry_of).map(seriesOf),
 });
 

@@ -1,7 +1,7 @@
 // Figures in which each point of the sweep is a whole curve: a timeline, or a distribution.
 import { counted, inSuitableUnit } from "../units.js";
 import { exactly, grouped, shownAs } from "./axes.js";
-import { valueName } from "./lines.js";
+import { pointName, varyingAmong } from "./lines.js";
 
 const CURVES_NAMED_MAX = 4;
 
@@ -74,8 +74,8 @@ export function faultsOf(sweep, points, x) {
 /** The values that tell the curves of the points `some` from the others of `points`, in brackets. Empty if there are no others. */
 function curveNames(sweep, some, points) {
   if (some.length === points.length) return "";
-  const varying = sweep.parameters.filter((axis) => points.some((point) => axis.ranks[point] !== axis.ranks[points[0]]));
-  const names = some.slice(0, CURVES_NAMED_MAX).map((point) => varying.map((axis) => valueName(axis, point)).join(", "));
+  const varying = varyingAmong(sweep, points);
+  const names = some.slice(0, CURVES_NAMED_MAX).map((point) => pointName(varying, point));
   return ` (${names.join("; ")}${some.length > names.length ? `; and ${some.length - names.length} more` : ""})`;
 }
 

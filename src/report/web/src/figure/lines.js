@@ -1,13 +1,19 @@
 // Turns the points of a sweep into the lines of a plot, and chooses what to plot by default.
 import { exactly, grouped } from "./axes.js";
 
-const DESIGN_PATHS = ["design", "sweep", "scenario"];
+export const DESIGN_PATHS = ["design", "sweep", "scenario"];
 
 const combinations = (points, axes) => grouped(points, (point) => axes.map((axis) => axis.ranks[point]).join());
 
 /** The value of a parameter at a point, with the parameter's label unless the value is a name. */
 export const valueName = (axis, point) =>
   ((axis.named && !axis.numeric) || DESIGN_PATHS.includes(axis.path) ? axis.texts[point] : `${axis.label} ${axis.texts[point]}`);
+
+/** The values of these parameters at a point, such as `Raft, replica count 5`. */
+export const pointName = (axes, point) => axes.map((axis) => valueName(axis, point)).join(", ");
+
+/** The parameters whose values differ among these points. */
+export const varyingAmong = (sweep, points) => sweep.parameters.filter((axis) => points.some((point) => axis.ranks[point] !== axis.ranks[points[0]]));
 
 /** An `along` for points in no order: a combination of these parameters. Without any, each point has its own line. */
 export const unordered = (sweep, axes) => ({
@@ -56,7 +62,7 @@ function preferred(candidates, ...patterns) {
 
 /** Latency against throughput if one of the `parameters` is a load and both vary; otherwise a metric against a parameter. */
 export function firstPlot(sweep, parameters) {
-  const varying = sweep.metrics.filter((metric) => metric.varies);
+  const varying = sweep.metrics.filter((metric) => metric.varies && !metric.part_of);
   const numeric = parameters.filter((axis) => axis.numeric && axis.varies);
   const withPath = (pattern) => numeric.find((axis) => pattern.test(axis.path));
   const withUnit = (...units) => varying.filter((metric) => units.includes(metric.stored_unit));

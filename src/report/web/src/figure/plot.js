@@ -2,13 +2,14 @@
 // along the x axis, because throughput falls again beyond saturation.
 import { grouped } from "./axes.js";
 import { cellsOf, colourBarOf } from "./heat_map.js";
+import { stackedBars } from "./latency_parts.js";
 import { node } from "./markup.js";
 import { scaleOf, tenths } from "./scale.js";
+import { ROW, largest, legendRows, text, textRows, widthOf, wrapped } from "./text.js";
 
 // A unit is 2/3 pt, so the text has 8 pt. One panel is 240 pt wide, as a paper's column, and a row of panels 504 pt.
 const POINTS_PER_UNIT = 2 / 3;
 const [COLUMN_WIDTH, PAGE_WIDTH] = [360, 756];
-const ROW = 15; // of text
 const MARGIN = 14; // right of a frame
 const CAP = 3; // half the width of the ends of a confidence bar
 const TITLED_POINTS_MAX = 300; // of a line; more get no tooltips
@@ -18,41 +19,24 @@ const MARKERS = [
   "m-3.3 0a3.3 3.3 0 1 0 6.6 0a3.3 3.3 0 1 0-6.6 0z", "m-2.9-2.9h5.8v5.8h-5.8z", "m0-4.2l3.9 6.8h-7.8z", "m0-4.2l4.2 4.2-4.2 4.2-4.2-4.2z",
   "m0 4.2l3.9-6.8h-7.8z", "m-1.4-4h2.8v2.6h2.6v2.8h-2.6v2.6h-2.8v-2.6h-2.6v-2.8h2.6z", "m4.2 0l-6.8 3.9v-7.8z", "m-4.2 0l6.8 3.9v-7.8z"];
 const DASHES = ["none", "6 2.5", "1.5 2", "7 2 1.5 2", "3.5 3.5", "11 2.5", "6 2 1.5 2 1.5 2", "1.5 4.5", "11 2 4 2"];
-/** Signs around the marker of a point: its property, the legend's text and the path. */
+/** Signs at the marker of a point: its property, the legend's text, the path, and for a sign beside the marker the move to its place. */
 const SIGNS = [
   ["saturated", "saturated", "m-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0z"],
-  ["failed", "failed runs", "m-7-7l14 14m0-14l-14 14"]];
+  ["failed", "failed runs", "m-7-7l14 14m0-14l-14 14"],
+  ["missing", "missing values", "m-3.5 3.5v-7l3.5 5l3.5-5v7", "m10-9"]];
 const HOLLOW = ["incomplete", "hollow: incomplete", MARKERS[0]];
 const TARGET_PEN = { fill: "none", "stroke-width": 1, "stroke-dasharray": "9 3" };
 /** A reference stays visible on top of a result that equals it, so its signs are large and open. */
 const REFERENCE_DASHES = ["4 4", "8 5", "1.6 3.5", "8 3 1.6 3"];
 const REFERENCE_MARKERS = ["m0-6.5l6.5 6.5-6.5 6.5-6.5-6.5z", "m-5-5h10v10h-10z", "m0-8l7 12h-14z", "m0 8l7-12h-14z"];
 
-export const PAGE_COLOURS = {
-  paper: "var(--paper)", ink: "var(--ink)", grid: "var(--line)", lines: [1, 2, 3, 4, 5, 6, 7].map((i) => `var(--c${i})`) };
-export const PRINT_COLOURS = {
-  paper: "#fff", ink: "#000", grid: "#e2e2e2", lines: ["#0072b2", "#c25400", "#008a65", "#b35c90", "#a87400", "#6a3d9a", "#555"] };
-
-const largest = (numbers) => numbers.reduce((a, b) => Math.max(a, b), 0);
-const text = (x, y, words, more) => node("text", { x: tenths(x), y: tenths(y), ...more }, words);
-const textRows = (x, y, rows) => rows.map((row, i) => text(x, y + i * ROW, row, { "text-anchor": "middle" }));
-
-/** An upper estimate, because no font is at hand. */
-function widthOf(words) {
-  const occurrences = (pattern) => (words.match(pattern) ?? []).length;
-  return 7.2 * words.length - 3 * occurrences(/[ijltfr.,:;()[\] -]/g) + 2 * occurrences(/[A-Zmw%]/g) + 5 * occurrences(/[\u2e80-\ud7ff]/g);
-}
-
-/** Breaks a text into rows, after spaces or else within a path. */
-function wrapped(words, width) {
-  const rows = [];
-  const pieces = (words.match(/\S+\s*/g) ?? []).flatMap((word) => (widthOf(word) > width ? word.match(/[^._/]*[._/]|[^._/]+/g) : [word]));
-  for (const piece of pieces) {
-    if (rows.length > 0 && widthOf(rows[rows.length - 1] + piece.trim()) <= width) rows[rows.length - 1] += piece;
-    else rows.push(piece);
-  }
-  return rows.map((row) => row.trim());
-}
+/** Lines take the first seven colours of the `palette`, which are safe for colour-blind readers. */
+const withLines = (colours) => ({ ...colours, lines: colours.palette.slice(0, 7) });
+export const PAGE_COLOURS = withLines({
+  paper: "var(--paper)", ink: "var(--ink)", grid: "var(--line)", palette: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12].map((i) => `var(--c${i})`) });
+export const PRINT_COLOURS = withLines({
+  paper: "#fff", ink: "#000", grid: "#e2e2e2",
+  palette: ["#0072b2", "#c25400", "#008a65", "#b35c90", "#a87400", "#6a3d9a", "#555", "#00a3b8", "#7a9a01", "#1b2f7a", "#d11fc4", "#5e3a1a"] });
 
 /** The marks of the x axis whose labels do not overlap, as [value, rows]. */
 function spacedMarks(axis, across) {
@@ -167,8 +151,8 @@ function lineOf(line, { across, up, numeric, shift }, colours) {
   return node("g", { class: "line" },
     numeric && node("polyline", { points: cornersOf(line.points, across, up).join(" "), ...pen }),
     node("path", { class: "bars", d: points.map((point) => barsOf(point, coordinates(point), across, up)).join(""), fill: "none", stroke }),
-    SIGNS.map(([property, , shape]) => {
-      const d = points.filter((point) => point[property]).map((point) => `M${place(point)}${shape}`).join("");
+    SIGNS.map(([property, , shape, beside = ""]) => {
+      const d = points.filter((point) => point[property]).map((point) => `M${place(point)}${beside}${shape}`).join("");
       return d && node("path", { class: property, d, fill: "none", stroke: colours.ink, "stroke-width": 0.7 });
     }),
     points.map((point) =>
@@ -198,7 +182,6 @@ function referenceOf(reference, across, up, joins, colours) {
   return node("path", { class: "reference", d, ...pen }, node("title", {}, reference.name));
 }
 
-/** The entries flow in centred rows below `top`. */
 function legendOf({ kind, isCurves, chosen, drawn, panels, x, xs, ys }, top, width, colours) {
   const numeric = x.numeric && kind !== "scatter";
   const sign = (shape) => (at) => node("path", { d: `M${at}${shape}`, stroke: colours.ink, "stroke-width": 0.7, fill: "none" });
@@ -218,25 +201,7 @@ function legendOf({ kind, isCurves, chosen, drawn, panels, x, xs, ys }, top, wid
     ...[...SIGNS, HOLLOW]
       .filter(([property]) => drawn.some((point) => point[property])).map(([, name, shape]) => [name, 14, sign(shape)]),
   ];
-
-  const rows = [];
-  for (const [name, size, symbol] of entries) {
-    const words = wrapped(name, width - size - 18);
-    const room = size + 18 + largest(words.map(widthOf));
-    if (!rows.length || rows[rows.length - 1].width + room > width) rows.push({ width: 0, entries: [] });
-    const row = rows[rows.length - 1];
-    row.entries.push({ at: row.width, size, symbol, words });
-    row.width += room;
-  }
-
-  let bottom = top;
-  const elements = rows.map((row) => {
-    const [left, y] = [(width - row.width) / 2 + 8, bottom + ROW];
-    bottom += ROW * largest(row.entries.map(({ words }) => words.length)) + 3;
-    return row.entries.map(({ at, size, symbol, words }) =>
-      [symbol(`${tenths(left + at + size / 2)} ${y - 4}`), words.map((part, i) => text(left + at + size + 5, y + i * ROW, part))]);
-  });
-  return { element: node("g", { class: "plot-legend" }, elements), bottom };
+  return legendRows(entries, top, width);
 }
 
 /** All panels have the same frame, and those of one parameter or metric the same axis. */
@@ -297,31 +262,48 @@ function panelOf(view, panel, layout, colours) {
   ];
 }
 
-/**
- * Draws a view of view.js. `size` can replace the `width` of the figure and the `height` of a frame. Returns the `tree`, its
- * `width`, and for a single panel `valueAt`, which gives the x value at a fraction of that width.
- */
-export function plot(view, colours, size = {}) {
-  const { panels, columns } = view;
-  const width = size.width ?? (columns === 1 ? COLUMN_WIDTH : PAGE_WIDTH);
-  const layout = layoutOf(view, width / columns, size.height ?? (columns > 2 ? 170 : 200));
-  const title = wrapped(view.title ?? "", 0.85 * width);
-  const rowTop = (row) => (title.length ? ROW * title.length + 6 : 0) + row * layout.height;
-  const below = rowTop(Math.ceil(panels.length / columns));
-  const bar = view.colour && colourBarOf(view, below, width, colours);
-  const legend = legendOf(view, bar ? bar.bottom : below, width, colours);
-  const height = legend.bottom + 4;
+/** The rows of a figure's title, and the height that they take. */
+function headingOf({ title }, width) {
+  const rows = wrapped(title ?? "", 0.85 * width);
+  return { rows, height: rows.length ? ROW * rows.length + 6 : 0 };
+}
 
-  const tree = node("svg", {
+/** The whole drawing, with its heading above the `content`. */
+function sheetOf(view, width, height, colours, content) {
+  const { rows } = headingOf(view, width);
+  return node("svg", {
     xmlns: "http://www.w3.org/2000/svg", width: `${tenths(width * POINTS_PER_UNIT)}pt`, height: `${tenths(height * POINTS_PER_UNIT)}pt`,
     viewBox: `0 0 ${width} ${height}`, "font-family": "Helvetica, Arial, sans-serif", "font-size": 12, fill: colours.ink,
   },
   node("desc", {}, view.caption),
   node("rect", { width, height, fill: colours.paper }),
-  title.length > 0 && node("g", { "font-weight": "bold" }, textRows(width / 2, ROW, title)),
-  panels.map((panel, i) => node("g", { class: "panel", transform: `translate(${(i % columns) * layout.width} ${rowTop(Math.floor(i / columns))})` },
-    panelOf(view, panel, layout, colours))),
-  bar?.element,
-  legend.element);
+  rows.length > 0 && node("g", { "font-weight": "bold" }, textRows(width / 2, ROW, rows)),
+  content);
+}
+
+/**
+ * Draws a view of view.js, or one with the `bars` of latency_parts.js. `size` can replace the `width` of the figure and the `height`
+ * of a frame. Returns the `tree`, its `width`, and for a single panel `valueAt`, which gives the x value at a fraction of that width.
+ */
+export function plot(view, colours, size = {}) {
+  const { panels, columns } = view;
+  const width = size.width ?? (columns === 1 ? COLUMN_WIDTH : PAGE_WIDTH);
+  const top = headingOf(view, width).height;
+  if (view.bars) {
+    const { elements, height } = stackedBars(view, width, colours);
+    return { tree: sheetOf(view, width, top + height, colours, node("g", { transform: `translate(0 ${top})` }, elements)), width };
+  }
+
+  const layout = layoutOf(view, width / columns, size.height ?? (columns > 2 ? 170 : 200));
+  const rowTop = (row) => top + row * layout.height;
+  const below = rowTop(Math.ceil(panels.length / columns));
+  const bar = view.colour && colourBarOf(view, below, width, colours);
+  const legend = legendOf(view, bar ? bar.bottom : below, width, colours);
+
+  const tree = sheetOf(view, width, legend.bottom + 4, colours, [
+    panels.map((panel, i) => node("g", { class: "panel", transform: `translate(${(i % columns) * layout.width} ${rowTop(Math.floor(i / columns))})` },
+      panelOf(view, panel, layout, colours))),
+    bar?.element,
+    legend.element]);
   return { tree, width, valueAt: (fraction) => layout.horizontals[0].across.valueAt(fraction * width) };
 }

@@ -1,16 +1,19 @@
 // What a figure shows: its panels for plot.js, and the sentences about its values and omissions.
 import { count, counted, estimateText } from "../units.js";
-import { grouped, shownAs, suitsLogarithm } from "./axes.js";
+import { MARKS, exactly, grouped, lacksValues, shownAs, suitsLogarithm } from "./axes.js";
 import { curveChoices, curveOmissions, faultsOf } from "./curves.js";
 import { cellAxis } from "./heat_map.js";
 import { firstPlot, linesOf, unordered, valueName } from "./lines.js";
+import { barView } from "./point_bars.js";
 import { referenceLines } from "./references.js";
 
 export const LINES_MAX = 28;
 const DEFAULT_METRICS_MAX = 6;
 const OUTSIDE = "outside an axis";
 const PANEL_VALUES_MAX = 16;
-const MARKS = ["saturated", "failed", "incomplete"];
+
+/** The metrics that a default figure draws as lines. Series get curves, and the parts of a latency get bars. */
+export const numbersOf = (sweep) => sweep.metrics.filter((metric) => !metric.entry_of && !metric.part_of);
 
 /** The metrics of a figure without `y`: all that the sweep file names. Its default metrics are too many for that. */
 function defaultMetrics(sweep, numbers, x, first) {
@@ -19,9 +22,9 @@ function defaultMetrics(sweep, numbers, x, first) {
   return sweep.hasDefaultMetrics ? others.slice(0, DEFAULT_METRICS_MAX) : first ? [first, ...others] : others;
 }
 
-/** The number of metrics that are on none of the axes. A series counts as one. */
+/** The number of metrics that are on none of the axes. A series counts as one, and so do the parts of a latency. */
 const omittedCount = (sweep, numbers, axes) =>
-  numbers.concat(sweep.series).filter(({ name }) => !axes.some((axis) => !axis.path && (axis.entry_of || axis.name) === name)).length;
+  numbers.concat(sweep.series, sweep.stacks).filter(({ name }) => !axes.some((axis) => !axis.path && (axis.entry_of || axis.name) === name)).length;
 
 /** The choices of viewOf() for an entry of `figures`, with defaults for all that it omits; or else { problem }. */
 export function choicesOf(sweep, figure) {
@@ -33,7 +36,13 @@ export function choicesOf(sweep, figure) {
   const [series, panels] = [parameter(figure.series), parameter(figure.panels)];
   const shared = { points, series, panels, title: figure.title, columns: figure.columns, marks: figure.marks };
 
-  const numbers = sweep.metrics.filter((metric) => !metric.entry_of);
+  const numbers = numbersOf(sweep);
+  if (figure.bars || (!named.length && !numbers.length && sweep.stacks.length > 0)) {
+    const stack = figure.bars ? sweep.stacks.find(({ name }) => name === figure.bars.metric) : sweep.stacks[0];
+    if (!stack) return { problem: `the figure needs \`${figure.bars.metric}\`, which no run has` };
+    return { ...shared, stack: { ...stack, ...figure.bars }, omittedMetrics: figure.bars ? 0 : omittedCount(sweep, numbers, [stack]) };
+  }
+
   if (named.length ? named.every(seriesOf) : sweep.series.length > 0 && !numbers.length) {
     const given = (axis) => ({ ...seriesOf(axis), ...axis });
     const histogram = !named.length && !sweep.series.some(({ isTime }) => isTime) && sweep.series.find(({ shape }) => shape === "histogram");
@@ -58,12 +67,23 @@ export function choicesOf(sweep, figure) {
   const first = firstPlot(sweep, figure.along ? [parameter(figure.along)] : free.length ? free : sweep.parameters);
   const sampled = figure.x || figure.along ? [] : free.filter((axis) => axis.sampled);
   const x = figure.x ? declared(figure.x) : sampled[0] ?? (figure.y ? first.along : first.x);
-  const defaults = defaultMetrics(sweep, numbers, x, !figure.x && !x.isParameter && first.y);
+
+  // A reference makes even a constant metric worth a panel.
+  const isConstant = (metric) => !metric.varies && !metric.references.length && metric.estimates.every(({ mean }) => mean !== null);
+  const constant = figure.omitsConstants && !numbers.every(isConstant) ? numbers.filter(isConstant) : [];
+  const changing = numbers.filter((metric) => !constant.includes(metric));
+  const defaults = defaultMetrics(sweep, changing, x, !figure.x && !x.isParameter && first.y);
   const ys = figure.y?.map(declared) ?? (defaults.length ? defaults : [first.y]);
   return {
     ...shared, x: scaled(x), furtherXs: sampled.slice(1).map(scaled), ys: ys.map(scaled), along: x.isParameter ? x : first.along,
-    omittedMetrics: figure.y || figure.hasCurvesBeside ? 0 : omittedCount(sweep, numbers, [x, ...ys]),
+    constant, omittedMetrics: figure.y || figure.hasFiguresBeside ? 0 : omittedCount(sweep, changing, [x, ...ys]),
   };
+}
+
+/** Values can be missing for any metric among the `axes`, which may have gaps. The other marks belong to the whole point. */
+function hasMark(sweep, point, mark, axes) {
+  if (mark !== "missing") return sweep.points[point][mark];
+  return axes.some((axis) => axis && !axis.isParameter && lacksValues(sweep.points[point], axis.estimates[point]));
 }
 
 function plottedPoint(sweep, point, x, y, { colour, marks = MARKS }) {
@@ -73,10 +93,12 @@ function plottedPoint(sweep, point, x, y, { colour, marks = MARKS }) {
       `${title}: ${estimateText(estimates[point])}, from ${counted(estimates[point].size, "value")}`),
   ].join("\n");
   const plotted = { x: x.estimates[point], y: y.estimates[point], value: colour?.estimates[point], describe };
-  for (const mark of marks) plotted[mark] = sweep.points[point][mark];
+  for (const mark of marks) plotted[mark] = hasMark(sweep, point, mark, [x, y, colour]);
   if (![x, y, colour].some((axis) => axis?.is_duration)) plotted.incomplete = 0;
   return plotted;
 }
+
+const constantText = ({ label, unit, estimates }) => `${label} (${estimateText(exactly(estimates[0].mean))}${unit ? ` ${unit}` : ""})`.replace(" %)", "%)");
 
 function meansSentence(drawn, { kind, x, ys, colour }) {
   const sizes = drawn.flatMap((point) => (point.value ? [point.value.size] : x.isParameter || kind ? [point.y.size] : [point.x.size, point.y.size]));
@@ -99,10 +121,11 @@ function correlationTitle(sweep, { points, panels }, x, y) {
 /**
  * A panel for each of the metrics `ys`, each value of the parameter `panels`, and each of `x` and `furtherXs`. The axes have
  * `log`, and may have `min`, `max` and `target`. `hidden` lists the numbers of lines. With `curveOf`, see curves.js, a line
- * is the curve of one point; with `colour`, it holds the cells of a heat map.
+ * is the curve of one point; with `colour`, it holds the cells of a heat map. With `stack`, see point_bars.js.
  */
 export function viewOf(sweep, choices) {
-  const { points, x, furtherXs = [], ys, along, panels, hidden = [], omittedMetrics, colour, curveOf, marks = MARKS } = choices;
+  if (choices.stack) return barView(sweep, choices);
+  const { points, x, furtherXs = [], ys, along, panels, hidden = [], constant = [], omittedMetrics, colour, curveOf, marks = MARKS } = choices;
   const kind = choices.kind ?? (along.sampled ? "scatter" : "lines");
   const { lines, tied } = linesOf(sweep, choices);
   const chosen = lines.filter(({ number }) => number < LINES_MAX && !hidden.includes(number));
@@ -144,6 +167,7 @@ export function viewOf(sweep, choices) {
     chosen.length < lines.length && `The plot shows ${chosen.length} of ${count(lines.length)} lines.`,
     parts.length > PANEL_VALUES_MAX && `The panels show ${PANEL_VALUES_MAX} of ${count(parts.length)} values of ${panels.label}.`,
     omittedMetrics > 0 && `Not drawn: ${counted(omittedMetrics, "further metric")}.`,
+    constant.length > 0 && `Not drawn, because they are equal at all points: ${constant.map(constantText).join(", ")}.`,
     points.some((point) => sweep.points[point].planned) && "Some runs of these points are not done yet.",
     ...(curveOf ? curveOmissions(sweep, points, x, ys) : []),
   ].filter(Boolean);
@@ -156,8 +180,9 @@ export function viewOf(sweep, choices) {
     x.isTime && "A run whose work has ended counts as 0 in later rates. If a run was cut off, the curve ends before its last step.",
     drawn.some((point) => point.saturated) &&
       "At a saturated point the backlog kept growing in at least half of the runs, so its latency depends on their length.",
-    ...MARKS.filter((mark) => !curveOf && !marks.includes(mark) && points.some((point) => sweep.points[point][mark]))
-      .map((mark) => `Points with ${mark} runs are not marked.`),
+    drawn.some((point) => point.missing) && "At a point with an M, some runs are not done, or lack the metric.",
+    ...MARKS.filter((mark) => !curveOf && !marks.includes(mark) && points.some((point) => hasMark(sweep, point, mark, [x, ...ys, colour])))
+      .map((mark) => `Points with ${mark} ${mark === "missing" ? "values" : "runs"} are not marked.`),
     tied.length > 0 && `Along with ${along.name}, the points differ in ${tied.join(", ")}.`,
     ...omissions,
   ].filter(Boolean).join(" ");

@@ -1,0 +1,20 @@
+// The numbered steps of an explanation, beside their diagram.
+import { h } from "./dom.js";
+import { picture } from "./picture.js";
+import { moment } from "./units.js";
+import { withMicro } from "./wording.js";
+
+export const storyTitle = (story, passed) => (passed ? `The ${story.which} ${story.work}, step by step` : "Events leading to the failure");
+
+/** If `pick` is given, each step is a button that passes its row to it. */
+export function storySteps(story, pick) {
+  const words = ({ text, fault }) => [withMicro(text), fault && h("span", { class: "mark" }, fault.replaceAll("_", " "))];
+  const step = (one) => h("li", { class: one.fault ? "fault" : null },
+    h("time", {}, moment(one.time)),
+    pick ? h("button", { type: "button", onclick: () => pick(one.row) }, words(one)) : h("span", {}, words(one)));
+  return h("div", { class: "explanation" },
+    picture(story),
+    h("div", {},
+      h("ol", { class: "causes" }, story.steps.map(step)),
+      story.values.length > 0 && h("p", { class: "quiet" }, story.values.map(([name, meaning]) => `${name}: ${meaning}`).join(" · "))));
+}
