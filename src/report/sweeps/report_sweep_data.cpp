@@ -390,6 +390,8 @@ class SweepPages {
                       {"is_duration", metric->is_duration()},
                       {"references", references_of(*metric)},
                       {"estimates", std::move(estimates)}});
+      if (const auto part = latency_parts_.find(metric->name); part != latency_parts_.end())
+        for (const char* key : {"part_of", "whole_label", "part"}) list.back()[key] = part->second.at(key);
     }
     return list;
   }
@@ -419,6 +421,8 @@ class SweepPages {
     const Json metrics =
         sweep.plan.presentation.empty() ? Json::array() : parse_json<Json>(sweep.plan.presentation).at("metrics");
     for (const Json& metric : metrics) has_default_metrics_ = has_default_metrics_ || metric.value("optional", false);
+    for (const Json& metric : metrics)
+      if (metric.contains("part_of")) latency_parts_.try_emplace(metric.at("name").get<std::string>(), metric);
 
     FinishedSteps steps(metrics);
     for (const std::string& name : steps.times()) step_times_.insert(name);
@@ -471,8 +475,9 @@ class SweepPages {
   std::size_t points_ = 0;
   SweepTable table_;
   PointStatistics statistics_;
-  std::set<std::string> step_times_;  ///< the metrics that are the starts of the steps of a time series
-  bool has_default_metrics_ = false;  ///< the named metrics are the main figures, because a sweep lists none
+  std::set<std::string> step_times_;           ///< the metrics that are the starts of the steps of a time series
+  bool has_default_metrics_ = false;           ///< the named metrics are the main figures, because a sweep lists none
+  std::map<std::string, Json> latency_parts_;  ///< The declarations of the metrics that are parts of a latency.
   ValueKeys value_keys_;
   std::map<std::pair<std::string, std::string>, std::string> spellings_;  ///< Its keys are pairs of a path and a key.
 };

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <utility>
 
 #include "core/main_figures.hpp"
@@ -13,6 +14,7 @@
 #include "scenario/expectations/known_results.hpp"
 #include "scenario/scenario.hpp"
 #include "sweep/design/unit_conversion.hpp"
+#include "sweep/design/wait_metrics.hpp"
 #include "sweep/statistics/verdict_metrics.hpp"
 
 namespace conclave {
@@ -58,6 +60,18 @@ MetricSpec metric_of(const std::string& name, const Value& path) {
   if (!metric.arithmetic && path.text.find("[]") != std::string::npos && !path.text.ends_with(')'))
     metric.shape = path.text.starts_with("over_time.") ? MetricShape::steps : MetricShape::list;
   return metric;
+}
+
+/// Returns one metric, or one for each part if the path names all parts of a latency.
+std::vector<MetricSpec> metrics_at(const std::string& name, const Value& path) {
+  std::vector<MetricSpec> metrics;
+  for (const std::string& part : latency_part_keys(path.text)) {
+    Value of_part = path;
+    of_part.text += "." + part;
+    metrics.push_back(metric_of(fmt::format("{}.{}", name, part), of_part));
+  }
+  if (metrics.empty()) metrics.push_back(metric_of(name, path));
+  return metrics;
 }
 
 /// Converts the values if both units are known. The unit of a user's result without a unit in its name is not known.
@@ -130,7 +144,7 @@ std::vector<MetricSpec> read_metrics(const Value& written, Diagnostics& diagnost
 
   for (const Value& item : written.items) {
     if (item.is_scalar())
-      metrics.push_back(metric_of(item.text, item));
+      std::ranges::move(metrics_at(item.text, item), std::back_inserter(metrics));
     else
       diagnostics.error(item.at, fmt::format("found {}", item.describe()), "expected a path into the results");
   }
@@ -144,10 +158,16 @@ std::vector<MetricSpec> read_metrics(const Value& written, Diagnostics& diagnost
       continue;
     }
 
-    metrics.push_back(metric_of(entry.key, *path));
-    if (unit) apply_metric_unit(metrics.back(), unit->text, diagnostics);
+    const std::vector<MetricSpec> named = metrics_at(entry.key, *path);
+    for (const MetricSpec& metric : named) {
+      metrics.push_back(metric);
+      if (unit) apply_metric_unit(metrics.back(), unit->text, diagnostics);
+    }
     for (const Value::Entry& option : entry.value.entries) {
-      if (option.key == "summary")
+      if (option.key == "summary" && named.size() > 1)
+        diagnostics.error(option.value.at, "the parts of a latency add up only as means over seeds",
+                          "remove `summary`");
+      else if (option.key == "summary")
         apply_metric_summary(metrics.back(), option.value, diagnostics);
       else if (option.key != "path" && option.key != "unit")
         diagnostics.warn(kNoEffect, fmt::format("the metric `{}` has the unknown key `{}`; {}", entry.key, option.key,

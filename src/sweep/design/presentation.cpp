@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
+#include <utility>
 
 #include "core/component.hpp"
 #include "core/options/quantity.hpp"
@@ -13,6 +14,7 @@
 #include "sweep/design/design.hpp"
 #include "sweep/design/paths.hpp"
 #include "sweep/design/unit_conversion.hpp"
+#include "sweep/design/wait_metrics.hpp"
 #include "sweep/design/where.hpp"
 #include "sweep/statistics/point_groups.hpp"
 
@@ -59,7 +61,8 @@ const ParamTable& FigureSection::params() {
                "gives a "
                "timeline, a histogram its distribution, and a sampled parameter a scatter plot")
           .add("y", &FigureSection::y,
-               "metrics or `axis` sections, each with its own panel; by default all that `metrics` names")
+               "metrics or `axis` sections, each with its own panel; by default all that `metrics` names. The parts of "
+               "a latency give stacked bars")
           .add("colour", &FigureSection::colour,
                "a metric or an `axis` section for a heat map, whose `x` and `y` are parameters")
           .add("along", &FigureSection::along, "the parameter that varies along a line if `x` is a metric")
@@ -115,8 +118,11 @@ class PresentationReader {
         diagnostics_.error(at, fmt::format("`{}` is both a metric and the parameter `{}`", name, *path),
                            "label the parameter by its whole path, or rename the metric");
 
-    for (const MetricSpec& each : sweep_.metrics)
+    for (const MetricSpec& each : sweep_.metrics) {
       out["metrics"].push_back(presented_metric(each, labels.is_map() ? labels.find(each.name) : nullptr));
+      if (const std::optional<LatencyPart> part = latency_part_of(each, sweep_.metrics))
+        out["metrics"].back().update({{"part_of", part->whole}, {"whole_label", part->label}, {"part", part->part}});
+    }
     if (!sweep_.sampled.empty()) out["sampled"] = sweep_.sampled;
     if (sweep_.limit) out["limit"] = limit_rule_json(*sweep_.limit);
     return out;
@@ -128,6 +134,15 @@ class PresentationReader {
     if (section.x.axes.size() > 1) diagnostics_.error(section.x.axes[1].at, "a figure has one `x`");
 
     Tree out{{"name", name}};
+    if (section.title) out["title"] = *section.title;
+    if (section.columns) out["columns"] = *section.columns;
+    if (section.where) out["where"] = selection(*written.find("where"));
+    if (section.marks) out["marks"] = marks(*section.marks, written.find("marks")->at);
+    if (std::ranges::any_of(section.y.axes, [this](const AxisSection& y) { return first_part(y.of); })) {
+      out["bars"] = bars(section, written);
+      return out;
+    }
+
     for (const AxisSection& each : section.x.axes) out["x"] = axis(each, true);
     for (const AxisSection& each : section.y.axes) out["y"].push_back(axis(each, !section.colour.axes.empty()));
     for (const AxisSection& each : section.colour.axes) out["colour"] = axis(each, false);
@@ -144,11 +159,6 @@ class PresentationReader {
       out[key] = path;
     }
 
-    if (section.title) out["title"] = *section.title;
-    if (section.columns) out["columns"] = *section.columns;
-    if (section.where) out["where"] = selection(*written.find("where"));
-    if (section.marks) out["marks"] = marks(*section.marks, written.find("marks")->at);
-
     if (!diagnostics_.empty()) return out;
     if (section.colour.axes.empty()) {
       check_shapes(out, written);
@@ -159,6 +169,33 @@ class PresentationReader {
   }
 
  private:
+  /// The first part of the latency that `metrics` lists under this name; null if there is none.
+  const MetricSpec* first_part(const std::string& whole) const {
+    for (const MetricSpec& each : sweep_.metrics)
+      if (const auto part = latency_part_of(each, sweep_.metrics); part && part->whole == whole) return &each;
+    return nullptr;
+  }
+
+  /// The axis of a figure that has the parts of a latency among its `y`.
+  Tree bars(const FigureSection& section, const Value& written) {
+    AxisSection y = section.y.axes.front();
+    if (section.y.axes.size() > 1) {
+      diagnostics_.error(y.at, "the parts of a latency need a figure of their own", "name only them as `y`");
+      return {};
+    }
+    for (const char* key : {"x", "colour", "along", "series", "panels"})
+      if (const Value* value = written.find(key))
+        diagnostics_.error(value->at, fmt::format("`{}` has no effect, because each point has a bar", key),
+                           "select points with `where`");
+    if (y.log || y.min || y.max || y.target)
+      diagnostics_.error(y.at, "the axis of stacked bars takes only a `label` and a `unit`");
+
+    const std::string whole = std::exchange(y.of, first_part(y.of)->name);
+    Tree out = axis(y, false);
+    out["metric"] = whole;
+    return out;
+  }
+
   const std::vector<std::string>& marks(const std::vector<std::string>& names, Location at) {
     const std::vector<std::string> known{"saturated", "failed", "incomplete", "missing"};
     for (const std::string& name : names)

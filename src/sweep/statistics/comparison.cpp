@@ -92,6 +92,7 @@ class SweepComparison {
     for (const MetricSamples* metric : statistics_.metrics(false)) {
       const nlohmann::ordered_json declared = declaration_of(*metric);
       const auto is_zero = [&](std::size_t point) { return metric->at(point).mean == 0; };
+      if (declared.contains("part_of") && std::ranges::all_of(summary_.points, is_zero)) continue;
       const bool optional = is_optional(*metric), of_outcome = declared.value("path", "").starts_with("outcome.");
       if (!optional || (of_outcome && metrics.size() < kComparedMetricsMax))
         metrics.push_back(metric);

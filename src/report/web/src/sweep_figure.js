@@ -20,7 +20,7 @@ const isMetric = (axis) => !axis.isParameter;
 const labelsOf = (axes) => axes.map(({ label }) => label).join(", ");
 
 function titleOf({ xs, ys, colour, bars, label }) {
-  if (bars) return `The parts of ${label}`;
+  if (bars) return `Parts of the ${label}`;
   return colour ? `${colour.label} against ${labelsOf([...xs, ...ys])}` : `${labelsOf(ys)} against ${labelsOf(xs)}`;
 }
 
