@@ -180,6 +180,9 @@ std::vector<ResultKeys> run_keys() {
       {"scenario$ scenario_hash$ title$ seed version$ executor$ network$ simgrid$", "provenance of the run"},
       {"columns_read{...} inputs{...} drawn{...}", "the files that were read, and the faults that `swarm` sampled"},
       {"outputs{...}", "the files of applications that the result folder keeps; only in verdict.json"},
+      {"busiest_resources[]{name$ utilisation%}", "the busiest links, processors and disk; only in verdict.json"},
+      {"slowest_paths{...}",
+       "paths for the page of a run with a trace, in a form that may change; only in verdict.json"},
       {"summaries{...}", "the console's line for each family; only in verdict.json"},
       {"results$ trace_omitted", "the result folder, and whether its trace was left out"},
   };

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "report/causality/raw_stream.hpp"
+#include "run/waits/run_paths.hpp"
 #include "trace/format/trace_writer.hpp"
 
 namespace conclave {
@@ -33,7 +34,8 @@ CausalTraceRow row_of_event(const Event& event) {
   return row;
 }
 
-class EventPacker final : public TraceSubstitute {
+/// It is a PathReader so that a run of any size measures its waits for the page.
+class EventPacker final : public TraceSubstitute, public PathReader {
  public:
   EventPacker(std::string header, const Roster& roster)
       : header_(std::move(header)), roster_(roster), builder_(roster.size()) {}
@@ -45,6 +47,8 @@ class EventPacker final : public TraceSubstitute {
     const std::string_view subject = event.type ? event.type->name : row.arrival() ? "unknown" : "";
     builder_.add(row, subject, event.record ? json_.of(*event.record) : std::string_view());
   }
+
+  void read_paths(RunPaths&) override {}
 
   void write(const std::filesystem::path& folder) override {
     Output out(folder / kPackedEventsFile);

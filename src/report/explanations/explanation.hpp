@@ -1,14 +1,16 @@
 // An explanation consists of the few events that account for a verdict, with the messages between them.
 //
 // For a violation of safety, these are the conflicting events and the faults that led to them. For a violation of
-// liveness, they are the waits of the stuck unit of work. A passing run follows its first unit that ended, or its
-// slowest one if it has faults. A failure detector's run always explains its first detection. If the necessary faults
-// suffice for a failure, the other faults are left out, unless they lost a message of the stuck unit.
+// liveness, they are the waits of the stuck unit of work. A passing run follows its first unit that ended, or the
+// critical path of its slowest one if it has faults or that unit is far slower than the median. A failure detector's
+// run always explains its first detection. If the necessary faults suffice for a failure, the other faults are left
+// out, unless they lost a message of the stuck unit.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <utility>
@@ -61,6 +63,7 @@ struct Explanation {
   std::vector<std::uint32_t> agents{};  ///< the agents that the sentence names; each has a lane
   std::optional<Stall> stall{};
   bool is_slowest = false;  ///< whether the steps follow the slowest unit of `work` instead of the first
+  bool lacks_path = false;  ///< whether they do so without its critical path, which the run did not measure
 
   static constexpr std::size_t kStepsMax = 8;
 
@@ -89,8 +92,8 @@ Explanation tell(const CausalTrace& trace, const TracedFailure& check);
 std::optional<Explanation> tell_of_stall(const CausalTrace& trace, const TracedFailure& check);
 
 class UnitProgress;
-/// The long waits of a unit that has ended, and the faults and other obstacles that it met in them.
-Explanation tell_of_waits(const CausalTrace& trace, const KnownFaults& faults, const UnitProgress& unit);
+/// The stages in which a unit that has ended has waited long, without the reasons.
+Explanation tell_of_stages(const CausalTrace& trace, const UnitProgress& unit);
 
 struct Forwarding {
   std::vector<ExplanationStep> steps;
@@ -110,9 +113,10 @@ Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::
 /// if there is none.
 Explanation tell_of_first(const CausalTrace& trace);
 
-/// Explains what held up the slowest unit of work of a run. It is tell_of_first() if the run has no unit with a
-/// latency.
-Explanation tell_of_slowest(const CausalTrace& trace, const KnownFaults& faults);
+/// Explains what held up the slowest unit of work of a run, or else is tell_of_first(). `verdict` is the content of
+/// verdict.json. `has_faults` says whether any fault was in force.
+Explanation tell_of_passing_run(const CausalTrace& trace, const KnownFaults& faults,
+                                const nlohmann::ordered_json& verdict, bool has_faults);
 
 /// The path on which the first gossip message from the row `from` on reached its last receiver. No steps if there is
 /// none.

@@ -2,15 +2,19 @@
 
 #include <algorithm>
 #include <iterator>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
 #include <string_view>
 
 #include "core/component.hpp"
+#include "observe/served_work.hpp"
 #include "report/explanations/down_periods.hpp"
 #include "report/explanations/explanation.hpp"
+#include "report/explanations/path_steps.hpp"
 #include "report/explanations/phrases.hpp"
 #include "report/explanations/work_paths.hpp"
+#include "run/waits/slowest_paths.hpp"
 #include "trace/format/line_fields.hpp"
 
 namespace conclave {
@@ -20,6 +24,7 @@ namespace {
 /// The records that begin and end a unit of work.
 struct Course {
   std::string_view work;  ///< its name in a heading
+  std::string_view kind;  ///< its key in `work_timing`; empty if the results measure other units
   std::string_view beginning;
   std::string_view end;
   std::string_view field{};       ///< the field that identifies the unit's records where timers break the causal chain
@@ -30,19 +35,19 @@ struct Course {
 constexpr std::string_view kSuspicionRecords = " member_suspected suspicion_confirmed ";
 /// In a run with several families, the first entry with a completed unit is explained.
 constexpr Course kCourses[] = {
-    {"job", "job_submitted", "job_accepted", "job", "task_settled",
+    {"job", kJobsWork, "job_submitted", "job_accepted", "job", "task_settled",
      " performance_predicted job_started task_started task_finished task_settled job_finished "},
-    {"auction", "auction_opened", "task_closed", "auction", "task_closed",
+    {"auction", kAuctionedWork, "auction_opened", "task_closed", "auction", "task_closed",
      " bid_placed bid_scored task_awarded task_held task_left bidder_paid "},
-    {"bundle", "bundles_begun", "bundle_agreed"},
-    {"conversation", "conversation_began", "conversation_ended", "conversation", "",
+    {"bundle", "", "bundles_begun", "bundle_agreed"},
+    {"conversation", kModelRequestsWork, "conversation_began", "conversation_ended", "conversation", "",
      " call_sent call_admitted call_refused "},
-    {"request", "request_issued", "request_completed"},
-    {"broadcast", "broadcast_started", "broadcast_delivered"},
-    {"operation", "operation_begun", "operation_ended"},
-    {"message", "message_submitted", "message_received"},
-    {"failure detection", "probe_failed", "member_dead", "member", {}, kSuspicionRecords, true},
-    {"false death", "probe_failed", "member_dead", "member", {}, kSuspicionRecords}};
+    {"request", kRequestsWork, "request_issued", "request_completed"},
+    {"broadcast", kBroadcastsWork, "broadcast_started", "broadcast_delivered"},
+    {"operation", kOperationsWork, "operation_begun", "operation_ended"},
+    {"message", kMessagesWork, "message_submitted", "message_received"},
+    {"failure detection", "", "probe_failed", "member_dead", "member", {}, kSuspicionRecords, true},
+    {"false death", "", "probe_failed", "member_dead", "member", {}, kSuspicionRecords}};
 
 /// A diagram with more arrows is unreadable.
 constexpr std::size_t kArrowsMax = 80;
@@ -275,33 +280,75 @@ bool is_about_down_agent(const CausalTrace& trace, const CausalTraceRow& row, st
   });
 }
 
-/// The slowest unit of the work that begins with this record; nothing if none has ended.
-std::optional<UnitProgress> slowest_beginning_with(const CausalTrace& trace, std::string_view record) {
+/// The slowest unit of the work that begins with this record, among those that ended at `ended_ns` if that is given.
+/// Returns nothing if there is none.
+std::optional<UnitProgress> slowest_beginning_with(const CausalTrace& trace, std::string_view record,
+                                                   std::optional<std::int64_t> ended_ns = {}) {
   if (std::ranges::find(trace.names(), record) == trace.names().end()) return std::nullopt;
   for (const WorkPath& path : work_paths())
-    if (const auto unit = path.beginning().record == record ? slowest_unit(trace, path) : std::nullopt)
+    if (const auto unit = path.beginning().record == record ? slowest_unit(trace, path, ended_ns) : std::nullopt)
       if (UnitProgress progress(trace, *unit); progress.ended()) return progress;
   return std::nullopt;
 }
 
-/// Adds the bids and contracts of the task's last auction, because its waits do not say who won. Removes the messages
-/// of other tasks, whose loss does not hold this one up.
-void add_contracts(const CausalTrace& trace, const Course& course, const UnitProgress& task, Explanation& story) {
-  const auto is_of_other_task = [&](const auto& part) {
-    return trace.rows()[part.row].arrival() && !task.led_to(part.row);
-  };
-  std::erase_if(story.steps, is_of_other_task);
-  std::erase_if(story.arrows, is_of_other_task);
-
+/// Adds the bids and awards of the task's last auction, because its waits do not say who won.
+void add_bids(const CausalTrace& trace, const Course& course, const UnitProgress& task, Explanation& story) {
   std::size_t opened = task.reached().front().row;
   for (const UnitProgress::Reached& reached : task.reached())
     if (reached.stage->record == course.beginning) opened = reached.row;
   for (ExplanationStep& step : tell_course(trace, course, opened, task.unit().number).steps) {
     const std::string& name = trace.subject(trace.rows()[step.row]);
     const bool is_new = std::ranges::find(story.steps, step.row, &ExplanationStep::row) == story.steps.end();
-    if (is_new && (name == "bid_placed" || name == "task_awarded" || name == "contract_ended"))
-      story.steps.push_back(std::move(step));
+    if (is_new && (name == "bid_placed" || name == "task_awarded")) story.steps.push_back(std::move(step));
   }
+}
+
+/// A kind's member of an object of verdict.json; null if there is none.
+const nlohmann::ordered_json* member_of_kind(const nlohmann::ordered_json& verdict, const char* key,
+                                             std::string_view kind) {
+  const auto kinds = verdict.find(key);
+  if (kinds == verdict.end()) return nullptr;
+  const auto found = kinds->find(std::string(kind));
+  return found == kinds->end() ? nullptr : &*found;
+}
+
+/// Whether the slowest unit of a kind takes more than twice as long as the median.
+bool has_slow_tail(const nlohmann::ordered_json& verdict, std::string_view kind) {
+  const nlohmann::ordered_json* timing = member_of_kind(verdict, "work_timing", kind);
+  if (!timing || timing->at("latency_ns").at("count") == 0) return false;
+  const nlohmann::ordered_json& latency = timing->at("latency_ns");
+  return latency.at("max").get<std::int64_t>() / 2 > latency.at("p50").get<std::int64_t>();
+}
+
+/// Explains the slowest unit of a course along its path, if the run has stored that. Returns nothing if no unit ended.
+std::optional<Explanation> tell_of_slowest(const CausalTrace& trace, const KnownFaults& faults,
+                                           const nlohmann::ordered_json& verdict, const Course& course) {
+  const nlohmann::ordered_json* stored = member_of_kind(verdict, kSlowestPaths, course.kind);
+  const std::optional<UnitPath> path = stored ? traced_path(trace, *stored) : std::nullopt;
+  const auto on_path = path ? slowest_beginning_with(trace, course.beginning, path->ended_ns) : std::nullopt;
+  const auto without_path = on_path ? std::nullopt : slowest_beginning_with(trace, course.beginning);
+  if (!on_path && !without_path) return std::nullopt;
+  const UnitProgress& unit = on_path ? *on_path : *without_path;
+
+  const bool is_auction = course.end == course.task_end;
+  Explanation story = tell_of_stages(trace, unit);
+  story.work = is_auction ? "auctioned task" : course.work;
+  story.is_slowest = true;
+  story.lacks_path = !verdict.contains(kSlowestPaths);
+  add_path_steps(trace, faults, unit, on_path ? &*path : nullptr, story);
+  if (is_auction) add_bids(trace, course, unit, story);
+  story.sort_steps(trace);
+  return story;
+}
+
+/// Explains the slowest unit of the first kind of work that a user's component has reported.
+Explanation tell_of_own_work(const CausalTrace& trace, const KnownFaults& faults,
+                             const nlohmann::ordered_json& verdict) {
+  const auto kind_of = [&](std::size_t at) { return LineFields::find_text(trace.text(trace.rows()[at]), "kind"); };
+  const std::size_t ended = next_record(trace, 0, "work_unit_ended", [](std::size_t) { return true; });
+  if (ended == CausalTrace::kNone) return {};
+  const Course course{"unit of work", kind_of(ended), "work_unit_started", "work_unit_ended"};
+  return tell_of_slowest(trace, faults, verdict, course).value_or(Explanation());
 }
 
 }  // namespace
@@ -326,24 +373,24 @@ Explanation tell_of_first(const CausalTrace& trace) {
   return tell_of_gossip(trace);
 }
 
-Explanation tell_of_slowest(const CausalTrace& trace, const KnownFaults& faults) {
+Explanation tell_of_passing_run(const CausalTrace& trace, const KnownFaults& faults,
+                                const nlohmann::ordered_json& verdict, bool has_faults) {
+  const auto is_present = [&](std::string_view record) { return std::ranges::count(trace.names(), record) > 0; };
   for (const Course& course : kCourses) {
-    const std::optional<UnitProgress> unit = slowest_beginning_with(trace, course.beginning);
-    if (!unit) continue;
-    Explanation story = tell_of_waits(trace, faults, *unit);
-    const bool is_auction = course.end == course.task_end;
-    if (is_auction) add_contracts(trace, course, *unit, story);
-    story.work = is_auction ? "auctioned task" : course.work;
+    if (!is_present(course.beginning) || !is_present(course.end)) continue;
+    if (!has_faults && !has_slow_tail(verdict, course.kind)) return tell_of_first(trace);
+    if (std::optional<Explanation> story = tell_of_slowest(trace, faults, verdict, course)) return std::move(*story);
+  }
+
+  const bool follows_slowest = has_faults || has_slow_tail(verdict, kGossipWork);
+  if (const auto message = follows_slowest ? slowest_beginning_with(trace, "gossip_published") : std::nullopt) {
+    Explanation story = tell_of_gossip(trace, message->unit().first);
     story.is_slowest = true;
-    story.sort_steps(trace);
     return story;
   }
 
-  const std::optional<UnitProgress> message = slowest_beginning_with(trace, "gossip_published");
-  if (!message) return tell_of_first(trace);
-  Explanation story = tell_of_gossip(trace, message->unit().first);
-  story.is_slowest = true;
-  return story;
+  Explanation story = tell_of_first(trace);
+  return story.steps.empty() ? tell_of_own_work(trace, faults, verdict) : story;
 }
 
 Explanation tell_of_time(const CausalTrace& trace, std::int64_t from_ns, std::int64_t until_ns) {

@@ -97,8 +97,11 @@ std::vector<StageWait> long_waits(const CausalTrace& trace, const UnitProgress& 
 
 class StallTelling {
  public:
-  StallTelling(const CausalTrace& trace, const TracedFailure& check, const UnitProgress& progress)
-      : trace_(trace), rows_(trace.rows()), check_(check), progress_(progress) {
+  /// A unit that has not failed has its critical path instead of obstacles, except for the queue in which it stood.
+  enum class Obstacles : std::uint8_t { all, queues };
+
+  StallTelling(const CausalTrace& trace, const TracedFailure& check, const UnitProgress& progress, Obstacles obstacles)
+      : trace_(trace), rows_(trace.rows()), check_(check), progress_(progress), obstacles_(obstacles) {
     const TracedUnit& unit = progress.unit();
     const std::size_t first = progress.reached().front().row, last = progress.reached().back().row;
     story_.stall = Stall{.unit = unit.name(trace.roster()), .from_ns = rows_[first].time_ns};
@@ -144,6 +147,7 @@ class StallTelling {
       forwarded_ = true;
     }
     if (wait.stage->queue) add(between.earlier_work());
+    if (obstacles_ == Obstacles::queues) return found;
 
     std::vector<ExplanationStep> faults = between.faults();
     if (!found.empty()) std::erase_if(faults, [](const ExplanationStep& step) { return step.fault.empty(); });
@@ -232,6 +236,7 @@ class StallTelling {
   const CausalRows& rows_;
   const TracedFailure& check_;
   const UnitProgress& progress_;
+  const Obstacles obstacles_;
   std::set<std::size_t> told_;    ///< the rows of obstacles
   std::set<std::size_t> arrows_;  ///< arrivals that the picture shows
   bool forwarded_ = false;        ///< the unit is a gossip message
@@ -244,26 +249,14 @@ class StallTelling {
 std::optional<Explanation> tell_of_stall(const CausalTrace& trace, const TracedFailure& check) {
   const std::optional<UnitProgress> progress = stuck_unit(trace, check);
   if (!progress) return std::nullopt;
-  return StallTelling(trace, check, *progress).story();
+  return StallTelling(trace, check, *progress, StallTelling::Obstacles::all).story();
 }
 
-Explanation tell_of_waits(const CausalTrace& trace, const KnownFaults& faults, const UnitProgress& unit) {
+Explanation tell_of_stages(const CausalTrace& trace, const UnitProgress& unit) {
   CONCLAVE_ASSERT(unit.ended());
-  const TracedFailure no_failure{.faults = faults};
-  Explanation story = StallTelling(trace, no_failure, unit).story();
+  const TracedFailure no_failure{};
+  Explanation story = StallTelling(trace, no_failure, unit, StallTelling::Obstacles::queues).story();
   story.stall.reset();
-
-  // A behaviour has a step for each kind of message that it alters, which would crowd out the unit's own steps.
-  std::set<std::pair<std::uint32_t, std::string>> told;
-  std::vector<ExplanationStep> steps;
-  story.sort_steps(trace);
-  for (ExplanationStep& step : story.steps) {
-    const CausalTraceRow row = trace.rows()[step.row];
-    const bool is_behaviour = row.kind == EventKind::emitted && trace.subject(row) == FaultInjected::kName &&
-                              trace.effect(row) == FaultEffect::other;
-    if (!is_behaviour || told.emplace(row.agent, step.fault).second) steps.push_back(std::move(step));
-  }
-  story.steps = std::move(steps);
   return story;
 }
 

@@ -22,7 +22,8 @@ namespace {
 constexpr std::size_t kToldContractsMax = 6;
 
 /// The values of the field `end` of `contract_ended`. All but the first are failures.
-constexpr std::string_view kContractEnds[] = {"fulfilled", "declined", "unanswered", "failed", "late", "below specification", "called off"};
+constexpr std::string_view kContractEnds[] = {"fulfilled",           "declined",  "unanswered", "failed", "late",
+                                              "below specification", "called off"};
 
 /// The auctioneer, and its number for the task.
 using SoldTask = std::pair<std::uint32_t, std::string>;

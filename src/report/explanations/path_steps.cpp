@@ -227,7 +227,8 @@ class PathTelling {
   void mark_last_report(std::uint32_t faulty, std::size_t before) {
     for (std::size_t i = std::min(before, relevance_.size()); i-- > 0;) {
       const CausalTraceRow row = rows_[i];
-      if (row.agent != faulty || row.kind != EventKind::emitted || trace_.subject(row) != FaultInjected::kName) continue;
+      if (row.agent != faulty || row.kind != EventKind::emitted || trace_.subject(row) != FaultInjected::kName)
+        continue;
       relevance_[i] = Relevance::direct;
       return;
     }

@@ -21,10 +21,10 @@ struct PathWait {
   std::int64_t total_ns = 0;
   std::int64_t from_ns = 0;
   std::int64_t until_ns = 0;
-  std::size_t input = 0;                      ///< The row of the input that ended the wait.
-  std::size_t origin = CausalTrace::kNone;    ///< The input of the step that sent that message or set that timer.
-  std::string circumstance{};                 ///< A clause that can follow "while"; empty if no fault met the wait.
-  std::string fault{};                        ///< The name of that fault, if it has one.
+  std::size_t input = 0;                    ///< The row of the input that ended the wait.
+  std::size_t origin = CausalTrace::kNone;  ///< The input of the step that sent that message or set that timer.
+  std::string circumstance{};               ///< A clause that can follow "while"; empty if no fault met the wait.
+  std::string fault{};                      ///< The name of that fault, if it has one.
   std::optional<std::uint32_t> faulty_agent{};
 };
 

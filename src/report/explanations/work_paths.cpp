@@ -75,7 +75,8 @@ std::vector<char> stage_subjects(const CausalTrace& trace, const WorkPath& path)
 /// Follows the units of a path through the rows, and keeps the slowest.
 class SlowestUnit {
  public:
-  SlowestUnit(const CausalTrace& trace, const WorkPath& path) : trace_(trace), path_(path) {}
+  SlowestUnit(const CausalTrace& trace, const WorkPath& path, std::optional<std::int64_t> ended_ns)
+      : trace_(trace), path_(path), ended_ns_(ended_ns) {}
 
   void observe(std::size_t at) {
     const CausalTraceRow row = trace_.rows()[at];
@@ -116,7 +117,8 @@ class SlowestUnit {
     if (found == open.end() || !found->second.receivers.insert(row.agent).second) return;
 
     const CausalTraceRow first = trace_.rows()[found->second.row];
-    if (const std::int64_t latency_ns = row.time_ns - first.time_ns; !slowest_ || latency_ns > longest_ns_) {
+    const std::int64_t latency_ns = row.time_ns - first.time_ns;
+    if (ended_ns_.value_or(row.time_ns) == row.time_ns && (!slowest_ || latency_ns > longest_ns_)) {
       longest_ns_ = latency_ns;
       slowest_ = TracedUnit{&path_, first.agent, key.second, found->second.row};
       if (path_.has_receiver()) slowest_->receiver = row.agent;
@@ -126,6 +128,7 @@ class SlowestUnit {
 
   const CausalTrace& trace_;
   const WorkPath& path_;
+  const std::optional<std::int64_t> ended_ns_;
   std::map<std::uint32_t, OpenUnits> open_;  ///< The key is the owner.
   std::optional<TracedUnit> slowest_;
   std::int64_t longest_ns_ = 0;
@@ -170,8 +173,9 @@ std::vector<UnitSpan> unit_spans(const CausalTrace& trace, const WorkPath& path)
   return spans;
 }
 
-std::optional<TracedUnit> slowest_unit(const CausalTrace& trace, const WorkPath& path) {
-  SlowestUnit slowest(trace, path);
+std::optional<TracedUnit> slowest_unit(const CausalTrace& trace, const WorkPath& path,
+                                       std::optional<std::int64_t> ended_ns) {
+  SlowestUnit slowest(trace, path, ended_ns);
   const CausalRows& rows = trace.rows();
   const std::vector<char> is_marking = stage_subjects(trace, path);
   for (std::size_t i = 0; i < rows.size(); i++)

@@ -36,8 +36,10 @@ struct UnitSpan {
 std::vector<UnitSpan> unit_spans(const CausalTrace& trace, const WorkPath& path);
 
 /// The unit with the longest latency among those that ended, and its slowest receiver if the path has receivers. The
-/// latency counts from the workload's offer if the path has that stage.
-std::optional<TracedUnit> slowest_unit(const CausalTrace& trace, const WorkPath& path);
+/// latency counts from the workload's offer if the path has that stage. With `ended_ns`, only the units that ended
+/// at that time count.
+std::optional<TracedUnit> slowest_unit(const CausalTrace& trace, const WorkPath& path,
+                                       std::optional<std::int64_t> ended_ns);
 
 class UnitProgress {
  public:

@@ -309,8 +309,7 @@ void date_steps_of_pauses(ExplainedRun& run, const CausalTrace& trace) {
   if (has_moved) run.story.sort_steps(trace);
 }
 
-/// Explains a check that failed. If none did, it explains the slowest unit of work of a run with faults, and the first
-/// of any other. `trace` may be null.
+/// Explains a check that failed, or else one unit of work. `trace` may be null.
 ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const CausalTrace* trace) {
   const Json* check = failed_check(verdict.at("checks"));
   ExplainedRun run;
@@ -321,9 +320,8 @@ ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const
     run.down = down_periods(*trace, faults);
     run.faults = fault_periods(*trace, faults, run.down);
     const bool has_faults = !std::ranges::all_of(run.faults, [](const auto& fault) { return fault.periods.empty(); });
-    run.story = check        ? tell(*trace, traced_check(*check, *trace, faults))
-                : has_faults ? tell_of_slowest(*trace, faults)
-                             : tell_of_first(*trace);
+    run.story = check ? tell(*trace, traced_check(*check, *trace, faults))
+                      : tell_of_passing_run(*trace, faults, verdict, has_faults);
     date_steps_of_pauses(run, *trace);
   } else if (check) {
     run.story.sentence = shown_detail(*check);
@@ -364,6 +362,7 @@ Json story_json(const ExplainedRun& run, const std::optional<CausalTrace>& trace
           {"check", run.check},
           {"work", story.work},
           {"which", story.is_slowest ? "slowest" : "first"},
+          {"lacks_path", story.lacks_path},
           {"steps", std::move(steps)},
           {"values", std::move(values)},
           {"agents", story.agents},

@@ -11,7 +11,6 @@
 #include "run/judge/agent_scope.hpp"
 #include "run/judge/streamed_run.hpp"
 #include "run/results/figure_values.hpp"
-#include "run/results/files/kept_outputs.hpp"
 #include "run/results/files/movement_file.hpp"
 #include "run/results/files/stored_scenario.hpp"
 #include "run/results/verdicts/advisory_json.hpp"
@@ -286,7 +285,7 @@ void write_outcome(const Report& report, const RunFolder& folder) {
   write_file(folder.path() / kOutcomeFile, json_line(outcome_value(report)));
 }
 
-void write_results(const Report& report, const Json& kept_outputs, const RunFolder& folder) {
+void write_results(const Report& report, const Json& folder_only, const RunFolder& folder) {
   write_file(folder.path() / "metrics.json", json_line(metrics_value(report)));
   if (!report.measurements.over_time.is_null())
     write_file(folder.path() / "over_time.json", json_line(report.measurements.over_time));
@@ -294,7 +293,7 @@ void write_results(const Report& report, const Json& kept_outputs, const RunFold
     write_movement_file(*log, report.scenario.roster, report.result.end.at, folder.path() / kMovementFile);
 
   nlohmann::ordered_json verdict = verdict_value(report);
-  if (!kept_outputs.is_null()) verdict[kOutputCopies] = kept_outputs;
+  verdict.update(folder_only);
   for (const OutcomeResult& outcome : report.measurements.outcomes)
     if (!outcome.summary.key().empty()) verdict["summaries"][outcome.family] = outcome.summary.key();
   write_file(folder.path() / kVerdictFile, json_line(verdict));

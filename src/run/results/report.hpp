@@ -52,8 +52,8 @@ RunProvenance write_inputs(const Scenario& scenario, const Value& resolved, cons
 void write_outcome(const Report& report, const RunFolder& folder);
 
 /// Writes metrics.json, verdict.json and the optional files. They hold nothing that differs between equal runs.
-/// `kept_outputs` is the result of write_kept_outputs(). Throws OutputError.
-void write_results(const Report& report, const nlohmann::ordered_json& kept_outputs, const RunFolder& folder);
+/// `folder_only` has further members of verdict.json. Throws OutputError.
+void write_results(const Report& report, const nlohmann::ordered_json& folder_only, const RunFolder& folder);
 
 /// Writes a text and the end of its last line. Throws OutputError.
 void write_file(const std::filesystem::path& path, std::string_view text);

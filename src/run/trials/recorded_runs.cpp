@@ -14,7 +14,10 @@
 #include "run/judge/judged_run.hpp"
 #include "run/judge/streamed_run.hpp"
 #include "run/results/files/stored_scenario.hpp"
+#include "run/results/usage/resource_names.hpp"
 #include "run/trials/given_scenario.hpp"
+#include "run/waits/slowest_paths.hpp"
+#include "run/waits/wait_demand.hpp"
 #include "scenario/files/input_files.hpp"
 #include "trace/format/trace_writer.hpp"
 
@@ -91,7 +94,28 @@ bool pass_code_gate(const RunSource& source, RepeatedWith inputs, Duration time_
   throw UnrepeatableRun(fmt::format("the run of {} is not repeated: {}", source.path.string(), code.refusal));
 }
 
-/// The new folder gets the verdict of the original, which has the tested causes. Throws std::runtime_error.
+/// Gives the folder of a repetition the verdict of the original, which has the tested causes. The measurements for the
+/// page stay, because a large or an older run lacks them.
+void adopt_verdict(const fs::path& original, const fs::path& folder) {
+  const auto read = [](const fs::path& file) {
+    std::ifstream stream(file);
+    return parse_json<nlohmann::ordered_json>(stream);
+  };
+  nlohmann::ordered_json verdict = read(original / kVerdictFile);
+  const nlohmann::ordered_json repeated = read(folder / kVerdictFile);
+
+  for (const char* key : {kBusiestResources, kSlowestPaths})
+    if (repeated.contains(key)) verdict[key] = repeated.at(key);
+
+  const std::string waits(kWaitsKey);
+  const nlohmann::ordered_json timings = repeated.value("work_timing", nlohmann::ordered_json::object());
+  for (const auto& [kind, timing] : timings.items())
+    if (timing.contains(waits) && verdict.contains("work_timing") && verdict["work_timing"].contains(kind))
+      verdict["work_timing"][kind][waits] = timing.at(waits);
+  write_file(folder / kVerdictFile, json_line(verdict));
+}
+
+/// Throws std::runtime_error.
 void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs, bool with_code,
                 const TraceSubstitute::Make& substitute) {
   const nlohmann::json stored = stored_verdict(original);
@@ -113,7 +137,7 @@ void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith i
                     "changed; run its scenario again with `--trace`",
                     fingerprint, expected, stored.value("version", "unknown")));
 
-  fs::copy_file(original / kVerdictFile, folder / kVerdictFile, fs::copy_options::overwrite_existing);
+  adopt_verdict(original, folder);
 }
 
 /// Python code can read files that a run does not see, as a compiled library does. The copies then lack them.

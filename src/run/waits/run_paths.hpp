@@ -79,11 +79,13 @@ class RunPaths {
   std::vector<KindPaths> kinds_;
 };
 
-/// An observer with this interface makes a run measure its waits, however large it is.
+/// An observer with this interface is shown the paths of a run.
 class PathReader {
  public:
   /// It is called once after the run, before the results are written. The paths are valid only during the call.
   virtual void read_paths(RunPaths& paths) = 0;
+  /// Whether the run must measure its waits for this reader, however large it is.
+  virtual bool demands_paths() const { return true; }
 
  protected:
   ~PathReader() = default;

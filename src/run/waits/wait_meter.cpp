@@ -1,5 +1,6 @@
 #include "run/waits/wait_meter.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/faults/fault_events.hpp"
@@ -12,7 +13,7 @@ std::unique_ptr<WaitMeter> WaitMeter::subscribe(const ResultDetail& detail, std:
   std::vector<PathReader*> readers;
   for (Observer* observer : observers)
     if (auto* reader = dynamic_cast<PathReader*>(observer)) readers.push_back(reader);
-  const bool is_asked = !readers.empty() || detail.asks_for(kWaitsKey);
+  const bool is_asked = std::ranges::any_of(readers, &PathReader::demands_paths) || detail.asks_for(kWaitsKey);
   if (!is_asked && detail.omits_unread()) return nullptr;
 
   auto meter = std::make_unique<WaitMeter>();

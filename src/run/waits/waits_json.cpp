@@ -29,16 +29,6 @@ constexpr std::size_t kListedCircumstancesMax = 20;
 constexpr std::array<std::string_view, 9> kCircumstanceNames{"",           "down", "paused", "slow",   "slow_disk",
                                                              "misbehaved", "lost", "cut",    "delayed"};
 
-/// Returns the name of the behaviour or link rule, or an empty text.
-std::string fault_name_at(const Scenario& scenario, std::uint32_t entry) {
-  if (entry == kNoFaultEntry) return {};
-  for (const BehaviourFault& fault : scenario.faults)
-    if (fault.entry == entry) return std::string(fault.behaviour.name);
-  for (const LinkFault& fault : scenario.link_faults)
-    if (fault.entry == entry) return std::string(fault.rule.name);
-  return {};
-}
-
 void add_item_times(const ItemTimes& times, ItemTimes& sum) {
   for (std::size_t i = 0; i < sum.size(); i++) sum[i] += times[i];
 }
@@ -132,6 +122,15 @@ void put_breakdowns(const RunPaths& paths, const KeyedBreakdowns& breakdowns, Wa
 }
 
 }  // namespace
+
+std::string fault_name_at(const Scenario& scenario, std::uint32_t entry) {
+  if (entry == kNoFaultEntry) return {};
+  for (const BehaviourFault& fault : scenario.faults)
+    if (fault.entry == entry) return std::string(fault.behaviour.name);
+  for (const LinkFault& fault : scenario.link_faults)
+    if (fault.entry == entry) return std::string(fault.rule.name);
+  return {};
+}
 
 nlohmann::ordered_json waits_value(const RunPaths& paths, const KindPaths& kind) {
   WaitsJson object{{"units", kind.units.size()}, {"without_path", kind.without_path}, {"walked", kind.mean.walked}};

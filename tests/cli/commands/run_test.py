@@ -149,6 +149,8 @@ class RunFolder(CliTest):
         self.assertEqual(report["outcome"], json.loads((out / "outcome.json").read_text()))
         verdict = json.loads((out / "verdict.json").read_text())
         self.assertEqual({"consensus": "3 of 3 slots decided"}, verdict.pop("summaries"))
+        self.assertEqual({"name", "utilisation"}, set(verdict.pop("busiest_resources")[0]))
+        self.assertIn("requests", verdict.pop("slowest_paths"))
         self.assertEqual(verdict, {key: report[key] for key in verdict})
         for line in (out / "trace.jsonl").read_text().splitlines():
             json.loads(line)

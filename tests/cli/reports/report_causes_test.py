@@ -95,7 +95,8 @@ SAVED_SVG = """new Promise(done => {
 
 class Causes(Pages):
     def timeline(self):
-        return self.text("[aria-label='fault timeline']").split("\n")
+        """The faults with their periods, without their effects."""
+        return [line.split(" · ")[0] for line in self.text("[aria-label='fault timeline']").split("\n")]
 
     def test_the_cause_follows_the_first_picture(self):
         self.open(self.report(self.write("a.yaml", CRASH), "--cause-runs", 0))

@@ -1,6 +1,6 @@
 """Reports show the time spent waiting for disks, name a disk as the bottleneck, and explain lost writes."""
 
-import re
+import csv
 import unittest
 
 from report_test import Pages
@@ -19,38 +19,37 @@ checks: [agreement]
 
 class Disks(Pages):
     def breakdown(self):
-        """The mean times of a request in nanoseconds: until its start, from then on, and in total."""
-        row = re.search(r"(?s)Latency breakdown.*?requests" + 3 * r"\s+([\d.]+) (\S?s)", self.text("main")).groups()
-        return [float(time) * {"s": 1e9, "ms": 1e6, "ns": 1}.get(unit, 1e3) for time, unit in zip(row[::2], row[1::2])]
+        """The parts of the mean latency of a request in nanoseconds."""
+        _, mean, _ = csv.DictReader(self.exported("Parts of the latency", "CSV").splitlines())
+        return {title.removesuffix(" [ms]"): 1e6 * float(time) for title, time in mean.items() if title != "bar"}
 
     def test_a_slow_disk_is_the_bottleneck_and_most_of_the_latency(self):
         self.open(self.report(self.write("s.yaml", SLOW_DISKS)))
         page = self.text("main")
         self.assertRegex(page, r"bottleneck\s+the disk of replica\[\d\], \d+% utilised")
         self.assertRegex(page, r"wait for a sync\s+median about 20(\.\d+)? ms")
-        # A request takes one sync and 4 ms in the network. None waits for its start, so the latency has only one part.
+        # A request takes one sync and 4 ms in the network.
         latencies = [row[1] for row in self.plotted("Request latency")]
         self.assertAlmostEqual(24, sum(latencies) / 40, delta=0.5)
-        self.assertNotIn("Latency breakdown", page)
+        self.assertAlmostEqual(20e6, self.breakdown()["disk"], delta=0.5e6)
 
     def test_the_parts_add_up_to_the_mean_latency_of_queued_requests(self):
         queued = SLOW_DISKS.replace("every: 30ms, start: 1s", "every: 20ms")  # they wait for the first election
         for name, text in {"disks": queued, "no disks": queued.replace(", disk: { sync: 20ms }", "")}.items():
             with self.subTest(name):
                 result = self.run_json(self.write("s.yaml", text))
-                mean, timing = result["outcome"]["consensus"]["request_latency_ns"]["mean"], result["work_timing"]["requests"]
                 self.open(self.report("s.yaml"))
-                wait, service, total = self.breakdown()
-                for shown, measured in ((wait, timing["wait_ns"]["mean"]), (service, timing["service_ns"]["mean"]),
-                                        (wait + service, mean), (total, mean)):
-                    self.assertAlmostEqual(1, shown / measured, delta=0.01)
+                parts = self.breakdown()
+                self.assertAlmostEqual(result["outcome"]["consensus"]["request_latency_ns"]["mean"], sum(parts.values()), delta=1)
+                self.assertEqual(name == "disks", parts["disk"] > 0)
+                self.assertIn("raft.election_timeout takes", self.text("[aria-labelledby=where-the-time-went]"))
 
-    def test_a_closed_loop_has_no_wait_to_show(self):
+    def test_a_closed_loop_has_no_wait_before_its_requests(self):
         result = self.run_json(self.write("s.yaml", SLOW_DISKS.replace("every: 30ms, start: 1s", "every: 1us")))
-        self.assertEqual(result["outcome"]["consensus"]["request_latency_ns"]["mean"],
-                         result["work_timing"]["requests"]["service_ns"]["mean"])
+        service = result["work_timing"]["requests"]["service_ns"]["mean"]
+        self.assertEqual(result["outcome"]["consensus"]["request_latency_ns"]["mean"], service)
         self.open(self.report("s.yaml"))
-        self.assertNotIn("Latency breakdown", self.text("main"))
+        self.assertAlmostEqual(service, sum(self.breakdown().values()), delta=1)
 
     def test_a_failure_names_the_replica_that_lost_its_write(self):
         self.open(self.report(PROJECT / "scenarios/raft/periodic_fsync.yaml"))

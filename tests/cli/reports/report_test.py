@@ -42,7 +42,8 @@ class Pages(CliTest):
         return self.browser.run(f"document.querySelector({selector!r})?.innerText")
 
     def rows(self, name):
-        """The rows of a table on the page, as dictionaries by title."""
+        """The rows of a table on the page, as dictionaries by title. A folded table is opened."""
+        self.browser.run(f"""document.querySelector('[aria-label="{name}"]')?.closest(".fold")?.setAttribute("open", "")""")
         titles, *rows = self.browser.run(f"""[...document.querySelectorAll('[aria-label="{name}"] tr')]
             .map(row => [...row.cells].map(cell => cell.innerText))""")
         return [dict(zip(titles, row)) for row in rows]

@@ -53,10 +53,11 @@ class DrawnTimes(Pages):
 
     def test_the_figures_and_the_parts_of_the_latency_are_the_ledgers(self):
         timing = self.opened_starter("hierarchy")["work_timing"]["jobs"]
-        wait, service, whole = times_in(" ".join(self.rows("latency")[0].values()))
+        self.browser.run("document.querySelector('[aria-labelledby=where-the-time-went] .fold').open = true")
+        _, *parts = self.exported("Parts of the latency of jobs", "CSV").splitlines()[2].split(",")
         mean, gap = (times_in(self.rows("work")[0][title])[0] for title in ("mean latency", "longest gap in service"))
-        for expected, shown in ((timing["wait_ns"]["mean"], wait), (timing["latency_ns"]["mean"], wait + service),
-                                (timing["latency_ns"]["mean"], whole), (whole, mean), (timing["longest_gap_ns"], gap)):
+        for expected, shown in ((timing["latency_ns"]["mean"], 1e6 * sum(map(float, parts))),
+                                (timing["latency_ns"]["mean"], mean), (timing["longest_gap_ns"], gap)):
             self.assertAlmostEqual(1, shown / expected, delta=5e-4)  # four digits
         self.assertRegex(self.text("h1"), r"All \d+ checks pass")
 

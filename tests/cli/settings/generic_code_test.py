@@ -57,6 +57,7 @@ OTHER_MEANINGS = {
        for verb in ("delay", "omit", "replay", "withhold")},
     "report/explanations/explanation_plain.cpp auctioneer": "a field of events",
     "report/explanations/explanation_plain.cpp bidder": "a field of events",
+    "report/explanations/failed_contracts.cpp bidder": "a field of events",
     "run/judge/fault_log.cpp slow": "a word of a sentence",
     "run/trials/seed_range.cpp crash": "a crash of the simulator",
     "run/results/usage/disk_use.cpp disk_stall": "a word in the brackets of a cause",

@@ -37,14 +37,15 @@ export function partsFigure(kind, given, ...notes) {
 }
 
 /** Names the longest timers, and says which units the bars leave out. */
-function partsNotes({ timers = [], without_path: withoutPath }) {
+function partsNotes({ timers, units, walked, without_path: withoutPath }) {
   const longest = timers.filter((timer) => timer.mean_ns > 0).sort((a, b) => b.mean_ns - a.mean_ns);
   const named = longest.slice(0, TIMERS_NAMED_MAX)
     .map((timer) => `\`${timer.name}\` takes ${duration(timer.mean_ns)} of the mean and ${duration(timer.slowest_ns)} of the slowest 5%`);
   if (longest.length > named.length) named.push(`\`conclave waits\` lists ${counted(longest.length - named.length, "further timer")}`);
   return h("p", { class: "quiet small" },
     named.length > 0 && `Timers: ${named.join("; ")}. `,
-    withoutPath > 0 && `The bars leave out ${counted(withoutPath, "unit")} without a path. `,
+    withoutPath > 0 && `The bars leave out ${counted(withoutPath, "unit")} without a path, such as unfinished ones. `,
+    walked < units && `They are estimated from ${count(walked)} of ${count(units)} paths. `,
     "The bars show where the time went, not what a change would save.");
 }
 

@@ -1,5 +1,5 @@
 // The numbered steps of an explanation, beside their diagram.
-import { h } from "./dom.js";
+import { h, withCode } from "./dom.js";
 import { picture } from "./picture.js";
 import { moment } from "./units.js";
 import { withMicro } from "./wording.js";
@@ -8,7 +8,7 @@ export const storyTitle = (story, passed) => (passed ? `The ${story.which} ${sto
 
 /** If `pick` is given, each step is a button that passes its row to it. */
 export function storySteps(story, pick) {
-  const words = ({ text, fault }) => [withMicro(text), fault && h("span", { class: "mark" }, fault.replaceAll("_", " "))];
+  const words = ({ text, fault }) => [withCode(withMicro(text)).filter(Boolean), fault && h("span", { class: "mark" }, fault.replaceAll("_", " "))];
   const step = (one) => h("li", { class: one.fault ? "fault" : null },
     h("time", {}, moment(one.time)),
     pick ? h("button", { type: "button", onclick: () => pick(one.row) }, words(one)) : h("span", {}, words(one)));
@@ -16,5 +16,7 @@ export function storySteps(story, pick) {
     picture(story),
     h("div", {},
       h("ol", { class: "causes" }, story.steps.map(step)),
+      story.lacks_path && h("p", { class: "quiet small" },
+        "This run did not measure its waits, so the steps omit most faults and timers. `conclave report` of its scenario measures them."),
       story.values.length > 0 && h("p", { class: "quiet" }, story.values.map(([name, meaning]) => `${name}: ${meaning}`).join(" · "))));
 }

@@ -4,7 +4,10 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <nlohmann/json.hpp>
+#include <set>
 #include <string_view>
+#include <utility>
 
 #include "engine/platform/placement.hpp"
 #include "import/file_report.hpp"
@@ -46,6 +49,23 @@ std::string resource_name(const ResourceUse& use, const Placement& placement, co
 
 std::string resource_label(const ResourceUse& use, const Placement& placement, const Roster& roster) {
   return named_by_agents(use, placement, roster, " ");
+}
+
+nlohmann::ordered_json busiest_resources_value(const Metrics& metrics, ResourceUse disk, const Placement& placement,
+                                               const Roster& roster) {
+  constexpr std::size_t kResourcesListed = 6;
+  std::set<std::pair<ResourceUse::Kind, std::string>> listed;
+  const auto is_unlisted = [&](const ResourceUse& use) { return !listed.contains({use.kind, use.owner}); };
+
+  nlohmann::ordered_json list = nlohmann::ordered_json::array();
+  while (list.size() < kResourcesListed) {
+    const ResourceUse use = busiest_resource(metrics, disk, is_unlisted);
+    if (use.utilisation <= 0) break;
+    listed.emplace(use.kind, use.owner);
+    if (use.kind == ResourceUse::Kind::disk) disk = {};
+    list.push_back({{"name", resource_label(use, placement, roster)}, {"utilisation", use.utilisation}});
+  }
+  return list;
 }
 
 }  // namespace conclave
