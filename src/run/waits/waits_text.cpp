@@ -56,7 +56,7 @@ struct WaitShare {
 };
 
 /// Reads the times under one key, less those under another if that is not null.
-struct TimeColumn {
+struct WaitColumn {
   const char* key;
   const char* minus = nullptr;
 
@@ -77,7 +77,7 @@ struct TimeColumn {
 
 /// Finds the kind of circumstance that stands beside most of a share. If several agents were in it, it names the one
 /// with the most time.
-std::string main_circumstance(const WaitsObject& list, std::string_view part, const TimeColumn& column,
+std::string main_circumstance(const WaitsObject& list, std::string_view part, const WaitColumn& column,
                               Duration whole) {
   const auto is_of_part = [&](const WaitsObject& entry) { return entry.value("part", std::string(part)) == part; };
   const WaitsObject* largest = nullptr;
@@ -92,7 +92,7 @@ std::string main_circumstance(const WaitsObject& list, std::string_view part, co
   return largest->at("text").get<std::string>() + (2 * column.of(*largest) < whole ? ", among others" : "");
 }
 
-WaitShare share_of_timer(const WaitsObject& timer, const TimeColumn& column) {
+WaitShare share_of_timer(const WaitsObject& timer, const WaitColumn& column) {
   WaitShare share{.part = static_cast<std::size_t>(WaitPart::timer), .time = column.of(timer)};
   share.name = fmt::format("`{}`", timer.at("name").get<std::string>());
   if (timer.contains("length_ns"))
@@ -103,7 +103,7 @@ WaitShare share_of_timer(const WaitsObject& timer, const TimeColumn& column) {
   return share;
 }
 
-WaitShare share_of_fault(const WaitsObject& fault, const TimeColumn& column) {
+WaitShare share_of_fault(const WaitsObject& fault, const WaitColumn& column) {
   const std::string name = fault.at("position").is_null()
                                ? "a fault"
                                : fmt::format("`{}` (`faults[{}]`)", fault.at("name").get<std::string>(),
@@ -112,7 +112,7 @@ WaitShare share_of_fault(const WaitsObject& fault, const TimeColumn& column) {
 }
 
 /// Returns the largest shares in descending order. It has at least one.
-std::vector<WaitShare> largest_shares(const WaitsObject& waits, const TimeColumn& column, double share_least) {
+std::vector<WaitShare> largest_shares(const WaitsObject& waits, const WaitColumn& column, double share_least) {
   std::vector<WaitShare> shares;
   for (std::size_t part = 0; part < kWaitPartNames.size(); part++) {
     const std::string_view name = kWaitPartNames[part];
@@ -144,12 +144,12 @@ std::string sample_remark(const WaitsObject& waits) {
 }  // namespace
 
 std::vector<std::string> waits_lines(const nlohmann::ordered_json& waits) {
-  const TimeColumn mean{"mean_ns"};
+  const WaitColumn mean{"mean_ns"};
   const Duration latency = mean.total(waits);
   if (latency == Duration::zero()) return {};
 
   const std::vector<WaitShare> shares = largest_shares(waits, mean, kShareInRowLeast);
-  const bool has_tail = TimeColumn{"slowest_ns"}.total(waits) >= 2 * TimeColumn{"median_ns"}.total(waits);
+  const bool has_tail = WaitColumn{"slowest_ns"}.total(waits) >= 2 * WaitColumn{"median_ns"}.total(waits);
   std::vector<std::string> named;
   for (const WaitShare& share : shares) {
     // The line about the slowest units names the fault, if there is such a line.
@@ -168,7 +168,7 @@ std::vector<std::string> waits_lines(const nlohmann::ordered_json& waits) {
 }
 
 std::string waits_clause(const nlohmann::ordered_json& waits) {
-  const TimeColumn mean{"mean_ns"};
+  const WaitColumn mean{"mean_ns"};
   std::vector<std::string> named;
   for (const WaitShare& share : largest_shares(waits, mean, kShareInCauseLeast))
     named.push_back(fmt::format("{} {}{}{}{}", rounded(share.time), kPartWords[share.part].predicate,
