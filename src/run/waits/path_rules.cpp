@@ -141,6 +141,8 @@ void PathRules::prefer_longer_timer(const EndedUnit& unit, PathSegment& segment,
     const auto first = std::ranges::lower_bound(all, segment.until, {}, &Expiry::at);
     for (auto each = first; each != all.end() && each->at <= unit.ended && each - first < kLongerExpiriesMax; ++each) {
       if (each->length <= longest || each->at - each->length > segment.from) continue;
+      // An owner that asks again for its result only polls, so its timer takes no time from the agents that serve it.
+      if (own && each->step.agent == unit.owner && segment.step.agent != unit.owner) continue;
       longest = each->length;
       segment.part = WaitPart::timer;
       segment.timer = timer;
