@@ -85,7 +85,11 @@ class PathTelling {
       // The contracts name the very bidders for which an auctioneer has waited, whereas a circumstance is an estimate.
       if (is_expiry(wait) && auctioneers_.contains(rows_[wait.input].agent)) wait.circumstance.clear();
       story_.steps.push_back(step_of(wait));
-      if (!wait.circumstance.empty()) mark_faults_of(wait);
+      if (!wait.circumstance.empty()) {
+        mark_faults_of(wait);
+      } else if (is_expiry(wait) && !sells_tasks()) {
+        mark_own_losses(wait.until_ns);
+      }
       if (!transit_words(wait.part).empty()) add_arrow(wait.input);
     }
 
@@ -113,6 +117,9 @@ class PathTelling {
 
  private:
   std::string name_of_agent(std::uint32_t number) const { return trace_.roster().name(agent(number)); }
+
+  /// An auction waits for its bids whether or not some of its calls are lost.
+  bool sells_tasks() const { return unit_.unit().path->thing == "task" || unit_.unit().path->thing == "job"; }
 
   /// Does nothing if the event already has a step.
   void add_step(ExplanationStep step) {
@@ -187,7 +194,7 @@ class PathTelling {
   }
 
   /// Marks the lost messages of the unit or of an `attempt`, which may be empty. One of their ends must be the agent
-  /// `waiting` or the unit's owner.
+  /// `waiting` or the unit's owner. Also marks the crashes of their receivers.
   void mark_losses(const std::vector<char>& attempt, std::uint32_t waiting, std::int64_t until_ns) {
     const TracedUnit& unit = unit_.unit();
     // A job leads to the messages of all its tasks, of which most are not on its path.
@@ -198,7 +205,9 @@ class PathTelling {
       const auto involves = [&](std::uint32_t end) { return row.agent == end || row.peer == end; };
       const bool is_own = (!attempt.empty() && attempt[i] != 0) || (!is_job && unit_.led_to(i));
       const bool is_near = unit.receiver ? involves(*unit.receiver) : involves(waiting) || involves(unit.owner);
-      if (is_own && is_near) relevance_[i] = Relevance::direct;
+      if (!is_own || !is_near) continue;
+      relevance_[i] = Relevance::direct;
+      if (row.ignored()) mark_downtime(row.agent, row.time_ns, row.time_ns);
     }
   }
 

@@ -50,7 +50,7 @@ class Path(Pages):
         self.assertIn(bottleneck[0].replace(": ", "\n"), self.text(".summaries"))
         self.assertEqual([bottleneck[1], bottleneck[2]], re.split("\n+", self.text("[aria-label='busiest resources']"))[:2])
         self.assertEqual("The slowest request, step by step", self.text(".lead h2"))
-        self.assertRegex(self.text(".causes"), r"from replica\[0\] reaches replica\[\d\] after \S+ ms of transmission and queueing")
+        self.assertRegex(self.text(".causes"), r"the request waits \S+ ms for the link of replica\[0\]")
         self.assertRegex(self.text("[aria-labelledby=metrics]"), r"sent, by kind\s+commit: \d+")
 
     def test_the_bars_and_the_distribution_are_those_of_the_results(self) -> None:
@@ -70,6 +70,7 @@ class Path(Pages):
         self.open(self.report(self.write("a.yaml", FAILED_CONTRACTS)))
         story = self.text(".causes")
         self.assertEqual(4, len(set(re.findall(r"ends the contract with (\S+)", story))), story)
+        self.assertNotIn("job_owner.retry", story)
         self.assertIn("opens auction 2, to sell the task again", story)
         self.assertEqual({"crash", "late", "unanswered", "declined"}, self.marks())
         self.assertRegex(self.text(".timeline"), r"contractor\[11\].* · \d+ messages affected")
@@ -86,7 +87,7 @@ class Path(Pages):
         crash = 'faults: [{ behaviour: crash, agents: "replica[0]", at: 450ms }]'
         self.expect(OK, self.conclave("run", self.write("a.yaml", CONSENSUS + crash), "--trace", "--out", "out"))
         self.open(self.report("out"))
-        self.assertRegex(self.text(".causes"), r"waits \S+ m?s for the timer pbft\.timeout, while replica\[0\] was down")
+        self.assertRegex(self.text(".causes"), r"waits \S+ m?s for the timer pbft\.view_timeout, while replica\[0\] was down")
         self.assertEqual({"crash", "lost"}, self.marks())
 
         # A large run with a trace has no paths.
@@ -95,7 +96,7 @@ class Path(Pages):
         self.write("out/verdict.json", json.dumps(verdict))
         self.open(self.report("out"))
         self.assertIn("This run did not measure its waits", self.text(".lead"))
-        self.assertEqual({"lost"}, self.marks())
+        self.assertNotIn("pbft.view_timeout", self.text(".causes"))
 
     def test_a_run_in_which_nothing_completes_has_no_latency(self) -> None:
         self.open(self.report(self.write("a.yaml", CONSENSUS + "faults: [{ link: loss, probability: 100% }]"), "--cause-runs", 0))

@@ -202,7 +202,7 @@ export function runReport(about) {
   // The list of contents follows the first entry of the opening.
   const openings = {
     failed: [first, leadsWithSteps ? [evidence, second] : [second, evidence], work.main, results, latency, map, timeline],
-    crowded: [work.main, steps, latency, timeline, results, evidence, leading, map],
+    crowded: [work.main, steps, latency, timeline, results, evidence, leading && section("The agents", leading), map],
     usual: [first, work.main, results, evidence, latency, map, second, timeline],
   };
   const body = [

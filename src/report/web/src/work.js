@@ -1,5 +1,5 @@
 // The run's work by kind: its counts, its latency and its course over time.
-import { h, section } from "./dom.js";
+import { folded, h, section } from "./dom.js";
 import { olderPlots } from "./older_runs.js";
 import { endOfSteps, intervalNote, latencyPlot, limitSharedPeriod, throughputPlot } from "./plots.js";
 import { table } from "./table.js";
@@ -101,10 +101,11 @@ function neverOffered({ advisories = [] }) {
 
 /** The `main` section has the figures of all kinds and the plots of one, so that it fits on a screen. Older runs lack the figures. */
 export function workSections(about, trace, faults) {
+  const UNFOLDED_KINDS_MAX = 2;
   const [first, ...rest] = plotRows(about, trace, faults);
   const content = [workTable(about), otherFigures(about), neverOffered(about.verdict), first];
   return {
     main: section("Work", content),
-    other: rest.length > 0 && section("Other work over time", rest),
+    other: rest.length > 0 && section("Other work over time", rest.length > UNFOLDED_KINDS_MAX ? folded(`Show the plots of ${rest.length} further kinds`, rest) : rest),
   };
 }

@@ -42,7 +42,7 @@ function segmentsOf({ parts }, top, across, unit, colours) {
  */
 export function stackedBars({ bars, label, unit, notes = [] }, width, colours) {
   const labels = bars.map((bar) => wrapped(bar.label, LABELS_SHARE_MAX * width));
-  const totals = bars.map(({ parts, remark }) => `${rounded(totalOf(parts), 4)}${remark ? ` ${remark}` : ""}`);
+  const totals = bars.map(({ parts, remark }) => `${rounded(totalOf(parts), 4)} ${unit}${remark ? ` ${remark}` : ""}`);
   const left = Math.ceil(largest(labels.map((rows) => largest(rows.map(widthOf))))) + 10;
   const right = width - Math.ceil(largest(totals.map(widthOf))) - 10;
   const longest = largest(bars.map(({ parts }) => totalOf(parts))) || 1;
