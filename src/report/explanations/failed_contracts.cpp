@@ -78,10 +78,14 @@ class ContractTelling {
 
   /// An auctioneer numbers its own tasks, which a job's story must tell from the tasks of the job.
   std::string sentence(std::size_t at) const {
-    std::string words = in_words(trace_, trace_.rows()[at]);
-    if (const std::size_t task = words.find(" task "); task != std::string::npos && !is_of_task_)
-      words.insert(task, " its auctioned");
-    return words;
+    const CausalTraceRow row = trace_.rows()[at];
+    if (is_of_task_ || number(row, "bidder") >= trace_.roster().size()) return in_words(trace_, row);
+
+    const std::string auctioneer = trace_.roster().name(agent(row.agent));
+    const std::string bidder = trace_.roster().name(agent(number(row, "bidder")));
+    const std::string task = fmt::format("its auctioned task {}", field(row, "task"));
+    return is_failure(row) ? fmt::format("{} ends the contract with {} for {}", auctioneer, bidder, task)
+                           : fmt::format("{} awards {} to {}", auctioneer, task, bidder);
   }
 
   void add_failure(std::size_t award, std::size_t end) {

@@ -21,6 +21,7 @@ faults:
   - { link: duplicate, probability: 1% }
   - { behaviour: delay, agents: "contractor[20]", by: 1ms }
   - { behaviour: crash, agents: "contractor[30]", at: 1h }
+stop_at: 5s
 """
 DESIGNS = """\
 scenario: a.yaml
@@ -78,9 +79,9 @@ class Openings(Pages):
         self.write("a.yaml", CONSENSUS)
         self.expect(OK, self.conclave("sweep", "run", self.write("s.yaml", DESIGNS), "--jobs", 1))
         self.open(self.report("s.yaml"))
-        self.assertRegex(self.text("h1 + p"), r"^With HotStuff instead of PBFT, latency is \d+%.* higher at all 2 points\.$")
+        self.assertRegex(self.text("h1 + p"), r"^With HotStuff instead of PBFT, mean latency is \d+% higher at all 2 points\.$")
         self.assertEqual("Differences between designs", self.text("h1 + p + section h2"))
-        self.assertEqual("latency against replica count", self.text("figcaption strong"))
+        self.assertEqual("mean latency against replica count", self.text("figcaption strong"))
         self.assertIn("equal at all points: done (10)", self.text("figure + p"))
 
         estimates = json.loads(self.conclave("sweep", "status", "s.yaml", "--json").stdout)["estimates"]

@@ -38,18 +38,24 @@ function periodsText(periods, end) {
   return periods.slice(0, PERIODS_NAMED).map(text).join(", ") + (periods.length > PERIODS_NAMED ? `, and ${count(periods.length - PERIODS_NAMED)} more` : "");
 }
 
-/** What a fault did to messages, if it did the same to all. A fault that duplicates is named only by the further copies. */
-function verbOf({ lost, delivered, duplicates }) {
-  if (lost > 0 === delivered > 0) return "affected";
-  return lost > 0 ? "lost" : duplicates === delivered ? "duplicated" : "delayed";
+/** Counts the messages that a fault has met, and says what it did to them if that is certain. */
+function messagesText({ kind, effects: { lost, delivered, duplicates } }, counts) {
+  // The metrics also count the messages that a behaviour changes, of which the trace has only summaries.
+  const all = counts?.messages || lost + delivered;
+  const text = (number, verb) => number > 0 && `${counted(number, "message")} ${verb}`;
+  if (lost > 0 === delivered > 0) return text(all, "affected");
+  if (lost > 0) return text(all, "lost");
+
+  // All copies of a duplicated message name the fault. An unknown fault with many further copies may have made them, or only delayed them.
+  if (kind === "duplicate") return text(delivered - duplicates, "duplicated");
+  return text(all, 4 * duplicates < delivered ? "delayed" : "affected");
 }
 
-/** What a fault did. `counts` is its entry of `metrics.faults`, which older runs can lack. `effects` come from the trace. */
-function effectText({ effects }, counts) {
-  // The metrics also count the messages that a behaviour changes, of which the trace has only summaries.
-  const messages = counts?.messages || effects.lost + effects.delivered;
-  const parts = [effects.stopped > 0 && `${counted(effects.stopped, "agent")} stopped`, messages > 0 && `${counted(messages, "message")} ${verbOf(effects)}`];
-  return parts.filter(Boolean).join(", ") || (effects.reports > 0 ? `${counted(effects.reports, "action")} recorded` : "no effect recorded");
+/** What a fault did. `counts` is its entry of `metrics.faults`, which older runs can lack. The fault's `effects` come from the trace. */
+function effectText(fault, counts) {
+  const { stopped, reports } = fault.effects;
+  const parts = [stopped > 0 && `${counted(stopped, "agent")} stopped`, messagesText(fault, counts)].filter(Boolean);
+  return parts.join(", ") || (reports > 0 ? `${counted(reports, "action")} recorded` : "no effect recorded");
 }
 
 /** An entry of `outcome.consensus.changes` in the form of a fault. */
