@@ -10,7 +10,7 @@ FALLBACK = PROJECT / "scenarios/models/fallback.yaml"
 
 class Models(Pages):
     def test_a_passing_run_follows_the_first_or_the_slowest_conversation(self):
-        self.open(self.report(FALLBACK, "--set", "faults=[]"))
+        self.open(self.report(FALLBACK, "--set", "faults=[]", "--set", "agents.user.count=1"))
         self.assertRegex(self.text(".causes"), r"(?s)begins conversation 1.*admits call 1 of user\[0\].*ends conversation 1")
         self.open(self.report(FALLBACK))
         self.assertRegex(self.text(".causes"), r"(?s)begins conversation 1.*provider\[0\] crashes.*ends conversation 1")

@@ -47,7 +47,7 @@ class Path(Pages):
         console = self.expect(OK, self.conclave("run", self.write("a.yaml", BUSY_UPLINK), "--out", "out")).stdout
         bottleneck = re.search(r"bottleneck: (replica\[0\] uplink), (\d+%) utilised", console)
         self.open(self.report("out"))
-        self.assertIn(bottleneck[0].replace(": ", "\n"), self.text(".summaries"))
+        self.assertEqual(bottleneck[0], self.text(".setup .bottleneck"))
         self.assertEqual([bottleneck[1], bottleneck[2]], re.split("\n+", self.text("[aria-label='busiest resources']"))[:2])
         self.assertEqual("The slowest request, step by step", self.text(".lead h2"))
         self.assertRegex(self.text(".causes"), r"the request waits \S+ ms for the link of replica\[0\]")

@@ -54,7 +54,9 @@ class Plots(Pages):
 
     def test_raft_has_terms_and_pbft_views(self):
         for protocol, word, other in ("raft", "term", "view"), ("pbft", "view", "term"):
-            self.open(self.report(self.write("run.yaml", RAFT.replace("3, stack: [raft", f"4, stack: [{protocol}"))))
+            # The first request is the one that is explained only if it does not wait for an election.
+            scenario = RAFT.replace("3, stack: [raft", f"4, stack: [{protocol}").replace("100ms", "100ms, start: 1s")
+            self.open(self.report(self.write("run.yaml", scenario)))
             self.assertRegex(self.text(".causes"), rf"proposes value A for slot \d+ in {word} \d")
             self.assertNotIn(other, self.text(".causes"))
 

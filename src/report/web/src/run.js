@@ -22,15 +22,15 @@ import { limitPlotsToWork, plottedWork, workSections } from "./work.js";
 /** From this number of agents on, a picture with a mark for each of them says little at a glance. */
 const MANY_AGENTS = 200;
 
-/** The agents, beside the network, the faults and the console's line for each family. Older runs lack those lines. */
-function setup({ agents, groups, network, faults }, summaries = {}) {
+/** The agents, beside the network with its bottleneck, the faults and the console's line for each family. Older runs lack those lines. */
+function setup({ agents, groups, network, faults }, bottleneck, summaries = {}) {
   // A line breaks between its items, unless one is too long.
   const items = (text) => text.replace(/(;| ·) /g, "$1\n").split("\n").map((item, i) => [i > 0 && " ", h("span", {}, withCode(item))]);
-  const entry = ([name, text]) => [h("dt", {}, name), h("dd", {}, items(withUnits(text)))];
+  const entry = (name, text, ...more) => [h("dt", {}, name), h("dd", {}, items(withUnits(text)), more)];
   return h("div", { class: "setup", role: "group", "aria-label": "setup" },
     h("dl", {}, h("dt", {}, counted(agents, "agent")), groups.map((group) => h("dd", {}, group))),
-    h("dl", {}, Object.entries({ network, faults }).map(entry)),
-    Object.keys(summaries).length > 0 && h("dl", { class: "summaries" }, Object.entries(summaries).map(entry)));
+    h("dl", {}, entry("network", network, bottleneck && [" · ", h("span", { class: "bottleneck" }, `bottleneck: ${bottleneck}`)]), entry("faults", faults)),
+    Object.keys(summaries).length > 0 && h("dl", { class: "summaries" }, Object.entries(summaries).map(([name, text]) => entry(name, text))));
 }
 
 /** The events that explain the verdict. A click shows one in the space-time diagram. */
@@ -190,11 +190,10 @@ export function runReport(about) {
   const latency = latencySection(about);
   const timeline = trace && faultTimeline(about, trace);
 
-  const bottleneck = bottleneckText(verdict);
   const head = [
     h("p", { class: "title" }, verdict.title),
     h("h1", {}, badge(verdict), " ", withMicro(story.sentence)),
-    setup(about.setup, { ...(!failed && verdict.summaries), ...(bottleneck && { bottleneck }) }), // the cause of a failure needs the room
+    setup(about.setup, bottleneckText(verdict), failed ? {} : verdict.summaries), // the cause of a failure needs the room
     failed && failureSummary(about),
     verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${withUnits(warning)}`)),
   ];
