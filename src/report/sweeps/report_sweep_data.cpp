@@ -127,6 +127,13 @@ Json declared_figures(const SweepPlan& plan) {
   return plan.presentation.empty() ? Json::array() : parse_json<Json>(plan.presentation).at("figures");
 }
 
+/// A paired difference in the unit of size `factor`. It has `low` and `high` if it has an interval.
+Json difference_json(const PointEstimate& paired, double factor) {
+  Json out{{"value", paired.mean / factor}, {"pairs", paired.values}, {"text", estimate_text(paired, factor, true)}};
+  if (paired.interval) out.update({{"low", paired.interval->low / factor}, {"high", paired.interval->high / factor}});
+  return out;
+}
+
 /// A sentence for each metric whose name has another path in a later sweep.
 std::vector<std::string> differing_metrics(const std::vector<StoredSweep>& sweeps) {
   std::map<std::string, std::string> paths;
@@ -193,6 +200,7 @@ class SweepPages {
         const PointCaveats caveats = statistics_.caveats(points.size() - 1);
         points.back().update({{"saturated", caveats.is_saturated()},
                               {"saturated_runs", caveats.saturated},
+                              {"with_results", caveats.with_results},
                               {"failed", caveats.failed},
                               {"incomplete", caveats.incomplete}});
         if (own.planned == 0) points.back()["skipped"] = true;  // by the search for a limit
@@ -305,9 +313,7 @@ class SweepPages {
         Json metrics = Json::object();
         for (std::size_t i = 0; i < named.size(); i++)
           if (const PointEstimate paired = named[i]->difference(point, baseline); paired.values > 0)
-            metrics[named[i]->name] = {{"value", paired.mean / factors[i]},
-                                       {"pairs", paired.values},
-                                       {"text", estimate_text(paired, factors[i], true)}};
+            metrics[named[i]->name] = difference_json(paired, factors[i]);
         if (!metrics.empty())
           list.push_back({{"point", point}, {"baseline", baseline}, {"metrics", std::move(metrics)}});
       }
@@ -384,6 +390,8 @@ class SweepPages {
                       {"is_duration", metric->is_duration()},
                       {"references", references_of(*metric)},
                       {"estimates", std::move(estimates)}});
+      if (const auto part = latency_parts_.find(metric->name); part != latency_parts_.end())
+        for (const char* key : {"part_of", "whole_label", "part"}) list.back()[key] = part->second.at(key);
     }
     return list;
   }
@@ -413,6 +421,8 @@ class SweepPages {
     const Json metrics =
         sweep.plan.presentation.empty() ? Json::array() : parse_json<Json>(sweep.plan.presentation).at("metrics");
     for (const Json& metric : metrics) has_default_metrics_ = has_default_metrics_ || metric.value("optional", false);
+    for (const Json& metric : metrics)
+      if (metric.contains("part_of")) latency_parts_.try_emplace(metric.at("name").get<std::string>(), metric);
 
     FinishedSteps steps(metrics);
     for (const std::string& name : steps.times()) step_times_.insert(name);
@@ -465,8 +475,9 @@ class SweepPages {
   std::size_t points_ = 0;
   SweepTable table_;
   PointStatistics statistics_;
-  std::set<std::string> step_times_;  ///< the metrics that are the starts of the steps of a time series
-  bool has_default_metrics_ = false;  ///< the named metrics are the main figures, because a sweep lists none
+  std::set<std::string> step_times_;           ///< the metrics that are the starts of the steps of a time series
+  bool has_default_metrics_ = false;           ///< the named metrics are the main figures, because a sweep lists none
+  std::map<std::string, Json> latency_parts_;  ///< The declarations of the metrics that are parts of a latency.
   ValueKeys value_keys_;
   std::map<std::pair<std::string, std::string>, std::string> spellings_;  ///< Its keys are pairs of a path and a key.
 };

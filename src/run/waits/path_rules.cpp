@@ -156,6 +156,8 @@ const PathRules::Expiry* PathRules::longer_timer(const EndedUnit& unit, const Pa
     // Later work has no length of its own to compare with, so only a timer that ran throughout can replace it.
     const auto first = std::ranges::lower_bound(all, own ? segment.from + Duration(1) : segment.until, {}, &Expiry::at);
     for (auto each = first; each != all.end() && each->at <= unit.ended && each - first < kLongerExpiriesMax; ++each) {
+      // An owner that asks again for its result only polls, so its timer takes no time from the agents that serve it.
+      if (own && each->step.agent == unit.owner && segment.step.agent != unit.owner) continue;
       const bool qualifies = each->length > least && each->at - each->length <= segment.from;
       if (qualifies && (!best || rank(*each) > rank(*best))) best = &*each;
     }

@@ -3,7 +3,7 @@
 //   backlog  On a path with over twice the hops of the shortest, travel beyond that many hops is `earlier_work`.
 //   busy     A timer that set itself again, and ran while its agent's uplink was 90% busy, is `link`.
 //   polls    If a timer over twice as long was running already, and then sent something while the unit was open, the
-//            time up to its expiry is that timer's.
+//            time up to its expiry is that timer's. A timer of the unit's owner takes no time from another agent's.
 //   blame    A fault that met the timer stands beside it (fault_finder.hpp).
 //
 // The last two leave out the routine waits, such as the delay of a batch, which no fault has caused.
