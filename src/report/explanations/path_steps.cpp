@@ -79,8 +79,9 @@ class PathTelling {
     auctioneers_ = std::move(contracts.auctioneers);
   }
 
-  /// Requires that the contracts have been added.
+  /// Borrows the path. Requires that the contracts have been added.
   void add_path(const UnitPath& path) {
+    path_ = &path;
     for (PathWait wait : path.waits) {
       // The contracts name the very bidders for which an auctioneer has waited, whereas a circumstance is an estimate.
       if (is_expiry(wait) && auctioneers_.contains(rows_[wait.input].agent)) wait.circumstance.clear();
@@ -88,7 +89,7 @@ class PathTelling {
       if (!wait.circumstance.empty()) {
         mark_faults_of(wait);
       } else if (is_expiry(wait) && !sells_tasks()) {
-        mark_own_losses(wait.until_ns);
+        mark_own_losses();
       }
       if (!transit_words(wait.part).empty()) add_arrow(wait.input);
     }
@@ -99,8 +100,8 @@ class PathTelling {
       if (rows_[input].cause >= rows_[unit_.reached().front().row].cause) add_arrow(input);
   }
 
-  /// Marks the losses of the unit's messages to and from its owner, before this time.
-  void mark_own_losses(std::int64_t until_ns) { mark_losses({}, unit_.unit().owner, until_ns); }
+  /// Marks the losses of the unit's messages to and from its owner.
+  void mark_own_losses() { mark_losses({}, unit_.unit().owner, trace_.end_ns()); }
 
   /// Adds a step for each kind of the marked faults.
   void add_faults() {
@@ -120,6 +121,11 @@ class PathTelling {
 
   /// An auction waits for its bids whether or not some of its calls are lost.
   bool sells_tasks() const { return unit_.unit().path->thing == "task" || unit_.unit().path->thing == "job"; }
+
+  /// A message that is sent after a timer, such as a retry, belongs to the unit only by its path.
+  bool is_sent_on_path(const CausalTraceRow& arrival) const {
+    return path_ && !sells_tasks() && path_->contains(trace_, arrival.cause);
+  }
 
   /// Does nothing if the event already has a step.
   void add_step(ExplanationStep step) {
@@ -203,7 +209,7 @@ class PathTelling {
       if (rows_[i].kind != EventKind::dropped) continue;
       const CausalTraceRow row = rows_[i];
       const auto involves = [&](std::uint32_t end) { return row.agent == end || row.peer == end; };
-      const bool is_own = (!attempt.empty() && attempt[i] != 0) || (!is_job && unit_.led_to(i));
+      const bool is_own = (!attempt.empty() && attempt[i] != 0) || (!is_job && unit_.led_to(i)) || is_sent_on_path(row);
       const bool is_near = unit.receiver ? involves(*unit.receiver) : involves(waiting) || involves(unit.owner);
       if (!is_own || !is_near) continue;
       relevance_[i] = Relevance::direct;
@@ -250,6 +256,7 @@ class PathTelling {
   const std::vector<DownPeriod> down_;
   std::vector<Relevance> relevance_;  ///< It has an element for each row up to the unit's end.
   std::set<std::uint32_t> auctioneers_;
+  const UnitPath* path_ = nullptr;
   Explanation& story_;
 };
 
@@ -262,7 +269,7 @@ void add_path_steps(const CausalTrace& trace, const KnownFaults& faults, const U
   if (path) {
     telling.add_path(*path);
   } else {
-    telling.mark_own_losses(trace.end_ns());
+    telling.mark_own_losses();
   }
   telling.add_faults();
 }

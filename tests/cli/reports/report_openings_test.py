@@ -20,7 +20,7 @@ faults:
   - { link: jitter, mean: 1ms }
   - { link: duplicate, probability: 1% }
   - { behaviour: delay, agents: "contractor[20]", by: 1ms }
-  - { behaviour: crash, agents: "contractor[30]", at: 1h }
+  - { behaviour: delay, agents: "contractor[0]", by: 1ms, from: 1s }
 stop_at: 5s
 """
 DESIGNS = """\
@@ -65,13 +65,13 @@ class Openings(Pages):
         metrics = self.run_json(self.write("a.yaml", CROWD))["metrics"]
         self.open(self.report("a.yaml"))
         self.assertEqual(["Work", "The slowest job, step by step", "Where the time went", "Fault timeline"], self.headings()[:4])
-        self.assertIn("contractor[30]", self.text(".setup"))
-        crash, jitter, duplicate, delay, late = self.text("[aria-label='fault timeline']").split("\n")
+        self.assertIn("delay: contractor[0]", self.text(".setup"))
+        crash, jitter, duplicate, delay, idle = self.text("[aria-label='fault timeline']").split("\n")
         self.assertIn(f"10 agents stopped, {metrics['messages_to_crashed']} messages lost", crash)
         self.assertRegex(jitter, r"\d+ messages delayed")
         self.assertRegex(duplicate, r"\d+ messages duplicated")
         self.assertRegex(delay, r"\d+ messages affected")
-        self.assertIn("never in force", late)
+        self.assertIn("never in force", idle)
         self.assertFalse(self.browser.run("document.querySelector('[aria-label=bids]').closest('details').open"))
         self.assertRegex(self.text("[aria-labelledby=auctions]"), r"Show the \d+ bids")
 
@@ -86,7 +86,7 @@ class Openings(Pages):
 
         estimates = json.loads(self.conclave("sweep", "status", "s.yaml", "--json").stdout)["estimates"]
         _, *bars = csv.reader(self.exported("Parts of the mean latency of requests", "CSV").splitlines())
-        self.assertEqual([round(row["mean"]) for row in estimates if row["metric"] == "latency"],
+        self.assertEqual([round(row["estimate"]) for row in estimates if row["metric"] == "latency"],
                          [round(1e6 * sum(map(float, parts))) for _, *parts in bars])
 
 

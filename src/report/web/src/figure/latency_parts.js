@@ -12,6 +12,7 @@ export const PARTS = [
 
 const [BAR, GAP] = [22, 8];
 const LABELS_SHARE_MAX = 0.35; // of the width
+const VISIBLE_SHARE_LEAST = 0.001; // of the longest bar; a smaller part needs no entry in the legend
 
 export const totalOf = (parts) => PARTS.reduce((sum, { key }) => sum + (parts[key] ?? 0), 0);
 
@@ -65,7 +66,7 @@ export function stackedBars({ bars, label, unit, notes = [] }, width, colours) {
   const title = text((left + right) / 2, bottom + 32, `${label} [${unit}]`, { "text-anchor": "middle" });
 
   const square = (fill) => (at) => node("path", { d: `M${at}m-5-5h10v10h-10z`, fill });
-  const used = PARTS.filter(({ key }) => bars.some(({ parts }) => parts[key] > 0));
+  const used = PARTS.filter(({ key }) => bars.some(({ parts }) => parts[key] > VISIBLE_SHARE_LEAST * longest));
   const legend = legendRows(used.map(({ name, colour }) => [name, 10, square(colours.palette[colour])]), bottom + 36, width);
   const lines = notes.flatMap((note) => wrapped(note, width - 12));
   return {
