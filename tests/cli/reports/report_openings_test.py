@@ -20,7 +20,7 @@ faults:
   - { link: jitter, mean: 1ms }
   - { link: duplicate, probability: 1% }
   - { behaviour: delay, agents: "contractor[20]", by: 1ms }
-  - { behaviour: delay, agents: "contractor[0]", by: 1ms, from: 1s }
+  - { behaviour: delay, agents: "contractor[30]", by: 1ms, from: 4s }
 stop_at: 5s
 """
 DESIGNS = """\
@@ -65,7 +65,7 @@ class Openings(Pages):
         metrics = self.run_json(self.write("a.yaml", CROWD))["metrics"]
         self.open(self.report("a.yaml"))
         self.assertEqual(["Work", "The slowest job, step by step", "Where the time went", "Fault timeline"], self.headings()[:4])
-        self.assertIn("delay: contractor[0]", self.text(".setup"))
+        self.assertIn("delay: contractor[30]", self.text(".setup"))
         crash, jitter, duplicate, delay, idle = self.text("[aria-label='fault timeline']").split("\n")
         self.assertIn(f"10 agents stopped, {metrics['messages_to_crashed']} messages lost", crash)
         self.assertRegex(jitter, r"\d+ messages delayed")

@@ -36,9 +36,10 @@ export function partsFigure(kind, given, ...notes) {
     notes);
 }
 
-/** Names the longest timers, and says which units the bars leave out. */
-function partsNotes({ timers, units, walked, without_path: withoutPath }) {
-  const longest = timers.filter((timer) => timer.mean_ns > 0).sort((a, b) => b.mean_ns - a.mean_ns);
+/** Names the timers with the largest share of a bar, and says which units the bars leave out. */
+function partsNotes({ timers, units, walked, without_path: withoutPath, mean_ns: mean, slowest_ns: slowest }) {
+  const share = (timer) => Math.max(timer.mean_ns / totalOf(mean), timer.slowest_ns / totalOf(slowest));
+  const longest = timers.filter((timer) => timer.mean_ns > 0).sort((a, b) => share(b) - share(a));
   const named = longest.slice(0, TIMERS_NAMED_MAX)
     .map((timer) => `\`${timer.name}\` takes ${duration(timer.mean_ns)} of the mean and ${duration(timer.slowest_ns)} of the slowest 5%`);
   if (longest.length > named.length) named.push(`\`conclave waits\` lists ${counted(longest.length - named.length, "further timer")}`);
