@@ -360,7 +360,7 @@ std::vector<TriggeredFault> FaultCoverage::triggered_entries(const RunResult& re
 
 std::vector<std::string> FaultCoverage::injected(const RunResult& result) const {
   std::vector<std::string> all;
-  for (const auto& [first, position, name, triggered, sampled, counts] : whole_faults(result)) {
+  for (const auto& [first, position, name, triggered, sampled, counts, leaders] : whole_faults(result)) {
     std::string what = name.empty() ? first.what : fmt::format("{}: {}", first.name, name);
     if (what.starts_with(first.name + " of ")) what.replace(first.name.size(), 3, ":");
     if (first.type != ListedFault::Type::outage) {
