@@ -56,6 +56,25 @@ void FaultFinder::collect_losses() {
   for (std::uint32_t each = 0; each < graph_.log().agents.size(); each++)
     if (!faults_.downtimes(AgentId{each}).empty()) add_stopped_receiver(AgentId{each});
   std::ranges::stable_sort(losses_, {}, &MessageLoss::time);
+
+  if (!losses_.empty() && roster_.groups().size() > 1) collect_related_groups();
+}
+
+void FaultFinder::collect_related_groups() {
+  for (const Group& group : roster_.groups())
+    for (const AgentId agent : group.agents)
+      for (const LoggedStep& step : graph_.log().agents[index(agent)].steps) {
+        if (step.input != LoggedStep::Input::message || group.agents.contains(AgentId{step.source})) continue;
+        const AgentId other = first_of_group(AgentId{step.source});
+        if (related_groups_.insert({group.agents.first, other}).second)
+          related_groups_.insert({other, group.agents.first});
+      }
+}
+
+bool FaultFinder::is_related(AgentId agent, AgentId other) const {
+  if (other == kNobody) return false;
+  const std::pair groups(first_of_group(agent), first_of_group(other));
+  return groups.first == groups.second || related_groups_.contains(groups);
 }
 
 void FaultFinder::add_stopped_receiver(AgentId agent) {
@@ -108,7 +127,7 @@ Circumstance FaultFinder::near_agent(AgentId agent, TimeWindow window) const {
   const std::span<const MessageLoss> all = losses_in(window);
   CircumstanceVote own, anyone;
   for (const MessageLoss& loss : all.last(std::min(all.size(), kExaminedMax))) {
-    anyone.add(loss.circumstance);
+    if (is_related(agent, loss.from) || is_related(agent, loss.to)) anyone.add(loss.circumstance);
     if (loss.from == agent || loss.to == agent) own.add(loss.circumstance);
   }
   const Circumstance found = own.winner();

@@ -2,15 +2,18 @@
 //
 //   1. the timer's attempt: the messages that descend from the step that set it, without another timer in between;
 //   2. or else the timer's agent;
-//   3. or else any agent,
+//   3. or else any agent of a group that exchanges messages with that agent's group,
 //
 // and takes the commonest. The result is an estimate, because the timer might have expired without that fault too.
 #pragma once
 
 #include <map>
+#include <set>
 #include <span>
+#include <utility>
 #include <vector>
 
+#include "core/roster.hpp"
 #include "observe/fault_timeline.hpp"
 #include "run/waits/loss_log.hpp"
 #include "run/waits/path_walker.hpp"
@@ -20,8 +23,9 @@ namespace conclave {
 class FaultFinder {
  public:
   /// Borrows all arguments.
-  FaultFinder(StepGraph& graph, const PathWalker& walker, const FaultTimeline& faults, const LossLog& log)
-      : graph_(graph), walker_(walker), faults_(faults), log_(log) {}
+  FaultFinder(const Roster& roster, StepGraph& graph, const PathWalker& walker, const FaultTimeline& faults,
+              const LossLog& log)
+      : roster_(roster), graph_(graph), walker_(walker), faults_(faults), log_(log) {}
 
   /// `step` is the expiry of a timer, or a request for which a unit that was offered at `offered` has waited.
   Circumstance beside(StepId step, Time offered);
@@ -31,12 +35,16 @@ class FaultFinder {
   static constexpr std::size_t kExaminedMax = 128;
 
   void collect_losses();
+  void collect_related_groups();
+  AgentId first_of_group(AgentId agent) const { return roster_.group_of(agent).agents.first; }
+  bool is_related(AgentId agent, AgentId other) const;
   void add_stopped_receiver(AgentId agent);
   std::span<const MessageLoss> losses_in(TimeWindow window) const;
   Circumstance during_timer(StepId expiry, StepId setter);
   bool descends_from(const MessageLoss& loss, StepId setter);
   Circumstance near_agent(AgentId agent, TimeWindow window) const;
 
+  const Roster& roster_;
   StepGraph& graph_;
   const PathWalker& walker_;
   const FaultTimeline& faults_;
@@ -45,6 +53,8 @@ class FaultFinder {
   /// The log's losses, and the messages that have reached stopped agents, in the order of time.
   std::vector<MessageLoss> losses_;
   std::map<StepId, Circumstance> during_timers_;
+  /// Each pair of different groups that have exchanged a message, by their first agents and in both orders.
+  std::set<std::pair<AgentId, AgentId>> related_groups_;
 };
 
 }  // namespace conclave

@@ -43,32 +43,40 @@ class WaitTally {
 }  // namespace
 
 UsualPath PathRules::survey(std::span<const EndedUnit> units, std::size_t stride) {
-  std::uint64_t paths = 0, fewest_hops = std::numeric_limits<std::uint64_t>::max();
+  constexpr std::uint64_t kMany = std::numeric_limits<std::uint64_t>::max();
+  std::uint64_t paths = 0;
+  std::pair shortest(kMany, kMany);  // It has the shortcuts and the hops of a path.
   std::map<std::uint32_t, WaitTally> timers;
   WaitTally later_work;
   for (std::size_t i = 0; i < units.size(); i += stride) {
     const EndedUnit& unit = units[i];
     if (unit.latency() == Duration::zero()) continue;
 
-    std::uint64_t hops = 0;
-    for (StepId id = unit.last; id && graph_[id].done > unit.offered;) {
+    std::uint64_t hops = 0, shortcuts = 0;
+    StepId id = unit.last;
+    while (id && graph_[id].done > unit.offered) {
       const LoggedStep& step = graph_[id];
       if (is_hop(step)) hops++;
       if (step.arrived <= unit.offered) break;
 
       const StepGraph::Origin origin = graph_.origin(id);
+      if (step.input == LoggedStep::Input::timer) shortcuts++;
       if (step.input == LoggedStep::Input::request) later_work.add(unit, id);
       if (step.input == LoggedStep::Input::timer && origin.start)
         if (const std::uint32_t timer = timers_.role_of(id.agent, *origin.start).timer; timer != kNoTimer)
           timers[timer].add(unit, id);
       id = origin.parent;
     }
+
+    // A path that does not lead back to the offer lacks the hops with which its unit began.
+    if (!id || graph_[id].done < unit.offered) shortcuts++;
     paths++;
-    fewest_hops = std::min(fewest_hops, hops);
+    shortest = std::min(shortest, {shortcuts, hops});
   }
   if (paths == 0) return {};
 
-  UsualPath usual{.hops = std::max<std::uint64_t>(fewest_hops, 1), .waits_for_later_work = later_work.is_common(paths)};
+  UsualPath usual{.hops = std::max<std::uint64_t>(shortest.second, 1),
+                  .waits_for_later_work = later_work.is_common(paths)};
   for (const auto& [timer, tally] : timers)
     if (tally.is_common(paths) && mostly_expires(timer, tally.some_agent())) usual.routine_timers.insert(timer);
   return usual;
@@ -89,9 +97,21 @@ bool PathRules::mostly_expires(std::uint32_t timer, AgentId agent) {
   return 2 * expiries > settings;
 }
 
+bool PathRules::is_tick(std::uint32_t timer, AgentId agent) {
+  std::uint64_t settings = 0, repetitions = 0;
+  for (const LoggedStart& start : graph_.log().agents[index(agent)].starts) {
+    if (start.kind != LoggedStart::Kind::timer || timers_.role_of(agent, start).timer != timer) continue;
+    const LoggedStep& setter = graph_[{agent, start.step}];
+    settings++;
+    if (setter.input == LoggedStep::Input::timer && setter.key() == start.key) repetitions++;
+  }
+  return repetitions >= kRoutineWaitsLeast && 100 * repetitions >= kRoutinePercent * settings;
+}
+
 void PathRules::apply(const EndedUnit& unit, const UsualPath& usual, std::vector<PathSegment>& segments) {
   if (segments.size() > 2 * usual.hops) mark_backlog(usual.hops, segments);
 
+  std::set<AgentId> groups;
   for (std::size_t i = 0; i < segments.size(); i++) {
     PathSegment& segment = segments[i];
     const bool is_timer = segment.part == WaitPart::timer;
@@ -103,7 +123,8 @@ void PathRules::apply(const EndedUnit& unit, const UsualPath& usual, std::vector
     }
     if (is_timer ? usual.routine_timers.contains(segment.timer) : usual.waits_for_later_work) continue;
 
-    const Expiry* longer = longer_timer(unit, segment);
+    if (groups.empty()) groups = groups_on(segments);
+    const Expiry* longer = longer_timer(unit, segment, groups);
     if (!longer || longer->at < segment.until) segment.beside = faults_.beside(segment.step, unit.offered);
     if (!longer) continue;
 
@@ -141,7 +162,14 @@ bool PathRules::ran_on_busy_link(const PathSegment& segment) {
   return expired.uplink_busy - set.uplink_busy >= (expired.done - set.done) / 100 * kBusyLinkPercent;
 }
 
-const PathRules::Expiry* PathRules::longer_timer(const EndedUnit& unit, const PathSegment& segment) {
+std::set<AgentId> PathRules::groups_on(std::span<const PathSegment> segments) const {
+  std::set<AgentId> groups;
+  for (const PathSegment& segment : segments) groups.insert(roster_.group_of(segment.step.agent).agents.first);
+  return groups;
+}
+
+const PathRules::Expiry* PathRules::longer_timer(const EndedUnit& unit, const PathSegment& segment,
+                                                 const std::set<AgentId>& groups) {
   if (!std::exchange(has_expiries_, true)) collect_expiries();
 
   const LoggedStart* own = graph_.origin(segment.step).start;
@@ -158,6 +186,8 @@ const PathRules::Expiry* PathRules::longer_timer(const EndedUnit& unit, const Pa
     for (auto each = first; each != all.end() && each->at <= unit.ended && each - first < kLongerExpiriesMax; ++each) {
       // An owner that asks again for its result only polls, so its timer takes no time from the agents that serve it.
       if (own && each->step.agent == unit.owner && segment.step.agent != unit.owner) continue;
+      if (!groups.contains(roster_.group_of(each->step.agent).agents.first)) continue;
+
       const bool qualifies = each->length > least && each->at - each->length <= segment.from;
       if (qualifies && (!best || rank(*each) > rank(*best))) best = &*each;
     }

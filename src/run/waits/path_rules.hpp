@@ -1,9 +1,11 @@
 // The four rules that correct a plain path where it would mislead. They rename segments, and never change their sum.
 //
-//   backlog  On a path with over twice the hops of the shortest, travel beyond that many hops is `earlier_work`.
+//   backlog  On a path with over twice the hops of the shortest, travel beyond that many hops is `earlier_work`. The
+//            shortest is one of the paths with the fewest timers, because a timer skips the hops that it waits for.
 //   busy     A timer that set itself again, and ran while its agent's uplink was 90% busy, is `link`.
 //   polls    If a timer over twice as long was running already, and then sent something while the unit was open, the
-//            time up to its expiry is that timer's. A timer of the unit's owner takes no time from another agent's.
+//            time up to its expiry is that timer's. Its agent's group must be on the path. A timer of the unit's owner
+//            takes no time from another agent's.
 //   blame    A fault that met the timer stands beside it (fault_finder.hpp).
 //
 // The last two leave out the routine waits, such as the delay of a batch, which no fault has caused.
@@ -14,6 +16,7 @@
 #include <span>
 #include <vector>
 
+#include "core/roster.hpp"
 #include "run/waits/fault_finder.hpp"
 #include "run/waits/step_graph.hpp"
 #include "run/waits/timer_catalog.hpp"
@@ -22,7 +25,7 @@ namespace conclave {
 
 /// What is usual on the paths of one kind of work.
 struct UsualPath {
-  std::uint64_t hops = 1;  ///< The fewest steps with a message or with work that any path has, and at least 1.
+  std::uint64_t hops = 1;  ///< The steps with a message or with work on the shortest path, and at least 1.
   std::set<std::uint32_t> routine_timers{};
   bool waits_for_later_work = false;
 };
@@ -30,13 +33,15 @@ struct UsualPath {
 class PathRules {
  public:
   /// Borrows all arguments.
-  PathRules(StepGraph& graph, TimerCatalog& timers, FaultFinder& faults)
-      : graph_(graph), timers_(timers), faults_(faults) {}
+  PathRules(const Roster& roster, StepGraph& graph, TimerCatalog& timers, FaultFinder& faults)
+      : roster_(roster), graph_(graph), timers_(timers), faults_(faults) {}
 
   /// Examines the paths of every `stride`-th unit.
   UsualPath survey(std::span<const EndedUnit> units, std::size_t stride);
   /// `segments` is the unit's plain path, the latest first.
   void apply(const EndedUnit& unit, const UsualPath& usual, std::vector<PathSegment>& segments);
+  /// True if the agent hardly ever cancels or postpones this timer, and mostly sets it when it expires.
+  bool is_tick(std::uint32_t timer, AgentId agent);
 
  private:
   /// The expiry of a component's timer, whose step has sent something.
@@ -54,10 +59,13 @@ class PathRules {
   bool mostly_expires(std::uint32_t timer, AgentId agent);
   void mark_backlog(std::uint64_t usual_hops, std::span<PathSegment> segments) const;
   bool ran_on_busy_link(const PathSegment& segment);
-  /// Returns null if the rule `polls` finds no timer for the segment.
-  const Expiry* longer_timer(const EndedUnit& unit, const PathSegment& segment);
+  /// Returns the first agent of each group that has a step on the path.
+  std::set<AgentId> groups_on(std::span<const PathSegment> segments) const;
+  /// Returns null if the rule `polls` finds no timer for the segment in these groups.
+  const Expiry* longer_timer(const EndedUnit& unit, const PathSegment& segment, const std::set<AgentId>& groups);
   void collect_expiries();
 
+  const Roster& roster_;
   StepGraph& graph_;
   TimerCatalog& timers_;
   FaultFinder& faults_;

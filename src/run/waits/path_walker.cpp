@@ -44,8 +44,14 @@ class PathWalker::Cutter {
   std::vector<PathSegment>& segments_;
 };
 
-PathWalker::PathWalker(StepGraph& graph, TimerCatalog& timers, const FaultTimeline& faults, const LossLog& losses)
-    : graph_(graph), timers_(timers), faults_(faults), losses_(losses), is_impaired_(graph.log().agents.size()) {
+PathWalker::PathWalker(StepGraph& graph, TimerCatalog& timers, const FaultTimeline& faults, const LossLog& losses,
+                       std::set<std::uint32_t> partitions)
+    : graph_(graph),
+      timers_(timers),
+      faults_(faults),
+      losses_(losses),
+      partitions_(std::move(partitions)),
+      is_impaired_(graph.log().agents.size()) {
   for (std::uint32_t each = 0; each < is_impaired_.size(); each++)
     is_impaired_[each] = !faults.downtimes(AgentId{each}).empty() || !faults.impairments(AgentId{each}).empty() ? 1 : 0;
 }
@@ -122,7 +128,11 @@ void PathWalker::add_message(StepId id, StepId sender, Cutter& cutter) {
     const Duration idle = waited - std::clamp(copy->uplink_busy - sending.uplink_busy, Duration::zero(),
                                               std::max(waited, Duration::zero()));
     cutter.take_from(copy->leaves, WaitPart::link);
-    cutter.take(copy->repair, WaitPart::tcp, {Circumstance::What::lost, kNobody, copy->lost_to});
+
+    // Segments that no fault has lost have met the outage of a link.
+    const bool was_cut = copy->lost_to == kNoFaultEntry || partitions_.contains(copy->lost_to);
+    const auto what = was_cut ? Circumstance::What::cut : Circumstance::What::lost;
+    cutter.take(copy->repair, WaitPart::tcp, {what, kNobody, copy->lost_to});
     cutter.take(idle - copy->repair, WaitPart::tcp);
   }
   cutter.take_rest(WaitPart::link);

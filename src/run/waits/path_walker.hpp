@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <vector>
 
 #include "observe/fault_timeline.hpp"
@@ -15,8 +16,9 @@ namespace conclave {
 
 class PathWalker {
  public:
-  /// Borrows all arguments.
-  PathWalker(StepGraph& graph, TimerCatalog& timers, const FaultTimeline& faults, const LossLog& losses);
+  /// Borrows all arguments but `partitions`, which has the positions of the partitions among the scenario's faults.
+  PathWalker(StepGraph& graph, TimerCatalog& timers, const FaultTimeline& faults, const LossLog& losses,
+             std::set<std::uint32_t> partitions);
 
   /// Replaces the segments by those of the unit, the latest first. None of them is empty.
   void walk(const EndedUnit& unit, std::vector<PathSegment>& segments);
@@ -39,6 +41,7 @@ class PathWalker {
   TimerCatalog& timers_;
   const FaultTimeline& faults_;
   const LossLog& losses_;
+  const std::set<std::uint32_t> partitions_;
   std::vector<char> is_impaired_;  ///< For each agent, whether it was ever stopped, slow, or had a faulty disk.
   std::map<AgentId, std::vector<LoggedTcpCopy>> tcp_copies_;  ///< Each list is ordered by message and receiver.
 };

@@ -4,7 +4,9 @@
 #include <tuple>
 #include <utility>
 
+#include "core/component.hpp"
 #include "observe/fault_recorder.hpp"
+#include "scenario/scenario.hpp"
 
 namespace conclave {
 
@@ -15,6 +17,15 @@ constexpr std::uint64_t kWalkedStepsLeast = 100'000;
 /// The slowest units are one in so many, and the middle ones twice as many.
 constexpr std::size_t kUnitsPerSlowest = 20;
 
+std::set<std::uint32_t> entries_of_partitions(const Scenario& scenario) {
+  std::set<std::uint32_t> entries;
+  for (const LinkFault& fault : scenario.link_faults) {
+    const ComponentInfo* rule = find_component(LinkKind::kName, fault.rule.name);
+    if (rule && rule->traits.fault.kind == BenignFault::isolation) entries.insert(fault.entry);
+  }
+  return entries;
+}
+
 }  // namespace
 
 RunPaths::RunPaths(const Scenario& scenario, const RunFacts& facts, const StepLog& steps, const WorkEndLog& ends,
@@ -24,9 +35,9 @@ RunPaths::RunPaths(const Scenario& scenario, const RunFacts& facts, const StepLo
       ends_(ends),
       graph_(steps),
       timers_(graph_, facts.roster, facts.estimate),
-      walker_(graph_, timers_, facts.faults->timeline(), losses),
-      faults_(graph_, walker_, facts.faults->timeline(), losses),
-      rules_(graph_, timers_, faults_) {}
+      walker_(graph_, timers_, facts.faults->timeline(), losses, entries_of_partitions(scenario)),
+      faults_(scenario.roster, graph_, walker_, facts.faults->timeline(), losses),
+      rules_(scenario.roster, graph_, timers_, faults_) {}
 
 void RunPaths::add_kind(std::string name, const WorkAccount& account, Time end) {
   KindPaths& kind = kinds_.emplace_back(KindPaths{.name = std::move(name), .account = &account});

@@ -61,6 +61,7 @@ class RunPaths {
   /// Returns the step that sent the message, set the timer or began the work, if there is one.
   StepId parent(StepId id) { return graph_.origin(id).parent; }
   const KnownTimer& timer(std::uint32_t position) const { return timers_[position]; }
+  bool is_tick(std::uint32_t timer, AgentId agent) { return rules_.is_tick(timer, agent); }
   const Scenario& scenario() const { return scenario_; }
   const RunFacts& facts() const { return facts_; }
 

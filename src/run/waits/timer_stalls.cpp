@@ -68,11 +68,20 @@ bool can_be_timers_cost(const RunPaths& paths, const WaitItem& item) {
          !paths.timer(item.timer).option.empty();
 }
 
+/// A wait that is counted in heartbeats lasts as long however short they are, unless they carry the retransmissions.
+bool only_measures_time(RunPaths& paths, std::uint32_t position, AgentId agent) {
+  const KnownTimer& timer = paths.timer(position);
+  const Traits& traits = traits_of(ProtocolKind::kName, timer.component);
+  return find_component(ProtocolKind::kName, timer.component) && traits.retry_timer.option.empty() &&
+         paths.is_tick(position, agent);
+}
+
 std::vector<TimerStalls> stalls_of_kind(RunPaths& paths, const KindPaths& kind, Time end) {
   struct Waits {
     std::vector<TimeWindow> periods;
     std::vector<TimeWindow> units;
     const EndedUnit* last_unit = nullptr;
+    AgentId some_agent = kNobody;
   };
   std::map<std::uint32_t, Waits> by_timer;
   double latency_s = 0;
@@ -85,6 +94,7 @@ std::vector<TimerStalls> stalls_of_kind(RunPaths& paths, const KindPaths& kind, 
     for (const PathSegment& segment : segments) {
       if (!can_be_timers_cost(paths, {segment.part, segment.timer, segment.beside})) continue;
       Waits& waits = by_timer[segment.timer];
+      waits.some_agent = segment.step.agent;
       waits.periods.push_back({segment.from, segment.until});
       if (std::exchange(waits.last_unit, &unit) != &unit) waits.units.push_back({unit.offered, unit.ended});
     }
@@ -93,6 +103,8 @@ std::vector<TimerStalls> stalls_of_kind(RunPaths& paths, const KindPaths& kind, 
   std::vector<TimerStalls> found;
   const Duration busy = by_timer.empty() ? Duration() : time_with_open_units(*kind.account, end);
   for (auto& [timer, waits] : by_timer) {
+    if (only_measures_time(paths, timer, waits.some_agent)) continue;
+
     TimerStalls stalls{.kind = &kind, .timer = paths.timer(timer), .busy = busy, .units = waits.units.size()};
     stalls.affected = time_covered_by(std::move(waits.units));
     for (const TimeWindow& period : waits.periods)

@@ -170,6 +170,19 @@ class Rules(WaitsTest):
         document["agents"][1]["consensus_client"] = {"retry": "50ms"}
         self.assertRegex(self.summary(document), r"slowest 5%: .* more for `raft.election_timeout`, while replica\[0\] was down")
 
+    def test_an_unrelated_group_lends_neither_a_fault_nor_a_timer(self):
+        load = {"rate": "100/s", "duration": "1s"}
+        document = cluster("raft", {"behaviour": "crash", "agents": "peer[1]", "at": "0s"}, load=load)
+        document["agents"].append({"group": "peer", "count": 2, "stack": ["exactly_once", "traffic"], "workload": load})
+        timers = self.report({**document, "promised_checks": False})["work_timing"]["requests"]["waits"]["timers"]
+        self.assertIn("raft.election_timeout", [timer["name"] for timer in timers])
+        self.assertEqual([], [timer for timer in timers if timer["faults"] or "exactly_once" in timer["name"]])
+
+    def test_a_partition_under_tcp_is_a_cut(self):
+        partition = {"link": "partition", "between": ["node[0]", "node[1]"], "from": "1500ms", "until": "2s"}
+        waits = self.waits(peers(faults=[partition], network={"transport": "tcp"}))
+        self.assertEqual([("tcp", "cut")], [(each["part"], each["what"]) for each in waits["circumstances"]])
+
     def test_a_routine_timer_has_no_fault_beside_it(self):
         report = self.report({**LATE_BATCHES, "faults": [{"behaviour": "crash", "agents": "replica[3]", "at": "0s"}]})
         self.assertGreater(report["metrics"]["messages_to_crashed"], 0)
