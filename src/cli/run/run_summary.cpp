@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdint>
 #include <filesystem>
 #include <span>
 #include <sstream>
@@ -57,6 +58,12 @@ constexpr double kBusy = 0.1;
 
 /// The causes that the short summary shows. The results list them with the most telling first.
 constexpr std::size_t kCausesShown = 3;
+/// The lines of a passing run's short summary, and those of one with a single family and no warning.
+constexpr std::ptrdiff_t kScreenLines = 24, kPlainScreenLines = 20;
+
+/// What a short summary leaves out in order to fit the screen. Each step includes the earlier ones.
+enum class Abridgement : std::uint8_t { none, further_faults, further_waits, further_causes, all_waits };
+
 /// The executor affects only the speed of a run, so the full summary names it from this many agents on.
 constexpr std::uint32_t kAgentsForExecutor = 100;
 
@@ -242,7 +249,8 @@ std::string cause_test_text(const CauseTest& test, const Verdicts& verdicts, con
 }
 
 /// Warnings, the cause test, and the evidence that it has not superseded.
-std::string findings_text(const Report& report, const SummaryLines& lines, const Style& style, bool full) {
+std::string findings_text(const Report& report, const SummaryLines& lines, const Style& style,
+                          std::size_t causes_most) {
   std::string out;
   const std::size_t indent = std::string_view("  ! warning: ").size();
   for (const Advisory& warning : report.all_warnings())
@@ -255,9 +263,9 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
   std::vector<std::string> causes;
   for (const RunCause& cause : report.explanation.causes)
     if (!test || !test->supersedes(cause)) causes.push_back(cause.sentence());
-  if (!full && causes.size() > kCausesShown) {
-    causes[kCausesShown - 1] += fmt::format(" · {} more with --verbose", causes.size() - kCausesShown);
-    causes.resize(kCausesShown);
+  if (causes.size() > causes_most) {
+    causes[causes_most - 1] += fmt::format(" · {} more with --verbose", causes.size() - causes_most);
+    causes.resize(causes_most);
   }
   for (const std::string& cause : causes) out += lines.prose("    cause: ", shown_finding(cause));
   return out;
@@ -287,13 +295,14 @@ std::string verdict_text(const Report& report, const Style& style) {
 
 class RunSummary {
  public:
-  RunSummary(const Report& report, const Placement& placement, bool colour, bool full)
+  RunSummary(const Report& report, const Placement& placement, bool colour, bool full, Abridgement abridgement)
       : report_(report),
         placement_(placement),
         scenario_(report.scenario),
         lines_(scenario_),
         style_(colour),
-        full_(full) {
+        full_(full),
+        abridgement_(abridgement) {
     for (const CheckResult& check : report.verdicts.checks)
       if (has_own_line(check)) width_ = std::max(width_, check.name.size());
     for (const WorkCount& work : report.measurements.work) width_ = std::max(width_, work.kind.size());
@@ -301,13 +310,19 @@ class RunSummary {
 
   /// Checks, figures and advice. The findings of a run that did not pass stay with the checks that they explain.
   std::string text() const {
-    const std::string findings = findings_text(report_, lines_, style_, full_);
+    const std::string findings = findings_text(report_, lines_, style_, causes_most());
     return heading() + own_checks() + passing_checks() + checks_without_case() +
            (report_.passed() ? figures() + findings : findings + figures()) + notes_text(report_, lines_) +
            verdict_text(report_, style_);
   }
 
  private:
+  /// The causes of a warning are never abridged.
+  std::size_t causes_most() const {
+    if (full_) return report_.explanation.causes.size();
+    return abridgement_ >= Abridgement::further_causes && report_.all_warnings().empty() ? 1 : kCausesShown;
+  }
+
   /// A check that passes can still have something to say: that it examined little or nothing, or whom it convicts.
   bool has_own_line(const CheckResult& check) const {
     const Verdict& verdict = check.verdict;
@@ -399,14 +414,15 @@ class RunSummary {
     return out + lines_.prose(std::string(width_ + 6, ' ') + "required: ", required);
   }
 
-  /// The short summary names as many as fit about two lines.
+  /// The short summary names as many as fit about two lines, or one if it is abridged.
   std::string injected_faults() const {
     const std::vector<std::string>& all = report_.injected_faults;
     if (all.empty() || full_) return join_text(all, " · ");
-    constexpr std::size_t kCharactersMax = 150;
+    const std::size_t characters_most = abridgement_ >= Abridgement::further_faults ? 80 : 150;
     std::string text = all.front();
     std::size_t named = 1;
-    for (; named < all.size() && text.size() + all[named].size() <= kCharactersMax; named++) text += " · " + all[named];
+    for (; named < all.size() && text.size() + all[named].size() <= characters_most; named++)
+      text += " · " + all[named];
     return named == all.size() ? text : fmt::format("{} · and {} more", text, all.size() - named);
   }
 
@@ -461,7 +477,8 @@ class RunSummary {
   std::string figures() const {
     std::string out;
     for (const InstanceLine& line : work_rows(report_, full_)) out += row(line.name, line.text);
-    out += row("waits", waits_row(report_));
+    if (abridgement_ < Abridgement::all_waits)
+      out += row("waits", waits_row(report_, abridgement_ >= Abridgement::further_waits));
     for (const OutcomeResult& outcome : report_.measurements.outcomes) out += row(outcome.family, outcome.summary);
     for (const InstanceLine& line : instance_lines(report_.measurements.instances, full_))
       out += row(line.name, line.text);
@@ -499,13 +516,30 @@ class RunSummary {
   SummaryLines lines_;
   Style style_;
   bool full_;
+  Abridgement abridgement_;
   std::size_t width_ = std::string_view("fingerprint").size();  ///< of the column of names
 };
 
 }  // namespace
 
 std::string report_text(const Report& report, const Placement& placement, bool colour, bool verbose) {
-  return RunSummary(report, placement, colour, verbose || report.scenario.edition < 2).text();
+  const bool full = verbose || report.scenario.edition < 2;
+  std::string whole = RunSummary(report, placement, colour, full, Abridgement::none).text();
+  if (full || !report.passed()) return whole;
+
+  const auto has_row = [](const OutcomeResult& outcome) { return !outcome.summary.key().empty(); };
+  const bool is_plain =
+      std::ranges::count_if(report.measurements.outcomes, has_row) <= 1 && report.all_warnings().empty();
+  const auto fits = [is_plain](const std::string& text) {
+    return std::ranges::count(text, '\n') <= (is_plain ? kPlainScreenLines : kScreenLines);
+  };
+  if (fits(whole)) return whole;
+
+  // If no abridgement makes the summary fit, it loses nothing.
+  for (const Abridgement step :
+       {Abridgement::further_faults, Abridgement::further_waits, Abridgement::further_causes, Abridgement::all_waits})
+    if (std::string text = RunSummary(report, placement, colour, full, step).text(); fits(text)) return text;
+  return whole;
 }
 
 }  // namespace conclave

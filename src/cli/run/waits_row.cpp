@@ -34,7 +34,7 @@ bool has_closed_loop(const Scenario& scenario) {
 
 }  // namespace
 
-std::string waits_row(const Report& report) {
+std::string waits_row(const Report& report, bool is_brief) {
   const Measurements& measured = report.measurements;
   const std::string kind = kind_with_waits(measured), key(kWaitsKey);
   if (kind.empty() || !measured.work_timing.at(kind).contains(key)) return {};
@@ -43,11 +43,12 @@ std::string waits_row(const Report& report) {
   if (waits.is_null()) return "not measured in so large a run; use --waits, or `conclave waits` on its results";
   std::vector<std::string> lines = waits.at("units") == 0 ? std::vector<std::string>() : waits_lines(waits);
   if (lines.empty()) return {};
+  if (is_brief) lines = {brief_waits_line(waits)};
 
   if (measured.work.size() > 1) lines.front().insert(0, kind_in_words(kind) + ", ");
   if (const auto pathless = waits.at("without_path").get<std::uint64_t>(); pathless > 0)
     lines.front() += fmt::format(" · {} more without a path", pathless);
-  if (has_closed_loop(report.scenario))
+  if (!is_brief && has_closed_loop(report.scenario))
     lines.emplace_back("the loop is closed, so the latency follows from `outstanding`");
   return join_text(lines, "\n");
 }

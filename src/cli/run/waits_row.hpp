@@ -7,7 +7,7 @@
 
 namespace conclave {
 
-/// Returns the row's lines, or an empty text if no work has taken any time.
-std::string waits_row(const Report& report);
+/// Returns the row's lines, or an empty text if no work has taken any time. A brief row has one line.
+std::string waits_row(const Report& report, bool is_brief);
 
 }  // namespace conclave

@@ -94,7 +94,10 @@ std::string main_circumstance(const WaitsObject& list, std::string_view part, co
 
 WaitShare share_of_timer(const WaitsObject& timer, const WaitColumn& column) {
   WaitShare share{.part = static_cast<std::size_t>(WaitPart::timer), .time = column.of(timer)};
-  share.name = fmt::format("`{}`", timer.at("name").get<std::string>());
+
+  // Backticks mark what a scenario can set.
+  share.name = timer.at("name").get<std::string>();
+  share.name = timer.at("option").is_null() ? "the timer " + share.name : fmt::format("`{}`", share.name);
   if (timer.contains("length_ns"))
     share.name += fmt::format(" ({})", rounded(Duration(timer.at("length_ns").get<std::int64_t>())));
   share.long_name =
@@ -165,6 +168,14 @@ std::vector<std::string> waits_lines(const nlohmann::ordered_json& waits) {
   lines.push_back(
       fmt::format("slowest 5%: {} more for {}{}", rounded(excess.time), excess.noun(), while_clause(excess)));
   return lines;
+}
+
+std::string brief_waits_line(const nlohmann::ordered_json& waits) {
+  const WaitColumn mean{"mean_ns"};
+  const Duration latency = mean.total(waits);
+  const WaitShare share = largest_shares(waits, mean, 1).front();
+  return fmt::format("mean {}: {:.0f}% {}{}", rounded(latency), 100 * seconds(share.time) / seconds(latency),
+                     share.noun(), sample_remark(waits));
 }
 
 std::string waits_clause(const nlohmann::ordered_json& waits) {
