@@ -90,7 +90,7 @@ std::vector<ResultKeys> network_keys() {
       {"faults[]{entry$ messages crashes leaders[]$}",
        "what each fault did, and whom its `[leader]` selected; a link fault counts only dropped messages"},
       {"faults[]{affected_deliveries}",
-       "deliveries that a link fault delayed or duplicated, if `expect` or a sweep asks"},
+       "deliveries that a link fault delayed, or of all copies of what it duplicated, if `expect` or a sweep asks"},
       {"messages_duplicated", "duplicates made by link faults"},
       {"messages_dropped", "messages dropped, for any reason"},
       {"messages_dropped_unsent",

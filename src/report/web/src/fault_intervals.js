@@ -80,6 +80,6 @@ export function faultTimeline({ faults, metrics, outcome }, trace) {
     all.length > FAULTS_MAX && h("p", { class: "note" }, `The first ${FAULTS_MAX} of ${count(all.length)} ${noun}s are listed.`)];
 
   return section(changes.length ? "Timeline of faults and member changes" : "Fault timeline",
-    h("p", { class: "quiet" }, `The timeline covers the whole run of ${duration(end)}. In the plots, a line marks the start of a fault, and a temporary fault is also shaded.`),
+    h("p", { class: "quiet" }, `The timeline covers the whole run of ${duration(end)}. In the plots, a line marks the start of a fault, and a temporary fault is also shaded. A message to a stopped agent counts only for the fault that stopped it.`),
     list("fault", faults), list("change", changes.map(changeInterval)));
 }

@@ -16,8 +16,14 @@ function numbersOf(object, path = "", found = new Map()) {
   return found;
 }
 
+/** These maps list only the names that have occurred. */
+const NAMED_COUNT = /\.(\w+_by_kind|contract_ends|violations|asked|limits_reached)\.\w+$/;
+
 function sideBySide(runs) {
   const [a, b] = runs.map((run) => numbersOf({ metrics: run.metrics, outcome: run.outcome }));
+  for (const name of [...a.keys(), ...b.keys()].filter((each) => NAMED_COUNT.test(each)))
+    for (const numbers of [a, b]) if (!numbers.has(name)) numbers.set(name, 0);
+
   const rows = [...new Set([...a.keys(), ...b.keys()])].filter((name) => a.get(name) !== b.get(name));
   if (!rows.length) return h("p", {}, "All metrics and numeric outcomes are equal.");
   return [h("p", { class: "quiet" }, "Each row is a path in the results. The latencies below `metrics` are those of single messages, not of the work."), foldedTable([
