@@ -112,7 +112,7 @@ class BusyRaft(ConsensusTest):
 
     def test_the_cause_names_only_the_leader_that_was_slow(self):
         # A step that outlasts the run leaves no event, and its requests have no path.
-        for by, words in ("30ms", ", while replica[2] was slow"), ("1h", "the leader was slow from 1 s until the end"):
+        for by, words in ("30ms", ", while replica[2] was slow"), ("1h", "replica[2] was slow from 1 s until the end"):
             with self.subTest(by):
                 content = group("raft", 5, {"rate": "10/s", "duration": "2s"}, replica={"raft": {"first_leader": 2}},
                                 faults=[{"behaviour": "slow", "agents": "replica[leader]", "by": by, "from": "1s"}],

@@ -30,7 +30,8 @@ class DeliveryTest(CliTest):
         self.write("scenario.yaml", json.dumps(scenario))
         self.report = self.run_json("scenario.yaml", "--no-trace", "--threads", "1")
         outcome = self.report["outcome"]["delivery"]
-        return {**outcome, "worst": outcome["latency_ns"]["worst"] / 1e9, "bytes": self.report["metrics"]["bytes_sent"],
+        worst_ns = outcome["latency_ns"]["worst"]
+        return {**outcome, "worst": worst_ns and worst_ns / 1e9, "bytes": self.report["metrics"]["bytes_sent"],
                 "warnings": "\n".join(self.report["warnings"])}
 
     def assert_clean(self, result, delivered, worst):

@@ -111,7 +111,7 @@ class Metrics(DiskTest):
         self.assertRegex(console, r"cause: replica\[\d\]'s disk was saturated")
         console = self.expect(OK, self.conclave(*loaded, "--set", "agents.replica.handling=4ms",
                                                 "--set", "agents.replica.disk.sync=3ms")).stdout
-        self.assertRegex(console, r"bottleneck: \S+ message handling")
+        self.assertRegex(console, r"cause: \S+ message handling was the bottleneck")
         self.assertNotIn(" disk, ", console)
 
     def test_an_endless_stall_is_named_as_the_cause_of_open_work(self):
@@ -130,7 +130,8 @@ class Metrics(DiskTest):
         result = self.run_json("s.yaml", "--set", "agents.replica.disk.sync=100ms", "--set", "stop_at=60s",
                                "--set", "checks=[{progress: {within: 500ms}}]", code=CHECK_FAILED)
         self.assertGreater(result["metrics"]["disk"]["utilisation"], 0.9)
-        self.assertRegex(result["causes"][0], r"disk was saturated, busy for 9\d%")
+        self.assertRegex(result["causes"][0], "waited for disks$")
+        self.assertRegex(result["causes"][1], r"disk was saturated, busy for 9\d%")
 
     def test_a_sync_that_outlasts_the_run_counts(self):
         self.write("s.yaml", RAFT.replace("count: 3, stack: [raft]", "count: 4, stack: [pbft]").replace("hosts: 4", "hosts: 5"))

@@ -15,7 +15,7 @@ NUMBER = rf"(-?\d+(?:\.\d+)?(?:e[+-]\d+)?)(?: ?({'|'.join(filter(None, SCALES))}
 WORK = ("^<completed> of <offered>", "<failed> failed", "<open> open", "<cancelled> cancelled", "<expired> expired",
         "<refused> refused", "<rate> +<latency_ns.mean> +<latency_ns.p50> +<latency_ns.p99> +<latency_ns.max>",
         r"first completion <later_gap_ns> \(at <later_gap_from_ns>", r"<longest_gap_ns> \(at <longest_gap_from_ns>",
-        "<excused> excused", "<left_out.byzantine> of Byzantine", "<left_out.down> whose", "<left_out.in_flight> in flight",
+        "<excused> excused", "<left_out.byzantine> from Byzantine", "<left_out.down> whose", "<left_out.in_flight> in flight",
         "completions from <from_ns> to <until_ns>",
         "measured? from <>", "<> requests? never offered")  # restate the scenario
 # The trace does not say when a timer was set, so waits_test.py tests the parts. Their sum is the ledger's mean latency.

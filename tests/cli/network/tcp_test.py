@@ -421,7 +421,7 @@ class Protocols(TcpTest):
                                                    stop_at="6s", faults=faults)
                                  for faults in ([], [{"link": "loss", "from": "5999999999ns"}]))
                 self.assertEqual(plain["fingerprint"], faulty["fingerprint"])
-                self.assertEqual(plain["metrics"], faulty["metrics"])
+                self.assertEqual(plain["metrics"], {**faulty["metrics"], "faults": []})
 
     def test_derived_timers_outlast_slow_start(self):
         agents = [source(1_000_000, requests=3, every="20s"), sink()]

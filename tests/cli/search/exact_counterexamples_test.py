@@ -362,9 +362,13 @@ class Verdict(Case):
                                       f"buyer: {{ by_size: true }}, workload: {{ {workload} }}")
             (self.folder / "out").mkdir(exist_ok=True)
             report = self.call("explore", scenario, "--schedules=200", "--out=out/found.yaml")
-            self.assertEqual([f"`buyer` has {changed}", "`stop_at` is 20 s instead of 5 s"], report["changed"])
+            self.assertEqual([f"`buyer` has {changed}"], report["changed"])
             self.assertRegex((self.folder / "out/found.yaml").read_text(), r"(?s)\.\./sizes\.csv|burst: 3.*exponential")
             self.rerun("out/found.yaml")
+
+    def test_a_longer_run_is_reported(self):
+        report = self.call("explore", ORDERS, "--schedules=200", "--set=heal_at=4s")
+        self.assertRegex(report["changed"][-1], r"`stop_at` is \d+ s instead of 5 s")
 
     def test_a_pending_timer_can_still_complete_the_work(self):
         scenario = """\
