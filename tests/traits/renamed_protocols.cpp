@@ -1,14 +1,23 @@
 // Registers `copy_of_NAME` for each consensus protocol that serves clients or broadcasts. A copy has the code, the
-// options and the traits of its original, and nothing else: code that compares names treats it differently.
+// options, the traits and the timers' names of its original, and nothing else: code that compares names treats it
+// differently.
 
 #include <deque>
 #include <string>
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/timer_names.hpp"
 
 namespace conclave {
 namespace {
+
+std::vector<TimerName> timers_of(const std::string& protocol) {
+  std::vector<TimerName> timers;
+  for (std::uint32_t key_name = 0; const TimerName* timer = find_timer_name(protocol, key_name); key_name++)
+    timers.push_back(*timer);
+  return timers;
+}
 
 void declare_copy(ComponentInfo info) {
   static std::deque<std::string> names;
@@ -20,6 +29,7 @@ void declare_copy(ComponentInfo info) {
     chosen.name = name;
     return chosen;
   });
+  declare_timers(name, timers_of(original));
 }
 
 bool declare_copies() {

@@ -72,7 +72,7 @@ TEST_CASE("a selector needs its kind and all its fields, and reads the field tha
   CHECK(!MessageSelector({.kinds = {{"traffic_item"}}}).selects(*parcel_to("Ulm", 5)));
 
   CHECK(selector.read(*parcel_to("Ulm", 5), RecordPath("number")).value().text == "5");
-  CHECK(!selector.read(*parcel_to("Ulm", 5), RecordPath("to.floor")));
+  CHECK(!selector.read(*parcel_to("Ulm", 5), RecordPath("weight")));
 }
 
 TEST_CASE("a field path leads through optional values, structures, maps and records") {
