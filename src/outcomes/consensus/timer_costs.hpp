@@ -64,8 +64,8 @@ class TimerCosts {
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
-  std::map<AgentId, GroupCosts> groups_;        ///< The key is the first agent of the group.
-  AgentTable<Time> executed_at_;                ///< The time of each agent's latest execution.
+  std::map<AgentId, GroupCosts> groups_;  ///< The key is the first agent of the group.
+  AgentTable<Time> executed_at_;          ///< The time of each agent's latest execution.
   bool open_ = false;
   Time open_since_{};
 };
