@@ -69,6 +69,7 @@ class RouteReader {
   double bandwidth_of(const sg::Link& link) const {
     return changing_.most_bandwidth(link.get_name(), nominal_bandwidth(link));
   }
+  bool changes_rate(const sg::Link& link) const { return changing_.changes_rate(trunk_of(link, Trunk::kShared)); }
   double latency_of(const sg::Link& link) const { return changing_.least_latency(link.get_name(), link.get_latency()); }
   SerialisationRate rate_of(const sg::Link& link) const {
     const double bits_per_second = bandwidth_of(link) * 8;
@@ -173,6 +174,7 @@ class Builder {
   struct Zone {
     std::vector<std::uint32_t> hosts;
     bool has_access_links = true;  ///< its hosts have links of their own that all their routes share
+    bool is_exact = false;         ///< It has one host, of which all routes were examined.
   };
 
   bool has_fat_pipe(std::uint32_t host) const { return is_fat_pipe(up_[host]) || is_fat_pipe(down_[host]); }
@@ -236,10 +238,27 @@ class Builder {
       if (is_regular(zone) && !(has_fat_pipes && has_room_for_whole_routes())) {
         regular.push_back(zone);
       } else {
-        for (const std::uint32_t host : zone.hosts) regular.push_back({{host}, false});
+        for (const std::uint32_t host : zone.hosts) regular.push_back(zone_of_one(host));
       }
     }
     renumber(std::move(regular));
+  }
+
+  /// A host of an irregular zone gets whole routes, with a queue at the best rate of its link. If that rate changes,
+  /// only an access link can queue correctly, so the host keeps its own if all its routes have it.
+  Zone zone_of_one(std::uint32_t host) const {
+    const auto shares_ends = [&](std::uint32_t other) {
+      if (other == host) return true;
+      const Route out = reader_.linked_route(hosts_[host], hosts_[other]);
+      const Route in = reader_.linked_route(hosts_[other], hosts_[host]);
+      return out.links.size() > 1 && in.links.size() > 1 && out.links.front() == up_[host] &&
+             in.links.back() == down_[host];
+    };
+
+    const bool changes = reader_.changes_rate(*up_[host]) || reader_.changes_rate(*down_[host]);
+    const bool keeps_links =
+        changes && !has_fat_pipe(host) && has_room_for_whole_routes() && std::ranges::all_of(used_, shares_ends);
+    return {{host}, keeps_links, keeps_links};
   }
 
   void renumber(std::vector<Zone> regular) {
@@ -283,12 +302,12 @@ class Builder {
     std::vector<Zone> zones;
     bool split = false;
     for (std::size_t zone = 0; zone < zones_.size(); zone++) {
-      if (!wrong[zone] || !zones_[zone].has_access_links) {
+      if (!wrong[zone] || !zones_[zone].has_access_links || zones_[zone].is_exact) {
         zones.push_back(zones_[zone]);
         continue;
       }
       split = true;
-      for (const std::uint32_t host : zones_[zone].hosts) zones.push_back({{host}, false});
+      for (const std::uint32_t host : zones_[zone].hosts) zones.push_back(zone_of_one(host));
     }
     if (split) renumber(std::move(zones));
     return split;

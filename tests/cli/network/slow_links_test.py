@@ -159,17 +159,19 @@ class Capacity(SlowLinks):
         in_turn = sender(burst=2).replace("pattern: all", "pattern: turn")
         self.assert_longest(1, self.simulate(in_turn, "{ group: b, count: 2, stack: [traffic] }", platform="{ file: p.xml }"))
 
-    def test_the_only_link_of_a_receiver_is_not_overloaded_if_its_routes_differ(self):
-        self.write("p.xml", PLATFORM_FILE.format(host="/><host id='host-2' speed='1Gf'", routes="""
-            <link id="other" bandwidth="1Gbps" latency="2ms"/><link id="switch" bandwidth="1Gbps" latency="3ms"/>
-            <link id="only" bandwidth="8Mbps" latency="500us" sharing_policy="SPLITDUPLEX"/>
-            <route src="host-0" dst="host-1"><link_ctn id="fast"/><link_ctn id="other"/></route>
-            <route src="host-0" dst="host-2"><link_ctn id="fast"/><link_ctn id="only" direction="DOWN"/></route>
-            <route src="host-1" dst="host-2">
-              <link_ctn id="other"/><link_ctn id="switch"/><link_ctn id="only" direction="DOWN"/></route>"""))
-        result = self.simulate(sender(more="count: 2"), RECEIVER, platform="{ file: p.xml }")
-        self.assert_longest(2, result)
-        self.assertFalse(self.advisories(result, "overloaded_link"))
+    def test_the_only_link_of_a_receiver_queues_and_follows_its_profile_if_its_routes_differ(self):
+        self.write("rate.txt", "0.5 500000\n")
+        for profile, took_s in (("", 2), ('bandwidth_file="rate.txt"', 3.5)):
+            self.write("p.xml", PLATFORM_FILE.format(host="/><host id='host-2' speed='1Gf'", routes=f"""
+                <link id="other" bandwidth="1Gbps" latency="2ms"/><link id="switch" bandwidth="1Gbps" latency="3ms"/>
+                <link id="only" bandwidth="8Mbps" latency="500us" sharing_policy="SPLITDUPLEX" {profile}/>
+                <route src="host-0" dst="host-1"><link_ctn id="fast"/><link_ctn id="other"/></route>
+                <route src="host-0" dst="host-2"><link_ctn id="fast"/><link_ctn id="only" direction="DOWN"/></route>
+                <route src="host-1" dst="host-2">
+                  <link_ctn id="other"/><link_ctn id="switch"/><link_ctn id="only" direction="DOWN"/></route>"""))
+            result = self.simulate(sender(more="count: 2"), RECEIVER, platform="{ file: p.xml }")
+            self.assert_longest(took_s, result)
+            self.assertFalse(self.advisories(result, "overloaded_link"))
 
     def test_a_core_link_is_overloaded_by_what_remains_when_a_limit_ends(self):
         senders = sender(more=f"count: 4, {NEAR}")
