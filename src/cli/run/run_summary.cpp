@@ -477,8 +477,11 @@ class RunSummary {
   std::string figures() const {
     std::string out;
     for (const InstanceLine& line : work_rows(report_, full_)) out += row(line.name, line.text);
-    if (abridgement_ < Abridgement::all_waits)
-      out += row("waits", waits_row(report_, abridgement_ >= Abridgement::further_waits));
+    if (abridgement_ < Abridgement::further_waits || is_waits_row_needed(report_)) {
+      out += row("waits", waits_row(report_, false));
+    } else if (abridgement_ < Abridgement::all_waits) {
+      out += row("waits", waits_row(report_, true));
+    }
     for (const OutcomeResult& outcome : report_.measurements.outcomes) out += row(outcome.family, outcome.summary);
     for (const InstanceLine& line : instance_lines(report_.measurements.instances, full_))
       out += row(line.name, line.text);

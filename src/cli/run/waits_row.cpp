@@ -34,6 +34,15 @@ bool has_closed_loop(const Scenario& scenario) {
 
 }  // namespace
 
+bool is_waits_row_needed(const Report& report) {
+  const auto is_unmeasured = [](const nlohmann::ordered_json& timing) {
+    const auto waits = timing.find(std::string(kWaitsKey));
+    return waits != timing.end() && waits->is_null();
+  };
+  const nlohmann::ordered_json& timings = report.measurements.work_timing;
+  return report.detail.asks_for(kWaitsKey) || std::any_of(timings.begin(), timings.end(), is_unmeasured);
+}
+
 std::string waits_row(const Report& report, bool is_brief) {
   const Measurements& measured = report.measurements;
   const std::string kind = kind_with_waits(measured), key(kWaitsKey);

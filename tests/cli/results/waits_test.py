@@ -223,6 +223,11 @@ class Determinism(WaitsTest):
         self.assert_complete(asked["work_timing"]["messages"])
         self.assertEqual(plain["fingerprint"], asked["fingerprint"])
 
+    def test_a_crowded_summary_has_the_row_on_request(self):
+        command = "run", PROJECT / "scenarios/gallery/giving_up.yaml"
+        self.assertNotIn("\n    waits  ", self.expect(OK, self.conclave(*command)).stdout)
+        self.assertIn("\n    waits  ", self.expect(OK, self.conclave(*command, "--waits")).stdout)
+
 
 class Expectations(WaitsTest):
     def test_expect_can_bound_a_part(self):
