@@ -111,7 +111,7 @@ RunObservers::RunObservers(const Scenario& scenario, Run& run, ResultDetail& det
     observers.push_back(disks_.get());
   }
   performance_ = std::make_unique<PerformanceMeter>(scenario, detail, observers);
-  waits_ = WaitMeter::subscribe(detail, observers);
+  waits_ = WaitMeter::subscribe(detail, scenario.roster.size(), observers);
   early_ends_ =
       std::make_unique<EarlyEnds>(scenario, facts_, checkers_, outcomes_, *user_work_, finds_settled_point, options);
 }

@@ -9,7 +9,8 @@
 
 namespace conclave {
 
-std::unique_ptr<WaitMeter> WaitMeter::subscribe(const ResultDetail& detail, std::vector<Observer*>& observers) {
+std::unique_ptr<WaitMeter> WaitMeter::subscribe(const ResultDetail& detail, std::uint32_t agents,
+                                                std::vector<Observer*>& observers) {
   std::vector<PathReader*> readers;
   for (Observer* observer : observers)
     if (auto* reader = dynamic_cast<PathReader*>(observer)) readers.push_back(reader);
@@ -18,7 +19,11 @@ std::unique_ptr<WaitMeter> WaitMeter::subscribe(const ResultDetail& detail, std:
 
   auto meter = std::make_unique<WaitMeter>();
   meter->readers_ = std::move(readers);
-  if (!is_asked) meter->steps_.steps_max = kMeasuredStepsMax;
+
+  // So many agents would soon pass the limit of steps, and the log would only add to their peak memory.
+  constexpr std::uint32_t kMeasuredAgentsMax = 5'000;
+  if (!is_asked) meter->steps_.steps_max = agents > kMeasuredAgentsMax ? 0 : kMeasuredStepsMax;
+
   observers.push_back(meter.get());
   return meter;
 }

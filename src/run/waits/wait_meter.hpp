@@ -15,7 +15,8 @@ class WaitMeter final : public Observer, public StepLogReader {
  public:
   /// Returns a meter that it has added to the observers, or null if nothing reads the waits. Searches do not come here,
   /// and the runs of sweeps and tests omit the results that no path names.
-  static std::unique_ptr<WaitMeter> subscribe(const ResultDetail& detail, std::vector<Observer*>& observers);
+  static std::unique_ptr<WaitMeter> subscribe(const ResultDetail& detail, std::uint32_t agents,
+                                              std::vector<Observer*>& observers);
 
   EventKinds interests() const override { return {EventKind::emitted, EventKind::dropped}; }
   bool reads_record(const RecordType& kind) const override;

@@ -223,6 +223,11 @@ class Determinism(WaitsTest):
         self.assert_complete(asked["work_timing"]["messages"])
         self.assertEqual(plain["fingerprint"], asked["fingerprint"])
 
+    def test_a_run_of_very_many_agents_does_not_begin_to_measure(self):
+        document = peers()
+        document["agents"].append({"group": "idle", "count": 5000, "stack": ["traffic"]})
+        self.assertIsNone(self.report(document)["work_timing"]["messages"]["waits"])
+
     def test_a_crowded_summary_has_the_row_on_request(self):
         command = "run", PROJECT / "scenarios/gallery/giving_up.yaml"
         self.assertNotIn("\n    waits  ", self.expect(OK, self.conclave(*command)).stdout)
