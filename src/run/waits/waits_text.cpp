@@ -97,7 +97,10 @@ WaitShare share_of_timer(const WaitsObject& timer, const WaitColumn& column) {
 
   // Backticks mark what a scenario can set.
   share.name = timer.at("name").get<std::string>();
-  share.name = timer.at("option").is_null() ? "the timer " + share.name : fmt::format("`{}`", share.name);
+  const bool has_option = !timer.at("option").is_null();
+  if (has_option && std::ranges::count(share.name, '.') > 1)
+    share.name = timer.at("option").get<std::string>();  // `conclave explain` finds a nested option only by its path.
+  share.name = has_option ? fmt::format("`{}`", share.name) : "the timer " + share.name;
   if (timer.contains("length_ns"))
     share.name += fmt::format(" ({})", rounded(Duration(timer.at("length_ns").get<std::int64_t>())));
   share.long_name =

@@ -119,7 +119,7 @@ def figures(summary, found, results):
     for name, lines in re.findall(r"^    (\w[\w ]*?)  +(\S.*(?:\n {8,}\S.*)*)", summary, re.MULTILINE):
         text, kind = re.sub(r"\n +", " · ", lines), name.replace(" ", "_")
         if kind in results["work"]:
-            yield from read_row("work", text, WORK, work_figures(kind, results, "from " in text))
+            yield from read_row("work", text, WORK, work_figures(kind, results, bool(re.search(r"from \d", text))))
         elif name == "waits":
             named = re.match(r"([a-z ]+), mean", text)
             timing = results["work_timing"][named[1].replace(" ", "_")] if named else next(iter(results["work_timing"].values()))
