@@ -23,7 +23,7 @@
 
 namespace conclave {
 
-/// What is usual on the paths of one kind of work.
+/// The usual shape of the paths of one kind of work, against which the rules judge each path.
 struct UsualPath {
   std::uint64_t hops = 1;  ///< The steps with a message or with work on the shortest path, and at least 1.
   std::set<std::uint32_t> routine_timers{};

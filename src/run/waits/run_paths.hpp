@@ -32,7 +32,7 @@ struct KindPaths {
   WaitBreakdown slowest{};  ///< It covers the slowest 5%.
 };
 
-/// Its functions fill caches, so only one thread may use it.
+/// The functions of this class fill caches, so only one thread may use an object.
 class RunPaths {
  public:
   using Visit = std::function<void(const EndedUnit& unit, std::span<const PathSegment> latest_first)>;

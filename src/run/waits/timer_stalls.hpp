@@ -25,7 +25,7 @@ struct TimerStalls {
   Duration busy{};           ///< The time in which some unit of the kind was open.
   std::uint64_t units = 0;   ///< The walked units that have waited for the timer.
   Duration waited{};         ///< The sum of their waits.
-  double latency_share = 0;  ///< That sum as a share of the latencies of all walked units.
+  double latency_share = 0;  ///< The share of `waited` in the latencies of all walked units.
 };
 
 /// Returns the timers of all kinds of work. Within a kind, the largest share of the latency comes first.

@@ -45,7 +45,7 @@ constexpr std::array<PartWords, kWaitPartNames.size()> kPartWords{{
 struct WaitShare {
   std::size_t part = 0;
   std::string name{};       ///< The name of the timer or fault.
-  std::string long_name{};  ///< The same with the path of a timer's option.
+  std::string long_name{};  ///< A timer with an option has that option's path here.
   Duration time{};
   std::string circumstance{};  ///< It is empty unless one fault stands beside most of the time.
 

@@ -40,7 +40,7 @@ struct MessageStream {
   }
 };
 
-/// Its `completed` is 0 if no message has arrived.
+/// The result's `completed` is 0 if no message has arrived.
 MessageStream slowest_stream(const WorkAccount& account, Time end) {
   std::map<std::pair<AgentId, AgentId>, MessageStream> streams;
   account.each(end, [&](const WorkUnit& unit) {

@@ -15,7 +15,7 @@ namespace conclave {
 struct WindowLimit {
   std::string name;                  ///< An example is "the `window` of `exactly_once`".
   std::string advice;                ///< It is a sentence with the measurement and the remedy.
-  std::vector<std::string> options;  ///< These are the paths of the options that are below `needed`.
+  std::vector<std::string> options;  ///< The list has the path of each option that is below `needed`.
   std::uint32_t needed = 0;          ///< With this window, the stream carries its offered rate.
 };
 
