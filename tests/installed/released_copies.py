@@ -13,7 +13,8 @@ import tarfile
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 # The releases that have `conclave new variant`, newest first.
-RELEASES = {"0.12.0": "d728c291", "0.11.0": "4d5b46ee", "0.10.0": "8fe675c0", "0.9.0": "eb8a0b53", "0.8.0": "b9649a94"}
+RELEASES = {"0.13.0": "85ef53e0", "0.12.0": "d728c291", "0.11.0": "4d5b46ee", "0.10.0": "8fe675c0", "0.9.0": "eb8a0b53",
+            "0.8.0": "b9649a94"}
 REFUSED = 2
 # The names of these files are those of the releases. Before 0.11.0 there is no `variant_files`.
 COPIER_FILES = ("variant_names.hpp", "variant_names.cpp", "variant_files.hpp", "variant_files.cpp", "new_variant.cpp")
