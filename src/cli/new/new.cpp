@@ -35,8 +35,9 @@ constexpr std::string_view kStarters = "starters";
 constexpr std::string_view kSearchTemplates = "searches";
 constexpr std::string_view kFindInstalled = "find_package(Conclave REQUIRED)\n";
 constexpr std::string_view kWorkflowSource = "${{ vars.CONCLAVE_REPOSITORY }}";
-/// The commit that the templates' workflows name. A new project gets the commit of this build instead.
-constexpr std::string_view kTemplateCommit = "ce2c794a798db8e127506b6cd3c1d28c521ba30d";
+constexpr std::string_view kWorkflowFile = ".github/workflows/test.yml";
+constexpr std::string_view kWorkflowPin = "CONCLAVE_VERSION: ";
+constexpr std::size_t kCommitDigits = 40;
 /// Python's `sys.stdlib_module_names`, from 3.10 on, each between spaces. Creating a project needs no interpreter.
 constexpr std::string_view kStandardPythonModules =
     " abc aifc annotationlib antigravity argparse array ast asynchat asyncio asyncore atexit audioop base64 bdb "
@@ -120,9 +121,27 @@ std::vector<fs::path> templates_of(const std::string& family, bool python) {
                         join_text(families, ", ")));
 }
 
-std::string adapted(std::string text, const NewCommand& command) {
-  const std::string_view commit = build_commit().empty() ? kTemplateCommit : build_commit();
-  replace_all(text, kTemplateCommit, commit);
+std::string text_of_template(const fs::path& file) {
+  std::ifstream stream(file, std::ios::binary);
+  return {std::istreambuf_iterator<char>(stream), {}};
+}
+
+/// Returns the commit that the templates' workflow names. It is not written in `src/`, so that the pinned commit can
+/// have the same sources as the release.
+std::string pinned_commit(const fs::path& common_templates) {
+  const fs::path file = common_templates / kWorkflowFile;
+  const std::string workflow = text_of_template(file);
+
+  const std::size_t at = workflow.find(kWorkflowPin);
+  if (at == std::string::npos)
+    throw UserError(fmt::format("{}: found no commit, expected a line `{}COMMIT`", file.string(), kWorkflowPin));
+  return workflow.substr(at + kWorkflowPin.size(), kCommitDigits);
+}
+
+/// A new project gets the commit of this build in place of the pinned one.
+std::string adapted(std::string text, const NewCommand& command, std::string_view pinned) {
+  const std::string_view commit = build_commit().empty() ? pinned : build_commit();
+  replace_all(text, pinned, commit);
 
   if (!command.from.empty()) {
     replace_all(text, kWorkflowSource, command.from);
@@ -141,17 +160,15 @@ std::string adapted(std::string text, const NewCommand& command) {
   return text;
 }
 
-void copy_adapted(const fs::path& source, const fs::path& target, const NewCommand& command) {
+void copy_adapted(const fs::path& source, const fs::path& target, const NewCommand& command, std::string_view pinned) {
   for (const auto& entry : fs::recursive_directory_iterator(source)) {
     if (!entry.is_regular_file() || entry.path().extension() == ".pyc") continue;
     std::string name = fs::relative(entry.path(), source).string();
     replace_all(name, kTemplateName, command.name);
-    std::ifstream stream(entry.path(), std::ios::binary);
-    const std::string text{std::istreambuf_iterator<char>(stream), {}};
 
     fs::create_directories((target / name).parent_path());
     Output file(target / name);
-    file.write(adapted(text, command));
+    file.write(adapted(text_of_template(entry.path()), command, pinned));
     file.close();
   }
 }
@@ -174,12 +191,13 @@ int create(const NewCommand& command) {
   const fs::path target = command.name;
   if (fs::exists(target)) throw UserError(fmt::format("{} exists already", target.string()));
 
-  for (const fs::path& source : sources) copy_adapted(source, target, command);
+  const std::string pinned = pinned_commit(sources.front());
+  for (const fs::path& source : sources) copy_adapted(source, target, command, pinned);
   if (build_commit().empty())
     fmt::print(stderr,
                "note: this build does not know its commit, so the project pins the earlier commit {}: replace it with "
                "the commit that you use\n",
-               kTemplateCommit);
+               pinned);
 
   if (command.python) {
     print_python_steps(command.name);

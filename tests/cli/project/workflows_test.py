@@ -16,6 +16,14 @@ WORKFLOWS = [yaml.safe_load(file.read_text())
              for file in (PROJECT / "docs/ci/github.yml", *(PROJECT / "docs/templates").rglob("test.yml"))]
 
 
+def git(*arguments):
+    return subprocess.run(["git", *arguments], cwd=PROJECT, capture_output=True, text=True, check=True).stdout.strip()
+
+
+def version_of(commit):
+    return re.search(r'^version = "(.*)"', git("show", f"{commit}:pyproject.toml"), re.MULTILINE)[1]
+
+
 class Workflows(CliTest):
     def step(self, name, workflow=WORKFLOWS[0], folder="."):
         script = next(step["run"] for step in workflow["jobs"]["test"]["steps"] if step.get("name", "").startswith(name))
@@ -35,14 +43,19 @@ class Workflows(CliTest):
     def test_the_shipped_ones_fetch_one_commit(self):
         self.assertEqual({self.fetched(WORKFLOWS[0])}, {workflow["env"]["CONCLAVE_VERSION"] for workflow in WORKFLOWS})
 
-    def test_each_is_strict_and_pins_the_newest_release(self):
-        """A commit cannot name itself, so the pin may be one version behind until the release has been made."""
-        def versions(commit):
-            log = subprocess.run(["git", "log", "-p", commit, "--", "pyproject.toml"], cwd=PROJECT, capture_output=True, text=True)
-            return re.findall(r'^\+version = "(.*)"', log.stdout, re.MULTILINE)
+    def test_each_is_strict(self):
         for workflow in WORKFLOWS:
-            self.assertIn(versions(workflow["env"]["CONCLAVE_VERSION"])[0], versions("HEAD")[:2])
             self.assertRegex(str(workflow["jobs"]), r"conclave test \S+ --strict")
+
+    def test_the_pinned_commit_has_the_sources_of_its_release(self):
+        """A commit cannot name itself, so the last commit of a release pins an earlier one with the same sources."""
+        newest = re.search(r"^NEWEST_RELEASE := (\w+)", (PROJECT / "Makefile").read_text(), re.MULTILINE)[1]
+        releases = {version_of("HEAD"): "HEAD", version_of(newest): newest}
+        pinned = WORKFLOWS[0]["env"]["CONCLAVE_VERSION"]
+
+        self.assertIn(version_of(pinned), releases)
+        self.assertEqual("", git("diff", "--name-only", pinned, releases[version_of(pinned)], "--", "src"),
+                         "move the workflows' pin, or set the Makefile's NEWEST_RELEASE if this version has been released")
 
     @in_both_sizes
     def test_a_generated_project_passes_its_steps_until_it_has_a_new_warning(self):
@@ -69,7 +82,7 @@ class Workflows(CliTest):
 
     @in_both_sizes
     def test_a_new_project_fetches_the_commit_of_this_build(self):
-        head = subprocess.run(["git", "rev-parse", "HEAD"], cwd=PROJECT, capture_output=True, text=True).stdout.strip()
+        head = git("rev-parse", "HEAD")
         for name, *flags in (["compiled"], ["interpreted", "--python"]):
             self.expect(OK, self.conclave("new", "protocol", name, *flags))
             workflow = yaml.safe_load((self.folder / name / ".github/workflows/test.yml").read_text())
