@@ -31,10 +31,14 @@ class DeployedContext final : public DataContext {
   const ProposingClients& clients() const { return *clients_; }
 
  private:
-  std::string honest_refusal(RequestFacts request) const {
-    if (const auto* group = request.subject ? clients_->find(request.client) : nullptr)
-      request.proposal = group->proposals.find(*request.subject);
-    return context_->refusal(request);
+  /// Copies the facts only if it adds to them, because the copy would cost more than the usual context's answer.
+  std::string honest_refusal(const RequestFacts& request) const {
+    const auto* group = request.subject ? clients_->find(request.client) : nullptr;
+    if (!group) return context_->refusal(request);
+
+    RequestFacts completed = request;
+    completed.proposal = group->proposals.find(*request.subject);
+    return context_->refusal(completed);
   }
 
   const std::unique_ptr<DataContext> context_;
