@@ -115,5 +115,9 @@ class RunsOfD728c291(RunsOfEb8a0b53):
     commit, version = "d728c291", "0.12.0"
 
 
+class RunsOf85ef53e0(RunsOfEb8a0b53):
+    commit, version = "85ef53e0", "0.13.0"
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -186,5 +186,9 @@ class HalfDoneByD728c291(ReleasedHalfDone):
         self.assert_has_settings_of(points={"0", "1"})
 
 
+class HalfDoneBy85ef53e0(HalfDoneByD728c291):
+    commit = "85ef53e0"
+
+
 if __name__ == "__main__":
     unittest.main()
