@@ -317,8 +317,13 @@ std::string nearest_explained_name(const std::string& name) {
   };
   for (const ComponentInfo& component : all_components()) add(component.name, *component.params);
   for (const SectionInfo& section : known_sections()) add(section.name, *section.params);
+
   const std::string option = options.empty() ? "" : nearest(keys.back(), options);
-  return option.empty() ? nearest(name, all_names()) : name.substr(0, name.rfind('.') + 1) + option;
+  if (option.empty()) return nearest(name, all_names());
+
+  // If the option is spelled correctly, then the start of the path is what is unknown.
+  if (option == keys.back()) return fmt::format("{}.{}", keys[keys.size() - 2], option);
+  return name.substr(0, name.rfind('.') + 1) + option;
 }
 
 /// False if the name is no such term.

@@ -53,6 +53,7 @@ class Mistake(CliTest):
             (["trace", "export", ".", "--format", "perfeto"], ["perfetto"]),
             (["list", "protocool"], ["unknown kind `protocool`", "`protocol`"]),
             (["explain", "pbtf"], ["unknown name `pbtf`", "did you mean `pbft`?"]),
+            (["explain", "committed.consensus_client.retry"], ["did you mean `consensus_client.retry`?"]),
             (["schema", "x"], ["one argument too many"]),
             (["test", "nowhere"], ["nowhere"]),
         ]:
