@@ -26,6 +26,10 @@ const RecordType* registered_type(std::uint32_t tag, std::string_view name) {
   return entry == registry().end() || entry->second->name != name ? nullptr : entry->second;
 }
 
+bool is_shadowed(const RecordType& type) {
+  return registered_type(~type.tag, type.name) && find_built_in_record_type(type.name) == &type;
+}
+
 thread_local int decode_depth = 0;
 
 }  // namespace
@@ -76,8 +80,16 @@ const RecordType* find_record_type(std::string_view name) {
 }
 
 std::string selecting_name(const RecordType& type) {
-  const bool has_yielded = registered_type(~type.tag, type.name) && find_built_in_record_type(type.name) == &type;
-  return std::string(has_yielded ? kBuiltInPrefix : "").append(type.name);
+  return std::string(is_shadowed(type) ? kBuiltInPrefix : "").append(type.name);
+}
+
+std::vector<const RecordType*> shadowed_record_types() {
+  std::vector<const RecordType*> types;
+  for (const auto& [tag, type] : registry())
+    if (is_shadowed(*type)) types.push_back(type);
+
+  std::ranges::sort(types, {}, &RecordType::name);
+  return types;
 }
 
 Encoding Record::encode() const {

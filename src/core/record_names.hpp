@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/record.hpp"
 
@@ -18,5 +19,8 @@ const RecordType* find_built_in_record_type(std::string_view name);
 
 /// Returns the name for which find_record_type() gives this kind.
 std::string selecting_name(const RecordType& type);
+
+/// The built-in kinds whose names a user's kinds have taken, in the order of their names.
+std::vector<const RecordType*> shadowed_record_types();
 
 }  // namespace conclave

@@ -7,6 +7,7 @@
 #include "core/component.hpp"
 #include "core/component_names.hpp"
 #include "core/record.hpp"
+#include "core/record_names.hpp"
 
 namespace conclave {
 
@@ -26,10 +27,10 @@ bool may_use_component(const Scenario& scenario, std::string_view kind, std::str
 }
 
 void note_shadowed_records(const Scenario& scenario, Diagnostics& diagnostics) {
-  for (const std::string& built_in : record_type_names()) {
-    const RecordType* type = built_in.starts_with(kBuiltInPrefix) ? find_record_type(built_in) : nullptr;
-    if (!type || type->name == built_in || !has_key_or_text(scenario.resolved, type->name)) continue;
+  for (const RecordType* type : shadowed_record_types()) {
+    if (!has_key_or_text(scenario.resolved, type->name)) continue;
 
+    const std::string built_in = selecting_name(*type);
     diagnostics.note("shadowed_component",
                      fmt::format("`{}` is your own message or event, so the built-in one of that name is `{}` here",
                                  type->name, built_in),

@@ -16,12 +16,20 @@ void LossHistory::add(const LossHistory& other, Millionths share) {
 }
 
 Millionths LossHistory::conditional_value_at_risk(Millionths alpha) const {
-  std::vector<Case> worst(cases_.begin(), cases_.end());
+  Millionths all = 2 * kOne;
+  bool has_loss = false;
+  for (const Case& each : cases_) {
+    all += each.weight;
+    has_loss = has_loss || each.loss > 0;
+  }
+
+  // Most bidders have never caused a loss. Their cases add only weight, so they need not be sorted.
+  std::vector<Case> worst;
+  if (has_loss) worst.assign(cases_.begin(), cases_.end());
   worst.push_back({0, kOne});
   worst.push_back({kOne, kOne});
   std::sort(worst.begin(), worst.end(), [](const Case& a, const Case& b) { return a.loss > b.loss; });
-  Millionths all = 0;
-  for (const Case& each : worst) all += each.weight;
+
   const Millionths tail = std::max<Millionths>(1, scaled(all, kOne - alpha, kOne));
   Millionths left = tail, loss = 0;
   for (const Case& each : worst) {
