@@ -125,6 +125,12 @@ class OptionsFollowTheProtocol(ConsensusTest):
             file = self.write("s.yaml", json.dumps(scenario("raft", 5, {"requests": 1}, client=client)))
             self.assertIn("only the leader replies", self.expect(USAGE, self.conclave("validate", file)).stderr)
 
+    def test_a_layer_of_total_order_cannot_carry_requests(self):
+        for replica, client in ("atomic_broadcast, pbft", "consensus_client"), ("pbft", "sequencer, consensus_client"):
+            file = self.write("s.yaml", f"edition: 4\nagents:\n  - {{ group: replica, count: 4, stack: [{replica}] }}\n"
+                                        f"  - {{ group: client, stack: [{client}], workload: {{ requests: 5 }} }}\n")
+            self.assertIn("`client` cannot send requests to `replica`", self.expect(USAGE, self.conclave("run", file)).stderr)
+
     def test_reads_need_a_quorum_at_every_client(self):
         content = scenario("pbft", 4, {"requests": 2})
         content["agents"].append({**content["agents"][1], "group": "reader", "consensus_client": {"read_only": "50%"}})

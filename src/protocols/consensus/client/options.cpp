@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "core/groups/group_stack.hpp"
 #include "protocols/consensus/client_session.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -29,6 +30,24 @@ std::string replica_protocols() {
       names += fmt::format("{}`{}`", names.empty() ? "" : ", ", each.name);
   }
   return names;
+}
+
+/// Returns true after reporting a layer of total order between a client and its replicas. A client inside another
+/// component may be outside that layer of its own group.
+bool reject_total_order(const Deployment& deployment, const Group& replicas, Location at, Diagnostics& diagnostics) {
+  if (deployment.group.protocol != ProtocolCatalog::built_in_name(kConsensusClientName)) return false;
+
+  for (const Group* group : {&deployment.group, &replicas}) {
+    const ComponentInfo* layer = layer_with(deployment.estimate, *group, StackRole::total_order);
+    if (!layer) continue;
+
+    diagnostics.error(at,
+                      fmt::format("`{}` cannot send requests to `{}`, because `{}` passes messages only within `{}`",
+                                  deployment.group.name, replicas.name, layer->name, group->name),
+                      fmt::format("remove `{}` from that stack", layer->name));
+    return true;
+  }
+  return false;
 }
 
 void check_proposal_options(const ClientOptions& options, const Deployment& deployment, const Value& written,
@@ -134,6 +153,8 @@ void check_client_options(const ClientOptions& options, const Deployment& deploy
     diagnostics.error(key ? key->at : written.at,
                       fmt::format("the group `{}` runs `{}`, which executes no requests", group->name, group->protocol),
                       fmt::format("expected a group with one of {}", replica_protocols()));
+  } else if (reject_total_order(deployment, *group, key ? key->at : written.at, diagnostics)) {
+    return;
   } else if (const Value* bound = written.find("f"); bound && options.f && group->plan) {
     diagnostics.error(bound->at,
                       fmt::format("`f` is fixed, but the group `{}` has `members` or `changes`", group->name),
