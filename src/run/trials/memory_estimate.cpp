@@ -27,14 +27,27 @@ bool votes_all_to_all(const ReplicaTraits& traits) {
          (traits.quorum != QuorumRule::undeclared || !traits.executes_requests);
 }
 
-/// The least share of all votes that cannot take TCP's direct path (engine/tcp/direct_sends.hpp).
-double share_with_connections(const Scenario& scenario) {
+bool selects_all_links_within(const LinkFault& fault, AgentRange group) {
+  const auto has_group = [group](const LinkSide& side) {
+    const auto covers = [group](AgentRange range) {
+      return range.contains(group.first) && range.contains(group[group.count - 1]);
+    };
+    return side.everyone() || std::ranges::any_of(side.agents, covers);
+  };
+  const auto joins_group = [&](const LinkDirection& direction) {
+    return has_group(direction.senders) && std::ranges::any_of(direction.receivers, has_group);
+  };
+  return fault.directions.empty() || std::ranges::any_of(fault.directions, joins_group);
+}
+
+/// The least share of a group's votes that cannot take TCP's direct path (engine/tcp/direct_sends.hpp).
+double share_with_connections(const Scenario& scenario, AgentRange group) {
   const auto is_of_link = [](const OutageSection& outage) { return outage.link.has_value(); };
   if (scenario.network.queue == QueueDiscipline::fair || std::ranges::any_of(scenario.outages, is_of_link)) return 1;
 
   double share = 0;
   for (const LinkFault& fault : scenario.link_faults) {
-    if (!is_permanent(fault) || !fault.directions.empty() || !fault.kinds.empty() || fault.when) continue;
+    if (!is_permanent(fault) || !selects_all_links_within(fault, group) || !fault.kinds.empty() || fault.when) continue;
     const auto rule = fault.rule.make({scenario.roster, Stream(0, "check")});
     if (!dynamic_cast<const StreamResetRule*>(rule.get())) share = std::max(share, fault.probability.value());
   }
@@ -59,9 +72,10 @@ std::uint64_t least_connection_bytes(const Scenario& scenario) {
   double pairs = 0;
   for (const Group& group : scenario.roster.groups()) {
     const auto count = static_cast<double>(group.agents.count);
-    if (votes_all_to_all(traits_of(ProtocolKind::kName, group.protocol).replica)) pairs += count * (count - 1);
+    if (count > 1 && votes_all_to_all(traits_of(ProtocolKind::kName, group.protocol).replica))
+      pairs += count * (count - 1) * share_with_connections(scenario, group.agents);
   }
-  return static_cast<std::uint64_t>(pairs * share_with_connections(scenario) * kConnectionBytes);
+  return static_cast<std::uint64_t>(pairs * kConnectionBytes);
 }
 
 std::uint64_t resident_memory() {

@@ -66,9 +66,10 @@ if "CONCLAVE_SANITIZED" not in os.environ:  # a sanitizer has memory of its own
 
     class Estimated(CliTest):
         def test_connections_count_if_a_fault_selects_all_votes(self):
-            result = self.conclave("run", self.write("s.yaml", JITTER),
-                                   preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_AS, (1 << 30, 1 << 30)))
-            self.assertRegex(self.expect(USAGE, result).stderr, r"needs about 8\.\d+ GB .* votes and their TCP connections")
+            for selection in ([], ["--set", "faults[0].agents=replica"]):
+                result = self.conclave("run", self.write("s.yaml", JITTER), *selection,
+                                       preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_AS, (1 << 30, 1 << 30)))
+                self.assertRegex(self.expect(USAGE, result).stderr, r"needs about 8\.\d+ GB .* votes and their TCP connections")
 
 
 if __name__ == "__main__":
