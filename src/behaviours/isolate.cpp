@@ -122,7 +122,8 @@ const bool registered = BehaviourCatalog::add<Isolate>(
      .benign = true,
      .about = "The agent's messages to its peers are dropped when it sends them, and theirs when they arrive. It "
               "stays honest, so every check applies to it, as under `link: partition`. The fault ends at `heal_at` at "
-              "the latest. A `link: partition` that names `GROUP[leader]` and a time is turned into this behaviour.",
+              "the latest. Without TCP, a `link: partition` that names `GROUP[leader]` and a time is turned into this "
+              "behaviour. TCP does not see its drops, and so does not repeat them.",
      .example = "- { behaviour: isolate, agents: \"replica[leader]\", peers: [replica], from: 2s, lasts: 3s }",
      .traits = {.fault = {.kind = BenignFault::isolation}, .idle_when_silent = true}});
 

@@ -64,6 +64,16 @@ std::string amounts_text(const Value& entry, std::string_view kind, const std::s
   return amounts;
 }
 
+/// Says which messages an isolation drops, unless it drops all.
+std::string isolation_scope_text(const Value& entry) {
+  std::string scope;
+  for (const std::string_view key : {"peers", "direction", "kinds"}) {
+    const std::string value = entry_text(entry, key, " and ");
+    if (!value.empty() && !(key == "direction" && value == "both")) scope += fmt::format(", {} {}", key, value);
+  }
+  return scope;
+}
+
 /// A link rule that loses messages ends at `heal_at`. The trait of a user's rule does not prove that it does.
 void end_at_healing(ListedFault& fault, const Value& resolved) {
   const Time healed = entry_time(resolved, "heal_at").value_or(kStartOfRun);
@@ -106,6 +116,7 @@ ListedFault listed_fault(const Value& entry, bool outage) {
     const bool is_noun = kind == BenignFault::stop || kind == BenignFault::pause;
     fault.what += (is_noun ? " of " : ": ") + entry_text(entry, "agents");
     fault.amounts = amounts_text(entry, BehaviourKind::kName, fault.name);
+    if (kind == BenignFault::isolation) fault.amounts += isolation_scope_text(entry);
   }
 
   const std::optional<Time> at = entry_time(entry, "at"), until = entry_time(entry, "until");

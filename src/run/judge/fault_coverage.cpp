@@ -206,6 +206,29 @@ std::map<AgentId, Time> FaultCoverage::first_effects(const BehaviourFault& fault
   return effects;
 }
 
+bool FaultCoverage::has_stopped_before(AgentId agent, Time time, const RunResult& result) const {
+  for (const BehaviourFault& fault : scenario_.faults) {
+    if (benign_fault(fault.behaviour.name) != BenignFault::stop) continue;
+    const std::map<AgentId, Time> stops = first_effects(fault, result);
+    if (const auto stop = stops.find(agent); stop != stops.end() && stop->second < time) return true;
+  }
+  return false;
+}
+
+bool FaultCoverage::selects_only_stopped_leaders(const LinkFault& fault, const RunResult& result) const {
+  if (!result.leaders_found.contains(fault.entry)) return false;
+
+  LinkFault among_living = fault;
+  bool has_stopped_leader = false;
+  for (const auto& [entry, leader] : result.leaders_found) {
+    if (entry != fault.entry) continue;
+    const bool has_stopped = has_stopped_before(leader, fault.from, result);
+    name_leader(among_living, scenario_.roster.group_of(leader).agents, has_stopped ? kNobody : leader);
+    has_stopped_leader = has_stopped_leader || has_stopped;
+  }
+  return has_stopped_leader && selects_no_link(among_living);
+}
+
 std::vector<FaultOnset> FaultCoverage::onsets(const RunResult& result) const {
   std::vector<FaultOnset> all;
   const auto add = [&](Time time, AgentId agent, Time until) {
@@ -231,7 +254,9 @@ std::vector<FaultOnset> FaultCoverage::onsets(const RunResult& result) const {
 std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResult& result) const {
   const auto has_triggered = [&](const ListedFault& fault, std::size_t i) -> bool {
     if (fault.type == ListedFault::Type::outage) return fault.window.from <= result.end.at;
-    if (fault.type == ListedFault::Type::link) return !result.first_link_effects.at(i).empty();
+    if (fault.type == ListedFault::Type::link)
+      return !result.first_link_effects.at(i).empty() &&
+             !selects_only_stopped_leaders(scenario_.link_faults[i], result);
     // A second instance can be noticed before its period, because it sends messages to its own agent.
     return !first_effects(scenario_.faults[i], result).empty() &&
            result.last_event >= scenario_.faults[i].behaviour.window.from;
@@ -320,6 +345,9 @@ Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult
   std::string why = reason(kinds, result.metrics.sent_by_kind.by_name(), unmet);
   if (result.leaders_found.count(fault.entry) < groups_with_unnamed_leader(fault).size())
     why = no_leader_text(fault.from);
+  if (selects_only_stopped_leaders(fault, result))
+    why = fmt::format("the latest leader at {} was {}, which had crashed", rounded(fault.from - kStartOfRun),
+                      join_text(found_leader_names(fault.entry, result, scenario_.roster), " and "));
   return {kIdleLinkFault,
           fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
                       fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",

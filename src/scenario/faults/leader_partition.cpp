@@ -69,6 +69,9 @@ std::optional<Value> with_isolated_leader(const Value& entry, Draft& draft) {
   const Value* link = entry.is_map() ? entry.find("link") : nullptr;
   if (!link || traits_of(LinkKind::kName, link->text).fault.kind != BenignFault::isolation) return entry;
 
+  // A behaviour drops messages above the transport, where TCP would neither repeat them nor back off.
+  if (draft.section.network.tcp()) return entry;
+
   Value sides, rest;
   split(entry, {"link", "agents", "between", "senders", "receivers"}, sides, rest);
   const auto has_leader = [](const Value::Entry& side) { return names_leader(side.value); };

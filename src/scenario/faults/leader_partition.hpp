@@ -1,5 +1,5 @@
-// A partition of whoever leads at a given time. Link rules know their links before the run, so the loader replaces
-// such an entry by the behaviour that isolates one agent.
+// A partition of whoever leads at a given time. Without TCP, the loader replaces such an entry by the behaviour that
+// isolates one agent, which needs no trial run to find the leader.
 #pragma once
 
 #include <optional>

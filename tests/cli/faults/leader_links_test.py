@@ -59,6 +59,28 @@ class LeaderLinks(CliTest):
             self.assertIn("there was no leader at 1 ms", json.dumps(result["advisories"]))
             self.assertEqual(self.run_json(self.scenario())["performance"]["latency_ns"], result["performance"]["latency_ns"])
 
+    def test_a_partition_under_tcp_stalls_the_connections_as_with_the_number(self):
+        tcp = "network: { transport: tcp }\nchecks: [{ progress: { within: 5s } }]"
+        for links in ('agents: "node[leader]"', 'between: ["node[leader]", "node[rest]"]', 'senders: "node[leader]"'):
+            with self.subTest(links):
+                fault = f"{{ link: partition, {links}, from: 1s, until: 1900ms }}"
+                chosen, numbered = (self.run_json(self.scenario(each, protocol="pbft", more=tcp))
+                                    for each in (fault, fault.replace("[leader]", "[0]")))
+                self.assertGreater(chosen["metrics"]["tcp"]["timeouts"], 0)
+                self.assertEqual((numbered["fingerprint"], numbered["checks"]), (chosen["fingerprint"], chosen["checks"]))
+
+    def test_the_summary_says_which_messages_a_partition_drops(self):
+        fault = '{ link: partition, senders: "node[leader]", receivers: "node[1]", kinds: [commit], from: 1s }'
+        summary = self.expect(OK, self.conclave("run", self.scenario(fault, protocol="pbft"))).stdout
+        self.assertIn("from 1 s, peers node[1], direction outgoing, kinds commit", " ".join(summary.split()))
+
+    def test_a_fault_of_a_crashed_leader_warns_unless_it_has_other_links(self):
+        crash = '{ behaviour: crash, agents: "node[0]", at: 1s }'
+        for agents, warns in ('"node[leader]"', True), ('["node[leader]", client]', False):
+            loss = f"{{ link: loss, probability: 10%, agents: {agents}, from: 2s }}"
+            result = self.run_json(self.scenario(crash, loss, protocol="pbft"))
+            self.assertEqual(warns, "the latest leader at 2 s was node[0], which had crashed" in json.dumps(result["advisories"]))
+
     def test_errors_lead_to_a_start_time(self):
         for protocol in ("raft", "pbft"):
             for side in ("agents", "senders"):
