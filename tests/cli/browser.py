@@ -92,10 +92,12 @@ class Browser:
             self.requests.append(parameters["request"]["url"])
 
     def open(self, path):
-        """Opens a file, and waits until its scripts have run."""
+        """Opens a file, and waits until its scripts have run and its diagrams are drawn."""
         self.call("Page.navigate", url=path.resolve().as_uri() if hasattr(path, "resolve") else path)
         self.run("""new Promise(done => {
-            const look = () => document.getElementById("ready") ? done() : setTimeout(look, 20);
+            // A diagram learns its size in one frame, and is drawn in the next.
+            const afterFrames = (count) => count ? requestAnimationFrame(() => afterFrames(count - 1)) : done();
+            const look = () => document.getElementById("ready") ? afterFrames(3) : setTimeout(look, 20);
             setTimeout(done, 20000);
             look();
         })""")

@@ -24,7 +24,7 @@ agents:
   - group: owner
     stack: [job_owner]
     workload: { requests: 1 }
-    job_owner: { job: { tasks: 3000, work: 500Mf, spread: 30%, bytes: 1MB } }
+    job_owner: { job: { tasks: 12000, work: 500Mf, spread: 30%, bytes: 1MB } }
 """
 
 
