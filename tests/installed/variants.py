@@ -12,7 +12,8 @@ COMMANDS, SWEEP = re.findall(r"(?s)```(?:sh|yaml)\n(.*?)```", GUIDE)[:2]
 # Announcements carry the name of their mechanism, so only a name of the same length gives the same times.
 UNCHANGED = {"mint": "consensus/tendermint", "queued": "delivery/ordered/fifo.cpp",
              "second_offer": "auction/mechanisms/second_price.cpp", "dive": "membership"}
-ASSERTION = "CONCLAVE_ASSERT(!item || item->conversation == 0);"
+LANE = "return label_of(body).conversation;"
+ASSERTION = "CONCLAVE_ASSERT(label_of(body).conversation == 0);"
 # Without optimisation, and as one unit for each copy, a build takes a fraction of the time.
 QUICK_BUILD = """
 target_compile_options(study_conclave PRIVATE -O0)
@@ -51,7 +52,7 @@ def create(program, project):
     subprocess.run(["sh", "-ec", "\n".join(commands)], cwd=project, check=True, stdout=subprocess.DEVNULL,
                    env=os.environ | {"PATH": f"{program.parent}{os.pathsep}{os.environ['PATH']}"})
     fifo = project / "variants/queued/fifo.cpp"
-    fifo.write_text('#include "core/assert.hpp"\n' + fifo.read_text().replace("return item ?", f"{ASSERTION}\n    return item ?"))
+    fifo.write_text('#include "core/assert.hpp"\n' + fifo.read_text().replace(LANE, f"{ASSERTION} {LANE}"))
 
 
 def compare(test, program, project):
