@@ -118,6 +118,14 @@ faults:
 ---
 edition: 4
 agents:
+  - { group: seller, stack: [exactly_once, fifo, auctioneer], workload: { requests: 5, every: 1s } }
+  - { group: bidder, count: 3, stack: [exactly_once, fifo, bidder] }
+messages:
+  - { when: { role: bid }, delivery: best_effort }
+  - { conversation: auction }
+---
+edition: 4
+agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 swarm:

@@ -71,6 +71,7 @@ constexpr FieldLegend kFieldEnumerations[] = {
      "invalid_signature inconsistent_attestation equivocation replay bad_view bad_sequence invalid_proposal "
      "invalid_certificate"},
     {"tendermint_fetch tendermint_status tendermint_vote", "phase", "prevote precommit"},
+    {"labelled_message", "order", "of_stack strict causal partial none best_effort"},
     {"contract_ended", "end", "fulfilled declined unanswered failed late below_specification called_off"},
     {kCriteriaRecords, "of", "cost quality performance reliability innovation completion custom"},
     {kCriteriaRecords, "better", "lower higher"},

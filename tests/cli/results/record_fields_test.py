@@ -61,7 +61,8 @@ class RecordFields(CliTest):
     @only_in_full
     def test_every_enumeration_and_amount_has_its_legend(self):
         """Amounts are the only signed integers, and enumerations have 8 bits."""
-        source = "".join(file.read_text() for part in ("words", "protocols") for file in (PROJECT / "src" / part).rglob("*.?pp"))
+        source = "".join(file.read_text() for part in ("words", "protocols", "core/messages")
+                         for file in (PROJECT / "src" / part).rglob("*.?pp"))
         declared = [re.findall(r"\w+", body)
                     for body in re.findall(r"enum class [^{;]*\{(.*?)\}", re.sub("//.*", "", source), re.S)]
         unexplained = []
