@@ -118,11 +118,11 @@ faults:
 ---
 edition: 4
 agents:
-  - { group: seller, stack: [exactly_once, fifo, auctioneer], workload: { requests: 5, every: 1s } }
-  - { group: bidder, count: 3, stack: [exactly_once, fifo, bidder] }
+  - { group: replica, count: 4, stack: [exactly_once, fifo, pbft] }
+  - { group: client, stack: [exactly_once, fifo, consensus_client], workload: { rate: 10/s, duration: 5s } }
 messages:
-  - { when: { role: bid }, delivery: best_effort }
-  - { conversation: auction }
+  - { kinds: [reply], delivery: best_effort }
+  - { when: { role: vote }, order: none }
 ---
 edition: 4
 agents:

@@ -62,7 +62,7 @@ constexpr std::size_t kCausesShown = 3;
 constexpr std::ptrdiff_t kScreenLines = 24, kPlainScreenLines = 20;
 
 /// What a short summary leaves out in order to fit the screen. Each step includes the earlier ones.
-enum class Abridgement : std::uint8_t { none, further_faults, further_waits, further_causes, all_waits };
+enum class Abridgement : std::uint8_t { none, placement, further_faults, further_waits, further_causes, all_waits };
 
 /// The executor affects only the speed of a run, so the full summary names it from this many agents on.
 constexpr std::uint32_t kAgentsForExecutor = 100;
@@ -496,7 +496,8 @@ class RunSummary {
         std::any_of(report_.fault_counts.begin(), report_.fault_counts.end(), has_messages))
       out += row("faults", injected_faults());
     if (full_) out += row("derived", join_text(report_.explanation.long_timers, " · "));
-    out += row("placement", placement_text(report_.placement.group_zones, full_));
+    if (abridgement_ < Abridgement::placement)
+      out += row("placement", placement_text(report_.placement.group_zones, full_));
     out += row("network", network_figures(report_, placement_, width_ + 6));
     const Metrics& metrics = report_.result.metrics;
     if (metrics.tcp) out += row("tcp", tcp_text(metrics));
@@ -539,8 +540,8 @@ std::string report_text(const Report& report, const Placement& placement, bool c
   if (fits(whole)) return whole;
 
   // If no abridgement makes the summary fit, it loses nothing.
-  for (const Abridgement step :
-       {Abridgement::further_faults, Abridgement::further_waits, Abridgement::further_causes, Abridgement::all_waits})
+  for (const Abridgement step : {Abridgement::placement, Abridgement::further_faults, Abridgement::further_waits,
+                                 Abridgement::further_causes, Abridgement::all_waits})
     if (std::string text = RunSummary(report, placement, colour, full, step).text(); fits(text)) return text;
   return whole;
 }

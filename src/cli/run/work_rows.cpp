@@ -76,7 +76,7 @@ void add_left_out_remarks(const nlohmann::ordered_json& left_out, const WorkCoun
   std::vector<std::string> parts;
   for (const auto& [key, reason] : {std::pair("byzantine", "from Byzantine agents"),
                                     {"down", "whose sender or receiver was down"},
-                                    {"in_flight", "in flight at the end"}})
+                                    {"in_flight", "in flight"}})
     if (const auto count = left_out.at(key).get<std::uint64_t>(); count > 0)
       parts.push_back(fmt::format("{} {}", count, reason));
   if (!parts.empty()) row.remarks.push_back("not counted: " + join_text(parts, ", "));
