@@ -50,6 +50,12 @@ void FaultFinder::collect_losses() {
       loss.circumstance = receiver ? receiver : sender;
     }
     if (!loss.circumstance) loss.circumstance.what = Circumstance::What::lost;
+
+    // The loss of a message has no effect if its receiver is down.
+    if (loss.circumstance.what == Circumstance::What::lost && loss.to != kNobody) {
+      const Circumstance receiver = walker_.stop_at(loss.to, loss.time);
+      if (receiver.what == Circumstance::What::down) loss.circumstance = receiver;
+    }
     losses_.push_back(loss);
   }
 

@@ -81,6 +81,11 @@ class LeaderLinks(CliTest):
             result = self.run_json(self.scenario(crash, loss, protocol="pbft"))
             self.assertEqual(warns, "the latest leader at 2 s was node[0], which had crashed" in json.dumps(result["advisories"]))
 
+    def test_a_wait_is_not_blamed_on_the_loss_of_messages_to_a_crashed_leader(self):
+        faults = '{ behaviour: crash, agents: "node[0]", at: 1s }', '{ link: loss, agents: "node[0]", from: 1500ms }'
+        timers = self.run_json(self.scenario(*faults, protocol="pbft"))["work_timing"]["requests"]["waits"]["timers"]
+        self.assertEqual({"node[0] was down"}, {fault["text"] for timer in timers for fault in timer["faults"]})
+
     def test_errors_lead_to_a_start_time(self):
         for protocol in ("raft", "pbft"):
             for side in ("agents", "senders"):
