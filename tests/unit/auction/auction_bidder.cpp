@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "words/auction/events.hpp"
 #include "words/auction/messages.hpp"
 
 namespace conclave {
@@ -23,10 +24,10 @@ class Desk {
     bidder_ = ProtocolCatalog::configure("bidder", Value::map(), none).make({roster_, roster_.groups()[1], kBidder, 1});
   }
 
-  void call(const std::vector<std::uint64_t>& tasks) {
+  void call(const std::vector<std::uint64_t>& tasks, std::uint64_t auction = 1, const char* mechanism = "bertsekas") {
     CallForBids call;
-    call.auction = 1;
-    call.terms.mechanism = "bertsekas";
+    call.auction = auction;
+    call.terms.mechanism = mechanism;
     call.terms.epsilon = kOne;
     for (const std::uint64_t number : tasks) {
       call.tasks.emplace_back();
@@ -45,11 +46,27 @@ class Desk {
     quote.holders.resize(prices.size(), kNobody);
     receive(share(std::move(quote)));
   }
+  void reject(std::uint64_t auction) {
+    BidRejected rejected;
+    rejected.auction = auction;
+    receive(share(std::move(rejected)));
+  }
+  /// The work starts without an acceptance.
+  void award(std::uint64_t auction, std::uint64_t task, std::uint32_t attempt) {
+    Award award;
+    award.auction = auction;
+    award.task = task;
+    award.attempt = attempt;
+    award.acknowledged = false;
+    award.until = Time(std::chrono::seconds(5));
+    receive(share(std::move(award)));
+  }
   /// Until all timers have fired: the auction is over.
   void wait() {
     for (const TimerKey key : std::exchange(timers_, {})) step(TimerFired{key});
   }
   const std::vector<BidPtr>& bids() const { return bids_; }
+  int tasks_held() const { return tasks_held_; }
 
  private:
   void receive(const RecordPtr& body) { step(Message{kAuctioneer, body}); }
@@ -59,6 +76,7 @@ class Desk {
                   input, out);
     for (const Effect& effect : out.effects()) {
       if (const auto* set = std::get_if<SetTimer>(&effect)) timers_.push_back(set->key);
+      if (const auto* emit = std::get_if<Emit>(&effect); emit && emit->event->as<TaskHeld>()) tasks_held_++;
       if (const auto* send = std::get_if<Send>(&effect); send && send->body->as<Bid>())
         bids_.push_back(std::static_pointer_cast<const Bid>(send->body));
     }
@@ -71,6 +89,7 @@ class Desk {
   std::unique_ptr<Protocol> bidder_;
   std::vector<TimerKey> timers_;
   std::vector<BidPtr> bids_;
+  int tasks_held_ = 0;
 };
 
 }  // namespace
@@ -103,6 +122,22 @@ TEST_CASE("bidder: a number that an auctioneer uses again gets no second bid, wh
   desk.call({7});
   desk.quote(1, {90 * kOne});
   CHECK(desk.bids().size() == 1);
+}
+
+TEST_CASE("bidder: it declines the duplicate of a declined award, because another bidder may hold the task") {
+  Desk desk;
+  desk.call({7}, 1, "first_price");
+  desk.reject(1);
+  desk.call({8}, 2, "first_price");
+  desk.award(1, 7, 2);
+  REQUIRE(desk.tasks_held() == 0);
+
+  desk.reject(2);
+  desk.award(1, 7, 2);
+  CHECK(desk.tasks_held() == 0);
+
+  desk.award(1, 7, 4);
+  CHECK(desk.tasks_held() == 1);
 }
 
 }  // namespace conclave
