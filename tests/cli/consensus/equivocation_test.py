@@ -80,5 +80,24 @@ class Equivocation(CliTest):
         self.assertEqual(first["fingerprint"], self.run_json("run/scenario.yaml", "--no-trace")["fingerprint"])
 
 
+class VotesForTwoHeights(CliTest):
+    def test_hotstuff_claims_no_proof_from_votes_with_one_digest(self):
+        result = self.run_json(self.write("s.yaml", """\
+edition: 4
+agents:
+  - { group: replica, count: 4, stack: [hotstuff] }
+  - { group: client, stack: [consensus_client], workload: { requests: 5 } }
+faults:
+  - behaviour: second_self
+    agents: "replica[3]"
+    alters:
+      - { kinds: [hotstuff_vote], field: block, says: invented }
+      - { kinds: [hotstuff_vote], when: { view: 4 }, field: view, says: next }
+  - { link: slow, by: 20ms, senders: "replica[2]", kinds: [hotstuff_vote] }
+checks: [{ accountability: { least: 1 } }]
+"""))
+        self.assertEqual("pass", result["verdict"])
+
+
 if __name__ == "__main__":
     unittest.main()

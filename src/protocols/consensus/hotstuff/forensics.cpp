@@ -114,7 +114,7 @@ class HotStuffInvestigation final : public Investigation {
   bool note(AgentId voter, const Statement& statement, const RecordPtr& evidence) {
     if (statement.view < settled_ || !replicas().contains(voter) || !court().binds(statement, voter)) return false;
     const auto [first, fresh] = votes_.try_emplace(std::pair(statement.view, voter), Vote{statement.block, evidence});
-    if (!fresh && first->second.block != statement.block)
+    if (!fresh && first->second.block.digest != statement.block.digest)
       caught_.try_emplace(
           voter, accusation_of(voter, Offence::equivocation, statement.pledge(), first->second.evidence, evidence));
     return true;

@@ -271,9 +271,12 @@ void HotStuff::on_vote(const View& view, AgentId from, const std::shared_ptr<con
   if (vote->view <= high_->view || vote->view > pacemaker_.view() + kVotesAheadMax) return;
   if (leader(view, vote->view + 1) != view.self || !accusations_.verify(view, from, vote, from, out)) return;
   const auto [votes, conflicting, weight] = votes_.add(view.peers.rank(from), vote);
-  if (conflicting)
-    return accusations_.accuse(from, Offence::equivocation, vote->view, vote->block.height, {conflicting, vote}, true,
-                               out);
+  if (conflicting) {
+    // A vote pledges only a digest, so two that differ in the height alone prove nothing to others.
+    const bool transferable = conflicting->block.digest != vote->block.digest;
+    return accusations_.accuse(from, Offence::equivocation, vote->view, vote->block.height, {conflicting, vote},
+                               transferable, out);
+  }
   if (!votes || weight < quorum_) return;
   adopt(view,
         share(HotStuffCertificate{
