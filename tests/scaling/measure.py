@@ -41,14 +41,14 @@ def prepare_child(seconds: int) -> None:
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
 
 
-def measure(program: str, scenario: dict, cpu_limit: int, allocated: bool = False) -> Cost:
+def measure(program: str, scenario: dict, cpu_limit: int, allocated: bool = False, flags: tuple[str, ...] = ()) -> Cost:
     """Runs a scenario in a process of its own. With `allocated`, it counts allocated instead of resident bytes."""
     with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as errors:
         path = os.path.join(folder, "scenario.yaml")
         with open(path, "w", encoding="utf-8") as file:
             json.dump(scenario, file)
         command = [program, "run", path, "--no-trace", "--threads", "1", "--any-memory", "--cause-runs=0",
-                   "--out", folder + "/run"]
+                   "--out", folder + "/run", *flags]
         peak = pathlib.Path(folder, "peak")
         peak.write_bytes(bytes(8))
         counter = {"LD_PRELOAD": f"{heap_counter().name}/heap_peak.so", "HEAP_PEAK_FILE": str(peak)} if allocated else {}

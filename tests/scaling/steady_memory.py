@@ -4,6 +4,9 @@ Each case runs without checks at two lengths, which are long enough to fill buff
 difference in peak memory belongs to its protocols, its faults and its family's outcome. Each checker is then added alone to
 the first case that has it. Growth is given for each additional unit of work, or for each event if a case has no more work.
 
+The log of steps from which a run divides its latencies grows until a limit, and is then dropped. That would hide any other
+growth, so the cases run without it, and one comparison checks its limit.
+
 The peaks are those of the allocated bytes, because resident memory varies by about 1 MiB between equal runs.
 """
 
@@ -17,6 +20,8 @@ SHORT_RUN = 10  # times the shorter run of the case
 AUCTIONS_LEAST = 1100  # the results list 1,000 auctions with their bids
 LONG_RUN = 3  # times the short run
 MEBIBYTES_LISTED = 1.0
+STEP_LOG_CASE = "consensus/pbft"
+STEP_LOG_MEBIBYTES_MOST = 200_000 * 100 / 2**20  # the steps and the bytes for each that docs/reference/waits.md states
 
 
 @dataclasses.dataclass(frozen=True)
@@ -100,7 +105,21 @@ def growth_of(options: argparse.Namespace, name: str, case: cases.Case, checks: 
         short = max(short, -(-AUCTIONS_LEAST // case.scenario(size, 1)["agents"][0]["workload"]["requests"]))
     # This part judges memory. Its CPU limit only stops a run that does not end, so it grows with the run's length.
     return Growth.between(*(measure(options.program, {**case.scenario(size, times * short), "checks": checks},
-                                    3 * times * options.cpu_limit, allocated=True) for times in (1, LONG_RUN)))
+                                    3 * times * options.cpu_limit, allocated=True, flags=("--no-waits",))
+                            for times in (1, LONG_RUN)))
+
+
+def step_log_excesses(options: argparse.Namespace, case: cases.Case) -> list[str]:
+    """The run has several times as many steps as the log keeps."""
+    size, length = case.long or (case.sizes[0], 1)
+    scenario = {**case.scenario(size, 4 * LONG_RUN * SHORT_RUN * length), "checks": []}
+    with_log, without = (measure(options.program, scenario, 3 * options.cpu_limit, allocated=True, flags=flags).mebibytes
+                         for flags in ((), ("--no-waits",)))
+
+    print(f"{'the log of steps':34}{with_log - without:5.1f} MiB")
+    if with_log - without <= STEP_LOG_MEBIBYTES_MOST:
+        return []
+    return [f"the log of steps: {with_log - without:.1f} MiB; at most {STEP_LOG_MEBIBYTES_MOST:.1f} are explained"]
 
 
 def need_of(name: str) -> Need | None:
@@ -131,7 +150,8 @@ def survey(options: argparse.Namespace, selected: dict[str, cases.Case]) -> tupl
                     print(f"  {checker:32}{growths[checker].text()}", flush=True)
         except CaseError as error:
             errors.append(f"{name}: {error}")
-    explained, unexplained = [], []
+    explained = []
+    unexplained = step_log_excesses(options, selected[STEP_LOG_CASE]) if STEP_LOG_CASE in selected else []
     for name, growth in growths.items():
         if growth.mebibytes < MEBIBYTES_LISTED:
             continue

@@ -62,6 +62,7 @@ struct RunCommand {
   bool no_trace = false;
   bool tables = false;
   bool waits = false;
+  bool no_waits = false;
   bool compress = false;
   bool swarm = false;
   bool any_memory = false;
@@ -150,6 +151,7 @@ Recording recording_of(const RunCommand& command, const Scenario& scenario) {
   recording.finds_settled_point = !scenario.resolved.find("edition") && !scenario.resolved.find("stop_early");
   if (command.tables) recording.keep_tables();
   if (command.waits) ask_for_waits(recording.detail);
+  if (command.no_waits) decline_waits(recording.detail);
   return recording;
 }
 
@@ -255,6 +257,8 @@ int execute(const RunCommand& command) {
   if (command.seeds > 1 && command.twice) throw UserError("`--twice` is for one seed: omit `--seeds`");
   if (command.seeds > 1 && command.tables) throw UserError("`--seeds` writes no results: omit `--tables`");
   if (command.seeds > 1 && command.waits) throw UserError("`--waits` is for one seed: omit `--seeds`, or use a sweep");
+  if (command.seeds > 1 && command.no_waits) throw UserError("`--seeds` measures no waits: omit `--no-waits`");
+  if (command.waits && command.no_waits) throw UserError("`--waits` and `--no-waits` contradict each other: omit one");
   if (command.seeds > 1 && command.with_trace) throw UserError("`--seeds` writes no results: omit `--trace`");
   if (command.seeds == 1 && command.time_limit != kNoTimeLimit)
     throw UserError("`--time-limit` needs `--seeds` above 1");
@@ -322,6 +326,7 @@ void add_run(const Command& app) {
   run.flag("--tables", command->tables,
            "keep every list in the results whole, and write work_units.csv even without a trace");
   run.flag("--waits", command->waits, "divide the latency into its parts even if the run is large");
+  run.flag("--no-waits", command->no_waits, "do not divide the latency into its parts, unless `expect` reads them");
   run.flag("--strict", command->strict,
            "fail on any warning that `expect` does not state; short for --set strict=true");
   run.flag("--swarm", command->swarm, "generate random faults for this seed from the scenario's `swarm` section");

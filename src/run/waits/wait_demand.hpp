@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "core/results/result_detail.hpp"
@@ -17,6 +18,14 @@ inline constexpr std::uint64_t kMeasuredStepsMax = 200'000;
 /// Makes a run measure its waits however large it is, as `conclave run --waits` does.
 inline void ask_for_waits(ResultDetail& detail) {
   detail.cover(".waits");
+}
+
+/// No result has this key. A ResultDetail that covers it declines the waits.
+inline constexpr std::string_view kNoWaitsKey = "no_waits";
+
+/// Keeps a run from measuring its waits unless something asks for them, as `conclave run --no-waits` does.
+inline void decline_waits(ResultDetail& detail) {
+  detail.cover(std::string(".").append(kNoWaitsKey));
 }
 
 /// True for a path into `work_timing.KIND.waits`.

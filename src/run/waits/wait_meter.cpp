@@ -15,7 +15,7 @@ std::unique_ptr<WaitMeter> WaitMeter::subscribe(const ResultDetail& detail, std:
   for (Observer* observer : observers)
     if (auto* reader = dynamic_cast<PathReader*>(observer)) readers.push_back(reader);
   const bool is_asked = std::ranges::any_of(readers, &PathReader::demands_paths) || detail.asks_for(kWaitsKey);
-  if (!is_asked && detail.omits_unread()) return nullptr;
+  if (!is_asked && (detail.omits_unread() || detail.asks_for(kNoWaitsKey))) return nullptr;
 
   auto meter = std::make_unique<WaitMeter>();
   meter->readers_ = std::move(readers);

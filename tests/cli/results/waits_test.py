@@ -223,6 +223,12 @@ class Determinism(WaitsTest):
         self.assert_complete(asked["work_timing"]["messages"])
         self.assertEqual(plain["fingerprint"], asked["fingerprint"])
 
+    def test_a_run_can_decline_to_measure(self):
+        plain, declined = self.report(peers()), self.report(peers(), "--no-waits")
+        self.assertIn("waits", plain["work_timing"]["messages"])
+        self.assertNotIn("waits", declined["work_timing"]["messages"])
+        self.assertEqual(plain["fingerprint"], declined["fingerprint"])
+
     def test_a_run_of_very_many_agents_does_not_begin_to_measure(self):
         document = peers()
         document["agents"].append({"group": "idle", "count": 5000, "stack": ["traffic"]})
