@@ -156,8 +156,9 @@ for each in WITH_CLIENTS:
     add_fault(f"consensus/{each}_leader_crash", f"consensus/{each}",
               lambda *_: {"behaviour": "crash", "agents": "replica[leader]", "at": "450ms"})
 add_behaviours("consensus", "consensus/pbft", "replica", first=0, behaviours={
-    "collude": {}, "hidden_lock": {"confidant": "replica[1]"}, "ignore_context": {}, "impatient": {},
+    "collude": {}, "hidden_lock": {"confidant": "replica[1]"}, "impatient": {"factor": 1000},
     "late_votes": {}, "starve": {"victims": ["replica[3]"]}, "two_faced": {}, "withhold_votes": {}})
+add_behaviours("consensus", "consensus/repeated_proposals", "replica", {"ignore_context": {}}, first=0)
 add_behaviours("consensus", "consensus/pbft_leader_crash", "replica", {"forge_view_change": {}}, first=2)
 add_behaviours("consensus", "consensus/tendermint", "replica", {"silent_views": {}})
 
@@ -292,8 +293,9 @@ add_behaviours("auction", "auction/contract_net", "bidder", {
     "below_specification": {}, "false_name": {}, "no_show": {}, "overclaim": {}, "shade_bids": {"factor": 1.5}, "shill": {},
     "slow_roll": {}, "snipe": {}, "two_bids": {}, "withdraw_bids": {}})
 add_behaviours("auction", "auction/cbba", "robot", {"phantom_winner": {"tasks": 10, "winner": "robot[5]"}, "stale_stamp": {}})
+# A ring of one member changes nothing, so it has a further one at every size.
 add_fault("auction/ring", "auction/second_price",
-          lambda size, _: {"behaviour": "ring", "agents": tenth("bidder", size), "members": tenth("bidder", size)})
+          lambda size, _: {"behaviour": "ring", **dict.fromkeys(("agents", "members"), ["bidder[0]", *tenth("bidder", size)])})
 add_fault("auction/whitewash", "auction/contract_net",
           lambda size, _: {"behaviour": "whitewash", "agents": tenth("bidder", size), "names": tenth("bidder", size)})
 add_fault("auction/fake_second_price", "auction/second_price",
