@@ -6,7 +6,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 85ef53e0dc787491a6859d62c372510984474c96
+  CONCLAVE_VERSION: 992d11d0fad0172030105aec2a360e965f035404
 jobs:
   test:
     runs-on: ubuntu-latest
