@@ -35,8 +35,6 @@ struct OpenBid {
   /// When the last price quote arrived.
   std::optional<Time> quoted_at;
   Duration round_time{};  ///< the longest time between two price quotes
-  /// The task and the attempt of each award that would have started the work at once, and that the bidder has declined.
-  std::vector<std::pair<std::uint64_t, std::uint32_t>> declined_starts;
 };
 
 class OpenBids {
