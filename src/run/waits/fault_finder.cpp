@@ -11,12 +11,9 @@ namespace {
 class CircumstanceVote {
  public:
   void add(const Circumstance& circumstance) {
-    const auto known = std::ranges::find(counts_, circumstance, &Count::first);
-    if (known == counts_.end()) {
-      counts_.emplace_back(circumstance, 1);
-    } else {
-      known->second++;
-    }
+    const auto [known, is_new] = positions_.try_emplace(circumstance, counts_.size());
+    if (is_new) counts_.emplace_back(circumstance, 0);
+    counts_[known->second].second++;
   }
   Circumstance winner() const {
     return counts_.empty() ? Circumstance() : std::ranges::max_element(counts_, {}, &Count::second)->first;
@@ -25,6 +22,7 @@ class CircumstanceVote {
  private:
   using Count = std::pair<Circumstance, std::size_t>;
   std::vector<Count> counts_;
+  std::map<Circumstance, std::size_t> positions_;  ///< The values are positions in `counts_`.
 };
 
 }  // namespace
@@ -131,13 +129,17 @@ bool FaultFinder::descends_from(const MessageLoss& loss, StepId setter) {
 
 Circumstance FaultFinder::near_agent(AgentId agent, TimeWindow window) const {
   const std::span<const MessageLoss> all = losses_in(window);
-  CircumstanceVote own, anyone;
-  for (const MessageLoss& loss : all.last(std::min(all.size(), kExaminedMax))) {
-    if (is_related(agent, loss.from) || is_related(agent, loss.to)) anyone.add(loss.circumstance);
+  const std::span<const MessageLoss> examined = all.last(std::min(all.size(), kExaminedMax));
+
+  CircumstanceVote own;
+  for (const MessageLoss& loss : examined)
     if (loss.from == agent || loss.to == agent) own.add(loss.circumstance);
-  }
-  const Circumstance found = own.winner();
-  return found ? found : anyone.winner();
+  if (const Circumstance found = own.winner()) return found;
+
+  CircumstanceVote anyone;
+  for (const MessageLoss& loss : examined)
+    if (is_related(agent, loss.from) || is_related(agent, loss.to)) anyone.add(loss.circumstance);
+  return anyone.winner();
 }
 
 }  // namespace conclave
