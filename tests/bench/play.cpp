@@ -9,6 +9,7 @@
 #include "engine/system/cores.hpp"
 #include "process/scratch.hpp"
 #include "run/judge/judged_run.hpp"
+#include "run/waits/wait_demand.hpp"
 #include "scenario/load.hpp"
 #include "trace/format/trace_writer.hpp"
 
@@ -38,7 +39,7 @@ void play_through_program(const std::string& yaml, bool traced, unsigned threads
 
 }  // namespace
 
-Played play(const std::string& yaml, const std::filesystem::path& trace, unsigned threads) {
+Played play(const std::string& yaml, const std::filesystem::path& trace, unsigned threads, bool measures_waits) {
   Played played;
   if (!case_state().program.empty()) {
     play_through_program(yaml, !trace.empty(), threads);
@@ -51,6 +52,9 @@ Played play(const std::string& yaml, const std::filesystem::path& trace, unsigne
 
   RunOptions options;
   options.threads = threads;
+  ResultDetail detail;
+  if (!measures_waits) decline_waits(detail);
+
   const Stopwatch loop;
   std::optional<Output> file;
   std::optional<TraceWriter> writer;
@@ -60,7 +64,7 @@ Played play(const std::string& yaml, const std::filesystem::path& trace, unsigne
     options.observers.push_back(&*writer);
     options.aside = usable_cores() > threads;  // as `conclave run` does
   }
-  const Report report = judge_run(scenario, run, std::move(options));
+  const Report report = judge_run(scenario, run, std::move(options), std::move(detail));
   if (file) file->close();
   played.loop_seconds = loop.seconds();
   played.result = report.result;

@@ -20,6 +20,7 @@ struct Played {
 /// Runs a scenario of the given YAML body, to which title, seed and stop_at are added, under the checkers that it
 /// names. Writes a trace if `trace` is not empty. Throws std::runtime_error on any error and when a check fails.
 /// With CaseState::program the result is empty, and CaseState::last_command has the measurement.
-Played play(const std::string& yaml, const std::filesystem::path& trace = {}, unsigned threads = 1);
+Played play(const std::string& yaml, const std::filesystem::path& trace = {}, unsigned threads = 1,
+            bool measures_waits = true);
 
 }  // namespace conclave::bench

@@ -48,7 +48,8 @@ Measurement sweep(int jobs) {
 
 /// The event loops of as many runs, and nothing else.
 Measurement simulations() {
-  return {play(kSmall).loop_seconds * kRuns, kRuns};
+  constexpr bool kMeasuresWaits = false;  // as in a sweep
+  return {play(kSmall, {}, 1, kMeasuresWaits).loop_seconds * kRuns, kRuns};
 }
 
 /// The CPU time of many short runs, against one run with the requests of them all.
