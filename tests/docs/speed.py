@@ -6,7 +6,7 @@
 
 Renewing the record
 
-    make bench ROWS="--seconds 3"
+    make bench ROWS="--seconds 1"
 
 The record keeps the rows that were not measured. It has each row's release and number of turns, and a table shows the releases
 only if one is older than the current one. Measure these rows with `--repeats 5` instead: peers/, same_work/, sweep/, the
