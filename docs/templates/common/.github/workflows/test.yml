@@ -4,7 +4,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 42a49a7cb7511e113e1a035bd39774fc21fd589f
+  CONCLAVE_VERSION: da4713fd7045be7254ccf2dfa9adf348c47aeb95
 jobs:
   test:
     runs-on: ubuntu-latest
