@@ -32,6 +32,7 @@
 #include "report/page/run_setup.hpp"
 #include "report/page/work_plots.hpp"
 #include "run/results/figure_values.hpp"
+#include "run/results/files/stored_run.hpp"
 #include "run/results/verdicts/inapplicable_checks.hpp"
 #include "run/results/verdicts/requirement.hpp"
 #include "run/results/verdicts/run_verdict.hpp"
@@ -55,16 +56,6 @@ constexpr std::size_t kWholeRecordsMax = 300'000;
 /// The most messages in a drawing.
 constexpr std::size_t kPictureArrowsMax = 2000;
 constexpr std::uint32_t kHidden = ~std::uint32_t{0};
-
-Json read_json(const fs::path& file) {
-  std::ifstream in(file, std::ios::binary);
-  if (!in) throw UserError(fmt::format("{}: cannot open the file", file.native()));
-  try {
-    return parse_json<Json>(in);
-  } catch (const Json::exception& error) {
-    throw UserError(fmt::format("{}: damaged: {}", file.native(), error.what()));
-  }
-}
 
 std::string read_text(const fs::path& file) {
   std::ostringstream text;
@@ -464,9 +455,9 @@ Json results_json(const RunResults& run) {
   return {{"command", fmt::format("{} run {}", program_name(), run.scenario)},
           {"smaller", fmt::format("{} shrink {}", program_name(), run.scenario)},
           {"test_causes", fmt::format("{} report {}", program_name(), run.scenario)},
-          {"verdict", read_json(run.folder / kVerdictFile)},
-          {"metrics", read_json(run.folder / "metrics.json")},
-          {"outcome", run.packed ? Json() : read_json(run.folder / "outcome.json")},
+          {"verdict", read_result_file(run.folder / kVerdictFile)},
+          {"metrics", read_result_file(run.folder / "metrics.json")},
+          {"outcome", run.packed ? Json() : read_result_file(run.folder / "outcome.json")},
           {"scenario", read_text(run.folder / "scenario.yaml")}};
 }
 
@@ -475,7 +466,7 @@ Json totals_after_warm_up(const fs::path& folder) {
   const fs::path file = folder / "over_time.json";
   Json totals = Json::object();
   if (!fs::exists(file)) return totals;
-  Json all = read_json(file);
+  Json all = read_result_file(file);
   for (const auto& [kind, series] : all.items()) {
     if (const Json& steps = series.at("steps"); !steps.empty() && steps.front().at("at_s") == 0) continue;
     series.erase("steps");
@@ -561,8 +552,8 @@ ReportPage report_of_run(const RunResults& run) {
 std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>& frame) {
   const CausalTrace trace = required_trace(run);
   const std::string scenario = read_text(run.folder / "scenario.yaml");
-  auto [story, down, faults, check] =
-      explain_run(frame ? Json{{"checks", Json::array()}} : read_json(run.folder / kVerdictFile), scenario, &trace);
+  auto [story, down, faults, check] = explain_run(
+      frame ? Json{{"checks", Json::array()}} : read_result_file(run.folder / kVerdictFile), scenario, &trace);
   if (frame) story = tell_of_time(trace, frame->from.count(), frame->until.count());
   if (frame && story.arrows.size() > kPictureArrowsMax)
     throw UserError(

@@ -58,24 +58,23 @@ std::vector<std::string> row_of_times(std::string name, Duration mean, Duration 
 }
 
 /// Adds the rows below a part: its timers, its faults, and the faults that stood beside it.
-void add_item_rows(const nlohmann::ordered_json& waits, WaitPart part, Duration whole, WaitRows& rows) {
+void add_item_rows(const nlohmann::ordered_json& waits, const std::string& part, Duration whole, WaitRows& rows) {
   const auto add = [&](std::string name, const nlohmann::ordered_json& entry) {
     const auto time = [&](const char* key) { return Duration(entry.at(key).get<std::int64_t>()); };
     rows.push_back(row_of_times(std::move(name), time("mean_ns"), time("median_ns"), time("slowest_ns"), whole));
   };
   const auto add_circumstances = [&](const std::string& indent, const nlohmann::ordered_json& object, const char* key) {
     for (const auto& entry : object.at(key))
-      if (entry.value("part", "timer") == name_of(part))
-        add(indent + "while " + entry.at("text").get<std::string>(), entry);
+      if (entry.value("part", "timer") == part) add(indent + "while " + entry.at("text").get<std::string>(), entry);
   };
 
-  if (part == WaitPart::fault_delay) {
+  if (part == name_of(WaitPart::fault_delay)) {
     for (const auto& fault : waits.at("faults"))
       add(fault.at("position").is_null() ? "  another fault"
                                          : fmt::format("  faults[{}]: {}", fault.at("position").get<std::uint32_t>(),
                                                        fault.at("name").get<std::string>()),
           fault);
-  } else if (part == WaitPart::timer) {
+  } else if (part == name_of(WaitPart::timer)) {
     for (const auto& timer : waits.at("timers")) {
       std::string name = timer.at(timer.at("option").is_null() ? "name" : "option").get<std::string>();
       if (timer.contains("length_ns"))
@@ -86,6 +85,36 @@ void add_item_rows(const nlohmann::ordered_json& waits, WaitPart part, Duration 
   } else {
     add_circumstances("  ", waits, "circumstances");
   }
+}
+
+/// The first line of a table. `waits` is the object that waits_value() makes.
+std::string waits_heading(const std::string& kind, const nlohmann::ordered_json& waits) {
+  const auto count = [&](const char* key) { return waits.at(key).get<std::uint64_t>(); };
+  std::string text = fmt::format("{}: {} with a path", kind_in_words(kind), count("units"));
+  if (count("without_path") > 0) text += fmt::format(", and {} without one", count("without_path"));
+  if (count("walked") < count("units")) text += fmt::format("; the parts come from a sample of {}", count("walked"));
+  return text + '\n';
+}
+
+/// A division without units has null for each part.
+Duration time_of_part(const nlohmann::ordered_json& waits, const char* division, const std::string& part) {
+  const nlohmann::ordered_json& time = waits.at(division).at(part);
+  return Duration(time.is_null() ? 0 : time.get<std::int64_t>());
+}
+
+/// The titles, and the rows of each part that took time.
+WaitRows rows_of_parts(const nlohmann::ordered_json& waits, Duration whole) {
+  WaitRows rows{{"part", "mean", "share", "middle 10%", "slowest 5%"}};
+  for (const auto& entry : waits.at("mean_ns").items()) {
+    const std::string& part = entry.key();
+    const Duration mean = time_of_part(waits, "mean_ns", part), median = time_of_part(waits, "median_ns", part),
+                   slowest = time_of_part(waits, "slowest_ns", part);
+    if (mean + median + slowest == Duration::zero()) continue;
+
+    rows.push_back(row_of_times(part, mean, median, slowest, whole));
+    add_item_rows(waits, part, whole, rows);
+  }
+  return rows;
 }
 
 /// Adds the largest entries as means over the units. `sums_s` are seconds, of which all paths together have `all_s`.
@@ -166,22 +195,12 @@ std::string segment_detail(const RunPaths& paths, const PathSegment& segment) {
 }  // namespace
 
 std::string waits_table(RunPaths& paths, const KindPaths& kind) {
-  std::string text = fmt::format("{}: {} with a path", kind_in_words(kind.name), kind.units.size());
-  if (kind.without_path > 0) text += fmt::format(", and {} without one", kind.without_path);
-  if (kind.mean.walked < kind.mean.units) text += fmt::format("; the parts come from a sample of {}", kind.mean.walked);
-  text += '\n';
+  const nlohmann::ordered_json waits = waits_value(paths, kind);
+  std::string text = waits_heading(kind.name, waits);
   if (kind.mean.latency == Duration::zero()) return text;
 
   const Duration whole = kind.mean.latency;
-  const nlohmann::ordered_json waits = waits_value(paths, kind);
-  WaitRows rows{{"part", "mean", "share", "middle 10%", "slowest 5%"}};
-  for (std::size_t i = 0; i < kWaitPartNames.size(); i++) {
-    const auto part = static_cast<WaitPart>(i);
-    if (kind.mean.of(part) + kind.median.of(part) + kind.slowest.of(part) == Duration::zero()) continue;
-    rows.push_back(row_of_times(std::string(name_of(part)), kind.mean.of(part), kind.median.of(part),
-                                kind.slowest.of(part), whole));
-    add_item_rows(waits, part, whole, rows);
-  }
+  WaitRows rows = rows_of_parts(waits, whole);
   rows.push_back(row_of_times("latency", whole, kind.median.latency, kind.slowest.latency, whole));
   add_rankings(paths, kind, rows);
 

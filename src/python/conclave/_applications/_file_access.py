@@ -5,9 +5,10 @@ This guards against accidents. It is no sandbox, because compiled code raises no
 
 import errno
 import os
-from typing import Any, NamedTuple
+from typing import Any
 
 from .._interpreter import _open_files
+from .._interpreter._path_changes import CHANGES, WRITE, WRITING_FLAGS, Change, absolute, holds_no_data
 from .._interpreter._warnings import remark
 from .._stdlib._file_times import is_stamping
 from ._file_changes import FileChanges
@@ -16,64 +17,20 @@ from ._stubs import real_entry_of
 
 REPORTS_MAX = 10  # in one execution
 _SQLITE_SUFFIXES = ("-wal", "-shm", "-journal")
-
-
-class _Change(NamedTuple):
-    """What an audit event does to the path in one of its arguments."""
-    words: str
-    path: int = 0  # the position of the argument
-    folder: int | None = None  # the position of the descriptor to which the path is relative
-    existing: bool | None = True  # whether the entry must exist or must be absent for the call to succeed; None for either
-    follows: bool = False  # it changes the file, not only its entry in a folder
-
-
-_ATTRIBUTES = "changed the attributes of `{}`"
-_CHANGES = {
-    "os.remove": [_Change("removed `{}`", folder=1)],
-    "os.rmdir": [_Change("removed `{}`", folder=1)],
-    "os.rename": [_Change("renamed `{}`", folder=2), _Change("renamed a file to `{}`", 1, 3, existing=None)],
-    "os.mkdir": [_Change("created `{}`", folder=2, existing=False)],
-    "os.symlink": [_Change("created `{}`", 1, 2, existing=False)],
-    "os.link": [_Change("made a hard link to `{}`", folder=2, follows=True), _Change("created `{}`", 1, 3, existing=False)],
-    "os.truncate": [_Change("truncated `{}`", follows=True)],
-    "os.chmod": [_Change(_ATTRIBUTES, folder=2, follows=True)],
-    "os.chown": [_Change(_ATTRIBUTES, folder=3, follows=True)],
-    "os.utime": [_Change(_ATTRIBUTES, folder=3, follows=True)],
-    "os.setxattr": [_Change(_ATTRIBUTES, follows=True)],
-    "os.removexattr": [_Change(_ATTRIBUTES, follows=True)],
-}
-_WRITE = _Change("opened `{}` for writing", existing=None, follows=True)
 _OPERATIONS = {"os.remove": "remove", "os.rmdir": "remove", "os.rename": "rename", "os.truncate": "truncate", "os.mkdir": "create",
                "os.symlink": "create", "os.link": "create"}  # the events after which a stop can fall
 _LISTINGS = ("os.listdir", "os.scandir", "os.chdir")
-EVENTS = frozenset({"open", "sqlite3.connect", "ctypes.dlopen", *_LISTINGS, *_CHANGES})
+EVENTS = frozenset({"open", "sqlite3.connect", "ctypes.dlopen", *_LISTINGS, *CHANGES})
 
 reported: set[str] = set()  # the actions that the current execution has reported
 changed_outside: set[str] = set()  # the real paths that Python code has changed in this execution
-
-
-def absolute(path: Any, folder: int | None = None) -> str:
-    """Takes a path or a descriptor as the functions of `os` do, and keeps each `..`. Empty if the call is going to fail."""
-    try:
-        if isinstance(path, int):
-            return target if os.path.isabs(target := os.readlink(f"/proc/self/fd/{path}")) else ""
-        name = os.fsdecode(path)
-        if not name or os.path.isabs(name):
-            return name
-        return os.path.join(os.getcwd() if folder is None or folder < 0 else os.readlink(f"/proc/self/fd/{folder}"), name)
-    except (OSError, TypeError):
-        return ""
 
 
 def is_private(path: str) -> bool:
     return path.startswith(_open_files.private_folder)
 
 
-def holds_no_data(path: str) -> bool:
-    return (path.startswith(("/dev/", "/proc/")) and not path.startswith("/dev/shm/")) or "/__pycache__/" in path + os.sep
-
-
-def _can_succeed(change: _Change, path: str) -> bool:
+def _can_succeed(change: Change, path: str) -> bool:
     return change.existing in (None, os.path.lexists(path)) and os.path.isdir(os.path.dirname(path))
 
 
@@ -93,12 +50,12 @@ class FileAccess:
     def audit(self, event: str, arguments: tuple[Any, ...]) -> None:
         """Takes one of EVENTS. Raises OSError."""
         with _open_files.copying():
-            if event in _CHANGES:
+            if event in CHANGES:
                 paths = [self._prepare_change(absolute(arguments[each.path], each.folder and arguments[each.folder]), each)
-                         for each in _CHANGES[event]]
+                         for each in CHANGES[event]]
                 if event == "os.rename" and not is_private(paths[1]):
                     self.mirror.copy_file(paths[0])  # a stub could replace its own real file
-                if self.changes and all(map(_can_succeed, _CHANGES[event], paths)):
+                if self.changes and all(map(_can_succeed, CHANGES[event], paths)):
                     self._count(_OPERATIONS.get(event), paths[-1])
             elif event in _LISTINGS:
                 if is_private(path := absolute(os.curdir if arguments[0] is None else arguments[0])):
@@ -116,8 +73,8 @@ class FileAccess:
             if flags & os.O_NOFOLLOW:
                 self.mirror.copy_file(resolved)
 
-        if flags & (os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC):
-            resolved = self._prepare_change(path, _WRITE)
+        if flags & WRITING_FLAGS:
+            resolved = self._prepare_change(path, WRITE)
             if self.changes and (operation := _operation_of_open(resolved, flags)):
                 self._count(operation, resolved)
 
@@ -137,7 +94,7 @@ class FileAccess:
             for suffix in _SQLITE_SUFFIXES:
                 self.mirror.copy_file(self.mirror.resolve(resolved + suffix))
 
-    def _prepare_change(self, path: str, change: _Change) -> str:
+    def _prepare_change(self, path: str, change: Change) -> str:
         """Returns the resolved path."""
         if not path or (not is_private(path) and holds_no_data(os.path.normpath(path))):
             return ""

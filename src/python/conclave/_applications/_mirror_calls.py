@@ -9,8 +9,9 @@ from typing import Any, Callable
 
 from .._interpreter import _open_files
 from .._interpreter._imports import after_import
+from .._interpreter._path_changes import absolute
 from .._stdlib._determinism import START_OF_RUN
-from ._file_access import absolute, is_private
+from ._file_access import is_private
 from ._stubs import real_entry_of
 
 _TIMES = ("st_atime", "st_mtime")  # _stdlib/_file_times.py needs the real st_ctime, and then replaces it

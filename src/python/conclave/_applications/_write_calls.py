@@ -10,7 +10,7 @@ import sys
 from typing import Any, Callable
 
 from .._interpreter import _open_files
-from ._file_access import absolute, holds_no_data
+from .._interpreter._path_changes import absolute, holds_no_data
 
 # The functions of `os`, with the position of the descriptor to which each writes.
 _WRITES = {"write": 0, "pwrite": 0, "writev": 0, "pwritev": 0, "sendfile": 0, "copy_file_range": 1, "splice": 1}
