@@ -9,10 +9,12 @@ Needs Debian's python3-pandas (and python3-matplotlib to draw), which belong to 
 """
 
 import contextlib
+import itertools
 import json
 import math
 import pathlib
 import re
+import shlex
 import sqlite3
 import subprocess
 import sys
@@ -320,7 +322,7 @@ class Run:
         """A row for each unit of work, such as a request, task or message, of one kind or of all. Times are in nanoseconds."""
         file = self.folder / "work_units.csv"
         if not file.exists():
-            raise FileNotFoundError(f"{self.folder} has no work_units.csv: run the scenario with --tables")
+            raise FileNotFoundError(f"{self.folder} has no work_units.csv; {self._advice('--tables')}")
         return read_work(file, kind)
 
     def _lines(self):
@@ -332,7 +334,15 @@ class Run:
             with subprocess.Popen(["zstd", "-dcq", str(packed)], stdout=subprocess.PIPE, text=True) as process:
                 yield from process.stdout
         else:
-            raise FileNotFoundError(f"{self.folder} has no trace: run the scenario with --trace")
+            raise FileNotFoundError(f"{self.folder} has no trace; {self._advice('--trace')}")
+
+    def _advice(self, flag):
+        """The command must not replace this folder, which another release may be unable to make again."""
+        folder = self.folder.resolve()
+        names = (f"{folder}-again" + (f"-{number}" if number > 1 else "") for number in itertools.count(1))
+        unused = next(name for name in names if not pathlib.Path(name).exists())
+        command = shlex.join(["conclave", "run", str(folder / "scenario.yaml"), flag, "--out", unused])
+        return f"Conclave {self.verdict['version']} wrote it\n      = for a new run with its settings: {command}"
 
 
 def load_run(folder):

@@ -139,25 +139,27 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
   // A run whose trace was switched off can be too long to repeat, and its page does without one.
   const RunSource& only = sources.front();
   const bool needs_trace = sources.size() > 1 || is_drawing(command);
-  const auto write_as_stored = [&] { write_page(report_of_run({only.path, arguments_of(only)}), out); };
-  if (!needs_trace && only.is_folder() && !has_omitted_trace(only.path)) return write_as_stored();
+  if (!needs_trace && only.is_folder() && !has_omitted_trace(only.path))
+    return write_page(report_of_run({only.path, arguments_of(only)}), out);
 
   const Scratch scratch;
   // Runs without a trace cost little beside the report, so their events are not limited.
   const CauseBudget budget = command.cause_runs.budget({.events = std::nullopt});
   const bool packs = sources.size() == 1;  // two runs are compared by their traces
-  std::vector<fs::path> folders;
-  try {
-    folders = recorded_runs(sources, scratch.path(), command.runs.time_limit,
-                            frame ? std::nullopt : std::optional(budget), packs ? make_event_packer : nullptr);
-  } catch (const UnrepeatableRun& error) {
-    if (needs_trace) throw;
-    fmt::print(stderr, "conclave: warning: the page has no trace, because {}\n", error.what());
-    return write_as_stored();
+  const std::vector<RecordedRun> runs =
+      recorded_runs(sources, scratch.path(), command.runs.time_limit, frame ? std::nullopt : std::optional(budget),
+                    packs ? make_event_packer : nullptr);
+  if (needs_trace) require_events(runs);
+
+  const auto& [folder, unrepeatable] = runs.front();
+  RunResults first{folder, arguments_of(only), packs && folder != only.path};
+  if (unrepeatable) {
+    fmt::print(stderr, "conclave: warning: the page has no trace, because {}\n", unrepeatable->message());
+    first.not_repeated = unrepeatable->reason;
   }
 
-  const RunResults first{folders.front(), arguments_of(only), packs && folders.front() != only.path};
-  if (sources.size() > 1) return write_page(report_of_two(first, {folders.back(), arguments_of(sources.back())}), out);
+  if (sources.size() > 1)
+    return write_page(report_of_two(first, {runs.back().folder, arguments_of(sources.back())}), out);
   if (!is_drawing(command)) return write_page(report_of_run(first), out);
   out.write(picture_of_run(first, frame));
   out.write("\n");

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "cli/commands.hpp"
 #include "cli/run_sources.hpp"
@@ -39,8 +40,10 @@ int export_trace(const TraceExport& options) {
   RunSource source{options.folder, {}};
   source.code = options.folder_code.policy(source.is_folder());
   const Scratch scratch;
-  const fs::path trace = find_trace(
-      source.is_folder() ? recorded_runs({source}, scratch.path(), options.time_limit).front() : source.path);
+  std::vector<RecordedRun> runs{RecordedRun{source.path}};
+  if (source.is_folder()) runs = recorded_runs({source}, scratch.path(), options.time_limit);
+  require_events(runs);
+  const fs::path trace = find_trace(runs.front().folder);
   if (options.output == "-") {
     Output out = Output::to_standard_output();
     exporter->write(trace, out);

@@ -6,15 +6,20 @@
 #include <fstream>
 #include <iterator>
 #include <memory>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
 #include "cli/commands.hpp"
 #include "cli/run_sources.hpp"
 #include "core/diagnostics.hpp"
+#include "core/text/join_text.hpp"
 #include "process/scratch.hpp"
+#include "run/results/files/stored_run.hpp"
+#include "run/waits/wait_demand.hpp"
 #include "run/waits/waits_table.hpp"
 #include "trace/output.hpp"
+#include "trace/results/run_folder.hpp"
 
 namespace conclave {
 
@@ -30,6 +35,11 @@ struct WaitsCommand {
   std::string unit;
 };
 
+UserError unknown_kind_of_work(const std::string& wanted, const std::vector<std::string>& names) {
+  return UserError(
+      fmt::format("--kind: the run has no work of the kind `{}`\n      = {}", wanted, suggestion(wanted, names)));
+}
+
 /// Throws UserError.
 std::vector<const KindPaths*> selected_kinds(const RunPaths& paths, const std::string& wanted) {
   std::vector<const KindPaths*> kinds;
@@ -41,9 +51,7 @@ std::vector<const KindPaths*> selected_kinds(const RunPaths& paths, const std::s
 
   if (names.empty())
     throw UserError("the run has no units of work\n      = give a group a `workload`, or emit `work_unit_started`");
-  if (kinds.empty())
-    throw UserError(
-        fmt::format("--kind: the run has no work of the kind `{}`\n      = {}", wanted, suggestion(wanted, names)));
+  if (kinds.empty()) throw unknown_kind_of_work(wanted, names);
   return kinds;
 }
 
@@ -104,6 +112,35 @@ std::string text_of_scratch_file(const std::filesystem::path& path) {
   return {std::istreambuf_iterator<char>(stream), std::istreambuf_iterator<char>()};
 }
 
+/// The tables of the wanted kind, or of all kinds. Empty if the run has not measured its waits. Throws UserError.
+std::string stored_waits_tables(const std::filesystem::path& verdict_file, const std::string& wanted) try {
+  const nlohmann::ordered_json timings =
+      read_result_file(verdict_file).value("work_timing", nlohmann::ordered_json::object());
+  std::vector<std::string> names, tables;
+  for (const auto& [kind, timing] : timings.items()) {
+    const auto waits = timing.find(std::string(kWaitsKey));
+    if (waits == timing.end() || waits->is_null()) continue;
+    names.push_back(kind);
+    if (wanted.empty() || kind == wanted) tables.push_back(stored_waits_table(kind, *waits));
+  }
+
+  if (tables.empty() && !names.empty()) throw unknown_kind_of_work(wanted, names);
+  return join_text(tables, "\n");
+} catch (const nlohmann::json::exception& error) {
+  throw UserError(fmt::format("{}: damaged: {}", verdict_file.string(), error.what()));
+}
+
+/// A folder stores the parts, but no paths. Throws UserError.
+void print_stored_waits(const WaitsCommand& command, const std::filesystem::path& folder, const UnrepeatableRun& run) {
+  if (!command.unit.empty()) throw UserError("--unit: no paths are stored: " + run.message());
+  const std::string tables = stored_waits_tables(folder / kVerdictFile, command.kind);
+  if (tables.empty()) throw UserError("no waits are stored: " + run.message());
+
+  fmt::print(stderr, "conclave: note: {}\n", run.message());
+  const std::string release = release_of_run(folder);
+  fmt::print("as stored by {}\n{}", release.empty() ? "an unknown release" : release, tables);
+}
+
 int execute(const WaitsCommand& command) {
   std::vector<RunSource> sources = command.runs.sources();
   sources.front().always_repeated = true;
@@ -112,8 +149,13 @@ int execute(const WaitsCommand& command) {
   const auto make_printer = [&command](const std::string&, const Roster&) {
     return std::make_unique<WaitsPrinter>(command);
   };
-  const std::filesystem::path folder =
+  const auto [folder, unrepeatable] =
       recorded_runs(sources, scratch.path(), command.runs.time_limit, std::nullopt, make_printer).front();
+  if (unrepeatable) {
+    print_stored_waits(command, folder, *unrepeatable);
+    return kExitOk;
+  }
+
   if (const std::string error = text_of_scratch_file(folder / kWaitsErrorFile); !error.empty()) throw UserError(error);
 
   fmt::print("{}", text_of_scratch_file(folder / kWaitsTextFile));

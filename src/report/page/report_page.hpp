@@ -23,8 +23,9 @@ void write_page(const ReportPage& page, Output& out);
 
 struct RunResults {
   std::filesystem::path folder;
-  std::string scenario;  ///< for a command that repeats the run: the file, with what was changed
-  bool packed = false;   ///< a child of this process has just written the folder, with an event packer
+  std::string scenario;        ///< for a command that repeats the run: the file, with what was changed
+  bool packed = false;         ///< a child of this process has just written the folder, with an event packer
+  std::string not_repeated{};  ///< why a repetition could not supply the trace, if one was tried
 };
 
 /// The page of a run, with its trace if it has one. Throws UserError.

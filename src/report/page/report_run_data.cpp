@@ -37,6 +37,7 @@
 #include "run/results/verdicts/requirement.hpp"
 #include "run/results/verdicts/run_verdict.hpp"
 #include "run/results/verdicts/shown_verdict.hpp"
+#include "run/trials/unrepeatable_run.hpp"
 #include "scenario/document/yaml.hpp"
 #include "trace/format/trace_writer.hpp"
 #include "trace/parting.hpp"
@@ -538,6 +539,8 @@ ReportPage report_of_run(const RunResults& run) {
     about["names"] = trace->names();
     about["lost"] = lost_json(about, resolved, *trace);
     about["rows"] = {{"all", trace->rows().size()}, {"shown", chosen.size()}, {"share", share}, {"sampled", sampled}};
+  } else {
+    about["no_trace"] = {{"reason", run.not_repeated}, {"command", command_for_new_run(run.folder)}};
   }
 
   add_work_data(about, run.folder, trace ? &*trace : nullptr);
@@ -590,7 +593,11 @@ ReportPage report_of_two(const RunResults& a, const RunResults& b) {
   const std::string sentence = divergence_sentence(parting);
   if (parting) about["divergence"] = divergence_json(*parting);
   about["sentence"] = sentence;
-  return {"two runs", sentence, Columns().pack(std::move(about))};
+
+  const std::string releases = parting ? two_releases_sentence(a.folder, b.folder) : "";
+  if (!releases.empty()) about["releases"] = releases + ".";
+  return {"two runs", releases.empty() ? sentence : fmt::format("{}. {}", releases, sentence),
+          Columns().pack(std::move(about))};
 }
 
 }  // namespace conclave

@@ -7,6 +7,7 @@
 #include <fstream>
 #include <stdexcept>
 
+#include "core/text/join_text.hpp"
 #include "core/text/json.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
@@ -19,7 +20,6 @@
 #include "run/waits/slowest_paths.hpp"
 #include "run/waits/wait_demand.hpp"
 #include "scenario/files/input_files.hpp"
-#include "trace/format/trace_writer.hpp"
 
 namespace conclave {
 
@@ -32,12 +32,6 @@ nlohmann::json stored_verdict(const fs::path& folder) {
   if (!is_run_folder(folder)) return nlohmann::json::object();
   std::ifstream stream(folder / kVerdictFile);
   return parse_json<nlohmann::json>(stream);
-}
-
-bool lacks_trace(const fs::path& folder) {
-  std::error_code ignored;
-  return is_run_folder(folder) && !fs::exists(folder / kTraceFile, ignored) &&
-         !fs::exists(folder / kCompressedTraceFile, ignored);
 }
 
 /// Throws std::runtime_error with what `conclave run` would say. Reports plot the lists, so these are long.
@@ -86,12 +80,8 @@ Loaded load_stored(const fs::path& original, RepeatedWith inputs) {
   return load_scenario_text(text, file, {});
 }
 
-/// Whether the repetition may execute code. Throws UnrepeatableRun if it needs to, and may not.
-bool pass_code_gate(const RunSource& source, RepeatedWith inputs, Duration time_limit) {
-  const CodeAdmission code =
-      admit_code(source.path, source.code, time_limit, [&] { return load_stored(source.path, inputs); });
-  if (code.refusal.empty()) return code.admitted;
-  throw UnrepeatableRun(fmt::format("the run of {} is not repeated: {}", source.path.string(), code.refusal));
+CodeAdmission pass_code_gate(const RunSource& source, RepeatedWith inputs, Duration time_limit) {
+  return admit_code(source.path, source.code, time_limit, [&] { return load_stored(source.path, inputs); });
 }
 
 /// Gives the folder of a repetition the verdict of the original, which has the tested causes. The measurements for the
@@ -115,43 +105,75 @@ void adopt_verdict(const fs::path& original, const fs::path& folder) {
   write_file(folder / kVerdictFile, json_line(verdict));
 }
 
-/// Throws std::runtime_error.
-void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs, bool with_code,
-                const TraceSubstitute::Make& substitute) {
-  const nlohmann::json stored = stored_verdict(original);
-  if (stored.value("verdict", "") == "interrupted")
-    throw std::runtime_error("it was interrupted\n      = run its scenario again with `--trace`");
-
-  const auto load = [&] { return load_stored(original, inputs); };
-  Scenario scenario = for_report(with_code ? load() : load_without_code(load));
-  if (has_external_programs(scenario))
-    throw std::runtime_error("it has external programs\n      = run its scenario again with `--trace`");
-
-  scenario.name = fs::path(stored.value("scenario", scenario.name)).stem().string();
-  const std::string fingerprint = record_events(scenario, folder, nullptr, substitute),
-                    expected = stored.at("fingerprint");
-  if (fingerprint != expected)
-    throw std::runtime_error(
-        fmt::format("the repetition has the fingerprint {}, and the run had {}\n"
-                    "      = its scenario.yaml, a file that this names, or the version of Conclave ({} then) has "
-                    "changed; run its scenario again with `--trace`",
-                    fingerprint, expected, stored.value("version", "unknown")));
-
-  adopt_verdict(original, folder);
+std::string obstacle_of_other_fingerprint(const nlohmann::json& stored, const std::string& fingerprint) {
+  if (stored.value("version", "") != CONCLAVE_VERSION) return "this version runs it differently";
+  return fmt::format(
+      "it now runs differently: the repetition has the fingerprint {}, and the run had {}\n"
+      "      = its scenario.yaml, a file that this names, or the program has changed",
+      fingerprint, stored.value("fingerprint", ""));
 }
 
-/// Python code can read files that a run does not see, as a compiled library does. The copies then lack them.
-bool repeats_with_originals(const RunSource& source, const fs::path& folder, const JobOptions& options,
-                            const TraceSubstitute::Make& substitute) {
-  if (input_copies_in(stored_verdict(source.path)).empty()) return false;
-  const bool with_code = pass_code_gate(source, RepeatedWith::originals, options.time_limit);
-  const auto job = [&](std::size_t) {
-    repeat_run(source.path, folder, RepeatedWith::originals, with_code, substitute);
-    return std::string();
-  };
-  bool repeated = false;
-  run_jobs(1, options, job, [&](JobResult&& run) { repeated = !run.timed_out && run.crash.empty(); });
-  return repeated;
+/// Returns the obstacle for an UnrepeatableRun, or an empty text if `folder` now stands for the original. Call it in a
+/// child process. Throws std::runtime_error.
+std::string repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs, bool with_code,
+                       const TraceSubstitute::Make& substitute) {
+  const nlohmann::json stored = stored_verdict(original);
+  if (stored.value("verdict", "") == "interrupted") return "its run was interrupted";
+
+  const auto load = [&] { return load_stored(original, inputs); };
+  Loaded loaded = with_code ? load() : load_without_code(load);
+  if (!loaded.scenario) return "its scenario.yaml no longer loads:\n" + loaded.errors;
+  Scenario scenario = for_report(std::move(loaded));
+  if (has_external_programs(scenario)) return "it has external programs, which are not started to view a folder";
+
+  scenario.name = fs::path(stored.value("scenario", scenario.name)).stem().string();
+  const std::string fingerprint = record_events(scenario, folder, nullptr, substitute);
+  if (fingerprint != stored.value("fingerprint", "")) return obstacle_of_other_fingerprint(stored, fingerprint);
+
+  adopt_verdict(original, folder);
+  return {};
+}
+
+/// Takes the result of a job that has called repeat_run().
+std::string obstacle_of_job(const JobResult& job, Duration time_limit) {
+  if (job.timed_out) return fmt::format("its repetition takes longer than {}", rounded(time_limit));
+  return job.crash.empty() ? job.output : "its repetition failed: " + job.crash;
+}
+
+/// Python code can read files that a run does not see, as a compiled library does. The copies then lack them. Returns
+/// the obstacle that remains.
+std::string retry_with_originals(const RunSource& source, const fs::path& folder, const std::string& obstacle,
+                                 const JobOptions& options, const TraceSubstitute::Make& substitute) {
+  if (input_copies_in(stored_verdict(source.path)).empty()) return obstacle;
+  const CodeAdmission code = pass_code_gate(source, RepeatedWith::originals, options.time_limit);
+  if (!code.refusal.empty()) return code.refusal;
+
+  const auto job = [&] { return repeat_run(source.path, folder, RepeatedWith::originals, code.admitted, substitute); };
+  const std::optional<JobResult> result = run_job(job, options);
+  return result && obstacle_of_job(*result, options.time_limit).empty() ? "" : obstacle;
+}
+
+/// Whether the source is a folder whose run must be repeated. Prints the notice. Throws UserError.
+bool needs_repetition(const RunSource& source) {
+  if (!source.is_folder()) return false;
+  if (source.always_repeated && !is_run_folder(source.path))
+    throw UserError(fmt::format("{} is not the folder of a run: it has no {}", source.path.string(), kVerdictFile));
+  if (source.always_repeated) return true;
+
+  if (!is_run_folder(source.path) || has_trace_file(source.path)) return false;
+  fmt::print(stderr, "conclave: {} has no trace, so its run is repeated\n", source.path.string());
+  return true;
+}
+
+RecordedRun left_as_stored(const RunSource& source, const std::string& obstacle) {
+  return {source.path, UnrepeatableRun(source.path, obstacle)};
+}
+
+/// Takes the result of a job that has called record_source(). Throws UserError.
+void require_success(const RunSource& source, const JobResult& job, Duration time_limit) {
+  if (job.timed_out)
+    throw UserError(fmt::format("the run of {} takes longer than {}", source.path.string(), rounded(time_limit)));
+  if (!job.crash.empty()) throw UserError(fmt::format("the run of {} failed: {}", source.path.string(), job.crash));
 }
 
 }  // namespace
@@ -166,55 +188,67 @@ bool has_omitted_trace(const fs::path& folder) {
   return verdict.contains("trace_omitted") && verdict.value("verdict", nlohmann::json()) != "interrupted";
 }
 
-std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const fs::path& scratch, Duration time_limit,
-                                    const std::optional<CauseBudget>& causes, const TraceSubstitute::Make& substitute) {
-  std::vector<fs::path> folders;
+std::vector<RecordedRun> recorded_runs(const std::vector<RunSource>& sources, const fs::path& scratch,
+                                       Duration time_limit, const std::optional<CauseBudget>& causes,
+                                       const TraceSubstitute::Make& substitute) {
+  std::vector<RecordedRun> runs;
   std::vector<std::size_t> to_run;
   std::vector<bool> with_code;
   for (const RunSource& source : sources) {
     if (!source.is_folder()) require_scenario(source.path);
-    if (source.always_repeated && source.is_folder() && !is_run_folder(source.path))
-      throw UserError(fmt::format("{} is not the folder of a run: it has no {}", source.path.string(), kVerdictFile));
-    const bool repeated = source.is_folder() && (source.always_repeated || lacks_trace(source.path));
-    if (repeated && !source.always_repeated)
-      fmt::print(stderr, "conclave: {} has no trace, so its run is repeated\n", source.path.string());
-    with_code.push_back(repeated && pass_code_gate(source, RepeatedWith::copies, time_limit));
-    const bool runs = repeated || !source.is_folder();
-    if (runs) to_run.push_back(folders.size());
-    folders.push_back(runs ? scratch / fmt::format("{}", folders.size()) : source.path);
+    const bool repeated = needs_repetition(source);
+    const CodeAdmission code = repeated ? pass_code_gate(source, RepeatedWith::copies, time_limit) : CodeAdmission();
+    with_code.push_back(code.admitted);
+
+    if (!code.refusal.empty()) {
+      runs.push_back(left_as_stored(source, code.refusal));
+    } else if (repeated || !source.is_folder()) {
+      to_run.push_back(runs.size());
+      runs.push_back({scratch / fmt::format("{}", runs.size())});
+    } else {
+      runs.push_back({source.path});
+    }
   }
 
   const auto job = [&](std::size_t number) {
     const RunSource& source = sources[to_run[number]];
-    const fs::path& folder = folders[to_run[number]];
-    if (source.is_folder()) {
-      repeat_run(source.path, folder, RepeatedWith::copies, with_code[to_run[number]], substitute);
-    } else {
-      record_source(source, folder, causes, substitute);
-    }
+    const fs::path& folder = runs[to_run[number]].folder;
+    if (source.is_folder())
+      return repeat_run(source.path, folder, RepeatedWith::copies, with_code[to_run[number]], substitute);
+    record_source(source, folder, causes, substitute);
     return std::string();
   };
 
   const bool tests_causes = causes && !std::ranges::all_of(sources, &RunSource::is_folder);
   const JobOptions options{static_cast<unsigned>(sources.size()),
                            time_limit + (tests_causes ? causes->time : Duration()), OnInterrupt::ignore};
-  std::vector<JobResult> failed;
-  run_jobs(to_run.size(), options, job, [&](JobResult&& run) {
-    if (run.timed_out || !run.crash.empty()) failed.push_back(std::move(run));
+  std::vector<JobResult> results(to_run.size());
+  run_jobs(to_run.size(), options, job, [&](JobResult&& result) {
+    const std::size_t number = result.tag;
+    results[number] = std::move(result);
   });
 
-  for (const JobResult& run : failed) {
-    const RunSource& source = sources[to_run[run.tag]];
-    const auto problem = [&](std::string_view what) {
-      return run.timed_out
-                 ? fmt::format("the run of {} takes longer than {}", source.path.string(), rounded(time_limit))
-                 : fmt::format("the run of {} {}: {}", source.path.string(), what, run.crash);
-    };
-    if (!source.is_folder()) throw UserError(problem("failed"));
-    if (run.timed_out || !repeats_with_originals(source, folders[to_run[run.tag]], options, substitute))
-      throw UnrepeatableRun(problem("cannot be repeated"));
+  for (const JobResult& result : results) {
+    const RunSource& source = sources[to_run[result.tag]];
+    if (!source.is_folder()) {
+      require_success(source, result, time_limit);
+      continue;
+    }
+
+    RecordedRun& run = runs[to_run[result.tag]];
+    std::string obstacle = obstacle_of_job(result, time_limit);
+    if (!obstacle.empty() && !result.timed_out)
+      obstacle = retry_with_originals(source, run.folder, obstacle, options, substitute);
+    if (!obstacle.empty()) run = left_as_stored(source, obstacle);
   }
-  return folders;
+  return runs;
+}
+
+void require_events(const std::vector<RecordedRun>& runs) {
+  std::vector<std::string> messages;
+  for (const RecordedRun& run : runs)
+    if (run.unrepeatable) messages.push_back(run.unrepeatable->message());
+  if (!messages.empty()) throw UserError(join_text(messages, "\n"));
 }
 
 }  // namespace conclave

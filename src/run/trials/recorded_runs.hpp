@@ -10,9 +10,9 @@
 
 #include "core/event.hpp"
 #include "core/time.hpp"
-#include "core/user_error.hpp"
 #include "run/causes/cause_tester.hpp"
 #include "run/trials/code_gate.hpp"
+#include "run/trials/unrepeatable_run.hpp"
 #include "scenario/load.hpp"
 
 namespace conclave {
@@ -26,9 +26,9 @@ struct RunSource {
   bool is_folder() const;
 };
 
-/// The run of a folder without a trace does not give the same events again, or its code may not be executed.
-struct UnrepeatableRun : UserError {
-  using UserError::UserError;
+struct RecordedRun {
+  std::filesystem::path folder;
+  std::optional<UnrepeatableRun> unrepeatable{};  ///< If it is set, `folder` is the stored one.
 };
 
 /// True if the folder's run has ended, and its trace was not kept because it was large.
@@ -44,11 +44,13 @@ class TraceSubstitute : public Observer {
 };
 
 /// A folder with a trace for each source. Scenarios run in parallel into subfolders of `scratch`, and with a budget the
-/// causes of their failures are tested. The run of a folder without a trace is repeated there too, and must have the
-/// same fingerprint. With a `substitute`, these runs write no trace. Throws UnrepeatableRun or another UserError.
-std::vector<std::filesystem::path> recorded_runs(const std::vector<RunSource>& sources,
-                                                 const std::filesystem::path& scratch, Duration time_limit,
-                                                 const std::optional<CauseBudget>& causes = std::nullopt,
-                                                 const TraceSubstitute::Make& substitute = nullptr);
+/// causes of their failures are tested. The run of a folder without a trace is repeated there too, and is unrepeatable
+/// unless that gives the same fingerprint. With a `substitute`, these runs write no trace. Throws UserError.
+std::vector<RecordedRun> recorded_runs(const std::vector<RunSource>& sources, const std::filesystem::path& scratch,
+                                       Duration time_limit, const std::optional<CauseBudget>& causes = std::nullopt,
+                                       const TraceSubstitute::Make& substitute = nullptr);
+
+/// For an output that cannot do without the events. Throws UserError with the message of each unrepeatable run.
+void require_events(const std::vector<RecordedRun>& runs);
 
 }  // namespace conclave

@@ -209,6 +209,20 @@ std::string waits_table(RunPaths& paths, const KindPaths& kind) {
                      aligned_rows(rows, "lrrrr"), unit_name(paths, slowest), rounded(slowest.latency()));
 }
 
+std::string stored_waits_table(const std::string& kind, const nlohmann::ordered_json& waits) {
+  const auto latency = [&](const char* division) {
+    Duration sum{};
+    for (const auto& part : waits.at(division).items()) sum += time_of_part(waits, division, part.key());
+    return sum;
+  };
+  const Duration whole = latency("mean_ns");
+  if (whole == Duration::zero()) return waits_heading(kind, waits);
+
+  WaitRows rows = rows_of_parts(waits, whole);
+  rows.push_back(row_of_times("latency", whole, latency("median_ns"), latency("slowest_ns"), whole));
+  return waits_heading(kind, waits) + aligned_rows(rows, "lrrrr");
+}
+
 std::string path_table(RunPaths& paths, const KindPaths& kind, const EndedUnit& unit) {
   const Roster& roster = paths.scenario().roster;
   const std::vector<PathSegment> segments = paths.path(kind, unit);

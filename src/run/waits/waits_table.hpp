@@ -1,6 +1,7 @@
 // The output of `conclave waits`: the whole table of one kind of work, and the path of one unit.
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 
 #include "run/waits/run_paths.hpp"
@@ -9,6 +10,9 @@ namespace conclave {
 
 /// Returns the parts with their timers and faults, and then the time by kind of message and by agent.
 std::string waits_table(RunPaths& paths, const KindPaths& kind);
+
+/// Returns the parts with their timers and faults from `work_timing.KIND.waits` of a stored run. Requires an object.
+std::string stored_waits_table(const std::string& kind, const nlohmann::ordered_json& waits);
 
 /// Returns one line for each segment of the path. A sequence that repeats is folded into its first round.
 std::string path_table(RunPaths& paths, const KindPaths& kind, const EndedUnit& unit);

@@ -128,6 +128,15 @@ function noReturn(lost) {
     lost.compare && [h("p", {}, "Compare this run with the closest passing run:"), commandLine(lost.compare)]);
 }
 
+/** Stands in place of the space-time diagram. There is a `reason` if the run could not be repeated. */
+function missingTrace({ reason, command }) {
+  const [sentence, ...details] = (reason || "this run was recorded without a trace").split("\n");
+  return h("div", { role: "group", "aria-label": "missing trace" },
+    h("p", { class: "note" }, `The report has no space-time diagram, because ${sentence}${details.length ? "" : "."}`),
+    details.length > 0 && h("pre", { tabindex: 0 }, details.join("\n")),
+    h("p", {}, "For a new run with its settings:"), commandLine(command));
+}
+
 /** The period [from, until] of the first few requests, as many as leave room to see their phases; null without any. */
 function firstRequests(work) {
   const [REQUESTS_MAX, LATENCIES_MAX] = [3, 8];
@@ -210,8 +219,7 @@ export function runReport(about) {
     section("Reproduce this run", commandLine(about.command),
       failed && [h("p", {}, "Shrink the failure to a minimal scenario:"), commandLine(about.smaller)]),
     checksOf(verdict.checks, story),
-    trace ? h("div", {}, view.view(about.rows.share), details.element)
-      : h("p", { class: "note" }, "This run was recorded without a trace, so the report has no space-time diagram. To get one, run the command above with --trace."),
+    trace ? h("div", {}, view.view(about.rows.share), details.element) : missingTrace(about.no_trace),
     others,
     section("Metrics", numbers(about.metrics, verdict), usageTables(about.metrics)),
     section("Resolved scenario", h("details", {}, h("summary", {}, "Show the scenario with all defaults"), h("pre", { tabindex: 0 }, about.scenario))),

@@ -36,8 +36,8 @@ function sideBySide(runs) {
 
 const hasStory = ({ story }) => story.steps.length > 0;
 
-/** `divergence` has the `number` of the first event that differs, and its `time`. Equal runs have none. */
-export function reportOfTwo({ sentence, divergence, runs }) {
+/** `divergence` has the `number` of the first event that differs, and its `time`. Equal runs have none, and no sentence about their `releases`. */
+export function reportOfTwo({ sentence, divergence, releases, runs }) {
   const side = (content) => h("div", { class: "figures" }, runs.map((run, i) => h("div", {}, content(run, RUN_NAMES[i]))));
   const events = (run, name) => [h("h3", {}, name), h("ol", { class: "causes" }, run.parting.map((event, i) =>
     h("li", { class: i === run.parting.length - 1 ? "fault" : null }, h("time", {}, moment(event.time)), h("span", {}, event.text))),
@@ -52,6 +52,7 @@ export function reportOfTwo({ sentence, divergence, runs }) {
   const results = [failing.length === 1 && `Only ${failing[0]} fails.`, divergence && workSentence(runs)].filter(Boolean);
 
   return [
+    releases && h("p", { class: "note" }, releases),
     h("h1", {}, results.join(" ") || sentence),
     side((run, name) => [
       h("p", {}, h("strong", { class: "side" }, name), badge(run.verdict), run.story.sentence),
