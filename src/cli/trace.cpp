@@ -52,6 +52,8 @@ int export_trace(const TraceExport& options) {
   }
   const fs::path target =
       options.output.empty() ? fs::path(options.folder) / exporter->file_name : fs::path(options.output);
+  if (std::error_code ignored; options.output.empty() && fs::is_symlink(target, ignored))
+    throw OutputError(target, "is a link, and the file behind it would be overwritten\n      = name a file with -o");
   check_output(target, OutputKind::other, {trace}, "-o");
   Output out(target);
   const std::uint64_t events = exporter->write(trace, out);

@@ -23,6 +23,7 @@
 #include "python/guards/failures.hpp"
 #include "python/hosting/application_states.hpp"
 #include "scenario/files/shipped.hpp"
+#include "scenario/python/python_confinement.hpp"
 #include "scenario/python/python_files.hpp"
 #include "scenario/python/python_start.hpp"
 
@@ -264,6 +265,8 @@ bool Component::has_flag(std::string_view flag) const {
 
 Library& Library::load(const std::vector<fs::path>& files, bool outside_access) {
   const std::string& package_hash = runtime_start().require();
+  if (!python_confinement.empty()) runtime("confine_to")(python_confinement.string());
+
   static auto* const libraries = new std::deque<Library>();  // never destroyed, like the interpreter
   for (Library& known : *libraries) {
     if (known.files_ == files && known.outside_access_ == outside_access && known.is_current()) {

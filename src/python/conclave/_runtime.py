@@ -17,6 +17,7 @@ from ._declarations._records import wrap_built_in
 from ._declarations._types import Record
 from ._interpreter import _carried_files, _cleanup, _debugging, _guards, _imports, _open_files, _shared_variables, _waits, _warnings
 from ._interpreter._cleanup import begin as begin_cleanup
+from ._interpreter._confinement import confine_to
 from ._interpreter._library import Library, active_counters
 from ._interpreter._shared_variables import after_step as after_inspected_step, before_step as before_inspected_step
 from ._loop._busy_waits import examine_clock_reading
@@ -27,7 +28,7 @@ from ._net._keepalive import set_run_length
 from ._stdlib import _blocking, _determinism, _http_clients
 
 __all__ = ["JsonArray", "Library", "ReadOnlyDict", "Record", "after_inspected_step", "before_inspected_step", "begin_cleanup",
-           "call_durably", "examine_clock_reading", "reached_code", "set_run_length", "wrap_built_in"]
+           "call_durably", "confine_to", "examine_clock_reading", "reached_code", "set_run_length", "wrap_built_in"]
 _frozen_imports = -1
 
 

@@ -19,6 +19,7 @@
 #include "process/jobs.hpp"
 #include "process/state_folder.hpp"
 #include "scenario/files/input_files.hpp"
+#include "scenario/python/python_confinement.hpp"
 #include "scenario/python/python_files.hpp"
 #include "trace/results/input_copy.hpp"
 #include "trace/results/run_folder.hpp"
@@ -128,7 +129,8 @@ bool user_agrees() {
 
 void remember_own_folder(const fs::path& folder) {
   const fs::path state = state_folder();
-  if (state.empty()) return;
+  const bool is_repetition = !python_confinement.empty();  // Its folder is temporary.
+  if (state.empty() || is_repetition) return;
 
   std::error_code failed;
   fs::create_directories(state, failed);

@@ -20,6 +20,7 @@
 #include "run/waits/slowest_paths.hpp"
 #include "run/waits/wait_demand.hpp"
 #include "scenario/files/input_files.hpp"
+#include "scenario/python/python_confinement.hpp"
 
 namespace conclave {
 
@@ -105,12 +106,17 @@ void adopt_verdict(const fs::path& original, const fs::path& folder) {
   write_file(folder / kVerdictFile, json_line(verdict));
 }
 
-std::string obstacle_of_other_fingerprint(const nlohmann::json& stored, const std::string& fingerprint) {
+std::string obstacle_of_other_fingerprint(const nlohmann::json& stored, const nlohmann::json& repeated) {
+  const nlohmann::json known = stored.value("advisories", nlohmann::json::array());
+  for (const nlohmann::json& advisory : repeated.at("advisories"))
+    if (advisory.at("kind") == "refused_operation" && std::find(known.begin(), known.end(), advisory) == known.end())
+      return fmt::format("viewing it must not change real files\n      = {}", advisory.value("text", ""));
+
   if (stored.value("version", "") != CONCLAVE_VERSION) return "this version runs it differently";
   return fmt::format(
       "it now runs differently: the repetition has the fingerprint {}, and the run had {}\n"
       "      = its scenario.yaml, a file that this names, or the program has changed",
-      fingerprint, stored.value("fingerprint", ""));
+      repeated.value("fingerprint", ""), stored.value("fingerprint", ""));
 }
 
 /// Returns the obstacle for an UnrepeatableRun, or an empty text if `folder` now stands for the original. Call it in a
@@ -120,6 +126,8 @@ std::string repeat_run(const fs::path& original, const fs::path& folder, Repeate
   const nlohmann::json stored = stored_verdict(original);
   if (stored.value("verdict", "") == "interrupted") return "its run was interrupted";
 
+  python_confinement = folder.string() + "-temporary";
+  fs::create_directory(python_confinement);
   const auto load = [&] { return load_stored(original, inputs); };
   Loaded loaded = with_code ? load() : load_without_code(load);
   if (!loaded.scenario) return "its scenario.yaml no longer loads:\n" + loaded.errors;
@@ -128,7 +136,8 @@ std::string repeat_run(const fs::path& original, const fs::path& folder, Repeate
 
   scenario.name = fs::path(stored.value("scenario", scenario.name)).stem().string();
   const std::string fingerprint = record_events(scenario, folder, nullptr, substitute);
-  if (fingerprint != stored.value("fingerprint", "")) return obstacle_of_other_fingerprint(stored, fingerprint);
+  if (fingerprint != stored.value("fingerprint", ""))
+    return obstacle_of_other_fingerprint(stored, stored_verdict(folder));
 
   adopt_verdict(original, folder);
   return {};

@@ -44,8 +44,9 @@ class TraceSubstitute : public Observer {
 };
 
 /// A folder with a trace for each source. Scenarios run in parallel into subfolders of `scratch`, and with a budget the
-/// causes of their failures are tested. The run of a folder without a trace is repeated there too, and is unrepeatable
-/// unless that gives the same fingerprint. With a `substitute`, these runs write no trace. Throws UserError.
+/// causes of their failures are tested. The run of a folder without a trace is repeated there too, without changing
+/// real files, and is unrepeatable unless that gives the same fingerprint. With a `substitute`, these runs write no
+/// trace. Throws UserError.
 std::vector<RecordedRun> recorded_runs(const std::vector<RunSource>& sources, const std::filesystem::path& scratch,
                                        Duration time_limit, const std::optional<CauseBudget>& causes = std::nullopt,
                                        const TraceSubstitute::Make& substitute = nullptr);

@@ -16,7 +16,7 @@ from .._components._agent import Agent, _BlockingEntry, _to_network
 from .._declarations import _registry
 from .._declarations._options import option
 from .._declarations._traits import Traits
-from .._interpreter import _cleanup, _descriptors, _open_files, _shared_variables
+from .._interpreter import _cleanup, _confinement, _descriptors, _open_files, _shared_variables
 from .._interpreter._imports import after_import
 from .._loop._threads import require_greenlet
 from .._native import native
@@ -133,7 +133,7 @@ class Application(Agent):
         loop.is_application = True
         _cleanup.applications.add(self.id)
         process = self._process = Process(loop, folder, sources, tuple(self.fresh), expected_state=self.expected_final_state,
-                                          refuses_changes=self.outside_changes == "refuse")
+                                          refuses_changes=self.outside_changes == "refuse" or _confinement.is_confined())
 
         variables = (each.partition("=") for each in expand(self.environment, self.id, self.peers, may_split=False))
         number = execution.lives[self.id] % 256 << 20 | self.id

@@ -4,7 +4,7 @@ import sys
 from types import FrameType
 
 from .._native import PACKAGE, native
-from . import _cleanup
+from . import _cleanup, _confinement
 from ._imports import is_installed
 from ._warnings import import_remarks
 
@@ -13,7 +13,7 @@ _STARTING_MODULES = ("os", "subprocess", "multiprocessing", "pty", PACKAGE)
 
 
 def is_allowed() -> bool:
-    return allowed and not native.in_run() and _importing_module() is not None
+    return allowed and not _confinement.is_confined() and not native.in_run() and _importing_module() is not None
 
 
 def _importing_module() -> str | None:
@@ -27,6 +27,8 @@ def refusal(action: str) -> str:
     """The text of the error. The run also gets a note, because the module may catch that."""
     text = f"{action} would leave the simulation"
     if not _cleanup.current and (module := _importing_module()) is not None:
+        if allowed and _confinement.is_confined():
+            return _confinement.refusal(f"left the simulation through {action}")
         text += f" while `{module}` is imported: move that code into a handler, or set `python_outside_access: true`"
         import_remarks[f"refused: {text}"] = "outside_access"
     return text

@@ -1,0 +1,65 @@
+"""The run of a folder is repeated only to view it, so its code may change no file outside one temporary folder.
+
+This is no sandbox, because compiled code raises no audit events.
+"""
+
+import errno
+import os
+import sys
+from typing import Any
+
+from . import _open_files
+from ._path_changes import CHANGES, WRITE, WRITING_FLAGS, Change, absolute, holds_no_data
+from ._warnings import import_remarks
+
+_folder = ""  # ends with a separator; empty unless this process is confined
+
+
+def confine_to(folder: str) -> None:
+    """It lasts for the life of the process."""
+    global _folder
+    if _folder:
+        return
+    _folder = os.path.realpath(folder) + os.sep
+
+    os.environ["TMPDIR"] = _folder
+    if tempfile := sys.modules.get("tempfile"):
+        setattr(tempfile, "tempdir", None)
+    sys.dont_write_bytecode = True
+    sys.addaudithook(_audit)
+
+
+def is_confined() -> bool:
+    return bool(_folder)
+
+
+def refusal(action: str) -> str:
+    """The text of the error. The run also gets a note, because the code may catch the error."""
+    text = f"Python code would have {action} while its folder is only viewed"
+    import_remarks[f"refused: {text}"] = "refused_operation"
+    return text
+
+
+def _audit(event: str, arguments: tuple[Any, ...]) -> None:
+    if _open_files.application or _open_files.is_copying:  # the FileAccess of an application refuses its changes
+        return
+
+    if event in CHANGES:
+        for change in CHANGES[event]:
+            _check(absolute(arguments[change.path], change.folder and arguments[change.folder]), change)
+    elif event == "open" and not isinstance(arguments[0], int) and arguments[2] & WRITING_FLAGS:
+        _check(absolute(arguments[0]), WRITE)
+    elif event == "sqlite3.connect":
+        name, writes = _open_files.database_file(arguments[0])
+        if writes:
+            _check(absolute(name), WRITE)
+
+
+def _check(path: str, change: Change) -> None:
+    if not path or holds_no_data(os.path.normpath(path)):
+        return
+
+    parent, name = os.path.split(path)
+    real = os.path.realpath(path) if change.follows else os.path.normpath(os.path.join(os.path.realpath(parent), name))
+    if not real.startswith(_folder) and change.existing in (None, os.path.lexists(real)):
+        raise PermissionError(errno.EACCES, refusal(change.words.format(real)))
