@@ -10,7 +10,6 @@ import unittest
 from support import OK, PROGRAM, SMALL, TIME_LIMIT_S, USAGE, CliTest, clean_environment
 
 SCENARIO = """\
-edition: 2
 seed: 1
 python: [ticker.py]
 platform: { star: { hosts: 1 } }
@@ -18,10 +17,10 @@ agents: [{ group: node, count: 1, stack: [ticker], workload: { requests: 2 } }]
 stop_at: 1s
 """
 PROTOCOL = """\
-import pathlib
+import os
 import conclave
 import helper
-pathlib.Path("executed").touch()
+os.write(int(os.environ["EXECUTED"]), b"x")  # a repetition may not open a file for writing
 @conclave.protocol("ticker")
 class Ticker(conclave.Agent):
     def on_request(self, number, payload_bytes):
@@ -34,7 +33,9 @@ NOTICE = "executes code: received/inputs/ticker.py, received/inputs/helper.py"
 class FolderCode(CliTest):
     def setUp(self):
         super().setUp()
-        self.environment = {"XDG_STATE_HOME": str(self.folder / "state"), "CONCLAVE_FOLDER_CODE": ""}
+        self.marks = os.open(self.folder / "marks", os.O_WRONLY | os.O_CREAT | os.O_APPEND)
+        self.addCleanup(os.close, self.marks)
+        self.environment = {"XDG_STATE_HOME": str(self.folder / "state"), "CONCLAVE_FOLDER_CODE": "", "EXECUTED": str(self.marks)}
         self.write("ticker.py", PROTOCOL)
         self.write("helper.py", "")
         self.view("run", self.write("s.yaml", SCENARIO), "--no-trace", "--out", "own")
@@ -47,13 +48,14 @@ class FolderCode(CliTest):
 
     def executed(self):
         """Since the last call."""
-        found = (self.folder / "executed").exists()
-        (self.folder / "executed").unlink(missing_ok=True)
+        found = os.fstat(self.marks).st_size > 0
+        os.truncate(self.marks, 0)
         return found
 
     def view(self, *arguments, code=OK, **environment):
         """Whether the code ran, and the messages."""
-        result = self.conclave(*arguments, environment=self.environment | environment, stdin=subprocess.DEVNULL)
+        result = self.conclave(*arguments, environment=self.environment | environment, stdin=subprocess.DEVNULL,
+                               pass_fds=[self.marks])
         self.expect(code, result)
         return self.executed(), result.stderr
 
@@ -64,7 +66,7 @@ class FolderCode(CliTest):
         self.addCleanup(os.close, other_end)
         os.write(terminal, typed)
         subprocess.run([PROGRAM, *arguments], cwd=self.folder, env=clean_environment(self.environment), check=True,
-                       stdin=other_end, stderr=other_end, stdout=subprocess.DEVNULL, timeout=TIME_LIMIT_S)
+                       stdin=other_end, stderr=other_end, stdout=subprocess.DEVNULL, timeout=TIME_LIMIT_S, pass_fds=[self.marks])
         os.write(other_end, b"END")
         shown = b""
         while not shown.endswith(b"END"):
@@ -99,8 +101,9 @@ class FolderCode(CliTest):
             self.assertFalse(executed)
             self.assertRegex(messages, "the page has no trace.*received/inputs/ticker.py.*\n.*--folder-code allow")
             self.assertTrue((self.folder / "report.html").exists())
-        for command in (("diff", "own", "received"), (*EXPORT, "own"), ("report", "received", "-o", "why.svg")):
+        for command in ((*EXPORT, "own"), ("report", "received", "-o", "why.svg")):
             self.assertFalse(self.view(*command, "--folder-code", "forbid", code=USAGE)[0])
+        self.assertFalse(self.view("diff", "own", "received", "--folder-code", "forbid")[0])  # by the stored fingerprints
         self.assertFalse(self.view("report", "received", code=USAGE, CONCLAVE_FOLDER_CODE="never")[0])
 
     def test_the_original_files_pass_the_gate_too(self):
