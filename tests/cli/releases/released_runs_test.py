@@ -40,9 +40,13 @@ class ReleasedRuns(CliTest):
         result = self.conclave(*EXPLORE, "--state", "search.state", "--seed", 2)
         self.assertIn("another search", self.expect(USAGE, result).stderr)
 
-    def test_a_run_folder_opens_and_is_reproduced(self):
-        self.expect(OK, self.conclave("test", "tiny.yaml"))
-        self.expect(OK, self.conclave("diff", "run", "run/scenario.yaml"))
+    def test_a_run_folder_opens_with_its_stored_figures(self):
+        self.run_json("tiny.yaml", "--set", "agents.client.workload.requests=3", "--no-trace", "--out", "other")
+        (self.folder / "other/scenario.yaml").unlink()  # so that the stored results are compared
+        found = json.loads(self.expect(CHECK_FAILED, self.conclave("diff", "run", "other", "--json")).stdout)
+        stored = {figure["path"]: figure["a"] for figure in found["figures"]}
+        self.assertEqual((self.version, 58), (found["versions"]["a"], stored["metrics.messages_sent"]))
+
         self.expect(OK, self.conclave("report", "run"))
         self.expect(OK, self.conclave("trace", "export", "run", "--format", "perfetto"))
         self.expect(OK, self.conclave("run", "tiny.yaml", "--out", "run"))
