@@ -135,6 +135,8 @@ Json exploration_json(const ExploreCommand& command, const ExplorationResult& re
                {"changed", result.changed},
                {"search_s", result.search_s}});
   json.update({{"warnings", result.warnings}, {"interrupted", interrupt_asked.load()}});
+  json["earlier_schedules"] = state.earlier_schedules;
+  json["earlier_corpus_left"] = state.inherited.size();
   json["longest_outage_s"] = seconds(state.longest_outage);
   json["not_outlasted"] = not_outlasted(result.adversary, state);
   json["missed_expectations"] = expectations_json(result.missed_expectations);
@@ -228,11 +230,20 @@ void print_reached(const SearchState& state) {
   if (!parts.empty()) fmt::print("reached, by executions: {}\n", join_text(parts, ", "));
 }
 
+void print_earlier_schedules(const SearchState& state) {
+  for (const auto& [version, schedules] : state.earlier_schedules)
+    fmt::print("{} of {} {} not counted\n", counted(schedules, "earlier schedule"), version,
+               schedules == 1 ? "is" : "are");
+  if (!state.inherited.empty())
+    fmt::print("still to run again: {} of the earlier corpus\n", counted(state.inherited.size(), "schedule"));
+}
+
 void print_search(const ExplorationResult& result) {
   const auto& [adversary, state, relaxed, changed, search_s, warnings, found, advisories, missed, tried_nothing,
                checks] = result;
   fmt::print("{} schedules in {:.1f} s: {} from a list of single deviations, the others with up to {}\n",
              state.schedules, search_s, state.single, kDeviationsMax);
+  print_earlier_schedules(state);
   if (!found && state.all_single)
     fmt::print(
         "the list is finished, but is a sample: it has a few delays, and singles out the first {} like messages "

@@ -47,23 +47,30 @@ SearchName name_of_search(const ExplorationOptions& request, const Scenario& sce
   return {CONCLAVE_VERSION, adversary.byzantine, request.seed, hash_for(groups), hash_for(adversary.group.name)};
 }
 
+/// Copies a state of another version, and returns the name of the copy. It never replaces the copy of another state.
+std::string keep_copy_of_state(const std::string& file) {
+  const std::string first = file + ".before-" CONCLAVE_VERSION;
+  std::string copy = first;
+  for (int number = 2; std::filesystem::exists(copy); number++) {
+    if (hash_of_file(copy) == hash_of_file(file)) return copy;
+    copy = fmt::format("{}-{}", first, number);
+  }
+  std::filesystem::copy_file(file, copy);
+  return copy;
+}
+
 /// Reads the state to resume from, if any. A state of another version is copied, because the search will replace it.
 std::optional<SearchState> saved_state(const ExplorationOptions& request, const SearchName& search,
                                        const Scenario& scenario) {
-  namespace fs = std::filesystem;
-  if (request.state.empty() || !fs::exists(request.state)) return std::nullopt;
+  if (request.state.empty() || !std::filesystem::exists(request.state)) return std::nullopt;
 
   try {
     SavedSearch saved = read_state(*read_input(request.state).text, search, scenario.roster.size());
-    if (!saved.verified) {
-      const std::string copy = request.state + ".before-" + search.version;
-      fs::copy_file(request.state, copy, fs::copy_options::skip_existing);
-      fmt::print(
-          stderr,
-          "warning: resuming from {}, which version {} wrote; that it belongs to this scenario cannot be checked. "
-          "The original is kept as {}\n",
-          request.state, saved.version, copy);
-    }
+    if (!saved.verified)
+      fmt::print(stderr,
+                 "warning: version {} wrote {}, and whether it belongs to this scenario cannot be checked. The search "
+                 "counts from zero, and begins with the schedules that were kept. The original is kept as {}\n",
+                 saved.version, request.state, keep_copy_of_state(request.state));
     return std::move(saved.state);
   } catch (const std::runtime_error& error) {
     throw UserError(fmt::format("cannot resume from {}: {}", request.state, error.what()));

@@ -61,6 +61,9 @@ constexpr std::size_t kLastJobs = 3;
 constexpr std::uint64_t kRepeatSchedules = 24, kFirstSustainedSchedules = 12, kAttackSchedules = 48;
 constexpr std::size_t kJobsMax = kJobs + kWalkRoundsMax * kWalkJobs + kLastingJobs + kDirectedJobs.size() + kLastJobs;
 
+/// The most schedules of a job that executes the corpus of another version.
+constexpr std::uint64_t kInheritedSchedules = 96;
+
 /// Marks the jobs, in each run of 8, that try single deviations while any remain.
 constexpr std::array kSingleJobs{true, false, false, true, false, false, true, false};
 
@@ -104,6 +107,11 @@ class Search {
     // A position in the list for another number of instances would skip deviations that were never tried.
     const std::uint64_t instances = 1 + context.adversary.others.size();
     if (std::exchange(state_.instances, instances) != instances) state_.next_single = state_.next_attack = 0;
+
+    // Another version may have derived other workloads. A job has only one, so the schedules are grouped by it.
+    for (SearchState::Inherited& each : state_.inherited)
+      if (!context.scenario.has(each.workload)) each.workload = SearchWorkload::concurrent;
+    std::ranges::stable_sort(state_.inherited, {}, &SearchState::Inherited::workload);
   }
 
   SearchResult run() {
@@ -159,9 +167,11 @@ class Search {
     cut_short_ = true;
   }
 
-  /// Plans the jobs of one generation, executes them, and merges their results in the planned order.
+  /// Plans the jobs of one generation, executes them, and merges their results in the planned order. Inherited
+  /// schedules come first, in generations that have no number.
   void run_generation() {
-    const std::vector<SearchJob> whole = plan();
+    const bool inherits = !state_.inherited.empty();
+    const std::vector<SearchJob> whole = inherits ? plan_inherited() : plan();
     const std::uint64_t before = state_.schedules;
     std::vector<SearchJob> jobs = whole;
     fit_budget(jobs);
@@ -173,7 +183,11 @@ class Search {
     if (result_.crash || (ran_generation_ && std::ranges::any_of(results, &SearchJobResult::stopped))) cut_short();
 
     ran_generation_ = true;
-    state_.generation++;
+    if (inherits) {
+      remove_inherited(jobs, results);
+    } else {
+      state_.generation++;
+    }
     for (const SearchJob& job : jobs)
       for (const std::size_t parent : job.parents) state_.entries[parent].chosen += feeds_corpus(job.method);
 
@@ -183,6 +197,28 @@ class Search {
       merge_result(jobs[i], std::move(results[i]));
     }
     budget_needed_ = std::max(budget_needed_, before + needed);
+  }
+
+  std::vector<SearchJob> plan_inherited() const {
+    std::vector<SearchJob> jobs;
+    for (std::size_t i = 0; i < state_.inherited.size(); i++) {
+      const SearchWorkload workload = state_.inherited[i].workload;
+      if (jobs.empty() || jobs.back().workload != workload || jobs.back().schedules == kInheritedSchedules) {
+        if (jobs.size() == kJobs) break;
+        jobs.push_back({.method = SearchMethod::inherited, .workload = workload, .first_single = i});
+      }
+      jobs.back().schedules++;
+    }
+    return jobs;
+  }
+
+  /// Removes the inherited schedules that the jobs have executed.
+  void remove_inherited(std::span<const SearchJob> jobs, std::span<const SearchJobResult> results) {
+    // From the end, so that the positions of the other jobs stay valid.
+    for (std::size_t i = results.size(); i-- > 0;) {
+      const auto first = state_.inherited.begin() + static_cast<std::ptrdiff_t>(jobs[i].first_single);
+      state_.inherited.erase(first, first + static_cast<std::ptrdiff_t>(results[i].executions));
+    }
   }
 
   std::vector<SearchJob> plan() const {

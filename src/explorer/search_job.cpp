@@ -50,6 +50,7 @@ class JobRun {
       switch (job_.method) {
         case SearchMethod::single: try_singles(); break;
         case SearchMethod::attacks: try_attacks(); break;
+        case SearchMethod::inherited: try_inherited(); break;
         case SearchMethod::walk: try_walks(); break;
         case SearchMethod::writes: try_listed_kills(); [[fallthrough]];
         default: try_children();
@@ -130,6 +131,13 @@ class JobRun {
     for (std::uint64_t i = job_.first_single; i < all.size() && !done(); i++) {
       Generated attack{std::move(all[i]), {}};
       try_out(attack);
+    }
+  }
+
+  void try_inherited() {
+    for (std::uint64_t i = job_.first_single; !done(); i++) {
+      Generated inherited{state_.inherited.at(i).schedule, "earlier_corpus"};
+      try_out(inherited);
     }
   }
 
@@ -241,6 +249,8 @@ class JobRun {
         job_.workload != SearchWorkload::concurrent && job_.workload != SearchWorkload::long_concurrent;
     for (const Deviation& deviation : schedule)
       if (const auto fault = fault_of(deviation)) tried[index(*fault)] = true;
+    // This count is also the position of try_listed_kills(), which must skip no kill.
+    if (job_.method == SearchMethod::inherited) tried[index(SearchedFault::kills_at_writes)] = false;
     for (std::size_t i = 0; i < tried.size(); i++) result_.tried[i] += tried[i];
 
     for (std::uint32_t check = 0; check < variant_.quick.checks.size(); check++)

@@ -36,7 +36,8 @@ enum class SearchMethod {
   segments,
   repeats,
   attacks,
-  varied_or_by_view
+  varied_or_by_view,
+  inherited
 };
 
 /// The number of schedules that a job derives from one parent.
@@ -47,7 +48,8 @@ struct SearchJob {
   SearchMethod method = SearchMethod::single;
   SearchWorkload workload = SearchWorkload::concurrent;
   std::uint64_t schedules = 0;
-  std::uint64_t first_single = 0;  ///< the position in the list of single deviations, or of simple attacks
+  /// The position in the list of single deviations, of simple attacks, or of inherited schedules.
+  std::uint64_t first_single = 0;
   /// Indices into SearchState::entries; if empty, the parent is the empty schedule.
   std::vector<std::size_t> parents{};
   Stream draws{};

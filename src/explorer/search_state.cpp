@@ -15,8 +15,8 @@ namespace {
 
 using StateJson = nlohmann::json;
 
-/// Format 7 has the keys of format 6, and a position in the list of single deviations that names their receivers.
-constexpr int kStateFormat = 7;
+/// Format 8 adds `earlier_schedules` and `inherited`.
+constexpr int kStateFormat = 8;
 
 StateJson written(const Deviation& deviation) {
   return {static_cast<int>(deviation.act),
@@ -34,6 +34,12 @@ StateJson written(const Deviation& deviation) {
           deviation.until.time_since_epoch().count(),
           deviation.percent,
           deviation.opposite};
+}
+
+StateJson written(const Schedule& schedule) {
+  StateJson deviations = StateJson::array();
+  for (const Deviation& deviation : schedule) deviations.push_back(written(deviation));
+  return deviations;
 }
 
 /// Returns the word from kFalseWords. Deviations borrow it, so it must live as long as the program.
@@ -71,21 +77,85 @@ Deviation read_deviation(const StateJson& json) {
   return deviation;
 }
 
-SearchState::Entry read_entry(const StateJson& json, std::uint32_t agents) {
-  SearchState::Entry entry{.schedule = {}, .kind = json.at(0), .fitness = json.at(1), .chosen = json.at(2)};
-  for (const StateJson& deviation : json.at(3)) entry.schedule.push_back(read_deviation(deviation));
-  if (json.size() > 4) {                                                  // from format 2 on
-    entry.workload = static_cast<SearchWorkload>(json.at(4).get<int>());  // this also converts a boolean
-    entry.conflict = json.at(5);
-    json.at(6).get_to(entry.features);
-  }
+Schedule read_schedule(const StateJson& json, std::uint32_t agents) {
+  Schedule schedule;
+  for (const StateJson& deviation : json) schedule.push_back(read_deviation(deviation));
 
   const auto outside = [agents](const Deviation& each) { return each.agent != kNobody && index(each.agent) >= agents; };
-  if (std::max(entry.fitness, entry.conflict) > kFitnessMax || index(entry.workload) >= kSearchWorkloads ||
-      std::ranges::any_of(entry.schedule, outside) ||
+  if (schedule.size() > kDeviationsMax || std::ranges::any_of(schedule, outside))
+    throw std::runtime_error("it belongs to another search");
+  return schedule;
+}
+
+SearchWorkload read_saved_workload(const StateJson& json) {
+  const int number = json.get<int>();  // this also converts a boolean
+  if (number < 0 || number >= static_cast<int>(kSearchWorkloads)) throw std::runtime_error("unknown workload");
+  return static_cast<SearchWorkload>(number);
+}
+
+SearchState::Entry read_entry(const StateJson& json, std::uint32_t agents) {
+  SearchState::Entry entry{.schedule = read_schedule(json.at(3), agents),
+                           .kind = json.at(0),
+                           .fitness = json.at(1),
+                           .chosen = json.at(2),
+                           .workload = read_saved_workload(json.at(4)),
+                           .conflict = json.at(5)};
+  json.at(6).get_to(entry.features);
+
+  if (std::max(entry.fitness, entry.conflict) > kFitnessMax ||
       std::ranges::any_of(entry.features, [](StateFeature feature) { return feature >= kStateFeatures; }))
     throw std::runtime_error("it belongs to another search");
   return entry;
+}
+
+/// Returns a new search with only what the state holds of still earlier versions.
+SearchState read_inheritance(const StateJson& json, std::uint32_t agents) {
+  SearchState state;
+  if (!json.contains("inherited")) return state;  // before format 8
+
+  json.at("earlier_schedules").get_to(state.earlier_schedules);
+  for (const StateJson& each : json.at("inherited"))
+    state.inherited.push_back({read_schedule(each.at(0), agents), read_saved_workload(each.at(1))});
+  return state;
+}
+
+SearchState read_own_state(const StateJson& json, std::uint32_t agents) {
+  SearchState state = read_inheritance(json, agents);
+  json.at("instances").get_to(state.instances);
+  json.at("schedules").get_to(state.schedules);
+  json.at("single").get_to(state.single);
+  json.at("directed").get_to(state.directed);
+  json.at("next_single").get_to(state.next_single);
+  json.at("next_attack").get_to(state.next_attack);
+  json.at("all_single").get_to(state.all_single);
+  json.at("tried").get_to(state.tried);
+  json.at("hits").get_to(state.hits);
+  json.at("generation").get_to(state.generation);
+  json.at("situations").get_to(state.situations);
+  state.note_workload(read_saved_workload(json.at("largest_workload")));
+  state.longest_outage = Duration(json.at("longest_outage_ns").get<Duration::rep>());
+
+  for (const StateJson& entry : json.at("entries")) state.entries.push_back(read_entry(entry, agents));
+  for (const StateJson& entry : json.at("reached"))
+    state.reached.merge({entry.at(0).get<std::string>(), entry.at(1).get<std::uint64_t>(),
+                         entry.at(2).get<std::uint64_t>(), entry.at(3).get<bool>()});
+  return state;
+}
+
+/// Returns a new search that inherits the corpus of a state of another version.
+SearchState read_earlier_state(const StateJson& json, const std::string& version, std::uint32_t agents) {
+  SearchState state = read_inheritance(json, agents);
+  state.earlier_schedules[version] += json.at("schedules").get<std::uint64_t>();
+
+  for (const StateJson& entry : json.at("entries")) {
+    Schedule schedule = read_schedule(entry.at(3), agents);
+    if (schedule.empty()) continue;  // every search begins with it
+
+    const bool has_workload = entry.size() > 4;  // from format 2 on
+    state.inherited.push_back(
+        {std::move(schedule), has_workload ? read_saved_workload(entry.at(4)) : SearchWorkload::concurrent});
+  }
+  return state;
 }
 
 std::string full_name(const SearchName& search, const std::string& hash) {
@@ -101,12 +171,13 @@ void SearchState::note_workload(SearchWorkload workload) {
 
 std::string write_state(const SearchState& state, const SearchName& search) {
   StateJson entries = StateJson::array();
-  for (const SearchState::Entry& entry : state.entries) {
-    StateJson schedule = StateJson::array();
-    for (const Deviation& deviation : entry.schedule) schedule.push_back(written(deviation));
-    entries.push_back({entry.kind, entry.fitness, entry.chosen, std::move(schedule), index(entry.workload),
+  for (const SearchState::Entry& entry : state.entries)
+    entries.push_back({entry.kind, entry.fitness, entry.chosen, written(entry.schedule), index(entry.workload),
                        entry.conflict, entry.features});
-  }
+
+  StateJson inherited = StateJson::array();
+  for (const auto& [schedule, workload] : state.inherited)
+    inherited.push_back(StateJson::array({written(schedule), index(workload)}));
 
   StateJson reached = StateJson::array();
   for (const auto& [name, executions, count, is_counter] : state.reached.all)
@@ -128,6 +199,8 @@ std::string write_state(const SearchState& state, const SearchName& search) {
                              {"longest_outage_ns", state.longest_outage.count()},
                              {"generation", state.generation},
                              {"situations", state.situations},
+                             {"earlier_schedules", state.earlier_schedules},
+                             {"inherited", std::move(inherited)},
                              {"entries", std::move(entries)}});
 }
 
@@ -143,35 +216,7 @@ SavedSearch read_state(const std::string& text, const SearchName& search, std::u
                  : name.find(fmt::format(" liars, seed {}, ", search.seed)) == std::string::npos)
     throw std::runtime_error("it belongs to another search");
 
-  SearchState state{.schedules = json.at("schedules"),
-                    .single = json.at("single"),
-                    .generation = json.at("generation"),
-                    .situations = json.at("situations"),
-                    .entries = {}};
-  for (const StateJson& entry : json.at("entries")) state.entries.push_back(read_entry(entry, agents));
-  if (comparable) {
-    state.next_single = json.at("next_single");
-    state.all_single = json.at("all_single");
-  }
-  if (format >= 2) {
-    const StateJson& tried = json.at("tried");  // earlier formats have fewer kinds
-    for (std::size_t i = 0; i < std::min(tried.size(), state.tried.size()); i++) state.tried[i] = tried[i];
-    json.at("hits").get_to(state.hits);
-  }
-
-  state.instances = json.value("instances", std::uint64_t{1});
-  state.directed = json.value("directed", std::uint64_t{0});
-  state.next_attack = json.value("next_attack", std::uint64_t{0});
-
-  // A state without this key shows its workloads only in its corpus.
-  state.note_workload(static_cast<SearchWorkload>(json.value("largest_workload", std::uint8_t{0})));
-  for (const SearchState::Entry& entry : state.entries) state.note_workload(entry.workload);
-
-  state.longest_outage = Duration(json.value("longest_outage_ns", Duration::rep{0}));
-  for (const StateJson& entry : json.value("reached", StateJson::array()))
-    state.reached.merge({entry.at(0).get<std::string>(), entry.at(1).get<std::uint64_t>(),
-                         entry.at(2).get<std::uint64_t>(), entry.at(3).get<bool>()});
-  return {std::move(state), version, comparable};
+  return {comparable ? read_own_state(json, agents) : read_earlier_state(json, version, agents), version, comparable};
 } catch (const StateJson::exception&) {
   throw std::runtime_error("it is not what `conclave explore --state` writes");
 }

@@ -27,6 +27,12 @@ struct SearchState {
     auto members() { return std::tie(schedule, kind, fitness, chosen, workload, conflict, features); }
   };
 
+  /// A schedule from the corpus of another version. Its coverage is unknown until this version has executed it.
+  struct Inherited {
+    Schedule schedule;
+    SearchWorkload workload = SearchWorkload::concurrent;
+  };
+
   std::uint64_t schedules = 0;    ///< the number of executed schedules
   std::uint64_t single = 0;       ///< how many of them came from the list of single deviations
   std::uint64_t next_single = 0;  ///< the next position in that list
@@ -44,6 +50,11 @@ struct SearchState {
   std::uint64_t next_attack = 0;  ///< the next position in that list
   /// The workload with the most requests among those that have run: `concurrent`, `paced` or `sustained`.
   SearchWorkload largest_workload = SearchWorkload::concurrent;
+
+  /// The schedules that other versions have executed, by version. They may have had other checks and defaults, so no
+  /// member above counts them.
+  std::map<std::string, std::uint64_t> earlier_schedules{};
+  std::vector<Inherited> inherited{};  ///< the schedules that the search has yet to execute again
 
   void note_workload(SearchWorkload workload);
 };
@@ -64,10 +75,11 @@ struct SavedSearch {
 };
 
 std::string write_state(const SearchState& state, const SearchName& search);
-/// Reads formats 1 to 7. Another version may have had another list of single deviations, so the search tries the
-/// present one from its start. Throws std::runtime_error if the text is not a state, or belongs to another search. Each
-/// version resolves a scenario with its own options, and derives its own fault model. So a state of another version is
-/// only checked against the seed and the number of agents.
+/// Reads formats 1 to 8. Throws std::runtime_error if the text is not a state, or belongs to another search.
+///
+/// Each version resolves a scenario with its own defaults, and derives its own fault model. So a state of another
+/// version can only be checked against the seed, the number of agents and the kinds of messages. It gives a new search
+/// with only `earlier_schedules` and `inherited`.
 SavedSearch read_state(const std::string& text, const SearchName& search, std::uint32_t agents);
 
 }  // namespace conclave

@@ -76,6 +76,13 @@ struct SearchScenario {
   std::optional<SearchVariant> long_concurrent{}, long_paced{};
   bool tests_recovery = false;  ///< `paced` ends with requests long after `heal_at`
 
+  bool has(SearchWorkload workload) const {
+    if (workload == SearchWorkload::long_concurrent) return long_concurrent.has_value();
+    if (workload == SearchWorkload::long_paced) return long_paced.has_value();
+    if (workload == SearchWorkload::sustained) return sustained.has_value();
+    return workload == SearchWorkload::concurrent || paced.has_value();
+  }
+
   const SearchVariant& of(SearchWorkload workload) const {
     if (workload == SearchWorkload::long_concurrent) return long_concurrent.value();
     if (workload == SearchWorkload::long_paced) return long_paced.value();

@@ -72,7 +72,6 @@ class SeveralInstances(PythonTest):
         self.define_groups([3, 2])
         self.search(2, "--group=g0", "--method=single", "--state=state.json", code=OK)
         saved = json.loads((self.folder / "state.json").read_text())
-        saved.pop("instances", None)  # earlier versions did not write it
         self.write("state.json", json.dumps(saved | {"schedules": 101, "single": 100, "next_single": 100}))
         self.assertGreater(self.search(113, "--method=single", "--state=state.json")["schedules"], 101)
 

@@ -72,14 +72,19 @@ class Attacks(ProjectTest):
         self.create(*SECOND_PROPOSAL)
         self.search("search_safety", "--schedules=150", code=CHECK_FAILED)
 
-    def test_a_state_from_before_the_attacks_tries_them(self):
+    def test_a_resumed_search_repeats_no_attack(self):
         self.create()
         first = self.search("search_safety", "--method=attacks", "--state=state")["schedules"]
         self.assertEqual(first, self.search("search_safety", "--method=attacks", "--state=state")["schedules"])
+
+    def test_a_state_from_before_the_attacks_tries_them(self):
+        self.create()
+        first = self.search("search_safety", "--method=attacks", "--state=state")["schedules"]
         state = json.loads((self.folder / "state").read_text())
         del state["next_attack"]
-        self.write("state", json.dumps(state))
-        self.assertEqual(2 * first - 1, self.search("search_safety", "--method=attacks", "--state=state")["schedules"])
+        self.write("state", json.dumps(state | {"conclave_search": 6}))
+        inherited = len(state["entries"]) - 1  # without the empty schedule
+        self.assertEqual(inherited + first, self.search("search_safety", "--method=attacks", "--state=state")["schedules"])
 
     def test_messages_without_roles_are_reported(self):
         self.create('role="proposal", phase="propose", ', "", 'role="vote", phase="vote", ', "",

@@ -160,7 +160,9 @@ class SingleDeviations(ProtocolTest):
 
         saved = json.loads((self.folder / "state").read_text())
         self.write("state", json.dumps(saved | {"conclave_search": 6}))
-        self.assertEqual(2 * listed, self.explore("mine.yaml", 1000, *search)["single"])
+        again = self.explore("mine.yaml", 1000, *search)
+        inherited = len(saved["entries"]) - 1  # without the empty schedule
+        self.assertEqual((listed, saved["schedules"] + inherited), (again["single"], again["schedules"]))
 
 
 class ViewsAndSlots(ProtocolTest):
