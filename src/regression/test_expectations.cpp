@@ -35,6 +35,19 @@ void read_failed_checks(const std::string& comment, Expectations& expectations) 
         name.ends_with('?') ? CheckState::vacuous : CheckState::violated;
 }
 
+/// As in `# NAME.yaml recorded by 0.15.0`, which is a comment for the same reason.
+constexpr std::string_view kReleaseMark = " recorded by ";
+
+void read_release(const std::string& comment, Expectations& expectations) {
+  const std::size_t mark = comment.rfind(kReleaseMark);
+  if (mark == std::string::npos) return;
+
+  const auto entry = expectations.find(comment.substr(0, mark));
+  const std::string release = comment.substr(mark + kReleaseMark.size());
+  const bool is_version = release.find_first_not_of("0123456789.") == std::string::npos;
+  if (entry != expectations.end() && is_version) entry->second.release = release;
+}
+
 /// As in `# NAME.yaml main figures of 1 seed: {"messages_sent": 29}`, which is a comment for the same reason. Release
 /// 0.7 wrote its partial records without the word `main`, and ignores the others.
 constexpr std::string_view figures_mark(bool partial) {
@@ -123,6 +136,7 @@ Expectations read_expectations(const std::filesystem::path& folder, std::vector<
     }
   }
   for (const auto& [line, comment] : comments) {
+    read_release(comment, expectations);
     read_failed_checks(comment, expectations);
     if (!read_figures(comment, figures_mark(false), expectations) ||
         !read_figures(comment, figures_mark(true), expectations))
@@ -144,6 +158,7 @@ bool write_expectations(const std::filesystem::path& folder, const Expectations&
   const std::filesystem::path file = folder / kExpectedFile;
   std::string text(kHeader);
   for (const auto& [name, expectation] : expectations) {
+    if (!expectation.release.empty()) text += fmt::format("# {}{}{}\n", name, kReleaseMark, expectation.release);
     std::vector<std::string> names;
     for (const auto& [check, state] : expectation.failed)
       names.push_back(check + (state == CheckState::vacuous ? "?" : ""));

@@ -22,9 +22,10 @@ using FiguresBySeeds = std::map<std::uint64_t, TestFigures>;
 struct Expectation {
   std::string verdict;
   std::string fingerprint;
-  std::string decisions;  ///< their fingerprint; empty in files of old, which did not hold it
+  std::string decisions;                       ///< their fingerprint; empty in files of old, which did not hold it
   std::map<std::string, CheckState> failed{};  ///< by name; empty in files that did not hold them
   FiguresBySeeds figures{};                    ///< likewise
+  std::string release{};                       ///< the version that recorded it; empty before 0.15.0
   bool operator==(const Expectation&) const = default;
   std::string text() const { return verdict + " " + fingerprint + (decisions.empty() ? "" : " " + decisions); }
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstring>
 
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
@@ -134,7 +135,7 @@ class TrialJudge {
 
   TrialJudgement updated() const {
     if (wanted_ && change_.is_regression()) return refused("not recorded: " + change_.text());
-    if (!excess().empty()) return {"not recorded: " + excess() + figure_lines() + update_line() + run_line()};
+    if (!excess().empty()) return {"not recorded: " + excess() + record_lines() + update_line() + run_line()};
 
     std::string what = change_.text();
     if (!found_.failed.empty() && (!wanted_ || change_.is_unknown()))
@@ -267,6 +268,7 @@ class TrialJudge {
 
   Expectation new_record() const {
     Expectation record = found_;
+    record.release = CONCLAVE_VERSION;
     record.figures = trial_.figures;
     if (is_same_run()) record.figures.insert(wanted_->figures.begin(), wanted_->figures.end());
     return record;
@@ -274,7 +276,7 @@ class TrialJudge {
 
   std::string accepted_change() const {
     if (!wanted_ || (is_same_run() && figures_.empty())) return {};
-    return (is_same_run() ? "the figures changed" : "the fingerprint changed") + figure_lines();
+    return (is_same_run() ? "the figures changed" : "the fingerprint changed") + record_lines();
   }
 
   std::string figure_lines() const {
@@ -285,7 +287,20 @@ class TrialJudge {
     return figures_.empty() ? lines + "\n  the recorded figures are equal" : lines;
   }
 
-  std::string finding_lines() const { return failed_check_lines(trial_.verdict) + figure_lines(); }
+  /// Names the release of a record that the run differs from, unless it is this one.
+  std::string release_line() const {
+    if (!wanted_ || wanted_->release == CONCLAVE_VERSION) return {};
+    if (is_same_run() && change_.text().empty() && figures_.empty()) return {};
+
+    const std::string& release = wanted_->release;
+    const bool is_later = ::strverscmp(release.c_str(), CONCLAVE_VERSION) > 0;
+    return fmt::format("\n  {} release{} recorded it, and {} may run it differently: see the changelog",
+                       is_later ? "a later" : "an earlier", release.empty() ? "" : " (" + release + ")",
+                       CONCLAVE_VERSION);
+  }
+
+  std::string record_lines() const { return figure_lines() + release_line(); }
+  std::string finding_lines() const { return failed_check_lines(trial_.verdict) + record_lines(); }
 
   std::string advice_line() const {
     ExpectAdvice advice(document_);

@@ -60,14 +60,11 @@ class Released(CliTest):
         self.assertEqual("", differ.stderr)
 
     def test_expectations(self):
-        # A mended fault may change a fingerprint; what the file says is understood all the same.
-        result = self.conclave("test", "--json", ".")
-        self.assertIn(result.returncode, (OK, CHECK_FAILED), result.stderr)
+        result = self.expect(CHECK_FAILED, self.conclave("test", "--json", "."))
         scenario, = json.loads(result.stdout)["scenarios"]
         self.assertEqual("tiny.yaml", scenario["file"].removeprefix("./"))
-        if not scenario["passed"]:
-            self.assertIn("expected  pass 8f460b88b5e5c6b2c71de540053d57fb 99dc95a940071f81d91aa9398abb0f8b",
-                          scenario["failure"])
+        self.assertIn("expected  pass 8f460b88b5e5c6b2c71de540053d57fb 99dc95a940071f81d91aa9398abb0f8b", scenario["failure"])
+        self.assertIn("an earlier release recorded it", scenario["failure"])
 
 
 if __name__ == "__main__":
