@@ -113,6 +113,8 @@ class ReleasedWithStopRule(Sweeps):
 class ReleasedHalfDone(Sweeps):
     """`released_sweeps_COMMIT/`: the database has the second point, and the journal the first. `exported.csv` is its export."""
     commit = "0fb810b1"
+    journal = "loss.shard-1-of-2.journal"
+    mean = "110 ± 57"
 
     def setUp(self):
         super().setUp()
@@ -123,13 +125,13 @@ class ReleasedHalfDone(Sweeps):
         for source in ("loss.yaml", "results/loss.sqlite"):
             self.assertEqual((self.folder / "exported.csv").read_text(), self.export(source))
             self.expect(OK, self.conclave("report", source, "-o", "loss.svg"))
-            self.assertIn("sent: 110 ± 57, from 2 values", (self.folder / "loss.svg").read_text())
-        self.assertRegex(self.conclave("sweep", "status", "loss.yaml").stdout, r"– M +110 ± 57 F2\n")
+            self.assertIn(f"sent: {self.mean}, from 2 values", (self.folder / "loss.svg").read_text())
+        self.assertRegex(self.conclave("sweep", "status", "loss.yaml").stdout, rf"– M +{self.mean} F2\n")
         self.assertEqual(before, (self.folder / "results/loss.sqlite").read_bytes())
 
     def test_resumes_from_its_journal_and_with_this_program(self):
         self.assertFalse(self.status("loss.yaml")["complete"])
-        self.expect(OK, self.conclave("sweep", "merge", "results/loss.sqlite", "loss.shard-1-of-2.journal"))
+        self.expect(OK, self.conclave("sweep", "merge", "results/loss.sqlite", self.journal))
         self.assertTrue(self.status("loss.yaml")["complete"])
         for done in (4, 0):  # the runs of another program are kept, but not reused
             self.assertIn(f"{done} runs done", self.expect(OK, self.conclave("sweep", "run", "loss.yaml")).stdout)
@@ -182,12 +184,30 @@ class HalfDoneByD728c291(ReleasedHalfDone):
         self.assertEqual(before, (self.folder / "results/loss.sqlite").read_bytes())
 
     def test_settings_of_its_journal_are_merged_whole(self):
-        self.expect(OK, self.conclave("sweep", "merge", "results/loss.sqlite", "loss.shard-1-of-2.journal"))
+        self.expect(OK, self.conclave("sweep", "merge", "results/loss.sqlite", self.journal))
         self.assert_has_settings_of(points={"0", "1"})
 
 
 class HalfDoneBy85ef53e0(HalfDoneByD728c291):
     commit = "85ef53e0"
+
+
+class HalfDoneByDea95180(HalfDoneByD728c291):
+    """These files state no seed, so their runs began at 0. They also state keys that no longer have an effect."""
+    commit = "dea95180"
+    journal = "loss.shard-1-of-1.journal"
+    mean = "129 ± 152"
+
+    def test_a_sweep_over_editions_with_hold_finds_its_runs(self):
+        result = self.expect(OK, self.conclave("sweep", "export", "held.yaml"))
+        self.assertEqual([("3", "0", "205"), ("3", "0", "194"), ("4", "0", "205"), ("4", "0", "194")],
+                         [(row["edition"], row["seed"], row["value"]) for row in csv.DictReader(io.StringIO(result.stdout))])
+        self.assertEqual("", result.stderr)
+
+    def test_a_sweep_over_a_removed_key_opens_by_its_database(self):
+        rows = csv.DictReader(io.StringIO(self.export("results/limits.sqlite")))
+        self.assertEqual([("false", "239"), ("true", "239")],
+                         [(row["agents.replica.raft.derive_limits"], row["value"]) for row in rows])
 
 
 if __name__ == "__main__":

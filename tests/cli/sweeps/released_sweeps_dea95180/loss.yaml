@@ -1,0 +1,5 @@
+scenario: raft.yaml
+set: { random_streams: by_name }
+parameters: [grid: { "faults[0].probability": [1%, 70%] }]
+repetitions: 2
+metrics: { sent: metrics.messages_sent }
