@@ -166,6 +166,10 @@ void print_sweep_warning(const std::string& text) {
   fmt::print(stderr, "conclave: warning: {}\n", text);
 }
 
+void print_sweep_note(const std::string& text) {
+  fmt::print(stderr, "conclave: note: {}\n", text);
+}
+
 void print_checks_and_warnings(const RunTally& tally, const SweepPlan& plan) {
   const auto print_each = [&plan](const VerdictTally::Counts& counts, std::string_view remark) {
     for (const auto& [name, count] : counts) {

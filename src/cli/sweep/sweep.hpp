@@ -70,6 +70,7 @@ std::string sweep_progress_text(const SweepRunState& state, double seconds);
 std::string sweep_answer_text(const Store& store, const SweepPlan& plan, const Where& where);
 
 void print_sweep_warning(const std::string& text);
+void print_sweep_note(const std::string& text);
 
 /// Prints the failed checks and the missed expectations, each with an example and the command that reproduces it, and
 /// the most frequent warnings and notes.

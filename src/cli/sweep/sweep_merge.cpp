@@ -22,6 +22,7 @@ int execute(const SweepMergeCommand& command) {
   const std::vector<std::filesystem::path> files = journals_in(command.journals);
   check_output(command.database, OutputKind::database, files, "the first argument");
   const MergeResult merged = merge_journals(command.database, files, command.campaign);
+  if (merged.kept) print_sweep_note(merged.kept->text());
   fmt::print("{} runs of {} journals are in {}\n", merged.runs, merged.journals, command.database);
   if (merged.superseded_journals > 0)
     fmt::print("left out {} with earlier `metrics`; the database has these runs with the current ones\n",

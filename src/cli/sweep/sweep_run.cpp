@@ -58,7 +58,8 @@ class SweepConsole {
             .progress =
                 [this](const SweepRunState& state) {
                   progress_.show([&] { return sweep_progress_text(state, progress_.seconds()); });
-                }};
+                },
+            .note = print_sweep_note};
   }
 
   /// Returns the exit code.

@@ -270,7 +270,7 @@ class SensitivityStudy {
       progress.show([&] { return sweep_progress_text(state, progress.seconds()); });
     };
     const auto ignore = [](const auto&...) {};  // the ranking marks the runs that lack results or the figure
-    const bool interrupted = run_sweep(*campaign, options_, {ignore, ignore, show}).interrupted;
+    const bool interrupted = run_sweep(*campaign, options_, {ignore, ignore, show, print_sweep_note}).interrupted;
     progress.clear();
 
     if (interrupted) fmt::print(stderr, "interrupted: run it again to go on\n");

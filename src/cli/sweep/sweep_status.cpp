@@ -89,6 +89,18 @@ void print_parts(const PartsStatus& parts, const SweepStatusCommand& command) {
   }
 }
 
+/// A database does not record its sweep file, so the command for new runs needs that file to be given.
+void print_other_release(const SweepPlan& plan, const SweepStatusCommand& command) {
+  if (plan.provenance.version == CONCLAVE_VERSION) return;
+  fmt::print("Conclave {} did these runs, and this is version {}\n", plan.provenance.version, CONCLAVE_VERSION);
+  if (!is_sweep_file(command.source)) return;
+
+  std::filesystem::path other = source_database(command.source, command.database);
+  other.replace_filename(other.stem().string() + "-again.sqlite");
+  fmt::print("      = for new runs beside them: {} sweep run {} --db {}\n", program_name(), shell_word(command.source),
+             shell_word(other.string()));
+}
+
 nlohmann::ordered_json precision_json(const std::vector<PointPrecision>& points) {
   using Entry = nlohmann::ordered_json;
   Entry list = Entry::array();
@@ -124,6 +136,7 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const Store*
     fmt::print("{}: {} of {} points have runs, from {} to {} each\n", plan.title, touched, plan.points.size(), *least,
                *most);
     fmt::print("{}\n", status.progress.text());
+    print_other_release(plan, command);
     if (store) fmt::print("{}", sweep_answer_text(*store, plan, where));
     print_plan_notes(plan);
     for (const auto& [name, runs] : tally.by_status) fmt::print("  {:>8}  {}\n", runs, name);
@@ -139,6 +152,7 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const Store*
   for (const auto& [name, count] : tally.vacuous) by_check[name] += by_vacuous_check[name] = count.runs;
   for (const auto& [name, count] : tally.missed_expectations) by_expectation[name] = count.runs;
   nlohmann::ordered_json json{{"sweep", plan.sweep},
+                              {"version", plan.provenance.version},
                               {"points", plan.points.size()},
                               {"points_with_runs", touched},
                               {"runs", tally.runs},

@@ -36,8 +36,7 @@ int execute(const SweepSubmitCommand& command) {
   check_output(options.database, OutputKind::database, inputs, "--db");
   check_output(submission_file(options.database), OutputKind::other, inputs, "--db");
 
-  const SubmitResult result = submit_sweep(
-      *campaign, options, [](const std::string& note) { fmt::print(stderr, "conclave: note: {}\n", note); });
+  const SubmitResult result = submit_sweep(*campaign, options, print_sweep_note);
   if (result.parts_submitted == 0) {
     fmt::print("nothing is missing{}\n", result.jobs_queued ? " that is not being done" : "");
     if (result.merged_now) fmt::print("merged the finished runs into {}\n", options.database.string());

@@ -14,6 +14,7 @@
 #include "sweep/cluster/slurm.hpp"
 #include "sweep/cluster/slurm_log.hpp"
 #include "sweep/cluster/submission.hpp"
+#include "sweep/storage/kept_runs.hpp"
 #include "sweep/storage/known_runs.hpp"
 #include "sweep/storage/locations.hpp"
 #include "sweep/storage/store.hpp"
@@ -72,6 +73,7 @@ class SweepSubmitter {
       note_(fmt::format("a sweep with a stop rule is divided by points, so at most {} of the {} jobs have work",
                         campaign_.sweep.points.size(), next_.parts));
 
+    if (!options_.dry_run) keep_earlier_runs();
     if (options_.force) supersede_everything();
     KnownRuns known(campaign_);
     known.read_all(options_.database, next_.journals);
@@ -195,6 +197,14 @@ class SweepSubmitter {
                                   former_.parts, cancel_command()));
     if (std::any_of(queued_.jobs.begin(), queued_.jobs.end(), [&](const auto& job) { return !job.belongs_to(hash_); }))
       note_("jobs of an earlier version of this sweep are still queued; those that have not started will do nothing");
+  }
+
+  /// The merge job would make the copy too, but its message would be only in a log.
+  void keep_earlier_runs() const {
+    if (std::error_code failed; fs::file_size(options_.database, failed) == 0 || failed) return;
+    const Store store(options_.database, Store::Access::read);
+    if (const auto kept = keep_runs_of_other_release(store, campaign_.plan.provenance.version))
+      note_(kept->text_before_running());
   }
 
   void supersede_everything() const {

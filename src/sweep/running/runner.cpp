@@ -14,6 +14,7 @@
 #include "sweep/running/progress_tally.hpp"
 #include "sweep/running/reused_runs.hpp"
 #include "sweep/running/run_point.hpp"
+#include "sweep/storage/kept_runs.hpp"
 #include "sweep/storage/known_runs.hpp"
 #include "sweep/storage/store.hpp"
 
@@ -84,6 +85,8 @@ class SweepRunner {
 
   void open_database() {
     Store& store = store_.emplace(options_.database, Store::Access::write);
+    if (const auto kept = keep_runs_of_other_release(store, campaign_.plan.provenance.version))
+      callbacks_.note(kept->text_before_running());
     store.plan(campaign_.plan);
     inputs_.supersede_stale_runs(store);
     if (options_.force) {

@@ -43,6 +43,7 @@ struct SweepRunCallbacks {
   std::function<void(const RunRecord&)> without_results;  ///< also for runs that were stored before
   std::function<void(const std::string& name, const std::string& hint)> metric_missing_so_far;
   std::function<void(const SweepRunState&)> progress;
+  std::function<void(const std::string&)> note;  ///< gets remarks for the user
 };
 
 /// Stops when `interrupt_asked` is set. Throws StoreError, OutputError, and UserError if a file that runs read from

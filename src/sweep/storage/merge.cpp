@@ -111,6 +111,7 @@ class JournalMerger {
     if (chosen_ && !plan_) result_.problems.push_back(fmt::format("no journal belongs to the campaign {}", campaign_));
     if (!plan_) return result_;
 
+    result_.kept = keep_runs_of_other_release(store_, plan_->provenance.version);
     if (plan_ != former) store_.plan(*plan_);
     store_runs(*plan_);
     report_other_campaigns(*plan_);

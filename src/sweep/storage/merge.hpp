@@ -2,8 +2,11 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
+
+#include "sweep/storage/kept_runs.hpp"
 
 namespace conclave {
 
@@ -14,6 +17,7 @@ struct MergeResult {
   std::size_t points_without_runs = 0;
   std::vector<std::string> problems;    ///< journals and lines that were left out
   std::size_t superseded_journals = 0;  ///< These keep earlier metrics of runs that the database has.
+  std::optional<KeptRuns> kept;         ///< It is set if the database has shown another release until now.
 };
 
 /// The given files, and the journals in the given folders, sorted by age.
@@ -24,7 +28,8 @@ std::vector<std::filesystem::path> journals_in(const std::vector<std::string>& g
 /// campaign, and the database then has all of its runs that the plan asks for.
 ///
 /// With `campaign`, journals of other campaigns are skipped. The plan of its newest journal replaces that of the
-/// database, whose earlier runs are kept. Runs whose input files have changed are left out.
+/// database, whose earlier runs are kept, and those of another release also in a copy. Runs whose input files have
+/// changed are left out.
 ///
 /// Throws StoreError.
 MergeResult merge_journals(const std::filesystem::path& database, const std::vector<std::filesystem::path>& journals,

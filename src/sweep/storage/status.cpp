@@ -60,6 +60,18 @@ void explain_lost_parts(const Campaign& campaign, const Submission& submission, 
   if (!std::filesystem::equivalent(folder, ".", failed)) parts.other_folder = folder;
 }
 
+std::string advice_for_other_plan(const Campaign& campaign, const SweepPlan& stored,
+                                  const std::filesystem::path& database) {
+  if (stored.provenance.version == campaign.plan.provenance.version)
+    return fmt::format(
+        "`{} sweep run {}` does the missing runs and keeps the stored ones; to see those, name the database",
+        program_name(), shell_word(campaign.sweep.file.string()));
+  return fmt::format(
+      "Conclave {} did its runs, and shipped files and the Python package count as part of a scenario\n"
+      "      = to see the runs, name the database: {} sweep status {}",
+      stored.provenance.version, program_name(), shell_word(database.string()));
+}
+
 }  // namespace
 
 SweepPlan matching_plan(const Campaign& campaign, const Store& store, const std::filesystem::path& database) {
@@ -70,12 +82,8 @@ SweepPlan matching_plan(const Campaign& campaign, const Store& store, const std:
   if (const RunInput* changed = difference.empty() ? inputs.changed(used) : nullptr)
     difference = fmt::format("another version of {}", inputs.path_of(*changed).string());
   if (!difference.empty())
-    throw UserError(
-        fmt::format("{} holds a sweep with {} than {} asks for\n      = `{} sweep run {}` does the missing runs and "
-                    "keeps the stored "
-                    "ones; to see those, name the database",
-                    database.string(), difference, campaign.sweep.file.string(), program_name(),
-                    shell_word(campaign.sweep.file.string())));
+    throw UserError(fmt::format("{} holds a sweep with {} than {} asks for\n      = {}", database.string(), difference,
+                                campaign.sweep.file.string(), advice_for_other_plan(campaign, stored, database)));
 
   stored.repetitions = campaign.plan.repetitions;
   stored.title = campaign.plan.title;

@@ -1,5 +1,6 @@
 #include "sweep/storage/store.hpp"
 
+#include <SQLiteCpp/Backup.h>
 #include <SQLiteCpp/SQLiteCpp.h>
 #include <fmt/format.h>
 #include <sqlite3.h>
@@ -284,6 +285,14 @@ struct Store::Parts {
     } catch (const SQLite::Exception&) {
       return {};
     }
+  }
+
+  /// The copy gets no write-ahead log, so that it is a single file.
+  void back_up(const fs::path& copy) const {
+    SQLite::Database target(copy.string(), SQLite::OPEN_READWRITE | SQLite::OPEN_CREATE);
+    if (const int result = SQLite::Backup(target, *database).executeStep(); result != SQLITE_DONE)
+      throw SQLite::Exception(sqlite3_errstr(result), result);
+    target.exec("PRAGMA journal_mode=DELETE");
   }
 
   int pragma(const char* name) const { return database->execAndGet(fmt::format("PRAGMA {}", name)).getInt(); }
@@ -635,6 +644,23 @@ Store::~Store() {
   }
 }
 
+const fs::path& Store::file() const {
+  return parts_->file;
+}
+
+void Store::copy_to(const fs::path& copy) const {
+  const fs::path partial = copy.parent_path() / fmt::format(".{}.{}.partial", copy.filename().string(), ::getpid());
+  try {
+    parts_->back_up(partial);
+    fs::rename(partial, copy);
+  } catch (const std::runtime_error& error) {  // of SQLite or of the file system
+    std::error_code ignored;
+    fs::remove(partial, ignored);
+    throw StoreError(fmt::format("{}: cannot copy the database to {}: {}\n      = its runs are unchanged",
+                                 parts_->file.string(), copy.string(), error.what()));
+  }
+}
+
 void Store::plan(const SweepPlan& plan) {
   parts_->transact([&] {
     const Provenance& from = plan.provenance;
@@ -720,6 +746,10 @@ SweepPlan Store::plan() const {
       plan.warnings.push_back(std::move(warning));
     return plan;
   });
+}
+
+std::string Store::version() const {
+  return parts_->guarded([&] { return parts_->meta("version"); });
 }
 
 void Store::require_file() {

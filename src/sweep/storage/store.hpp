@@ -36,11 +36,18 @@ class Store {
   Store(const Store&) = delete;
   Store& operator=(const Store&) = delete;
 
-  /// Says what the current campaign and its points are. Runs of former ones stay. Throws StoreError.
+  const std::filesystem::path& file() const;
+  /// Writes a copy of the database, which appears completely or not at all. Throws StoreError.
+  void copy_to(const std::filesystem::path& copy) const;
+
+  /// Says what the current campaign and its points are. Runs of former ones stay. Call keep_runs_of_other_release()
+  /// first. Throws StoreError.
   void plan(const SweepPlan& plan);
   bool has_plan() const;
   /// The same as it was said last. Throws StoreError if nothing was.
   SweepPlan plan() const;
+  /// The plan's Provenance::version, without reading its points.
+  std::string version() const;
 
   /// Adds runs, all or none; a run that is there is replaced, unless by one without results. Throws StoreError,
   /// also as require_file() does; the copy then has these runs too.
