@@ -1,8 +1,15 @@
 #include "protocols/auction/assessment/testimony.hpp"
 
+#include <algorithm>
+
 #include "words/auction/bid_pledges.hpp"
 
 namespace conclave {
+
+namespace {
+/// For each bidder. The manual states this number.
+constexpr std::size_t kRememberedBidsMax = 4;
+}  // namespace
 
 std::shared_ptr<const BidShown> testimony_of(const BidPtr& bid) {
   BidShown shown;
@@ -24,6 +31,35 @@ void Testimony::compare_speeds(AgentId bidder, const BidPtr& bid, Outbox& out) {
 
 void Testimony::compare(AgentId bidder, const BidPtr& first, const BidPtr& second, Outbox& out) {
   judge(bidder, first, second, out);
+}
+
+void Testimony::remember(AgentId bidder, const BidPtr& bid) {
+  if (BidPtr* known = find_remembered(bidder, *bid)) {
+    *known = bid;
+    return;
+  }
+
+  std::vector<BidPtr>& bids = remembered_[bidder];
+  if (bids.size() == kRememberedBidsMax) bids.erase(bids.begin());
+  bids.push_back(bid);
+}
+
+void Testimony::compare_late(AgentId bidder, const BidPtr& bid, Crypto& crypto, Outbox& out) {
+  if (accused_.contains(bidder)) return;
+  const BidPtr* first = find_remembered(bidder, *bid);
+  if (!first) return remember(bidder, bid);
+  if ((*first)->pledge().content == bid->pledge().content || !crypto.verify(*bid, bidder)) return;
+
+  // The first bid may have been late too, and then nobody has verified it.
+  if (!crypto.verify(**first, bidder)) return remember(bidder, bid);
+  judge(bidder, *first, bid, out);
+}
+
+BidPtr* Testimony::find_remembered(AgentId bidder, const Bid& bid) {
+  std::vector<BidPtr>& bids = remembered_[bidder];
+  const auto found = std::ranges::find_if(
+      bids, [&](const BidPtr& other) { return other->auction == bid.auction && other->round == bid.round; });
+  return found == bids.end() ? nullptr : &*found;
 }
 
 template <class Statement>

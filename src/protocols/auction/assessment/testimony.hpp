@@ -5,7 +5,9 @@
 
 #include <map>
 #include <set>
+#include <vector>
 
+#include "core/crypto.hpp"
 #include "core/outbox.hpp"
 #include "words/auction/messages.hpp"
 
@@ -22,12 +24,20 @@ class Testimony {
   void compare_speeds(AgentId bidder, const BidPtr& bid, Outbox& out);
   /// Two bids that it has signed: accuses it, once, if they contradict each other.
   void compare(AgentId bidder, const BidPtr& first, const BidPtr& second, Outbox& out);
+  /// Keeps a bid for compare_late(), because its auction may be forgotten at once. Only a few of each bidder are kept.
+  void remember(AgentId bidder, const BidPtr& bid);
+  /// Compares a bid that came too late to count with the remembered one for its auction and round, or else remembers
+  /// it. Signatures are verified only if the two differ, so an honest late bid costs no simulated time.
+  void compare_late(AgentId bidder, const BidPtr& bid, Crypto& crypto, Outbox& out);
 
  private:
+  /// Returns null if no bid for the same auction and round is remembered.
+  BidPtr* find_remembered(AgentId bidder, const Bid& bid);
   template <class Statement>
   void judge(AgentId bidder, const Statement& first, const Statement& second, Outbox& out);
 
   std::map<AgentId, BidPtr> heard_;
+  std::map<AgentId, std::vector<BidPtr>> remembered_;  ///< The oldest comes first.
   std::set<AgentId> accused_;
 };
 
