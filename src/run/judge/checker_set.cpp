@@ -27,11 +27,12 @@ std::unique_ptr<Checker> make_checker(const CheckerCatalog::Chosen& check, RunIn
   return std::make_unique<SplitChecker>(check, instances.of(info->family), parts);
 }
 
-/// True for a liveness check that had work to examine, and saw none of it served.
+/// True for a liveness check that had work to examine, and saw none of it served. Nothing is owed for work that
+/// its owners have cancelled in a working system.
 bool saw_only_unserved_work(const CheckResult& check) {
   const Traits& traits = traits_of(CheckerKind::kName, check.name);
   return traits.checker.property == PropertyKind::liveness && !traits.instance.examines_faults &&
-         is_mostly_unjudged(check.verdict);
+         is_mostly_unjudged(check.verdict) && evidence_of(check.verdict) != Evidence::all_cancelled;
 }
 
 bool has_any_evidence(const CheckResult& check) {

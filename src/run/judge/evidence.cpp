@@ -7,6 +7,7 @@
 
 #include "core/assert.hpp"
 #include "core/text/wording.hpp"
+#include "observe/cancellations.hpp"
 
 namespace conclave {
 
@@ -23,6 +24,7 @@ Evidence evidence_of(const Verdict& verdict) {
   if (has_counterexample(verdict)) return Evidence::counterexample;
   if (verdict.cases && verdict.cases->unserved_since != kNever) return Evidence::service_stopped;
   if (verdict.holds && verdict.holds_without_cases) return Evidence::sufficient;
+  if (std::ranges::count(verdict.values, kAllCancelled, &NamedValue::name) > 0) return Evidence::all_cancelled;
   if (verdict.judged == 0) return Evidence::nothing;
   return verdict.cases && verdict.cases->held == 0 ? Evidence::inconclusive : Evidence::sufficient;
 }

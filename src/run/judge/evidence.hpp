@@ -12,6 +12,7 @@ namespace conclave {
 /// The values are ordered from best to worst.
 enum class Evidence : std::uint8_t {
   sufficient,
+  all_cancelled,    ///< the owners cancelled all work, and the system was working until then
   inconclusive,     ///< the checker examined something, but nothing that could have failed
   nothing,          ///< it had nothing to examine
   service_stopped,  ///< the system has stopped serving, and no bound has passed yet
