@@ -1,6 +1,5 @@
 # Two pauses of the auctioneer delay a rushed task's award until after its `due`. The contract needs no acknowledgement, so it
 # begins and ends in the step of the award, and that ends the auction too.
-edition: 4
 title: a rushed task is awarded after it was due
 platform: { star: { latency: 500us } }
 agents:

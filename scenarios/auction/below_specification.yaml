@@ -1,5 +1,4 @@
 # Bidder 5 delivers half of the quality that it promised. Such results are not paid, and the task goes to the next.
-edition: 2
 title: a bidder that delivers less than it promised
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Bertsekas' auction: nobody tells its costs, prices fall by at least epsilon until nobody undercuts. At the end everybody
 # holds what is within epsilon of its best, so the assignment is within n epsilon of the optimum.
-edition: 2
 title: Bertsekas's auction assigns four tasks
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,4 @@
 # The deadline comes while prices still fall: they are not agreed on, and that is said.
-edition: 2
 title: Bertsekas's auction ends at its deadline
 seed: 11
 platform: { star: { hosts: 7, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

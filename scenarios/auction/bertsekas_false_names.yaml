@@ -1,6 +1,5 @@
 # Bids in rounds are signed like any other: what bidder 0 asks for in the names of others does not count, and the prices that
 # are agreed on are those of the honest bidders' own.
-edition: 2
 title: Bertsekas's auction with bids under false names
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Bidding in rounds while every third message is late: a bid may count although its bidder has bid again meanwhile, and prices are
 # quoted to bidders who hold something without knowing it. Whatever is agreed on in the end has been bid.
-edition: 2
 title: Bertsekas's auction with reordered messages
 seed: 10
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

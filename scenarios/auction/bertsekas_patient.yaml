@@ -1,5 +1,4 @@
 # Without a `bid_window` bidding in rounds goes on until nobody undercuts any more.
-edition: 2
 title: Bertsekas's auction runs until its prices converge
 seed: 11
 platform: { star: { hosts: 7, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,5 @@
-# The cheap bidder wins the rounds, but needs 15 s for a task that is due in 9 s. The next call leaves it out.
-edition: 2
+# The cheap bidder needs 15 s for a task that is due in 9 s. Its offers do not enter the rounds, so the other bidder wins at the
+# first call.
 title: Bertsekas's auction leaves out a bidder that is too slow
 seed: 7
 platform: { star: { hosts: 3, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
@@ -13,4 +13,4 @@ agents:
 stop_at: 60s
 checks: [auction_holders, auction_progress, auction_payments]
 expect:
-  values: { outcome.auction.done: 1, outcome.auction.waste.repeated_calls: 1 }
+  values: { outcome.auction.done: 1, outcome.auction.waste.repeated_calls: 0 }

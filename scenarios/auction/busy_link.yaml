@@ -1,6 +1,5 @@
 # Each input occupies the auctioneer's link for 160 ms, and a task arrives every 100 ms. A task waits while its input would make
 # another one late, although bidders are idle.
-edition: 2
 title: tasks wait for the link that carries their inputs
 seed: 7
 platform: { star: { hosts: 9, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

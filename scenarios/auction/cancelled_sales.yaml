@@ -1,6 +1,5 @@
 # The members of a hierarchy sell long tasks to two bidders, so some sales wait in a queue. The owner cancels the job, and the
 # members withdraw the sales that wait as well as those under contract.
-edition: 2
 title: a cancelled job withdraws its waiting sales
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,4 @@
 # One of four robots stops for good after all have agreed. What it has not done stays undone, beside a plan that was good.
-edition: 2
 title: CBBA with an agent that crashes after the allocation
 seed: 11
 platform: { star: { hosts: 4, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # CBBA on a network that loses half of all messages: some agents stop too early and take a task that another has. This
 # scenario must fail; each agent's "agreed" is its own guess (false convergence).
-edition: 2
 title: CBBA with 50% message loss assigns tasks twice
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,7 +1,6 @@
 # One agent in a ring says that robot 5 has outbid everybody for ten of the tasks, and that it heard so just now. The
 # others believe it and give those tasks up, robot 5 denies it, and before word has gone round some stop too early: two
 # take the same task. This scenario must fail, CBBA does not sign what is relayed.
-edition: 2
 title: CBBA with an agent that reports false winners
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,4 @@
 # CBBA where each agent talks to its two neighbours in a ring of twelve: word of a bid takes six rounds to the other side.
-edition: 2
 title: CBBA on a ring of 12 agents
 seed: 7
 platform: { star: { hosts: 12, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

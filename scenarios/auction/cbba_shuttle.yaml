@@ -1,6 +1,5 @@
 # CBBA where a task has to be reached and late is worth less: each robot fetches one thing after the other and brings it home.
 # What a task adds hangs on what else its robot has to do, and shrinks with it, as the promises of CBBA ask.
-edition: 2
 title: CBBA with five robots that return after each task
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # One agent passes on old word of the others as if it were new. In a ring what it says about the other side is believed
 # although it is out of date, and tasks are taken twice. This scenario must fail.
-edition: 2
 title: CBBA with an agent that forges timestamps
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

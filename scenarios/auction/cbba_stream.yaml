@@ -1,6 +1,5 @@
 # Tasks keep arriving at all robots, which talk only along a random graph. One robot crashes while it holds tasks, and the
 # others take them over.
-edition: 2
 title: robots serve a stream of tasks and replace one that is silent
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # CBBA where robots go from task to task. A detour that is made for one task is free for its neighbours, so a task can be worth
 # more to a larger bundle: the robots agree all the same, but no share of the optimum is promised.
-edition: 2
 title: CBBA plans the routes of five robots
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Four auctioneers at once and few bidders. Where every bid is a promise a bidder has to let three of the four auctions
 # pass (compare contract_net_eager.yaml); here it bids in all of them, and is asked again when it has won.
-edition: 2
 title: four auctioneers share five bidders, with non-binding bids
 seed: 7
 platform: { star: { hosts: 9, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

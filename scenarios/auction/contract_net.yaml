@@ -1,7 +1,6 @@
 # The contract net, all parts of it. An auctioneer awards a task a second to one of six bidders by cost, quality,
 # performance, reliability and innovation. The work is done on the winner's host. The first awards go by promises, later
 # ones by experience: compare `capability_assessed` of the first and the last auction in the trace.
-edition: 2
 title: a contract net among six bidders
 seed: 7
 platform: { star: { hosts: 7, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,7 +1,6 @@
 # The eager bidder problem: the same as confirmed_contract_net.yaml, but a bid keeps room for its task until the award.
 # Five bidders with room for one task each bid in the first call that they hear and decline the other three, so tasks go
 # to whoever is left, or wait for another auction. With `busy_retries: 0` those fail.
-edition: 2
 title: four auctioneers share five bidders, with binding bids
 seed: 7
 platform: { star: { hosts: 9, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

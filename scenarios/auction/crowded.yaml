@@ -1,6 +1,5 @@
 # Five tasks come faster than three couriers can take them on, each with room for one. What is left undone counts: the optimum is
 # that of all tasks and of what they would have cost everybody, whether there was room to bid or not.
-edition: 2
 title: more tasks than the bidders have capacity for
 seed: 11
 platform: { star: { hosts: 4, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

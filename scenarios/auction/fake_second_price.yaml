@@ -1,6 +1,5 @@
 # The auctioneer pays what the winner asked for and says that the next bid was just above. No bidder can see it, for bids are
 # sealed; auction_trust sees the envelopes. This scenario must fail.
-edition: 2
 title: an auctioneer that misreports the second price
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

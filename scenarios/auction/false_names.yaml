@@ -1,5 +1,4 @@
 # Bidder 3 bids in the name of others as well, for nothing, to make them work for nothing. It cannot sign for them.
-edition: 2
 title: a bidder that bids in the name of others
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,4 @@
 # Performance beyond the declared bound counts as the bound: no machine is too fast to bid.
-edition: 2
 title: hosts that are faster than the bound of the performance criterion
 seed: 11
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps, speed: 8Gf } }

@@ -1,7 +1,6 @@
 # First price: rational bidders ask for more than their cost, by (most - cost) / n when costs are uniform. With five
 # bidders and costs between 0 and 60 the mean payment is 60 * 2 / 6 = 20, as in second_price.yaml: revenue equivalence.
 # Over fifty auctions the two means are near that, over thousands they agree (tests/unit/auction/auction_known_answers.cpp).
-edition: 2
 title: a first-price auction among five rational bidders
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

@@ -1,6 +1,5 @@
 # Honest bidders in a first-price auction: the checker finds a price above its cost that would have earned a bidder more. This
 # scenario must fail; first_price claims nothing else.
-edition: 2
 title: a first-price auction is not truthful
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

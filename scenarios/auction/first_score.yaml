@@ -1,6 +1,5 @@
 # First score (Che 1993): quality q costs theta q and is worth 20 sqrt(q); each bidder chooses the quality that is best for
 # both and offers a score below what it could bear.
-edition: 2
 title: a first-score auction among three bidders
 seed: 7
 platform: { star: { hosts: 4, latency: 500us, bandwidth: 1Gbps } }

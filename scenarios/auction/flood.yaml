@@ -1,5 +1,4 @@
 # Bidder 2 follows each bid by five hundred others at half the price. One of them counts, the first.
-edition: 2
 title: a bidder that floods the auctioneer with bids
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

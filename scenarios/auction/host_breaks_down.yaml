@@ -1,5 +1,4 @@
 # The contract of a bidder whose host dies ends without a farewell. The next of the ranking holds the task then, and nobody else.
-edition: 2
 title: a winner's host fails during a task
 seed: 11
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,4 @@
 # A lot has three tasks, and each of the two bidders can win only one of them. The third task waits for a winner to finish.
-edition: 2
 title: a lot has more tasks than there are bidders
 seed: 7
 platform: { star: { hosts: 3, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Four bidders start by asking for twice their cost and learn from the published bids. Under second price they come to
 # ask for their true cost, so nearly every task goes to the cheapest bidder. With `first_price` they keep a markup.
-edition: 2
 title: bidders learn that the true cost is the best bid
 seed: 7
 platform: { star: { hosts: 5 } }

@@ -1,6 +1,5 @@
 # Four bidders share one host, so each promises about 24 s for a task that the auctioneer expects to take 6 s. Every bid exceeds
 # the default of `within`, so the auctioneer assumes slower bidders and calls again.
-edition: 2
 title: an auctioneer raises a time limit that no bid meets
 seed: 7
 platform: { star: { hosts: 2, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

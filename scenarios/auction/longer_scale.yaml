@@ -1,6 +1,5 @@
 # A completion that is listed with its `unit` is scored on a scale of 1 s while the promises fit into it. Four bidders share one
 # host and each promises about 1.9 s, so the auctioneer gives up that scale and calls again.
-edition: 2
 title: an auctioneer widens a scale that no bid fits
 seed: 7
 platform: { star: { hosts: 2, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -2,7 +2,6 @@
 # executed although the auctioneer believes that they have failed: the result was lost on its way (`phantoms` in the
 # outcome). In one of ten awards nothing comes of it at all. Known in closed form: tests/unit/auction/auction_known_answers.cpp.
 # Times are generous, so that the same can be run over a layer that sends again what was lost.
-edition: 2
 title: a contract net with 10% message loss
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

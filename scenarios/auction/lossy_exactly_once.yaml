@@ -1,7 +1,6 @@
 # The auction of lossy.yaml, draw for draw, over a layer that sends again what was lost: no contract is executed although its
 # auctioneer believes that it has failed (there 18 of 200 were), and every task is done, for 2.3 times the messages and 1.8
 # times the bytes.
-edition: 2
 title: a contract net with exactly-once delivery and 10% message loss
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

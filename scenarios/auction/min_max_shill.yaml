@@ -1,6 +1,5 @@
 # Scores by min_max hang on the bids received. Bidder 6 bids at the reserve and with the least quality, cannot win, and
 # changes who does. This scenario must fail: the checker names the losing bid without which another would have won.
-edition: 2
 title: a shill bid changes the winner under min-max scoring
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

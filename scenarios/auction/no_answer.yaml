@@ -1,5 +1,4 @@
 # Bidders 1 and 4 do not answer when they have won: noticed after a tenth of a second, awarded to the next.
-edition: 2
 title: two bidders that do not answer awards
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

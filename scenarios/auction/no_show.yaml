@@ -1,5 +1,4 @@
 # Bidder 2 accepts what it is awarded and then does nothing: noticed when the contract runs out, awarded to the next.
-edition: 2
 title: a bidder that wins tasks and never starts them
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

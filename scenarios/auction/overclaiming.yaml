@@ -1,6 +1,5 @@
 # Bidder 3 promises perfect quality and twice its speed. It wins at first; each result is below what it promised and not
 # paid, and soon its promises are discounted (capability_assessed in the trace) and others win.
-edition: 2
 title: a bidder that overstates its capabilities
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

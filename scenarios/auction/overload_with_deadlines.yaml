@@ -1,6 +1,5 @@
 # Tasks arrive three times as fast as the bidders can do them, and one bidder has crashed. The auctioneer is short of time, so it
 # measures how long answers take and shortens its bid window. A task fails once even a rushed call would be too late.
-edition: 2
 title: an overloaded market with deadlines and a silent bidder
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

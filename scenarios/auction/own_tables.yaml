@@ -1,6 +1,5 @@
 # Four deliveries for three drones and two trucks. The drones have places and pay for the way; what each delivery costs a truck is in a
 # table of its own, and one of them cannot get to the harbour.
-edition: 2
 title: tasks, a fleet and costs from tables
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

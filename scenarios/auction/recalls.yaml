@@ -1,6 +1,5 @@
 # The two cheap bidders never start their work, and each auction may make only one award. Each recall leaves out the bidders that
 # have failed, so the third auction finds the honest one.
-edition: 2
 title: recalls leave out the bidders that have failed
 seed: 7
 platform: { star: { hosts: 4, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Bidder 4 sends old bids again, its own of earlier auctions and those that it has seen. A bid is signed and names its
 # auction: none of them counts.
-edition: 2
 title: bids are replayed to later auctions
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

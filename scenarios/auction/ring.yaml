@@ -1,5 +1,4 @@
 # Of bidders 0, 1 and 2 only the one with the lowest cost bids. The four others keep the price down.
-edition: 2
 title: a bidding ring of three among seven bidders
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,4 @@
 # All seven bidders are in the ring: in each auction there is one bid, and the second price is the reserve.
-edition: 2
 title: a bidding ring of all bidders
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

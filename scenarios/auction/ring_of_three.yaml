@@ -1,6 +1,5 @@
 # Three of four bidders are in the ring, costs are uniform up to 1. The best member bids truly and the others abstain, so the buyer
 # pays the larger of the least cost in the ring and the outsider's: 1/4 + 1/2 - 1/5 = .55 in the mean instead of 2/5.
-edition: 2
 title: a bidding ring in which only the best member bids
 seed: 11
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

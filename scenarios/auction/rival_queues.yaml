@@ -1,6 +1,5 @@
 # Three auctioneers with deadlines compete for four bidders whose bids are not binding. A bidder that has just accepted another
 # award declines, so the task waits, and its next call skips that bidder.
-edition: 2
 title: auctioneers with waiting tasks compete for bidders
 seed: 7
 platform: { star: { hosts: 7, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
@@ -10,7 +9,6 @@ agents:
     stack: [auctioneer]
     auctioneer:
       mechanism: confirmed_contract_net
-      adaptive_window: true
       reawards: 0
       tasks: [{ operations: 500Mf, due: 10s }]
     workload: { requests: 8, every: 50ms }

@@ -1,6 +1,5 @@
 # The fast bidder is busy when the second task arrives, and the other one promises 18.85 s for a task that is due in 16 s. It
 # computes for only 12.5 s, so the auctioneer calls again without the slack, and both tasks are done.
-edition: 2
 title: a rushed call gives a task to a bidder that has no slack
 seed: 7
 platform: { star: { hosts: 3, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Second price: to ask for one's cost is best whatever the others do, so bidders need to know nothing of each other. The
 # costs are those of first_price.yaml, the winners too; the mean payment is near the same 20, by another way.
-edition: 2
 title: a second-price auction among five honest bidders
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

@@ -1,6 +1,5 @@
 # Second score (Che 1993): as first_score.yaml, but the winner is paid what leaves the buyer the second best score, so
 # everybody offers all it can. The buyer gains as much on average in both.
-edition: 2
 title: a second-score auction among three bidders
 seed: 7
 platform: { star: { hosts: 4, latency: 500us, bandwidth: 1Gbps } }

@@ -1,6 +1,5 @@
 # For the auctioneer the bids of bidders 0 and 1 are always too late. What it loses by that is the gap to the optimum in the
 # outcome. Those two see only that they have lost; auction_trust sees that they were in time. This scenario must fail.
-edition: 2
 title: an auctioneer that falsely rejects the bids of two bidders as late
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,4 @@
 # Bidder 0 asks for half as much again as its cost in a second-price auction: it wins less, and is paid no more when it wins.
-edition: 2
 title: bid shading in a truthful auction
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Nobody tells the bidders what their hosts can do: they promise what these are sure to give, beside the other tasks that they may
 # have at once.
-edition: 2
 title: honest bidders on slow hosts keep their promises
 seed: 11
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps, speed: 250Mf } }

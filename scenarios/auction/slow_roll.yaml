@@ -1,5 +1,4 @@
 # Bidder 6 keeps its results until just before its contracts end. It is paid, and its performance is believed less.
-edition: 2
 title: a bidder that delivers at the last moment
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,4 @@
 # Bidder 0 bids 400 us before the deadline and its bids take 500 us and more: they come too late and must not count.
-edition: 2
 title: a bidder that bids at the last moment
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # A contract net whose scores are distances from a declared ideal: whoever asks for much less than 30 is as suspect as who asks
 # for much more.
-edition: 2
 title: an auction with SPOTIS scoring
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,4 @@
 # A contract net whose scores are those of TOPSIS.
-edition: 2
 title: an auction with TOPSIS scoring
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

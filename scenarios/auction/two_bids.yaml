@@ -1,6 +1,5 @@
 # Bidder 2 follows each bid by a cheaper one. One of them counts, the first, and both together prove the contradiction to
 # anybody.
-edition: 2
 title: a bidder that sends conflicting bids
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Bidder 2 tells auctioneer 1 that it is twice as fast as it tells auctioneer 0. Each by itself could not know. They show each
 # other the bids that win, and two signed bids with two speeds are proof.
-edition: 2
 title: two auctioneers detect a bidder's conflicting claims
 seed: 7
 platform: { star: { hosts: 9, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Every offer costs more than it is worth to the buyer, who buys all the same: welfare is negative, and the best would have been to
 # buy nothing.
-edition: 2
 title: an auction in which the buyer makes a loss
 seed: 11
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # VCG: four tasks at once among seven bidders, who can do one each. The assignment is the best there is, and each winner
 # is paid what its presence is worth to the others, so nobody gains by a lie.
-edition: 2
 title: VCG assigns four tasks optimally
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps } }

@@ -1,5 +1,4 @@
 # Seven tasks in quick succession for two robots with room for one each. What nobody has room for is called for again until it is due.
-edition: 2
 title: tasks wait for free capacity until they are due
 seed: 7
 platform: { star: { hosts: 3, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

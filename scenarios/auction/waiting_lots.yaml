@@ -1,6 +1,5 @@
 # Lots of two tasks may be called 1 s after their request. They stay together in the queue, and the auctioneer sets the timers of
 # their calls again after a restart.
-edition: 2
 title: lots wait for their earliest time and for bidders
 seed: 7
 platform: { star: { hosts: 3, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
@@ -16,4 +15,4 @@ faults:
 stop_at: 60s
 checks: [auction_holders, auction_progress, auction_payments]
 expect:
-  values: { outcome.auction.done: 8, outcome.auction.waste.repeated_calls: 8 }
+  values: { outcome.auction.done: 8, outcome.auction.waste.repeated_calls: 6 }

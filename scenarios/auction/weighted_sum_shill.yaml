@@ -1,5 +1,4 @@
 # The same shill as in min_max_shill.yaml, under declared bounds: no losing bid can change who wins.
-edition: 2
 title: a shill bid has no effect on a weighted sum with fixed bounds
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

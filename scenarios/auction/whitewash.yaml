@@ -1,6 +1,5 @@
 # Bidders 4, 5 and 6 are one cheat that uses each name for five seconds, promises perfect quality and delivers half of it.
 # None of its results is paid; a newcomer is believed less than who is proven, so it wins less and less.
-edition: 2
 title: a bidder that resets its reputation with new identities
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

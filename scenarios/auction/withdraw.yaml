@@ -1,5 +1,4 @@
-# Bidder 1 withdraws half of its bids after 10 ms, in time; those must not win.
-edition: 2
+# Bidder 1 withdraws half of its bids at once, before the bidding ends; those must not win.
 title: a bidder that withdraws its bids
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
@@ -11,6 +10,6 @@ agents:
     workload: { requests: 20, every: 1s }
   - { group: bidder, count: 7, stack: [bidder] }
 faults:
-  - { behaviour: withdraw_bids, agents: "bidder[1]", after: 10ms, probability: 50% }
+  - { behaviour: withdraw_bids, agents: "bidder[1]", probability: 50% }
 stop_at: 60s
 checks: [auction_holders, { auction_progress: { done: 100% } }, auction_bids, auction_awards, auction_payments]

@@ -1,6 +1,5 @@
 # Two of seven replicas follow one plan that is drawn from the seed: in each view both behave, are silent, withhold votes from
 # the same victims, starve them, or lie to them. Try other seeds.
-edition: 2
 title: PBFT with f colluding replicas
 seed: 7
 platform: { star: { hosts: 8, latency: 500us } }

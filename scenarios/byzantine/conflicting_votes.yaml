@@ -1,6 +1,5 @@
 # Two of seven replicas tell some that they vote for the proposal and others that they vote for another digest, all of it
 # signed. The same truth becomes the same lie, so the lies support each other; five honest voters are a quorum all the same.
-edition: 2
 title: PBFT with conflicting votes
 seed: 7
 platform: { star: { hosts: 8, latency: 500us } }

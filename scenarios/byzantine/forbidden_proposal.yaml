@@ -1,6 +1,5 @@
 # Clients may ask for 1 KiB at most, and the second one asks for more. Honest replicas do not even keep that request; the primary
 # does not care and proposes it. The others must refuse the proposal, say why, and find themselves another primary.
-edition: 2
 title: a primary proposes a request that the validity predicate rejects
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }
@@ -13,5 +12,4 @@ faults:
 stop_at: 20s
 checks: [agreement, validity, integrity, total_order, certificates, belief, { accountability: { least: 1 } }]
 expect:
-  values: { outcome.consensus.requests_completed: 10 }
-  warnings: [incomplete_work]
+  values: { outcome.consensus.requests_completed: 10, work.requests.refused: 1 }

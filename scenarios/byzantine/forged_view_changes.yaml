@@ -1,6 +1,5 @@
 # Two impatient replicas of seven forge what they say about views: one names a view far ahead, the other quotes proofs that
 # prove nothing. Both sign it. The others must neither follow nor fall.
-edition: 2
 title: PBFT with forged view changes
 seed: 7
 platform: { star: { hosts: 8, latency: 500us } }

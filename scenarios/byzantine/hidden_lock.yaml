@@ -1,6 +1,5 @@
 # Until the network heals at 2 s, replica 1 alone sees quorums: the liar gives its votes to nobody else, and replica 2 and the
 # primary do not hear each other. What replica 1 is bound to, nobody else can know of then.
-edition: 2
 title: PBFT with a hidden lock
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

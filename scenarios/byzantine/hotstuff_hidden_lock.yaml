@@ -1,6 +1,5 @@
 # Until 2 s replica 1 alone sees quorums, as the liar gives its votes to nobody else and two honest replicas do not hear each other.
 # What it is locked on, nobody else can know of then; from 2 s on everyone must go on all the same.
-edition: 2
 title: HotStuff with a hidden lock
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

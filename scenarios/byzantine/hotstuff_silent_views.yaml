@@ -1,5 +1,4 @@
 # A replica is silent in every second view, and honest in the others.
-edition: 2
 title: HotStuff with a replica that is silent in some views
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

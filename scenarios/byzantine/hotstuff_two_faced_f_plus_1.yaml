@@ -1,5 +1,4 @@
 # This one must fail: three of seven, one more than seven bear, have two faces, and both parts of the honest ones decide.
-edition: 2
 title: f + 1 equivocating replicas break agreement in HotStuff
 seed: 7
 platform: { star: { hosts: 9, latency: 500us } }
@@ -13,4 +12,4 @@ checks: [agreement, validity, integrity, total_order, certificates, accountabili
 expect:
   verdict: fail
   because: three of seven lie, and seven bear two; the honest ones can prove it
-  checks: { agreement: fail, forensics: pass }
+  checks: { agreement: fail, total_order: fail, durability: fail, forensics: pass }

@@ -1,6 +1,5 @@
 # The timers of replica 2 fire 1,000 times too soon, so it asks for a new view while the first request is still on its way.
 # Nobody else does: one of four is less than f + 1, and the primary stays.
-edition: 2
 title: PBFT with a replica that starts view changes early
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

@@ -1,6 +1,5 @@
 # A vote at the edge of the timeout: replica 3 holds its votes back until 5 ms before its view timeout would fire. The
 # others are a quorum without it, and what comes late must do no harm.
-edition: 2
 title: PBFT with votes just before the timeout
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

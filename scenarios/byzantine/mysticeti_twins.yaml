@@ -1,6 +1,5 @@
 # One of seven validators signs two blocks per round, and another has crashed. The honest ones fetch the second blocks, accuse their
 # author, skip the slots of the crashed validator, and agree. `conclave report` shows all of this in the DAG.
-edition: 2
 title: Mysticeti with an equivocating and a crashed validator
 seed: 7
 platform: { star: { hosts: 11, latency: 5ms } }

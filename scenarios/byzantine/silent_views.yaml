@@ -1,5 +1,4 @@
 # Replica 0 is silent in the views that it leads, 0, 4, 8…, and an honest backup in the others.
-edition: 2
 title: PBFT with a replica that is silent in every fourth view
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

@@ -1,5 +1,4 @@
 # This one must fail: three of seven replicas are two-faced, and both parts of the honest ones decide.
-edition: 2
 title: f + 1 equivocating replicas break agreement in Simplex
 seed: 7
 platform: { star: { hosts: 9, latency: 500us } }
@@ -14,4 +13,4 @@ checks: [agreement, validity, integrity, total_order, certificates, accountabili
 expect:
   verdict: fail
   because: three of seven are Byzantine, and seven tolerate two; the honest ones can prove it
-  checks: { agreement: fail, forensics: pass }
+  checks: { agreement: fail, total_order: fail, durability: fail, forensics: pass }

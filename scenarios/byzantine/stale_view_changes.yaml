@@ -1,6 +1,5 @@
 # The proposals of views 0 and 1 are lost, so the group changes its view twice. Instead of asking for view 2, replica 3
 # repeats its first view change. The others must reach view 2 without it.
-edition: 2
 title: PBFT with stale view changes
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

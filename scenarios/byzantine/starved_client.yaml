@@ -1,6 +1,5 @@
 # The primary ignores whatever client 1 has signed, whoever brings it, and serves client 0. It must be replaced for the sake
 # of one client.
-edition: 2
 title: PBFT with a primary that ignores one client
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

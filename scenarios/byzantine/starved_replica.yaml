@@ -1,5 +1,4 @@
 # The primary tells replica 3 nothing. The three others are a quorum, and clients notice nothing.
-edition: 2
 title: PBFT with a primary that excludes one replica
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

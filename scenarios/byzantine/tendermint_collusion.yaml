@@ -1,5 +1,4 @@
 # Two of seven replicas follow one plan that is drawn from the seed, another in each view. Try other seeds.
-edition: 2
 title: Tendermint with colluding replicas
 seed: 7
 platform: { star: { hosts: 9, latency: 500us } }

@@ -1,6 +1,5 @@
 # One replica of three holds 34% of the stake. Each of its two instances forms a quorum of 67 with one of the others.
 # With `--set 'agents.replica.stake=[32, 34, 34]'` neither does, and agreement holds.
-edition: 2
 title: twins with just over a third of the stake fork Tendermint
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
@@ -16,4 +15,4 @@ checks: [agreement, certificates, forensics]
 expect:
   verdict: fail
   because: more than a third of the stake is Byzantine
-  checks: { agreement: fail }
+  checks: { agreement: fail, total_order: fail, durability: fail }

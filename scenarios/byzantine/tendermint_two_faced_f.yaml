@@ -1,5 +1,4 @@
 # Two of seven replicas, as many as seven bear, have two faces and collude. At most one part of the honest ones can decide.
-edition: 2
 title: Tendermint tolerates f equivocating replicas
 seed: 7
 platform: { star: { hosts: 9, latency: 500us } }

@@ -1,6 +1,5 @@
 # Conflicting votes: the primary is honest, and a backup has two faces. The second, which only replica 3 sees, hears nothing
 # of the primary, so that it has little to say; the first votes. The three honest replicas are a quorum without either.
-edition: 2
 title: PBFT with an equivocating backup
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

@@ -1,7 +1,6 @@
 # Two of seven replicas, as many as seven bear, are two-faced and collude: each part of the honest sees two liars who agree
 # with it. The parts are three and two, so one of them reaches a quorum of five with the liars and the other is one short.
 # Safety holds, whatever the parts are: compare two_faced_f_plus_1.yaml.
-edition: 2
 title: PBFT tolerates f equivocating replicas
 seed: 7
 platform: { star: { hosts: 9, latency: 500us } }

@@ -1,7 +1,6 @@
 # This one must fail: it shows that the adversary is as strong as theory says, and that the checker sees it. Three of seven
 # replicas are two-faced, one more than seven bear. Two honest replicas and three liars are a quorum of five, and so are the
 # other two with the other faces: both parts decide, each something else.
-edition: 2
 title: f + 1 equivocating replicas break agreement in PBFT
 seed: 7
 platform: { star: { hosts: 9, latency: 500us } }
@@ -15,4 +14,4 @@ checks: [agreement, validity, integrity, total_order, certificates, accountabili
 expect:
   verdict: fail
   because: three of seven lie, and seven bear two; the honest ones can prove it
-  checks: { agreement: fail, forensics: pass }
+  checks: { agreement: fail, total_order: fail, durability: fail, forensics: pass }

@@ -2,7 +2,6 @@
 # have heard the two clients in different orders. So for each slot there are two sound proposals. Two honest replicas and the
 # primary are a quorum and decide what face 1 says; replica 3 sees three voters for something else than it was proposed, and
 # must not decide anything of its own.
-edition: 2
 title: PBFT with an equivocating primary
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

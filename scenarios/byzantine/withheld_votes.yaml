@@ -1,6 +1,5 @@
 # Two of seven replicas cast no votes, except before replica 1. The five others are just a quorum, so the slowest of them, at
 # the end of the longest link, decides how fast everyone is.
-edition: 2
 title: PBFT with withheld votes
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, spread: 1ms } }

@@ -1,5 +1,4 @@
 # The wall clocks are up to 500 ms off, which is longer than an auction. Bidders allow for the declared bounds, so all tasks are done.
-edition: 2
 title: auctions with ordinary clock errors
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, speed: 1Gf } }

@@ -1,5 +1,4 @@
 # The leader's clock stops for three seconds. It still answers messages, but sends no heartbeats, so the others elect a new leader.
-edition: 2
 title: a Raft leader whose clock freezes
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

@@ -1,6 +1,5 @@
 # The root and one elector are cut off from the other three electors. All clocks have ordinary errors, and the root's runs 0.9% slow
 # besides. That is within the 1% that a lease allows for, so the root steps down before another is elected.
-edition: 2
 title: a lease with ordinary clock errors
 seed: 7
 platform: { star: { hosts: 10, latency: 500us, speed: 1Gf } }

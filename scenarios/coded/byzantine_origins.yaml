@@ -1,6 +1,5 @@
 # The first proposer commits to fragments that are no codeword, so every honest replica rejects its root. The second signs two
 # roots. The network duplicates messages, and a duplicate fragment must not count.
-edition: 2
 title: Byzantine origins of coded proposals
 seed: 1
 platform: { star: { hosts: 8, latency: 5ms, bandwidth: 100Mbps } }

@@ -1,6 +1,5 @@
 # Slices of 32 KiB, each with 64 relays that are sampled by stake. A third of the peers relay nothing and the links lose 10% of
 # the fragments, so some slices stay short of 32 fragments until they are repaired.
-edition: 2
 title: coded slices with silent relays and repair
 seed: 1
 platform: { star: { hosts: 24, latency: 10ms, bandwidth: 100Mbps } }

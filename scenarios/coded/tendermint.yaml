@@ -1,5 +1,4 @@
 # Each proposal of 1 MB is cut into fragments, of which any 6 restore it. Votes and the client's messages go directly.
-edition: 2
 title: Tendermint with erasure-coded proposals
 seed: 1
 platform: { star: { hosts: 17, latency: 5ms, bandwidth: 100Mbps } }

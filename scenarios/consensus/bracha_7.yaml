@@ -1,6 +1,5 @@
 # Bracha's reliable broadcast: seven agents, two of which are silent, and every one of the others broadcasts ten values. No
 # timeouts and no leader: three message delays, 6 + 42 + 42 messages.
-edition: 2
 title: Bracha's broadcast with 2 of 7 agents silent
 seed: 7
 platform: { star: { hosts: 7, latency: 500us } }

@@ -1,5 +1,4 @@
 # Two of four keep their echoes and readies to themselves: the other two are no quorum of three, and deliver nothing.
-edition: 2
 title: Bracha, votes withheld by 2 of 4
 seed: 3
 platform: { star: { hosts: 4, latency: 1ms } }
@@ -8,7 +7,7 @@ agents:
 faults:
   - { behaviour: withhold_votes, agents: "replica[2..3]" }
 stop_at: 2s
-checks: [reliable_broadcast]
+checks: [{ reliable_broadcast: { within: 1s } }]
 expect:
   verdict: fail
   because: two of four are no quorum

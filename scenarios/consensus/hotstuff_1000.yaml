@@ -1,6 +1,5 @@
 # One request among a thousand replicas. Four views of 999 proposals and 999 votes instead of the two million messages of
 # pbft_1000.yaml; certificates are one combined signature.
-edition: 2
 title: 1,000 HotStuff replicas agree on one request
 seed: 1
 platform: { star: { hosts: 1001, latency: 500us, spread: 100ns, bandwidth: 1Gbps } }

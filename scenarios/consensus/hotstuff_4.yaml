@@ -1,6 +1,5 @@
 # The smallest chained HotStuff: four replicas bear one Byzantine one. Two clients ask fifty times each. A request is decided
 # seven message delays after its block is proposed, and each view costs three proposals and three votes.
-edition: 2
 title: HotStuff with four replicas
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

@@ -1,6 +1,5 @@
 # A silent replica of four leads every fourth reign. Its reign is given up after two timeouts: the votes for the last block of
 # the reign before go to it and are lost, and then its own first view brings nothing.
-edition: 2
 title: HotStuff with one of four replicas silent
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

@@ -1,6 +1,5 @@
 # One of four replicas after the other is off for a second and comes back with what it had promised, the leader among them. Three
 # are always up, so every request goes through, at worst after a change of leaders; who was away catches up.
-edition: 2
 title: HotStuff with successive crashes
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

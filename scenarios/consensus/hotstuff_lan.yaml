@@ -1,6 +1,5 @@
 # Chained HotStuff on the switch of pbft_lan.yaml: fifteen proposals and votes a view instead of four hundred votes a slot, and
 # seven message delays instead of three, which cost little here.
-edition: 2
 title: HotStuff with 16 replicas on a LAN
 seed: 7
 platform: { file: ../../platforms/lan_star.xml }

@@ -1,6 +1,5 @@
 # Until second 5 a tenth of all messages is lost, some arrive twice or late, and for two seconds a replica is cut off. After that
 # every request completes within three seconds.
-edition: 2
 title: HotStuff on unreliable links
 seed: 7
 platform: { star: { hosts: 10, latency: 500us, bandwidth: 1Gbps } }

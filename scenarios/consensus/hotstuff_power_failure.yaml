@@ -1,5 +1,4 @@
 # All replicas lose power under load and restart from their disks. Later one disk stalls, and one process is killed.
-edition: 2
 title: HotStuff keeps every acknowledged write when all replicas lose power
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

@@ -1,5 +1,4 @@
 # The smallest replicas are half of the group, but hold less than a third of the stake. The others go on without them.
-edition: 2
 title: HotStuff with Pareto-distributed stake survives the crash of half of its replicas
 seed: 7
 platform: { star: { hosts: 21, latency: 500us } }

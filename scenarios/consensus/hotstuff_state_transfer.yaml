@@ -1,7 +1,6 @@
 # A replica is down for longer than its peers keep their blocks. They refer it to a snapshot, from which it continues.
 # While it is down, its turns as the leader time out, and the waiting requests are so large that they are announced
 # instead of repeated.
-edition: 2
 title: a HotStuff replica catches up from a snapshot
 seed: 1
 agents:
@@ -12,4 +11,4 @@ faults:
 stop_at: 20s
 checks: [agreement, integrity, total_order, certificates, { progress: { within: 5s } }]
 expect:
-  values: { metrics.messages_by_kind.state_content: 1, metrics.messages_by_kind.request_notice: 27 }
+  values: { metrics.messages_by_kind.state_content: 1, metrics.messages_by_kind.request_notice: 18 }

@@ -1,6 +1,5 @@
 # Seven replicas in five regions of a public cloud. Each of the seven delays of a decision is a way between two regions, so HotStuff
 # pays for its few messages with time.
-edition: 2
 title: chained HotStuff in five regions
 seed: 7
 platform: { file: ../../platforms/wan_5_regions.xml }

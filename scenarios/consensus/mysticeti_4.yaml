@@ -1,6 +1,5 @@
 # Four validators make a block each per round while a request is open, and are silent otherwise. A leader's block is committed
 # three message delays after it was sent. `conclave report` draws the DAG.
-edition: 2
 title: Mysticeti with four validators
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

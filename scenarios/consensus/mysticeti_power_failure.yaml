@@ -1,5 +1,4 @@
 # All validators lose power while a request is being ordered. They read their blocks back from disk and reach the same decisions.
-edition: 2
 title: Mysticeti restarts from disk
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

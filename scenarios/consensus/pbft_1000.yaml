@@ -1,6 +1,5 @@
 # One request among a thousand replicas: two million messages for one decision. The access links carry them one after the
 # other, which is where most of the time goes: a replica hears 999 prepares and 999 commits over 1 Gbit/s.
-edition: 2
 title: 1,000 PBFT replicas agree on one request
 seed: 1
 platform: { star: { hosts: 1001, latency: 500us, spread: 100ns, bandwidth: 1Gbps } }

@@ -1,6 +1,5 @@
 # The smallest PBFT: four replicas bear one Byzantine one. Nothing goes wrong here: one client asks fifty times, every
 # request is ordered by three phases of messages, and four checkers watch.
-edition: 2
 title: PBFT with four replicas
 seed: 7
 

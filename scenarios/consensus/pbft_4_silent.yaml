@@ -1,6 +1,5 @@
 # PBFT does not need its silent replica: three of four are a quorum. The price is that the slowest of the three now decides
 # how long a round takes.
-edition: 2
 title: PBFT with one of four replicas silent
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

@@ -1,6 +1,5 @@
 # Forty clients ask at once, again and again. Four slots are under way at most, so what comes meanwhile travels in batches
 # of up to sixteen, and a vote costs as much for sixteen requests as for one.
-edition: 2
 title: PBFT with batching and pipelining
 seed: 7
 platform: { star: { hosts: 44, latency: 500us, spread: 1us } }

@@ -1,6 +1,5 @@
 # A backup is down for two seconds and misses far more slots than a status repairs. It fetches the decisions from all
 # peers and the batches from one, under message loss. When an answer does not come, it turns to the next peer.
-edition: 2
 title: a PBFT replica replays the log of its peers
 seed: 1
 agents:

@@ -1,7 +1,6 @@
 # Ten replicas in a generated cluster of racks. The host of one replica is off for two seconds, and the access link of another
 # for half a second. Eight are left, and seven are a quorum, so clients notice nothing. What the two missed they have no way to
 # learn yet: state transfer comes with checkpoints.
-edition: 2
 title: PBFT recovers from outages of a host and a link
 seed: 3
 platform: { cluster: { racks: 5, hosts: 3 } }

@@ -1,6 +1,5 @@
 # Sixteen replicas on one switch, sixteen clients that ask ten times a second each: the fastest network, where signatures and
 # handling take longer than the messages travel.
-edition: 2
 title: PBFT with 16 replicas on a LAN
 seed: 7
 platform: { file: ../../platforms/lan_star.xml }

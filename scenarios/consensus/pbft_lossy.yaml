@@ -1,6 +1,5 @@
 # For five seconds a fifth of all messages is lost, some come twice, and some overtake others; for one second the group is
 # split. Votes, proposals, view changes and checkpoints are sent again until a quorum has them.
-edition: 2
 title: PBFT on unreliable links
 seed: 7
 platform: { star: { hosts: 9, latency: 500us, spread: 10us } }

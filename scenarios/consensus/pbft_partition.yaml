@@ -1,7 +1,6 @@
 # From 1 s to 3 s seven replicas are split four to three, so neither side has a quorum and nothing is decided. Then the network is
 # well, no message takes longer than Δ = 10 ms, and whatever is open or asked from then on is done within 100 Δ: the check counts
 # from the healing, and fails as well if a message should take longer than Δ.
-edition: 2
 title: PBFT recovers from a partition
 seed: 7
 platform: { star: { hosts: 9, latency: 500us, spread: 10us } }

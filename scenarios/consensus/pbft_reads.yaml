@@ -1,6 +1,5 @@
 # Four of five requests only read, and are answered without being ordered: one round trip instead of five message delays.
 # A read that meets a write under way may find replicas of two minds; it is then ordered like any other.
-edition: 2
 title: PBFT with read-only requests
 seed: 7
 platform: { star: { hosts: 9, latency: 500us, spread: 10us } }

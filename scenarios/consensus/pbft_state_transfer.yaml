@@ -1,7 +1,6 @@
 # A replica is off for five seconds. When it is back, the others have forgotten the slots that it has missed: it asks for
 # their last stable checkpoint, takes over 10 MB of state, and follows from there. Then another one is off, so that the
 # first must have caught up for anything to be decided.
-edition: 2
 title: a PBFT replica catches up by state transfer
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

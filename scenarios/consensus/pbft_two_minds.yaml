@@ -1,6 +1,5 @@
 # Replica 0 leads view 0 with two minds: both hold its keys, and each backup hears one of them or the other. The backups
 # find proposals that contradict each other, prove it to anyone who asks, and go on without it.
-edition: 2
 title: an equivocating PBFT primary is detected
 seed: 7
 platform: { star: { hosts: 7, latency: 500us, spread: 10us } }

@@ -1,6 +1,5 @@
 # The primary crashes, and the backups replace it with a NEW-VIEW that names the view changes by digest. Some of those
 # are lost, so they are fetched. Then the backups lose power, and restart from their disks in the new view.
-edition: 2
 title: PBFT restarts from its disks after a view change
 seed: 1
 agents:

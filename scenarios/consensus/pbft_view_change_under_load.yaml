@@ -1,6 +1,5 @@
 # Ten clients keep seven replicas busy when the primary's host goes off, and the next primary's as well. Views 1 and 2
 # fail or begin in the midst of slots that are under way, and nothing that was decided may get lost.
-edition: 2
 title: two successive PBFT primaries fail under load
 seed: 7
 platform: { star: { hosts: 17, latency: 500us, spread: 10us } }

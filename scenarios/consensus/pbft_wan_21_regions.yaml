@@ -1,5 +1,4 @@
 # A replica in each of 21 regions around the world, and one request after the other from Ireland.
-edition: 2
 title: PBFT in 21 regions
 seed: 7
 platform: { file: ../../platforms/wan_21_regions.xml }

@@ -1,6 +1,5 @@
 # Seven replicas in five regions of a public cloud, with published round-trip times: the quorum is as slow as the fifth
 # replica that answers, not as the farthest.
-edition: 2
 title: PBFT in five regions
 seed: 7
 platform: { file: ../../platforms/wan_5_regions.xml }

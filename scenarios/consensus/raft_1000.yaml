@@ -1,6 +1,5 @@
 # One request among a thousand replicas that only crash: an election, its no-op and the request, each 999 messages and their
 # answers. Terms are long, so that heartbeats do not count.
-edition: 2
 title: 1,000 Raft replicas agree on one request
 seed: 1
 platform: { star: { hosts: 1001, latency: 500us, spread: 100ns, bandwidth: 1Gbps } }

@@ -1,6 +1,5 @@
 # The smallest Raft that bears two crashed replicas: five of them. Nothing goes wrong here: after one election a client asks
 # fifty times. A request takes one round trip between client and leader and one between leader and followers.
-edition: 2
 title: Raft with five replicas
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

@@ -1,6 +1,5 @@
 # Two of five replicas are off at a time, among them whoever leads, and all come back with what they had on disk. A majority
 # is always up, so every request goes through, at worst after an election and the client's patience of half a second.
-edition: 2
 title: Raft with successive crashes
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

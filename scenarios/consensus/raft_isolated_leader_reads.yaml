@@ -1,6 +1,5 @@
 # The leader is cut off from the other replicas, but not from the clients. No majority acknowledges its leader checks,
 # so it answers no read, and it steps down after an election timeout. The reads are answered once there is a new leader.
-edition: 2
 title: an isolated Raft leader answers no reads and steps down
 seed: 1
 agents:

@@ -1,5 +1,4 @@
 # Raft on the switch of pbft_lan.yaml: what it costs to bear crashes only. No votes travel but the followers' answers.
-edition: 2
 title: Raft with 16 replicas on a LAN
 seed: 7
 platform: { file: ../../platforms/lan_star.xml }

@@ -1,6 +1,5 @@
 # Whoever is elected does not lead for long: the first leader dies in the middle of its term, and what the second one says to the
 # others is lost after a while. Nobody needs to know before the run who they will be.
-edition: 2
 title: Raft with successive leader failures
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

@@ -1,6 +1,5 @@
 # One message in ten is lost, one in ten comes twice and one in ten late, until the network heals at 5 s. Raft repeats what
 # was not answered; the client repeats its request.
-edition: 2
 title: Raft on unreliable links
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

@@ -1,6 +1,5 @@
 # Raft must write its log to disk before it answers. Here all replicas come back with an empty one and fill slots again
 # that were decided before. No replica is Byzantine, but the loss of state violates agreement.
-edition: 2
 title: Raft, all replicas restart without state
 seed: 5
 platform: { star: { hosts: 6, latency: 1ms } }
@@ -14,4 +13,4 @@ checks: [agreement]
 expect:
   verdict: fail
   because: no replica keeps its decisions
-  checks: { agreement: fail }
+  checks: { agreement: fail, integrity: fail, total_order: fail, durability: fail }

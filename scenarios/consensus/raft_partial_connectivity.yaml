@@ -7,9 +7,8 @@
 #          0
 #
 # Whoever leads, one of 3 and 4 does not hear it, starts a later term, and its neighbour has to go along: so leader after
-# leader steps down. Latencies are long enough that hardly any lasts until a request is through. The sister scenario
-# raft_partial_connectivity_pre_vote.yaml differs in two options. This one must fail.
-edition: 2
+# leader steps down. Requests wait for elections, and some take more than twice the 480 ms that they need under a lasting
+# leader. The sister scenario raft_partial_connectivity_pre_vote.yaml differs in two options. This one must fail.
 title: Raft without pre-vote keeps changing its leader
 seed: 7
 platform: { star: { hosts: 6, latency: 60ms } }
@@ -20,7 +19,7 @@ faults:
   - { link: partition, between: ["replica[3]", ["replica[0]", "replica[2]", "replica[4]"]] }
   - { link: partition, between: ["replica[4]", ["replica[0]", "replica[1]"]] }
 stop_at: 90s
-checks: [agreement, { progress: { within: 2s } }]
+checks: [agreement, { progress: { within: 1s } }]
 expect:
   verdict: fail
   because: terms are raised for ever, and no leader lasts

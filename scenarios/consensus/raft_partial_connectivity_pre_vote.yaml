@@ -6,7 +6,6 @@
 #
 # Replicas 3 and 4 still hear no leader, or not always, but before they start a term they ask, and their neighbours have just
 # heard one: no. The leader stays, and the majority around it serves its client.
-edition: 2
 title: Raft with pre-vote keeps its leader
 seed: 7
 platform: { star: { hosts: 6, latency: 60ms } }
@@ -17,4 +16,4 @@ faults:
   - { link: partition, between: ["replica[3]", ["replica[0]", "replica[2]", "replica[4]"]] }
   - { link: partition, between: ["replica[4]", ["replica[0]", "replica[1]"]] }
 stop_at: 90s
-checks: [agreement, validity, integrity, { progress: { within: 2s } }]
+checks: [agreement, validity, integrity, { progress: { within: 1s } }]

@@ -1,6 +1,5 @@
 # From 1 s to 3 s the first two of five replicas are cut off, whoever leads. The other three are a majority and go on; when the
 # network is well again, the two learn what they have missed, and a leader of an old term steps down.
-edition: 2
 title: Raft recovers from a partition
 seed: 7
 platform: { star: { hosts: 7, latency: 500us, spread: 10us } }

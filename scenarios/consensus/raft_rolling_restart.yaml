@@ -1,5 +1,4 @@
 # One replica after the other is restarted with what it had on disk. All are held to their promises, before and after.
-edition: 2
 title: Raft, a rolling restart
 seed: 5
 platform: { star: { hosts: 6, latency: 1ms } }

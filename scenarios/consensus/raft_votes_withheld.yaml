@@ -1,5 +1,4 @@
 # Five of seven replicas give their vote to nobody: a candidate has its own and one more at most, so nobody ever leads.
-edition: 2
 title: Raft, votes withheld by 5 of 7
 seed: 3
 platform: { star: { hosts: 8, latency: 1ms } }

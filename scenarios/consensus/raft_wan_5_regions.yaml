@@ -1,6 +1,5 @@
 # A replica in each of five regions of a public cloud, with timeouts to match. The leader needs the nearer two of four: the
 # farther half of the world does not slow it down.
-edition: 2
 title: Raft in five regions
 seed: 7
 platform: { file: ../../platforms/wan_5_regions.xml }

@@ -1,5 +1,4 @@
 # Every request finds the group idle, and takes one view.
-edition: 2
 title: Simplex with four replicas
 seed: 1
 platform: { star: { hosts: 5, latency: 500us } }

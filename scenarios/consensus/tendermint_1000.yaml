@@ -1,5 +1,4 @@
 # One request among a thousand replicas: 999 proposals, then everyone votes before everyone, twice.
-edition: 2
 title: 1,000 Tendermint replicas agree on one request
 seed: 1
 platform: { star: { hosts: 1001, latency: 500us, spread: 100ns, bandwidth: 1Gbps } }

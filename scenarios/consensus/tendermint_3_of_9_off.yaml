@@ -1,6 +1,5 @@
 # Nine replicas tolerate two faults. With three down there are six left, and Tendermint needs seven votes: n - f, more than
 # two thirds. Nothing may be decided, although six are enough for any two quorums to share an honest replica.
-edition: 2
 title: Tendermint with 3 of 9 replicas down
 seed: 11
 platform: { star: { hosts: 10, latency: 1ms } }

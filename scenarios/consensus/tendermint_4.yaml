@@ -1,6 +1,5 @@
 # The smallest Tendermint: four replicas bear one Byzantine one. Two clients ask fifty times each. A height is decided three message
 # delays after its proposal, with 27 messages.
-edition: 2
 title: Tendermint with four replicas
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

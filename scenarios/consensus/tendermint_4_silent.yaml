@@ -1,6 +1,5 @@
 # A silent replica of four proposes in every fourth height: there the others wait for its proposal, prevote and precommit nil, wait
 # for the fourth vote, and go on to the next round.
-edition: 2
 title: Tendermint with one of four replicas silent
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

@@ -1,6 +1,5 @@
 # One of four replicas has crashed. Its first turn as the proposer costs a timeout. In its later turns, the others
 # prevote nil at once.
-edition: 2
 title: Tendermint skips an absent proposer
 seed: 1
 agents:

@@ -1,7 +1,6 @@
 # The replicas order nothing larger than 1 KiB. Two of seven are Byzantine: one proposes the larger request of the
 # second client all the same, and one corrupts the bytes of its messages. The third client forges its signature. Only
 # the valid requests are executed.
-edition: 2
 title: Tendermint refuses invalid and forged requests
 seed: 1
 agents:
@@ -16,5 +15,4 @@ faults:
 stop_at: 10s
 checks: [agreement, validity, integrity, certificates, accountability]
 expect:
-  warnings: [incomplete_work]
-  values: { outcome.consensus.requests_completed: 8, outcome.consensus.accusations: 15 }
+  values: { outcome.consensus.requests_completed: 8, outcome.consensus.accusations: 15, work.requests.refused: 1 }

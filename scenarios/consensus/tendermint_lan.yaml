@@ -1,5 +1,4 @@
 # Tendermint on the switch of pbft_lan.yaml: as many votes as PBFT, and one height after the other.
-edition: 2
 title: Tendermint with 16 replicas on a LAN
 seed: 7
 platform: { file: ../../platforms/lan_star.xml }

@@ -1,6 +1,5 @@
 # Ten clients keep seven replicas busy when two hosts go off at once, both of which lead in their turns. Two of seven is what the
 # others bear: each turn of a dead leader costs a timeout, and nothing that was decided gets lost.
-edition: 2
 title: two Tendermint leaders fail under load
 seed: 7
 platform: { star: { hosts: 17, latency: 500us, spread: 10us } }

@@ -1,6 +1,5 @@
 # Ten replicas in a generated cluster of racks. One host is off for two seconds and one access link for half a second. Who was away
 # asks for the decisions that it missed when it hears of a later height.
-edition: 2
 title: Tendermint recovers from outages of a host and a link
 seed: 3
 platform: { cluster: { racks: 5, hosts: 3 } }

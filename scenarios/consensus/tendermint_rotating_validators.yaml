@@ -1,6 +1,5 @@
 # Each second a new validator replaces the oldest one, and the last change moves stake. The first four validators then
 # shut down. A change decided at height H applies from height H + 2.
-edition: 2
 title: Tendermint replaces all four of its validators, one at a time
 seed: 1
 platform: { star: { hosts: 9, latency: 5ms } }

@@ -1,6 +1,5 @@
 # Seven replicas in five regions of a public cloud. Three of the delays of a decision are ways between regions, each as long as the
 # fifth fastest of seven takes.
-edition: 2
 title: Tendermint in five regions
 seed: 7
 platform: { file: ../../platforms/wan_5_regions.xml }

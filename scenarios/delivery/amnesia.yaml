@@ -1,6 +1,5 @@
 # A receiver loses its memory between a message and its acknowledgement, and is handed the message again: without a disk
 # nobody can do better. The faulty agent is judged, so `no_duplication` must fail.
-edition: 2
 title: exactly-once delivery with a restart without state
 seed: 7
 platform: { star: { hosts: 3, latency: 500us } }

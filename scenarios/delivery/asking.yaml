@@ -1,6 +1,5 @@
 # The state of each message, 100 ms after it was written. One of the two receivers is off for a second: what is for it is in
 # flight that long, and the outcome counts the answers (`asked`). The trace has each as `message_asked`, with its token.
-edition: 2
 title: senders query the state of their messages
 seed: 7
 platform: { star: { hosts: 3, latency: 500us } }

@@ -1,6 +1,5 @@
 # At least once: nothing is lost, but what was acknowledged in vain comes again. The outcome counts those duplicates, about
 # q / (1 - q) for acknowledgements that are lost with probability q.
-edition: 2
 title: at-least-once delivery has duplicates but no losses
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }

@@ -1,5 +1,4 @@
 # At most once: copies that the network makes are thrown away, and what it loses is lost. Nobody is told.
-edition: 2
 title: at-most-once delivery has losses but no duplicates
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }

@@ -1,6 +1,5 @@
 # At most once although one agent replays what it has sent, jumps in its numbering and speaks as if from a former life: what
 # honest agents write to each other is handed over at most once all the same.
-edition: 2
 title: at-most-once delivery with a Byzantine peer
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }

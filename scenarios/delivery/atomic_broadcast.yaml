@@ -1,6 +1,5 @@
 # Total order over consensus: everybody writes to everybody over bad links, the one that leads crashes for good, another is off
 # for a time, and those that live go on in one order. With `sequencer` they would wait for ever if it were the one.
-edition: 2
 title: atomic broadcast with crashes
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

@@ -1,6 +1,5 @@
 # Causal order: half of the messages make their receivers write to somebody else, over links that let late messages be
 # overtaken by what they have caused.
-edition: 2
 title: causal order of point-to-point messages
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

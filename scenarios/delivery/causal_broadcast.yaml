@@ -1,6 +1,5 @@
 # Causal order among broadcasts: everybody writes to everybody, and half of what is heard is answered to all. A message carries
 # one count for each of the forty senders.
-edition: 2
 title: causal order of broadcasts
 seed: 7
 platform: { star: { hosts: 40, latency: 500us } }

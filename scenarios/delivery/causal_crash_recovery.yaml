@@ -1,6 +1,5 @@
 # Causal order while two of six hosts are off for a time, one after the other: they come back with what they knew, and nothing
 # is lost, repeated or out of order.
-edition: 2
 title: causal order across restarts with state
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

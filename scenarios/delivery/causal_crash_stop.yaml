@@ -1,7 +1,6 @@
 # An agent stops for good, while its way to one of the others is cut and its way to the third is not. What it has told the
 # third is known there to depend on what the other never gets: the messages of honest agents wait for ever. `conservation` must
 # fail, while the order holds: nobody can tell a message that is lost with its sender from a slow one.
-edition: 2
 title: causal order blocks after a sender's permanent crash
 seed: 7
 platform: { star: { hosts: 3, latency: 500us } }

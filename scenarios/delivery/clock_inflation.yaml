@@ -1,7 +1,6 @@
 # The attack that makes causal order with liveness impossible: one liar tells each of the others that third parties have been
 # sent messages that never were. They pass it on in good faith, and then wait for each other for ever: `conservation` must
 # fail, while the order holds.
-edition: 2
 title: an inflated logical clock blocks causal order
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

@@ -1,7 +1,6 @@
 # Every stack that `conclave explain contracts` names, side by side on the same bad links, and for each group the checks that belong to
 # what its stack promises. One host is off for a time, and with it a member of each group. Where a contract bears it, another member
 # crashes for good, and a third lies.
-edition: 2
 title: the guarantees of each delivery stack on the same links
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

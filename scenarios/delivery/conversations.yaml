@@ -1,6 +1,5 @@
 # Four conversations at once, each in an order of its own: strict, causal, by key, and none. A lost message holds up nothing that
 # need not wait for it.
-edition: 2
 title: independently ordered conversations
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }

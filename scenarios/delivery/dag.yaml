@@ -1,6 +1,5 @@
 # Order by dependencies: two thirds of the messages name an earlier one that they require, and wait for it and for nothing
 # else.
-edition: 2
 title: delivery in the order of declared dependencies
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }

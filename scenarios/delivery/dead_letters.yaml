@@ -1,6 +1,5 @@
 # A receiver is down for good. What is for it is given up, by attempts or by deadline, each with a reason that its sender is
 # told; what is for the others is not held up.
-edition: 2
 title: undeliverable messages become dead letters
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

@@ -1,6 +1,5 @@
 # A receiver delays its acknowledgements, so that one covers several messages. It sends them early for a duplicate, in any
 # step once they are overdue because it is busy, and when its host returns from an outage.
-edition: 4
 title: delayed acknowledgements at a busy receiver
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,6 +1,5 @@
 # A receiver acknowledges before it has looked, and its host goes off in between: acknowledged loss. The liar is judged, so
 # `sender_belief` must fail.
-edition: 2
 title: messages are lost after an early acknowledgement
 seed: 7
 platform: { star: { hosts: 3, latency: 500us } }

@@ -1,7 +1,6 @@
 # Effectively once: a fifth of all messages and acknowledgements is lost, some come twice, some are late, and two hosts are
 # off for a time in between. Every message that is sent arrives once, and its sender learns that. The 75 that are offered to a
 # peer while its host is off are never sent, and count as failed.
-edition: 2
 title: exactly-once delivery on unreliable links
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, spread: 10us } }

@@ -1,6 +1,5 @@
 # One receiver acknowledges what it throws away. Its senders believe it, as they must; among honest agents nothing is lost,
 # and what they believe is true.
-edition: 2
 title: a receiver that sends false acknowledgements
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

@@ -1,6 +1,5 @@
 # The same as false_acks.yaml, but the liar is judged as well: its senders believe what is not true. `sender_belief` must
 # fail, and no protocol between two agents can help it.
-edition: 2
 title: false acknowledgements that no sender can detect
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

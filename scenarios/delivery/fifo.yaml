@@ -1,6 +1,5 @@
 # First in, first out within each of three conversations, over links that lose, double and delay messages for longer than
 # the time between two of them.
-edition: 2
 title: FIFO order on unreliable links
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }

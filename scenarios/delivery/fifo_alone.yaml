@@ -1,6 +1,5 @@
 # First in, first out without a reliable layer outside: gaps are asked for and filled from what the sender has kept. Only
 # losses at the very end of a conversation go unnoticed.
-edition: 2
 title: FIFO order with negative acknowledgements only
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }

@@ -1,6 +1,5 @@
 # The first message is lost, so the receiver stores the later ones in its inbox. Its power fails while they wait. It holds
 # them again after its restart, and delivers each once when the gap is filled.
-edition: 4
 title: held messages survive a power failure of a durable receiver
 platform: { star: { latency: 5ms } }
 agents:

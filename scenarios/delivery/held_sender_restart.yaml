@@ -1,6 +1,5 @@
 # The first message is lost, so the receiver holds the later ones. Their sender then restarts without state, and never
 # fills the gap. The receiver drops what it holds, and delivers the messages of the new incarnation in order.
-edition: 4
 title: a sender restarts while its receiver holds its messages
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,7 +1,6 @@
 # Two of six agents do whatever a liar can do to numbered, acknowledged and ordered messages: withheld acknowledgements,
 # jumps, replays long after the window, two messages under one number, no credit. Among the four others everything holds,
 # and no buffer exceeds its bound.
-edition: 2
 title: delivery with several kinds of Byzantine peers
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

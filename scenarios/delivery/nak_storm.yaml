@@ -1,6 +1,5 @@
 # A receiver asks ten times for everything whenever it gets something. Its senders answer so much and no more, and the others
 # do not notice.
-edition: 2
 title: a flood of negative acknowledgements
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }

@@ -1,6 +1,5 @@
 # PBFT on links that lose a fifth of all messages for the whole run, with a delivery layer that sends them again: it
 # behaves as on a good network, only slower. See pbft_without_layer.yaml.
-edition: 2
 title: consensus over lossy links with delivery guaranteed
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

@@ -1,6 +1,5 @@
 # The same as pbft_with_layer.yaml without the layer: PBFT repeats by itself what its own timers find missing, every two
 # seconds here. It stays safe, but half a second is not enough any more: `progress` must fail.
-edition: 2
 title: consensus over lossy links without a delivery layer
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

@@ -1,5 +1,4 @@
 # Order by key: messages with one of eight keys wait for their predecessors with the same key, and for no others.
-edition: 2
 title: order per key on unreliable links
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }

@@ -1,6 +1,5 @@
 # A receiver is down for so long that its sender gives messages up and declares them gone. It returns without state, and has
 # no room for all declarations. When it refuses one, the sender tells it where that key continues, so no message stays open.
-edition: 4
 title: a receiver without state refuses declarations
 platform: { star: { latency: 5ms } }
 agents:

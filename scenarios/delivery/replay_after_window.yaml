@@ -1,6 +1,5 @@
 # A liar sends each of its messages again after 100 others, when a receiver that remembers 16 may have forgotten it. The low
 # watermark has not: the liar's own messages are handed over once as well.
-edition: 2
 title: replays beyond the deduplication window
 seed: 7
 platform: { star: { hosts: 3, latency: 500us } }

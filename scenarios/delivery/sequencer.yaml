@@ -1,5 +1,4 @@
 # Total order: everybody writes to everybody, and all hear everything in one order, which one of them gives.
-edition: 2
 title: total order through a sequencer
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

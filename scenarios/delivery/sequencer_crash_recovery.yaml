@@ -1,5 +1,4 @@
 # The sequencer's host is off for half a second: everybody waits, and goes on in one order.
-edition: 2
 title: total order across a restart of the sequencer
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

@@ -1,5 +1,4 @@
 # One flipped bit in 28 makes a vote undecodable; no other survives the check of its signature.
-edition: 2
 title: a backup whose network card flips a bit of every message
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

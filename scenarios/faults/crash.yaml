@@ -1,5 +1,4 @@
 # After 2 s there are three of four replicas: a quorum, but not one more may go.
-edition: 2
 title: a backup that crashes permanently
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

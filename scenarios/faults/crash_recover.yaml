@@ -1,6 +1,5 @@
 # Replica 3 is down for two seconds and has then forgotten everything, its votes included. The normal case of PBFT has
 # no state transfer: it can vote again on what comes, but executes nothing more, for it lacks what came before.
-edition: 2
 title: a backup that restarts without state
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

@@ -1,6 +1,5 @@
 # The primary holds each proposal back by 50 to 100 ms. Four clients ask at once, so proposals overtake each other:
 # backups vote on them in whatever order they come, and execute in the order of the sequence numbers.
-edition: 2
 title: a primary that delays its messages to just below the timeout
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps } }

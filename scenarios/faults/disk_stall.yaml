@@ -1,5 +1,4 @@
 # No disk finishes a sync for one second. Requests wait, and complete when the stall ends.
-edition: 2
 title: all disks stall
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }

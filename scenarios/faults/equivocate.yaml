@@ -1,5 +1,4 @@
 # Both of its votes are signed properly. One vote in four for a digest that nobody proposed is no quorum.
-edition: 2
 title: a backup that sends conflicting votes
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

@@ -1,5 +1,4 @@
 # Its votes claim to be replica 0's, 1's or 2's. Nobody counts them, not even for replica 3 itself.
-edition: 2
 title: a backup that forges the signatures of others
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

@@ -1,5 +1,4 @@
 # Whatever it forgets, the three others decide without it.
-edition: 2
 title: a backup that omits some sent and received messages
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

@@ -1,5 +1,4 @@
 # All replicas lose power at once, twice. Each keeps its synced writes and a random prefix of the others.
-edition: 2
 title: all replicas lose power
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }

@@ -1,5 +1,4 @@
 # The leader is killed during a sync. It recovers everything that it wrote, including the entry that was not synced.
-edition: 2
 title: the leader is killed and recovers from its disk
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }

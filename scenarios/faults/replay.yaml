@@ -1,6 +1,5 @@
 # Half of the inputs of replica 3 make it send an old message again, of its own or of another, to anyone. A vote
 # counts once for its voter, and what another has signed counts for nothing when it comes from replica 3.
-edition: 2
 title: a backup that replays messages
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

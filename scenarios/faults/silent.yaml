@@ -1,6 +1,5 @@
 # From 1 s until 3 s replica 3 hears everything and says nothing: three of four are a quorum. Afterwards it votes
 # again as if nothing had been, because it has heard all the while.
-edition: 2
 title: a backup that is temporarily silent
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

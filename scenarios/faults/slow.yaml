@@ -1,5 +1,4 @@
 # Replica 3 falls behind: votes pile up before it. Nobody waits for it, because three others are a quorum.
-edition: 2
 title: a backup whose every input takes 20 ms
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

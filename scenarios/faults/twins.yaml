@@ -1,7 +1,6 @@
 # Both instances of replica 3 are honest. The first deals with replicas 0 and 2, the second with replica 1; what they
 # say agrees as long as the primary says one thing. The client deals with the first, and needs two equal answers of
 # four.
-edition: 2
 title: twin instances of a backup
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

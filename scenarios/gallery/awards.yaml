@@ -1,6 +1,5 @@
 # Contracts travel exactly once, in one order for each auction. The bidding is best effort: a lost bid only leaves the seller with
 # one offer less. Every task is still done, with less than half of the messages.
-edition: 4
 title: awards are reliable and bids are not
 platform: { star: { latency: 10ms } }
 messages:

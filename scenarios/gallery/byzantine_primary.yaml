@@ -1,5 +1,4 @@
 # The README's example. The primary starts to send conflicting proposals after 2 s, and crashes after 5 s.
-edition: 4
 title: the primary of PBFT equivocates and then crashes
 agents:
   - { group: replica, count: 4, stack: [pbft] }

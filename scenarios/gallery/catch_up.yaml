@@ -1,6 +1,5 @@
 # The replacement of a dead replica votes at once. A majority of the four members then needs it, so nothing is committed while
 # it receives the state.
-edition: 4
 title: a new Raft replica votes before it has caught up
 platform: { star: { bandwidth: 100Mbps } }
 agents:

@@ -1,5 +1,4 @@
 # The orders of one customer arrive in sequence. A lost order holds up only that customer, and the other seven do not wait for it.
-edition: 4
 title: the orders of each customer have their own sequence
 python: [shop.py]
 platform: { star: { latency: 20ms } }

@@ -1,5 +1,4 @@
 # Each validator makes one block per round while a request is open. `conclave report` draws the DAG.
-edition: 4
 title: Mysticeti orders a DAG of blocks
 agents:
   - { group: replica, count: 4, stack: [mysticeti] }

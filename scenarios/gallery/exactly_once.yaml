@@ -1,5 +1,4 @@
 # Links lose, duplicate and reorder messages, and one peer is cut off for a second. Every message still arrives exactly once.
-edition: 4
 title: exactly-once delivery despite loss and a partition
 agents:
   - { group: peer, count: 6, stack: [exactly_once, traffic], workload: { rate: 300/s, duration: 4s } }

@@ -1,5 +1,4 @@
 # The provider is down from 20 s to 50 s. Calls time out, are retried, and then go to another provider. The speeds are invented.
-edition: 4
 title: a provider of language models is down
 agents:
   - group: provider

@@ -1,5 +1,4 @@
 # Three of seven replicas equivocate, which is one more than PBFT tolerates. They form a quorum with each half of the honest ones.
-edition: 4
 title: too many Byzantine replicas break agreement in PBFT
 seed: 7
 agents:

@@ -1,6 +1,5 @@
 # The root uses only the members that the deadline needs. A task of the first job crashes each worker that starts it. After two
 # workers the root fails that task and stops its job. Spares replace the workers, so the second job ends in time.
-edition: 4
 title: a hierarchy with spares gives up on a task that crashes its workers
 seed: 7
 agents:

@@ -1,6 +1,5 @@
 # The primary ignores the board's conditions, and proposes a forecast that lacks too much data. The other replicas reject it, accuse
 # the primary and replace it. The planner learns the reason, and its valid proposals are decided.
-edition: 4
 title: a Byzantine leader pushes an invalid proposal
 agents:
   - group: board

@@ -1,6 +1,5 @@
 # replica[0] leads and replica[2] is cut off. replica[1] acknowledges a write that it has not synced, and then loses power.
 # It forms a majority with replica[2], which fills the same slot with another value. The default, `fsync: always`, prevents that.
-edition: 4
 title: one disk loses a replicated write
 platform: { star: { latency: 1ms } }
 agents:

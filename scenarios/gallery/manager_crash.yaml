@@ -1,5 +1,4 @@
 # A manager crashes during the first of two jobs. The root misses its heartbeats, and promotes one of its subordinates.
-edition: 4
 title: a hierarchy loses a manager
 seed: 7
 agents:

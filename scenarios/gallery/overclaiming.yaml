@@ -1,5 +1,4 @@
 # bidder[3] promises perfect quality and twice its speed. Its results are rejected, and the auctioneer learns to distrust it.
-edition: 4
 title: an auctioneer learns to avoid a bidder that overstates its abilities
 seed: 7
 agents:

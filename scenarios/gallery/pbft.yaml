@@ -1,5 +1,4 @@
 # Four replicas order the requests of one client, and nothing goes wrong. The guide varies this scenario with `--set`.
-edition: 4
 title: PBFT without faults
 agents:
   - { group: replica, count: 4, stack: [pbft] }

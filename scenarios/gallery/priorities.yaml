@@ -1,5 +1,4 @@
 # Two short jobs of a higher priority arrive while a long one keeps all workers busy. Its tasks can be preempted every 50 ms.
-edition: 4
 title: short jobs overtake a long one
 agents:
   - { group: member, count: 4, stack: [hierarchy_member] }

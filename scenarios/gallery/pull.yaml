@@ -1,5 +1,4 @@
 # The messages are published during a partition. The other side pulls them when it ends.
-edition: 4
 title: peers pull messages across a healed partition
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # The first leader crashes, and so does its successor. Three of five replicas remain, which is still a majority.
-edition: 4
 title: two Raft leaders crash
 agents:
   - { group: replica, count: 5, stack: [raft] }

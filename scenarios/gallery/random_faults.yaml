@@ -1,5 +1,4 @@
 # Each seed of `conclave swarm` samples a few of these faults for one replica and the links. `conclave run` injects none.
-edition: 4
 title: PBFT under random faults
 agents:
   - { group: replica, count: 4, stack: [pbft] }

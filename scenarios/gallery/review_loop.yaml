@@ -1,6 +1,5 @@
 # A plan creates searches, which can fail or create further ones. A report waits for all of them, and its reviewer returns it
 # to its author until it is accepted.
-edition: 4
 title: a job creates tasks and is reviewed
 seed: 4
 agents:

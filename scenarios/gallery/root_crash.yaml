@@ -1,5 +1,4 @@
 # The root crashes during the first of two jobs. Another elector gets a lease from a majority, and rebuilds the tree.
-edition: 4
 title: a hierarchy loses its root
 seed: 7
 agents:

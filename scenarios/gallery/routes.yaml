@@ -1,5 +1,4 @@
 # Robots bid for bundles of tasks, and exchange their bids with two neighbours until all agree on the winners.
-edition: 4
 title: five robots divide twelve tasks without an auctioneer
 seed: 7
 agents:

@@ -1,5 +1,4 @@
 # There are 100 tasks at the start, and three waves of 25 follow. The protocol ends the run when all are done.
-edition: 4
 title: ten robots share tasks within a radio range
 python: [../python/rovers.py]
 network: { range: { within: 500 } }

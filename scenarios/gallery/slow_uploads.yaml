@@ -1,6 +1,5 @@
 # Forty cameras each upload a picture of 250 kB every second, and together use 8% of the server's link. For four
 # seconds that link is limited to half of what they send.
-edition: 4
 title: slow uploads meet a limit at their server
 agents:
   - group: camera

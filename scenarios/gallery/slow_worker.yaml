@@ -1,5 +1,4 @@
 # Four workers each need the 20 MB that a first task has made. One of them has a link of 10 Mbps, on which that takes 16 s.
-edition: 4
 title: a worker with a slow link makes a job late
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,7 +1,6 @@
 # bidder[0] is the cheapest. It translates well and summarises badly, but promises the same quality for both. With a record for
 # each kind of task, it keeps the translations and loses the summaries. Compare `records: per_bidder`, under which its good
 # translations keep winning it summaries that are rejected.
-edition: 4
 title: records by task expose a bidder that overclaims for one kind of task
 seed: 7
 agents:

@@ -1,5 +1,4 @@
 # Two members crash. One restarts without its state, learns that it is listed as dead, and refutes that.
-edition: 4
 title: SWIM detects two crashes
 agents: [{ group: member, count: 50, stack: [swim] }]
 faults:

@@ -1,5 +1,4 @@
 # Tasks keep arriving at robots that allocate them with CBBA. One robot crashes while it holds tasks, and the others take them over.
-edition: 4
 title: robots serve a stream of tasks and replace one that crashes
 seed: 7
 agents:

@@ -1,5 +1,4 @@
 # A request to a Byzantine peer costs one round. The next round asks another peer.
-edition: 2
 title: 30% of the peers advertise without serving
 seed: 1
 platform: { star: { hosts: 200, latency: 10ms } }

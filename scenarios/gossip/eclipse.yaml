@@ -1,5 +1,4 @@
 # In this ring each peer has four neighbours. Those of peer[20] do not forward, so it receives nothing.
-edition: 2
 title: Byzantine neighbours eclipse a peer
 seed: 1
 platform: { star: { hosts: 40, latency: 10ms } }

@@ -1,5 +1,4 @@
 # Every peer forwards to all its neighbours, so each message costs 2E - (n - 1) = 5,001 copies.
-edition: 2
 title: flooding among 1,000 peers
 seed: 1
 platform: { star: { hosts: 1000, latency: 25ms, bandwidth: 50Mbps } }

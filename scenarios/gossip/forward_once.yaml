@@ -1,5 +1,4 @@
 # With a fan-out of 3, the coverage solves x = 1 - e^(-3x): about 94%. The run warns that the messages are incomplete.
-edition: 2
 title: a small fan-out misses 6% of the peers
 seed: 1
 platform: { star: { hosts: 2000, latency: 25ms } }

@@ -1,5 +1,4 @@
 # A flood takes milliseconds, so it reaches the peers that a path connects to its origin at that moment.
-edition: 2
 title: Flooding among 100 moving peers with a limited radio range
 seed: 1
 platform: { star: { hosts: 100, bandwidth: 10Mbps } }

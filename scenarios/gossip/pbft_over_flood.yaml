@@ -1,5 +1,4 @@
 # The replicas' broadcasts travel over the overlay, with retransmission on each hop. Replies to the client are unicasts.
-edition: 2
 title: PBFT over a flooded overlay
 seed: 1
 platform: { star: { hosts: 11, latency: 5ms } }

@@ -1,5 +1,4 @@
 # The messages are published during a partition. The other side pulls them when it ends.
-edition: 2
 title: pull gossip catches up after a partition
 seed: 1
 platform: { star: { hosts: 100, latency: 5ms } }

@@ -1,5 +1,4 @@
 # Push repeats each message in every round, so it needs no acknowledgements.
-edition: 2
 title: push gossip with 10% loss
 seed: 1
 platform: { star: { hosts: 300, latency: 25ms } }

@@ -1,5 +1,4 @@
 # Two publishers share an overlay with peers that leave and return without their state.
-edition: 2
 title: push-pull gossip under churn
 seed: 1
 platform: { star: { hosts: 202, latency: 10ms } }

@@ -1,5 +1,4 @@
 # Demers et al., table 1: with feedback and a counter of 2, about 3.7% of the peers never get a message.
-edition: 2
 title: rumour mongering among 1,000 peers
 seed: 1
 platform: { star: { hosts: 1000, latency: 5ms } }

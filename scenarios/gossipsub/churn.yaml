@@ -1,5 +1,4 @@
 # Peers leave and return without their state, and links lose messages. The mesh is repaired, and IHAVE fills the gaps.
-edition: 2
 title: GossipSub under churn and loss
 seed: 1
 platform: { star: { hosts: 201, latency: 25ms } }

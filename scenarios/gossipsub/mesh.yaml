@@ -1,6 +1,5 @@
 # The first message is published before any heartbeat. Each peer dials 10 others and keeps about 7 neighbours in its mesh.
 # The run notes that TCP's slow start is left out; `--set network.transport=tcp` shows what it adds.
-edition: 2
 title: GossipSub among 300 peers
 seed: 1
 platform: { star: { hosts: 300, latency: 25ms, bandwidth: 50Mbps } }

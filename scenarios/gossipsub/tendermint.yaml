@@ -1,6 +1,5 @@
 # Proposals and votes travel over the mesh. Requests, replies and retransmissions are unicasts, which go directly. All options are
 # defaults: the derived timeouts allow for the hops.
-edition: 2
 title: Tendermint over GossipSub
 seed: 1
 platform: { star: { hosts: 32, latency: 25ms, bandwidth: 100Mbps } }

@@ -1,5 +1,4 @@
 # The proposer of the first height is down from the start. The others time out once, and its mesh peers replace it.
-edition: 2
 title: Tendermint over GossipSub with a crashed proposer
 seed: 1
 platform: { star: { hosts: 17, latency: 25ms, bandwidth: 100Mbps } }

@@ -1,6 +1,5 @@
 # Only the root is able to review, so it executes those tasks itself. A member that can do neither role registers again after a
 # restart, and is declined.
-edition: 4
 title: the root executes the tasks of a role that no worker can hold
 seed: 7
 agents:

@@ -1,6 +1,5 @@
 # The roles are fixed between reorganisations. The first job needs only builders, so the root must fill a vacant role for the
 # second, which needs reviewers. The owner of the first job cancels it, and the root divides the roles by the remaining work.
-edition: 4
 title: roles follow a new job and a cancelled one
 seed: 7
 agents:

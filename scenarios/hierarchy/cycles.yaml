@@ -1,5 +1,4 @@
 # A manager hands tasks back to the root. An order from below is none, so nothing goes round; the tasks are late, and it goes.
-edition: 2
 title: a manager that delegates in cycles is removed
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

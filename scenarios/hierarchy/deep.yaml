@@ -1,6 +1,5 @@
 # Two reports for each manager, and four levels: half of the members manage. Tasks take up to eight messages, so that the
 # workers wait more and there are fewer of them. What the root predicts shows that before the run does.
-edition: 2
 title: a deep tree executes a job of 120 tasks
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Large results go from worker to worker, and the root only knows where they lie. One worker restarts without its state, so it
 # cannot deliver a result that the root expects from it. The root has that task computed again.
-edition: 4
 title: a worker loses a result that others need as an input
 seed: 7
 agents:

@@ -1,5 +1,4 @@
 # A manager loses half of the results that pass it. What is missed is asked for again.
-edition: 2
 title: a manager that drops results
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

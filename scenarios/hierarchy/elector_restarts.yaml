@@ -1,6 +1,5 @@
 # The root loses its state and returns before anybody has replaced it. It listens for a successor before it calls an election.
 # Later the other electors restart with their state, one of them while it has no root.
-edition: 4
 title: electors restart with and without their state
 seed: 7
 agents:

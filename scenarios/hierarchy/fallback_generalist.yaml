@@ -1,6 +1,5 @@
 # A role that is critical and that nobody has the least ability for stays empty. Its tasks go to any worker, who takes three times as
 # long for want of ability; the root says so before, and the events say so of each task.
-edition: 2
 title: tasks without a qualified member go to any worker
 seed: 7
 platform: { star: { hosts: 14, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,4 @@
 # As fallback_generalist.yaml, but the lowest managers do these tasks themselves.
-edition: 2
 title: tasks without a qualified member go to managers
 seed: 7
 platform: { star: { hosts: 14, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

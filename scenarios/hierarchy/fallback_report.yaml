@@ -1,5 +1,4 @@
 # As fallback_generalist.yaml, but these tasks are reported as failed, and with them those that need their results: each of them once.
-edition: 2
 title: tasks without a qualified member are reported as failed
 seed: 7
 platform: { star: { hosts: 14, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

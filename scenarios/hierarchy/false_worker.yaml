@@ -1,5 +1,4 @@
 # A worker signs wrong results. Its manager checks them, which takes no more than knowing the task; the worker has to go.
-edition: 2
 title: a worker that reports wrong results is detected
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # A manager gives everything to one of its reports. All is done, but later. At the end of the job the root compares what the workers
 # of each team have done: one much, the others nothing. The manager has to go, and the second job takes a third less.
-edition: 2
 title: a manager that favours one subordinate is removed
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

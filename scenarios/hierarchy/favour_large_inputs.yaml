@@ -1,6 +1,5 @@
 # A manager gives all tasks to one worker. The tasks have large inputs, so its other workers might only be waiting for data. The root
 # looks for such transfers before it accuses the manager.
-edition: 4
 title: a manager favours one subordinate with tasks that have large inputs
 seed: 7
 agents:

@@ -1,6 +1,5 @@
 # Everybody reports to the root: one level, and the root hands out every task itself. Beside tree.yaml, with the same members and
 # the same job, it shows what levels cost where messages are cheap: each task takes two messages here and four there.
-edition: 2
 title: a flat organisation executes a job of 120 tasks
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

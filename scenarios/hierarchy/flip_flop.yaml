@@ -1,6 +1,5 @@
 # A manager misses its reports one after the other although they are there. Each false alarm costs two reorganisations; after the
 # third the root has the manager go, and it is quiet.
-edition: 2
 title: a manager that raises false alarms is removed
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

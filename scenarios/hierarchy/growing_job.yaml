@@ -1,6 +1,5 @@
 # The jobs of one owner are small, those of the other, from the third second on, are large. The root has designed few workers for
 # the first; it designs anew when that is expected to gain more than the hand-over costs by a fifth, and not again soon after.
-edition: 2
 title: a growing job causes a reorganisation
 seed: 7
 platform: { star: { hosts: 23, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
@@ -15,6 +14,7 @@ agents:
       message_cost: 200us
       hysteresis: 20%
       calm: 5s
+      switch_roles: false   # otherwise idle workers change their roles, and no new design is needed
       roles:
         - { skill: build, needs: 60, least: 40 }
         - { skill: test, needs: 60, least: 40 }

@@ -1,6 +1,5 @@
 # A manager keeps the tasks that it is given. It beats, so nobody misses it; but whoever keeps a task too long loses it to others, and
 # its place when that happens again.
-edition: 2
 title: a manager that hoards tasks is removed
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

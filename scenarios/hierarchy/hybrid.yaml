@@ -1,5 +1,4 @@
 # A tree of managers above teams whose leaders take work from each other.
-edition: 2
 title: a hybrid of tree and teams executes a job of 120 tasks
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,4 @@
 # A worker takes tasks and does not do them.
-edition: 2
 title: a worker that accepts tasks without executing them is removed
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

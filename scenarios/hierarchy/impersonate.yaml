@@ -1,5 +1,4 @@
 # A worker places others below itself, with a higher epoch and an appointment that the root has not signed. Nobody obeys.
-edition: 2
 title: orders from an impersonator are ignored
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

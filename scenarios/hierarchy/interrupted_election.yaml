@@ -1,6 +1,5 @@
 # The first root is cut off before it has an organisation, and steps down when its lease ends. Another elector restarts while it
 # is a candidate, and calls its election again.
-edition: 4
 title: a restart interrupts an election
 seed: 7
 agents:

@@ -1,6 +1,5 @@
 # A long first task leaves 1.5 s for the 30 tasks that it creates. So the job needs far more members than its work alone suggests,
 # and the root's search for the fewest takes longer steps and then bisects.
-edition: 4
 title: a deadline needs far more members than the total work suggests
 seed: 7
 agents:

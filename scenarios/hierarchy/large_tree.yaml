@@ -1,6 +1,5 @@
 # From 64 members on, charters and the electors' copy list only the changes of the organisation. One of these messages to an
 # elector is lost, so it cannot apply the next, and asks the root for the whole organisation.
-edition: 4
 title: an elector misses an amendment of a large organisation
 seed: 7
 platform: { star: { hosts: 133, cores: 2 } }

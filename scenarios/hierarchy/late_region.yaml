@@ -1,6 +1,5 @@
 # Half of the members are so far away that their profiles come when the organisation has been founded, and nobody in it has room for
 # them: the root designs it again, and all of them work. No role is written, so everybody does tasks of every kind.
-edition: 2
 title: members in a distant region join late
 seed: 7
 platform: { regions: { names: [here, there], round_trips: [[1ms, 160ms], [160ms, 1ms]], hosts: 10 } }

@@ -1,6 +1,5 @@
 # A partition hides the root, and the bully algorithm elects a second one, which crashes. The members that have obeyed it refuse
 # the first root's charters, and tell it of the later term. It steps down, and is elected for a still later one.
-edition: 4
 title: a root learns of a successor that has crashed
 seed: 7
 agents:

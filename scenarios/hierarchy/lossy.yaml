@@ -1,5 +1,4 @@
 # One message in fifty is lost, some come twice or late. Heartbeats say who has which task, so that what was lost is said again.
-edition: 2
 title: a hierarchy on lossy links
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Only two workers can review, and they are in different branches. One of them crashes. Its manager has no other worker for the
 # reviews that wait there, so it returns them to the root, which gives them to the other branch.
-edition: 4
 title: a manager returns the tasks for which it has lost its last worker
 seed: 7
 agents:

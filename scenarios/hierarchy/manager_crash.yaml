@@ -1,6 +1,5 @@
 # A manager crashes in the middle of a job. Its reports and the root miss its heartbeats; the root moves one of its reports up,
 # has only that branch told, learns what is under way there, and gives the rest to others.
-edition: 2
 title: a subordinate replaces a crashed manager
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

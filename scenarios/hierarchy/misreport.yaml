@@ -1,6 +1,5 @@
 # A manager changes results on their way up. They are signed by those who found them, so the root sees it, believes none of them,
 # and the manager has to go.
-edition: 2
 title: a manager that misreports is detected
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Two workers that can hardly build say that they can. They are chosen; the root compares what they take with what they should,
 # believes what it sees, and gives them what they can do or nothing.
-edition: 2
 title: workers that overstate their capabilities are detected
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

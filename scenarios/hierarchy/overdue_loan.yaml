@@ -1,6 +1,5 @@
 # A team leader borrows tasks from its peers, and a partition then separates it from them. The lenders take the overdue loans
 # back, and have their own workers execute them.
-edition: 4
 title: team leaders take overdue loans back
 seed: 7
 agents:

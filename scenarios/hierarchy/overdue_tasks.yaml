@@ -1,6 +1,5 @@
 # The work of a task has no upper bound, and two teams lend each other tasks. A worker that executes nothing keeps tasks until they
 # are overdue. Their size is unknown, so each overdue copy extends the next deadline. The root restarts while inputs travel.
-edition: 4
 title: tasks of unknown size become overdue in teams
 seed: 7
 agents:

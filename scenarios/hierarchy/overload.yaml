@@ -1,6 +1,5 @@
 # Everybody reports to the root, who takes a millisecond and a half for each message: hearing sixty heartbeats leaves it no time. It
 # comes to its own beats too late, again and again, and makes a tree of half the span, and once more if that is not enough.
-edition: 2
 title: an overloaded root reduces its span
 seed: 7
 platform: { star: { hosts: 62, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

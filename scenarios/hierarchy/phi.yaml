@@ -1,6 +1,5 @@
 # Links whose delays vary from 1 to 80 ms. The phi accrual detector learns how far apart heartbeats come here, and suspects nobody who
 # lives; the manager that crashes it misses after about as long as the chance of such a silence says.
-edition: 2
 title: a hierarchy with the phi accrual failure detector
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Two short jobs arrive while a long one keeps all workers busy. They have a higher priority, and the long job's tasks can
 # be preempted every 50 ms, so each short job takes little more than its own 0.1 s.
-edition: 2
 title: short jobs preempt a long one
 seed: 1
 platform: { star: { hosts: 6 } }

@@ -1,6 +1,5 @@
 # A static schedule names the worker of each task in advance. So the root has each large result sent to the workers of its
 # successors as soon as it exists. A task that needs only a small part of a result gets it with its order instead.
-edition: 4
 title: a static schedule sends results ahead to their successors
 seed: 7
 agents:

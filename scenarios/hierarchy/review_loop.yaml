@@ -1,6 +1,5 @@
 # A plan creates searches, and a search may create further ones. A report waits for all of them, and its reviewer returns
 # it to its author until it is accepted. The root crashes meanwhile, and its successor continues the same job.
-edition: 2
 title: a job that creates tasks and is reviewed
 seed: 4
 platform: { star: { hosts: 7 } }

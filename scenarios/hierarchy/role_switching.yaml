@@ -1,6 +1,5 @@
 # Workers may switch between two roles. Their manager prefers a worker that holds a task's role already, and lets a task of the
 # worker's own role go first. It does not let the second job overtake the first, because the scenario states their order.
-edition: 4
 title: a manager keeps workers in their roles where it can
 seed: 7
 platform: { star: { hosts: 6, cores: 2 } }

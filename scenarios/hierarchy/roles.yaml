@@ -1,7 +1,6 @@
 # Three skills, two resources, agents that may hold two roles: the assignment is a min-cost flow whose resources are priced in,
 # proven to be within a few per cent of the best by its prices. Nobody exceeds what it has; who is weak at what its role needs
 # takes longer in proportion. Who builds must not review, and at least twelve must review.
-edition: 2
 title: roles with capacities, some agents with two of them
 seed: 7
 platform: { star: { hosts: 25, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # The host of the root dies in the middle of a job. The electors miss it, one of them gets a lease from a majority, stands at the root with
 # a higher term, and has everybody take a place again. What is done is said again, what is under way goes on.
-edition: 2
 title: an elector replaces a root whose host fails
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

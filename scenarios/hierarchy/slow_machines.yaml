@@ -1,6 +1,5 @@
 # Twelve workers share six machines that are five times slower than the root believes, and each task may take four seconds. A slow
 # machine is no lack of ability, and the time of a task begins when its worker begins with it: nobody is accused, and nobody goes.
-edition: 2
 title: honest workers on slow and shared hosts are not removed
 seed: 7
 platform: { star: { hosts: 7, latency: 500us, bandwidth: 1Gbps, speed: 200Mf } }

@@ -1,6 +1,5 @@
 # The provider of the workers' model pauses for much longer than the deadline of a task. Managers cannot tell how long a call will
 # wait, so they accuse nobody for the time in which a subordinate has a task with calls.
-edition: 4
 title: waiting for a language model is no offence
 seed: 7
 agents:

@@ -1,7 +1,6 @@
 # This must fail. As split_lease.yaml, but bully believes its failure detector: while the network is divided two roots act at once.
 # The one that was cut off from nearly all others gives up and tells the owner so, who believes it, though the other one would have
 # had the job done.
-edition: 2
 title: bully election under a partition
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # The root and one elector are cut off from the other three. Its lease runs out before the others may elect: there is one root at a
 # time, and when the network is whole again the old one takes a place as a worker.
-edition: 2
 title: lease election under a partition
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

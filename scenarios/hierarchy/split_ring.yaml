@@ -1,5 +1,4 @@
 # This must fail: as split_bully.yaml, with a token that goes round the electors.
-edition: 2
 title: ring election under a partition
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

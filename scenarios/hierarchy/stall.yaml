@@ -1,5 +1,4 @@
 # A manager lets no work through in either direction, and beats as if all were well.
-edition: 2
 title: a manager that stalls is removed
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Tasks need several cores, much memory or a rare skill. The root has the only large memory and the only ability to sign, so it
 # executes those tasks itself. The scheduler `least_loaded` chooses the workers of the others, and one worker crashes.
-edition: 4
 title: the root executes the tasks that no worker can
 seed: 7
 platform: { star: { hosts: 6, cores: 2 } }

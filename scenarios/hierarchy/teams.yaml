@@ -1,6 +1,5 @@
 # Teams under leaders: the root shares the work out, and a leader whose team has nothing left to do takes work from another
 # leader, without asking the root.
-edition: 2
 title: an organisation of teams executes a job of 120 tasks
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # A tree of 21 members whose span follows from the costs of a message. The job is a graph of 120 tasks in six layers; each is
 # handed down the tree, computed on the worker's host and reported up again. What the root predicts stands beside what happens.
-edition: 2
 title: a tree of managers and workers executes a job of 120 tasks
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

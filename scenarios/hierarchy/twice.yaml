@@ -1,5 +1,4 @@
 # A worker reports every result twice, and one of its messages in ten comes twice besides. A task is settled once.
-edition: 2
 title: duplicate results count once
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # A partition keeps all charters from one worker, which can still reach the root. It registers again and again, and its manager
 # reports it as silent each time. The root cannot tell whose fault that is, so it demotes the manager without accusing it.
-edition: 4
 title: a manager whose charters never arrive is demoted
 seed: 7
 agents:

@@ -1,6 +1,5 @@
 # Three workers of one team crash one after the other. Twice their manager has their work done by others; then it gives its work
 # back, as supervisors do, and the root has it done elsewhere.
-edition: 2
 title: successive worker crashes
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

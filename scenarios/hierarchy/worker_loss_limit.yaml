@@ -1,6 +1,5 @@
 # One task crashes each worker that starts it. The workers' managers tell the root which tasks were running. After two lost
 # workers the root fails that task, and recalls the other tasks of its job. The second job is served by the members that remain.
-edition: 4
 title: managers report the task that crashes their workers
 seed: 7
 agents:

@@ -1,6 +1,5 @@
 # A workflow of one's own: the tasks, their run times and the sizes of their files come from another tool's file. Two of the
 # programs in it take a skill that not everybody has; whatever else there is to do is done by anybody.
-edition: 2
 title: a job from a WfCommons workflow file
 seed: 7
 platform: { star: { hosts: 7, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

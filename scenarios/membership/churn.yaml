@@ -1,4 +1,3 @@
-edition: 2
 title: 50 members under churn and 2% loss
 seed: 1
 platform: { star: { hosts: 50, latency: 2ms } }

@@ -1,5 +1,4 @@
 # Two members crash. One restarts without its state, learns that it is listed as dead, and refutes that.
-edition: 2
 title: SWIM detects two crashes among 50 members
 seed: 1
 platform: { star: { hosts: 50, latency: 500us } }

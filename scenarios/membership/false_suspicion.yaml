@@ -1,5 +1,4 @@
 # The victims refute each suspicion long before it times out. With `claim: dead`, the strict check fails.
-edition: 2
 title: a Byzantine member raises false suspicions
 seed: 1
 platform: { star: { hosts: 30, latency: 500us } }

@@ -1,6 +1,5 @@
 # Each side declares the other dead and stops talking to it. With `reconnect_interval: 0s`, as in memberlist alone,
 # the group stays split.
-edition: 2
 title: SWIM recovers from a partition of three minutes
 seed: 1
 platform: { star: { hosts: 16, latency: 500us } }

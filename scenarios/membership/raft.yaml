@@ -1,4 +1,3 @@
-edition: 2
 title: SWIM beside Raft, whose leader crashes
 seed: 1
 platform: { star: { hosts: 6, latency: 500us } }

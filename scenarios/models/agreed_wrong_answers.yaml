@@ -1,6 +1,5 @@
 # PBFT orders the votes, and each replica counts them. Nobody is Byzantine and every property of consensus holds, but some of
 # the agreed answers are wrong. Any other consensus protocol can replace `pbft`.
-edition: 2
 title: replicas agree on wrong answers
 seed: 1
 platform: { star: { hosts: 11, latency: 10ms } }

@@ -1,6 +1,5 @@
 # A cheap and an expensive model bid for two kinds of task. The buyer values a right answer at 0.05, so the expensive
 # model wins only the proofs, where it is much more accurate. The prices and accuracies are invented.
-edition: 2
 title: an auction between a cheap and an expensive model
 seed: 1
 platform: { star: { hosts: 4, latency: 10ms } }

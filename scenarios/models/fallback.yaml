@@ -1,7 +1,6 @@
 # Four agents have conversations of three turns. Their provider is down from 20 s to 50 s, and the network loses and
 # duplicates messages. Calls time out, are retried, and then go to a cheaper model of another provider.
 # The budgets hold although abandoned calls are billed. Speeds, prices and accuracies are examples.
-edition: 2
 title: callers fall back to another provider during an outage
 seed: 1
 platform:

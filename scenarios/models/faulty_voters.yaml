@@ -1,5 +1,4 @@
 # Of five voters, one is Byzantine and one crashes. Polls end as soon as three voters agree, and otherwise at the deadline.
-edition: 2
 title: five voters, of which one is Byzantine and one crashes
 seed: 1
 platform: { star: { hosts: 7, latency: 10ms } }

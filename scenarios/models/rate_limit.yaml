@@ -2,7 +2,6 @@
 # It gains one request per second, and the two default retries span at most 1.5 s, so exactly one more call succeeds.
 # With `--set agents.provider.model_provider.retry_after=true --set agents.user.model_client.caller.retries=40`, all do.
 # The speed and the prices are examples.
-edition: 2
 title: 100 simultaneous calls under a limit of 60 per minute
 seed: 1
 platform:

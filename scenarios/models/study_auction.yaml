@@ -1,6 +1,5 @@
 # Two bidders offer their models for each task. A right answer is worth 0.06, so the large model wins the short tasks, on
 # which its extra accuracy is worth its extra price.
-edition: 2
 include: study_base.inc
 title: an auction between a cheap and an expensive model
 crypto: { signatures: modelled }

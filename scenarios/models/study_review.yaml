@@ -1,6 +1,5 @@
 # A manager gives each task to a writer with the small model. A reviewer with the large model reads the answer, and can
 # return it twice. The host's cores are each member's concurrent conversations.
-edition: 2
 include: study_base.inc
 title: a manager with a reviewer
 platform: { star: { cores: 256 } }

@@ -1,5 +1,4 @@
 # One call to the small model answers each task.
-edition: 2
 include: study_base.inc
 title: a single agent
 agents:

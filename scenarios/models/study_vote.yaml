@@ -1,5 +1,4 @@
 # The small model answers each task five times, and the majority wins.
-edition: 2
 include: study_base.inc
 title: a vote of five
 agents:

@@ -1,6 +1,5 @@
 # A plan creates three parts, and a report waits for them. Writers use the small model, and a reviewer with the large one
 # returns the answers that it rejects. The root crashes meanwhile. Prices and accuracies are invented.
-edition: 2
 title: a reviewed job of model calls, with a budget
 seed: 1
 platform: { star: { hosts: 8 } }

@@ -1,6 +1,5 @@
 # The timeout is shorter than 37% of the calls. The provider bills these abandoned calls, so each agent's budget
 # pays for fewer results. The speed and the prices are examples.
-edition: 2
 title: abandoned calls use up a budget
 seed: 1
 platform:

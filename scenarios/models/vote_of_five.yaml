@@ -1,6 +1,5 @@
 # One agent samples each task five times. Its model is right 80% of the time, but errors are correlated, so the majority is
 # right only about 83% of the time. With `correlation: 0` it would be 94%.
-edition: 2
 title: a majority of five samples is little better than one
 seed: 1
 platform: { star: { hosts: 2, latency: 10ms } }

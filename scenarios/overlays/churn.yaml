@@ -1,5 +1,4 @@
 # Peers on home connections in three regions. Sessions follow a Weibull distribution, so most are short and a few are long.
-edition: 2
 title: flooding among 300 peers that leave and rejoin
 seed: 1
 platform:

@@ -1,5 +1,4 @@
 # Two sites of four peers are joined by two relays. Flooding sends 2E - (n - 1) = 2 × 13 - 9 = 17 copies of a message.
-edition: 2
 title: flooding over an edge list that spans two groups
 seed: 1
 platform: { star: { hosts: 10, latency: 10ms } }

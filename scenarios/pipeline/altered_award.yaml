@@ -1,6 +1,5 @@
 # The pipeline of pipeline.yaml with a leader that goes back on its word: it has the board agree on an award, and sends the contractor
 # half the payment under the board's answers. The contractor sees that they are not for these words.
-edition: 2
 title: an award is changed after the board has agreed on it
 seed: 7
 platform: { star: { hosts: 20, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,4 @@
 # The pipeline of pipeline.yaml over a network that loses a twentieth of the messages, and nothing that makes up for it.
-edition: 2
 title: the pipeline without delivery layers
 seed: 7
 platform: { star: { hosts: 20, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

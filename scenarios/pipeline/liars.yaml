@@ -1,7 +1,6 @@
 # The pipeline of pipeline.yaml with a liar in each role. A manager keeps half of what it should hand down, a leader takes parts and
 # does not sell them, a contractor signs contracts and does not show up, a member of the board votes for two histories at once. Each
 # lies in the words of its own protocol, and the layers of delivery carry that as faithfully as anything.
-edition: 2
 title: the pipeline with a Byzantine agent in each role
 seed: 7
 platform: { star: { hosts: 20, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,7 +1,6 @@
 # All four families in one run. An owner has a job; a hierarchy takes it apart and hands the parts down; the leader at the lowest
 # level sells each part to contractors instead of doing it; the board has to agree on every award before it leaves; and all of it
 # travels effectively once and in FIFO order, over links that lose a twentieth of the messages.
-edition: 2
 title: a hierarchy, auctions, consensus and reliable delivery in one run
 seed: 7
 platform: { star: { hosts: 20, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

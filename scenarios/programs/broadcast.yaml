@@ -1,6 +1,5 @@
 # Programs in Python as agents. They tell each other each element once and have no timers, so a network that loses nothing
 # is what they need.
-edition: 2
 title: five programs that broadcast
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

@@ -1,6 +1,5 @@
 # The same programs, unchanged, but the messages of one are altered for half of their receivers. These then
 # return elements that no client has added.
-edition: 2
 title: a program that equivocates
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

@@ -1,7 +1,6 @@
 # The measurement of Mysticeti's authors: 49 validators that take turns among six AWS regions, with links of 10 Gbit/s. Each generates
 # its share of 10,000 transactions a second, in bursts 100 ms apart. They measured a median of 365 ms. analysis/mysticeti_latency.py
 # computes their statistic from this run.
-edition: 2
 title: Mysticeti, 49 validators in six regions
 seed: 1
 platform: { regions: { file: ../../platforms/data/aws_21_regions.csv, hosts: 9, bandwidth: 10Gbps } }

@@ -3,7 +3,6 @@
 # The network and the 50 dialled peers are from rln-delay-simulations/shadow.yaml in waku-org/research at d7167bc, the commit of
 # the raw data. The proof times are from the study's report. The GossipSub options are those of nwaku 0.21. The study does not
 # state the start or the interval of the messages: here the mesh is stable first, and messages do not overlap.
-edition: 2
 title: Waku, 1,000 nodes, 500 kB
 seed: 1
 platform: { star: { hosts: 1000, latency: 50ms, upload: 38Mbps, download: 83Mbps } }  # 100 ms between two hosts

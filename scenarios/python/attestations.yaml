@@ -1,5 +1,4 @@
 # Of 13 witnesses, one forges signatures, two sign something else, and one crashes after it has answered some rounds.
-edition: 2
 title: a coordinator in asyncio reports invalid, inconsistent and missing attestations
 seed: 7
 python: [attestations.py]

@@ -1,5 +1,4 @@
 # A protocol in Python follows `changes`, and the built-in checkers judge its quorums and the order of its stages.
-edition: 2
 title: Joint consensus in Python
 seed: 1
 python: [handover.py]

@@ -1,5 +1,4 @@
 # With 4 bidders the equilibrium shading is 1/4.
-edition: 2
 title: bidders in Python learn to shade their bids under first price
 seed: 7
 python: [learning_bidders.py]

@@ -1,4 +1,3 @@
-edition: 2
 title: bidders in Python learn to bid their true cost under second price
 seed: 7
 python: [learning_bidders.py]

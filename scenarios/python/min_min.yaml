@@ -1,4 +1,3 @@
-edition: 2
 title: a scheduler in Python plans a layered job of uneven tasks
 seed: 7
 python: [min_min.py]

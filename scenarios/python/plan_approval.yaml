@@ -2,7 +2,6 @@
 # `conclave explore` with `--set 'faults=[]'` finds a failure for each of these changes:
 #   --set agents.planner.planner.has_timeout=false           a coordinator waits for ever
 #   --set agents.planner.planner.quorum=4 --byzantine 2      two plans are accepted for one slot
-edition: 2
 title: plain Python classes collect signed attestations from seven hosts
 seed: 1
 python: [plan_approval_hosts.py]

@@ -1,6 +1,5 @@
 # Each request gets a recorded plan, whose steps a small model answers and a large model reviews. The prices and the accuracies are
 # examples. With `agents.researcher.researcher.reviewed=false`, more wrong results are accepted.
-edition: 2
 title: an agent in Python that calls language models
 seed: 1
 python: [research_team.py]

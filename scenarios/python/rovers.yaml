@@ -1,5 +1,4 @@
 # 100 tasks are there at the start, and three waves of 25 follow. The run ends when all are done.
-edition: 2
 title: Ten robots allocate tasks in waves under a limited radio range
 seed: 1
 python: [rovers.py]

@@ -1,6 +1,5 @@
 # Two of three voters lose power between the requests of two candidates. They have synced their votes, so they refuse the second.
 # With `agents.voter.voter.durability=none` they forget them, and `one_winner` fails.
-edition: 2
 title: voters in Python that store their votes
 seed: 1
 python: [stored_votes.py]

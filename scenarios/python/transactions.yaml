@@ -1,4 +1,3 @@
-edition: 2
 title: atomic transactions over three Raft shards
 seed: 1
 python: [transactions.py]

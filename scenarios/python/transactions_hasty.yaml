@@ -1,5 +1,4 @@
 # The coordinator aborts a transaction whose commit is slow. This run passes, and `conclave explore` finds the bug.
-edition: 2
 title: transactions whose coordinator gives up too soon
 seed: 1
 python: [transactions.py]

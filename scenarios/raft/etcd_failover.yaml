@@ -1,6 +1,5 @@
 # etcd's default timing: ticks of 100 ms, timeouts of 10 to 19 ticks, and no votes for 10 ticks after hearing the leader.
 # Replicas are 10 ms apart. `analysis/raft_failover.py` runs this with many seeds and compares it with real etcd.
-edition: 2
 title: Raft with etcd's timers, the idle leader crashes
 seed: 1
 platform: { star: { hosts: 6, latency: 5ms } }

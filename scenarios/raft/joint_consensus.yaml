@@ -1,6 +1,5 @@
 # No faults: a starting point for `conclave explore`. One change replaces two of three members, so majorities of the old and
 # the new members need not intersect. The short `history` makes replicas that fall behind need a snapshot.
-edition: 2
 title: Raft, joint consensus
 seed: 1
 platform: { star: { hosts: 6, latency: 1ms } }

@@ -1,7 +1,6 @@
 # The leader, replica[0], is cut off with a reader while its clock runs at half speed. Its lease of 0.9 s lasts 1.8 s, so
 # it still answers reads after the others have elected a leader and committed a write (TiKV issue 964).
 # Repair: `--set agents.replica.raft.max_drift=50%`.
-edition: 2
 title: Raft, a lease on a slow clock
 seed: 2
 platform: { star: { hosts: 5, latency: 1ms } }

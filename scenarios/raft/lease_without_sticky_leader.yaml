@@ -1,7 +1,6 @@
 # Only the link between the leader, replica[0], and replica[2] is cut. replica[1] renews the lease and yet votes for
 # replica[2], which commits a write before the old leader learns of the new term (SOFAJRaft issue 25).
 # Repair: `--set agents.replica.raft.sticky_leader=true`, the default with leases.
-edition: 2
 title: Raft, a vote during a lease
 seed: 2
 platform: { star: { hosts: 5, latency: 1ms } }

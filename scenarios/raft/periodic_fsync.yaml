@@ -1,7 +1,6 @@
 # replica[0] leads and replica[2] is cut off. replica[1] acknowledges a write that it has not synced, and then loses power.
 # It forms a majority with replica[2], which fills the same slot with another value. Only one disk has lost data
 # (Jepsen, NATS 2.12.1). Repair: `--set agents.replica.raft.fsync=always`, the default.
-edition: 2
 title: Raft, acknowledgements before the sync
 seed: 2
 platform: { star: { hosts: 4, latency: 1ms } }
@@ -18,5 +17,5 @@ checks: [agreement, durability, { progress: { within: 2s } }]
 expect:
   verdict: fail
   because: an acknowledged write was not synced
-  checks: { agreement: fail, durability: fail }
+  checks: { agreement: fail, total_order: fail, durability: fail }
   warnings: [unsafe_option]

@@ -1,6 +1,5 @@
 # All five replicas lose power at once, twice, in the middle of the workload. Each recovers its last snapshot and the
 # entries after it, and no acknowledged write is lost.
-edition: 2
 title: Raft, every replica loses power
 seed: 1
 platform: { star: { hosts: 7, latency: 1ms } }

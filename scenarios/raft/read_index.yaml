@@ -1,6 +1,5 @@
 # Four of five requests are reads. The leader answers each after a majority has acknowledged a new heartbeat, so a read
 # takes one round trip among the replicas and no log entry. Try `--set agents.replica.raft.reads=lease` and `=log`.
-edition: 2
 title: Raft, reads by ReadIndex across a leader crash
 seed: 1
 platform: { star: { hosts: 7, latency: 5ms } }

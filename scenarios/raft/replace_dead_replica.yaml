@@ -1,6 +1,5 @@
 # Replica 2 is dead, and replica 3 replaces it in two changes. The newcomer needs 4 s for the state, and gets its vote only
 # afterwards. Meanwhile replicas 0 and 1 continue to commit.
-edition: 2
 title: Raft, a dead replica is replaced
 seed: 1
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 100Mbps } }

@@ -1,6 +1,5 @@
 # As replace_dead_replica.yaml, but the newcomer votes at once. A majority of the four members then needs it, so nothing is
 # committed while it receives the state.
-edition: 2
 title: Raft, a dead replica is replaced without catch-up
 seed: 1
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 100Mbps } }

@@ -1,6 +1,5 @@
 # No faults: a starting point for `conclave explore`. The client mixes writes and reads, and its
 # short `retry` lets a read wait at the next leader.
-edition: 2
 title: Raft, three replicas with disks and ReadIndex
 seed: 1
 platform: { star: { hosts: 4, latency: 1ms } }

@@ -7,7 +7,6 @@
 #   view 7   replica 2 proposes c' after c, which is newer than b, replica 1 is cut off, and has its certificate: two in a row
 #
 # Only blocks of views in a row may count for a decision. Early Fast-HotStuff decided b at replica 1 and c at replica 2.
-edition: 2
 title: HotStuff with two branches that have gaps in their views
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

@@ -2,7 +2,6 @@
 # everybody has given up: then the leader alone has the certificate of its block, and the next leader, who begins as soon as a
 # quorum has given up, does not know of it. With locks on the newest certificate the one who has it refuses the next proposal, which
 # so lacks a vote again, and replica 3 goes on like that for ever. HotStuff locks one block below, where a quorum knows of it.
-edition: 2
 title: HotStuff with repeatedly delayed certificates
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

@@ -1,6 +1,5 @@
 # The proposal of view 1 reaches nobody, and the next views build another chain. A block is decided by its descendants, not by blocks
 # of the views after it: if views alone counted, replica 0 would decide what it has proposed, and the others something else.
-edition: 2
 title: HotStuff with a proposal that no block extends
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

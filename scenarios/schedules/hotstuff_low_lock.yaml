@@ -2,7 +2,6 @@
 # with replicas 2 and 3, and shows its fourth block to replica 3 only, which so commits the first. The other one knows of nothing, and
 # neither does replica 1, to whom it speaks. Replica 1 leads view 5 and begins beside that branch: replicas 0 and 1 vote for it,
 # and only the lock of replica 2 keeps it from a quorum. One block further down it would not.
-edition: 2
 title: twin instances of a leader extend two branches
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

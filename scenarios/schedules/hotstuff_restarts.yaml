@@ -1,7 +1,6 @@
 # Replica 0 leads views 1 to 4 and alone knows that its first block is decided: what it says in view 4 is lost. The others are
 # locked on that block when they go down, one after the other, before they give up on view 3. They must remember it: if they come
 # back without their locks, the next leader starts from nothing, and they decide another first block.
-edition: 2
 title: HotStuff keeps its locks across restarts
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

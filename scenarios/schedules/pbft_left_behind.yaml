@@ -2,7 +2,6 @@
 # to replicas 1 and 2 only and answers nobody, so two replicas answer and a third is missing: replica 3 sees votes for batches
 # that it has never had. Nobody else has a reason to give up on the primary, so the others must send replica 3 what it lacks.
 # Berger, Reiser, Bessani, "Making Reads in BFT State Machine Replication Fast, Linearizable, and Live", SRDS 2021.
-edition: 2
 title: a primary that leaves one replica behind
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

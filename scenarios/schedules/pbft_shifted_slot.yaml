@@ -1,7 +1,6 @@
 # The primary signs its proposal for slot 1 as one for slot 2 when it tells replica 3, once. Then comes the true proposal for
 # slot 2. Votes must count for what they name, not for the slot alone: otherwise replica 3 decides the first request at slot 2,
 # where the others decide the second. It must see that its primary has signed two proposals for one slot, and prove it.
-edition: 2
 title: a primary that shifts one proposal by a slot
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

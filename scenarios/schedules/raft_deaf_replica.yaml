@@ -1,7 +1,6 @@
 # Replica 2 is heard and hears nobody, for ever. It asks for one election after the other; were the others to join each of them, no
 # leader would last until a request is through. With pre-votes it has to ask first whether it could win, and never hears that
 # it could. Viewstamped Replication has the same livelock.
-edition: 2
 title: a replica that receives nothing keeps starting elections
 seed: 7
 platform: { star: { hosts: 4, latency: 60ms } }

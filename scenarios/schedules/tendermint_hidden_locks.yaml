@@ -2,7 +2,6 @@
 # height 1 to another one: so replica 1 alone sees a polka in round 0 and is locked on the first value, and replica 3 alone sees
 # one in round 1 and is locked on the second. Each of them proposes its value with the round of its polka, which the others
 # believe only when they hear of that one vote: somebody must pass it on.
-edition: 2
 title: Tendermint with locks that only forwarded votes release
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

@@ -6,7 +6,6 @@
 #             and are locked on that one. Replica 1 does not see it. Then replica 0 stops
 #
 # The three who are left are a quorum only together, so replica 1 must give up its lock when it is shown the polka of round 1.
-edition: 2
 title: a lock that a later polka releases
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

@@ -1,6 +1,5 @@
 # Each seed of `conclave swarm` lets up to two of six bidders misbehave in some of these ways, and the links lose, double and reorder.
 # Every task ends done or reported failed, and nobody is cheated. As it stands, nothing fails.
-edition: 2
 title: a contract net with random faults of two bidders and the links
 seed: 7
 platform: { star: { hosts: 7, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # A contract is a lease, so one holder per task needs clocks within their declared bounds. Each seed of `conclave swarm` samples such
 # clocks, and the faults that keep the guarantee: a bidder's clock that runs fast or is set forward. Without `--swarm` nothing fails.
-edition: 2
 title: a contract net with failing clocks
 seed: 7
 platform: { star: { hosts: 7, latency: 500us, speed: 1Gf } }

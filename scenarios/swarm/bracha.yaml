@@ -1,6 +1,5 @@
 # Each seed of `conclave swarm` gives one member of four some of these faults, and the links some of theirs, but for loss: reliable
 # broadcast is made for links that lose nothing. As it stands, nobody misbehaves.
-edition: 2
 title: Bracha's broadcast with random faults of one member and the links
 seed: 7
 platform: { star: { hosts: 4, latency: 500us, bandwidth: 1Gbps } }

@@ -1,6 +1,5 @@
 # Each seed of `conclave swarm` divides some of these behaviours between two members of seven.
 # As it stands, nobody misbehaves.
-edition: 4
 title: Bracha's broadcast with random combinations of behaviours in two members of seven
 platform: { star: { latency: 2ms } }
 agents:

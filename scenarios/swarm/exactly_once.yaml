@@ -1,6 +1,5 @@
 # Each seed of `conclave swarm` lets one peer of six misbehave in some of these ways, the links lose, double and reorder, and two of
 # them be cut for a while. What honest peers send each other arrives once. As it stands, nothing fails.
-edition: 2
 title: exactly-once delivery with random faults of one peer and the links
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, spread: 10us } }

@@ -1,6 +1,5 @@
 # Each seed of `conclave swarm` samples clock faults, restarts and message loss. Delivery does not depend on accurate clocks.
 # Without `--swarm` nothing fails.
-edition: 2
 title: exactly-once delivery in causal order, with failing clocks
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }

@@ -1,6 +1,5 @@
 # Each seed of `conclave swarm` lets up to two of 13 members misbehave in some of these ways, and the links lose, double and reorder
 # for two seconds, once everybody has said who it is. The job is done all the same. As it stands, nothing fails.
-edition: 2
 title: a hierarchy with random faults of two members and the links
 seed: 7
 platform: { star: { hosts: 14, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

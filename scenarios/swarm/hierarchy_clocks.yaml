@@ -1,6 +1,5 @@
 # Each seed of `conclave swarm` samples clock faults, a crash of the root and message loss. A slow clock can leave two roots for a
 # while, so `role_holder` is not `exclusive`. Epochs still fence the old root. Without `--swarm` nothing fails.
-edition: 2
 title: a hierarchy with failing clocks
 seed: 7
 platform: { star: { hosts: 14, latency: 500us, speed: 1Gf } }

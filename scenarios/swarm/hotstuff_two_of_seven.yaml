@@ -1,7 +1,6 @@
 # Each seed of `conclave swarm` divides some of these behaviours between two replicas of seven. Combined attacks reach
 # states that no single one does, such as a vote that one replica sees late and nobody else sees at all.
 # As it stands, nobody misbehaves.
-edition: 4
 title: HotStuff with random combinations of behaviours in two replicas of seven
 platform: { star: { latency: 2ms } }
 agents:

@@ -1,6 +1,5 @@
 # Each seed of `conclave swarm` gives one replica of four some of these faults, and the links some of theirs until second 2.
 # As it stands, nobody misbehaves.
-edition: 2
 title: PBFT with random faults of one replica and the links
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

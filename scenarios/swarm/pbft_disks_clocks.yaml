@@ -1,6 +1,5 @@
 # Each seed of `conclave swarm` samples faults of disks, clocks and links, which end by second 4. Any number of replicas may be
 # affected, because they recover from their disks, and safety does not depend on clocks. Without `--swarm` nothing fails.
-edition: 2
 title: PBFT with failing disks and clocks
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

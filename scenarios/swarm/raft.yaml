@@ -1,6 +1,5 @@
 # Each seed of `conclave swarm` lets up to two of five replicas crash, come back or lose messages, and the links do some of these
 # things until second 2. Raft bears no liars. As it stands, nothing fails.
-edition: 2
 title: Raft with random faults of two replicas and the links
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

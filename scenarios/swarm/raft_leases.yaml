@@ -1,6 +1,5 @@
 # Each seed of `conclave swarm` cuts links and restarts replicas from their disks, while clients read under leases. Two
 # clocks differ by at most 9.5%, which the default `max_drift` of 10% covers, so no read is stale.
-edition: 2
 title: Raft with leases, drifting clocks and failing disks
 seed: 7
 platform: { star: { hosts: 8, latency: 1ms } }

@@ -1,6 +1,5 @@
 # Each seed of `conclave swarm` gives one replica of four some of these faults, and the links some of theirs until second 2.
 # As it stands, nobody misbehaves.
-edition: 2
 title: Tendermint with random faults of one replica and the links
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }
@@ -38,6 +37,6 @@ swarm:
     - { link: partition, between: ["replica[0..1]", "replica[2..3]"], from: 0s..1s, until: 1s..2s }
 heal_at: 2s
 stop_at: 30s
-# The client sends its 30 requests one at a time, so the faulty replica proposes in up to 8 of their heights. Each such turn
+# At worst each of the 30 requests has its own height, so the faulty replica proposes in up to 8 of those. Each such turn
 # costs two timeouts of 1 s, or three if the prevotes disagree, which makes 24 s.
 checks: [agreement, validity, integrity, total_order, certificates, accountability, belief, { progress: { within: 25s } }]

@@ -1,6 +1,5 @@
 # Five auctioneers, one in each region, sell 100 tasks to 1,000 bidders. 10% of the bidders are Byzantine, and one auctioneer
 # crashes in the middle of an auction. No timer is set. Every task of the other auctioneers is done.
-edition: 2
 title: 1,000 bidders in five regions, 100 of them Byzantine
 seed: 7
 platform:
@@ -28,7 +27,7 @@ faults:
   - { link: reorder, probability: 10%, spread: 50ms }
   - { behaviour: crash, agents: "auctioneer[0]", at: 10200ms }
   - { behaviour: no_show, agents: ["bidder[10..13]", "bidder[210..213]", "bidder[410..413]", "bidder[610..613]", "bidder[810..813]"] }
-  - { behaviour: shade_bids, factor: 0.1, agents: ["bidder[10..13]", "bidder[410..413]"] }      # so that some of those win
+  - { behaviour: shade_bids, factor: 0.1, agents: ["bidder[10..13]", "bidder[410..413]", "bidder[18]"] }   # so that some of the faulty ones win
   - { behaviour: overclaim, agents: ["bidder[14..17]", "bidder[214..217]", "bidder[414..417]", "bidder[614..617]", "bidder[814..817]"] }
   - { behaviour: below_specification, agents: ["bidder[18..21]", "bidder[218..221]", "bidder[418..421]", "bidder[618..621]", "bidder[818..821]"] }
   - { behaviour: two_bids, agents: ["bidder[22..25]", "bidder[222..225]", "bidder[422..425]", "bidder[622..625]", "bidder[822..825]"] }

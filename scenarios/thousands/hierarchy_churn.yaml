@@ -1,6 +1,5 @@
 # 1,000 members in three regions execute five jobs over TCP, while about 15 of them crash each second and return later. No timer is
 # set. Every task is done, and the root keeps its lease.
-edition: 2
 title: 1,000 members that crash and return, over TCP with 1% loss
 seed: 7
 platform:
