@@ -51,7 +51,8 @@ EditionDefaults edition_defaults(const Scenario& scenario) {
 void apply_edition(Draft& draft) {
   ScenarioSection& section = draft.section;
   Scenario& scenario = draft.scenario;
-  scenario.edition = static_cast<int>(section.edition.value_or(1));
+  section.edition = kLatestEdition;
+  scenario.edition = kLatestEdition;
 
   const Value* crypto = draft.document.find("crypto");
   scenario.signatures_given = crypto && crypto->is_map() && crypto->find("signatures");
@@ -110,9 +111,7 @@ bool is_edition_option(const Scenario& scenario, std::string_view option, std::s
 }
 
 bool stands_alone(const Value& document) {
-  const auto has = [&document](std::string_view key) { return document.find(key) != nullptr; };
-  const bool may_be_short = option_in<std::uint32_t>(&document, "edition").value_or(1) >= 3;
-  return has("agents") && (may_be_short || (has("seed") && has("platform") && has("stop_at")));
+  return document.find("agents") != nullptr;
 }
 
 }  // namespace conclave
