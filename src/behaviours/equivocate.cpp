@@ -26,7 +26,7 @@ class Equivocate final : public RivalValues {
   struct Options : MessageOptions {
     Probability share = Probability::of(0.5);
     std::vector<std::string> fields;
-    std::optional<bool> rival_values;
+    bool rival_values = true;
     static const ParamTable& params() {
       static const auto table =
           message_params<Options>()
@@ -45,7 +45,7 @@ class Equivocate final : public RivalValues {
   Equivocate(const Options& options, const Deployment& deployment)
       : RivalValues(
             "equivocate", deployment, options,
-            options.rival_values == true && options.fields.empty() ? std::optional(options.share) : std::nullopt),
+            options.rival_values && options.fields.empty() ? std::optional(options.share) : std::nullopt),
         share_(options.share),
         fields_(options.fields),
         named_kinds_(options.kinds.types),
@@ -144,8 +144,6 @@ class Equivocate final : public RivalValues {
   const Stream camps_;  ///< the same for all liars of a run
 };
 
-constexpr EditionOption kEquivocateEditionOptions[] = {{4, "rival_values", "true"}};
-
 const bool registered = BehaviourCatalog::add<Equivocate>(
     {.name = "equivocate",
      .family = "any",
@@ -158,8 +156,7 @@ const bool registered = BehaviourCatalog::add<Equivocate>(
               "a leading replica therefore gives each set a valid value of its own, and its accomplices vote for both. "
               "Of 3f + 1 replicas, f + 1 can then violate agreement.",
      .example = "- { behaviour: equivocate, agents: \"replica[3]\", kinds: [prepare, commit], share: 50% }",
-     .traits = {
-         .fault = {.alters_fields = true}, .idle_when_silent = true, .edition_options = kEquivocateEditionOptions}});
+     .traits = {.fault = {.alters_fields = true}, .idle_when_silent = true}});
 const bool kEquivocateDeclared = declare_fault_options(BehaviourKind::kName, "equivocate", {.off_if = "share is 0%"});
 
 }  // namespace

@@ -30,7 +30,7 @@ struct Promises {
   TimeOf creates_work_until = nullptr;
   /// The longest time that its work or its detection of a fault can take, if that exceeds a few timers.
   TimeOf longest_bound = nullptr;
-  /// Replaces `longest_bound` with `derived_waits: actual`. At most `faulty` of the group's agents fail.
+  /// Replaces `longest_bound` if that time depends on the faults. At most `faulty` of the group's agents fail.
   Duration (*bound_for_faults)(const Value& options, std::uint32_t agents, std::uint32_t faulty) = nullptr;
   /// The longest time that the messages of one change of leader take, if the protocol's timers do not cover it.
   Duration (*leader_change)(const Value& options, const Deployment& deployment) = nullptr;

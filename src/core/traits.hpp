@@ -107,6 +107,7 @@ struct CheckerTraits {
   std::string_view search_options{};
   /// Options that a search replaces if it runs over timely links for the sake of this checker.
   std::string_view timely_search_options{};
+  bool judges_marked_work = false;  ///< The checker also judges the units that any protocol marks with work events.
 };
 
 /// What a benign behaviour does to its agent.
@@ -154,13 +155,6 @@ struct SizeOption {
   std::string_view message;
   std::string_view option;
   std::string_view value{};  ///< the value that makes the message small; empty for a size or a count
-};
-
-/// The default of an option from an edition on. Earlier editions keep the default of the option's declaration.
-struct EditionOption {
-  int edition;
-  std::string_view option;
-  std::string_view value;
 };
 
 /// For which part of a run a checker or outcome is made. It sees only the events of that part.
@@ -277,7 +271,6 @@ struct Traits {
   /// a write that was not synced.
   bool own_files = false;
   InstanceTraits instance{};
-  std::span<const EditionOption> edition_options{};
   /// A protocol or layer that exchanges messages only with its own group, and with the groups that the traits `joins`
   /// and `receivers` connect to it. Without this trait, groups that it might connect are judged as one instance.
   bool known_peers = false;

@@ -10,7 +10,6 @@
 #include "run/trials/given_scenario.hpp"
 #include "scenario/document/include.hpp"
 #include "scenario/document/yaml.hpp"
-#include "scenario/edition.hpp"
 #include "scenario/files/file_kind.hpp"
 #include "scenario/files/folder_entries.hpp"
 #include "scenario/files/named_file.hpp"
@@ -70,7 +69,7 @@ std::vector<fs::path> included_by(const fs::path& file) {
 bool is_complete(const fs::path& file) {
   Diagnostics problems;
   const std::optional<Value> document = read_document(text_of_file(file), file, problems);
-  return !document || stands_alone(*document);
+  return !document || document->find("agents");
 }
 
 /// Leaves out what is only there for others to include: it lacks what a scenario must say.

@@ -33,7 +33,7 @@ std::string run_once(const fs::path& scenario, bool strict, std::uint64_t seed_o
     overrides.seed = loaded.scenario->seed + seed_offset;
     loaded = load_scenario(scenario, overrides);
   }
-  if (loaded.scenario && loaded.scenario->results.trace.value_or(TraceKept::always) != TraceKept::always)
+  if (loaded.scenario && loaded.scenario->results.trace != TraceKept::always)
     recording.trace = Recording::Trace::small;
   nlohmann::json results;
   const bool measures = recording.folder.empty();

@@ -13,7 +13,6 @@
 #include "core/text/wording.hpp"
 #include "import/file_report.hpp"
 #include "scenario/draft.hpp"
-#include "scenario/edition.hpp"
 #include "scenario/groups/host_demand.hpp"
 #include "scenario/groups/program_group.hpp"
 
@@ -87,8 +86,7 @@ std::vector<std::string> set_address(Value& parent, const std::string& key, cons
 
 /// Returns the number of hosts in each zone: `even`, or more where the groups ask for more, as far as kHostsMax allows.
 std::vector<std::uint32_t> zone_sizes(const std::vector<std::string>& stems, std::uint32_t even, const Draft& draft) {
-  std::vector<std::uint32_t> sizes =
-      host_demand(stems, draft.scenario.groups, draft.section.placement.value_or(PlacementOrder::packed));
+  std::vector<std::uint32_t> sizes = host_demand(stems, draft.scenario.groups, draft.section.placement);
   for (std::uint32_t& size : sizes) size = std::max(size, even);
   if (std::accumulate(sizes.begin(), sizes.end(), std::uint64_t{0}) > kHostsMax) sizes.assign(sizes.size(), even);
   return sizes;
@@ -96,7 +94,7 @@ std::vector<std::uint32_t> zone_sizes(const std::vector<std::string>& stems, std
 
 /// All racks have the same size, so the fullest one decides.
 std::uint32_t rack_size(std::uint32_t racks, std::uint32_t even, const Draft& draft) {
-  if (!edition_defaults(draft.scenario).sizes_regions || racks < 2 || racks > kHostsMax) return even;
+  if (racks < 2 || racks > kHostsMax) return even;
   std::vector<std::string> stems(racks);
   for (std::uint32_t rack = 0; rack < racks; rack++) stems[rack] = fmt::format("rack-{}-host", rack);
   return std::min(std::ranges::max(zone_sizes(stems, even, draft)), kHostsMax / racks);
@@ -169,7 +167,7 @@ void AssumedValues::count_hosts(Draft& draft) {
     cluster.hosts = rack_size(cluster.racks, hosts_in_each_of(cluster.racks), draft);
     draft.scenario.platform = cluster;
     add_count(option, counted(cluster.hosts, "host") + " per rack");
-  } else if (platform.regions && edition_defaults(draft.scenario).sizes_regions) {
+  } else if (platform.regions) {
     RegionsPlatform& regions = *platform.regions;
     const std::uint32_t even = hosts_in_each_of(regions.names.size());
     const std::vector<std::uint32_t> sizes = zone_sizes(regions.names, even, draft);

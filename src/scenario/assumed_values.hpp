@@ -1,4 +1,4 @@
-// Values that a scenario of any edition may leave out, because they follow from the rest. A note lists them.
+// Values that a scenario may leave out, because they follow from the rest. A note lists them.
 #pragma once
 
 #include <string>

@@ -9,7 +9,6 @@
 #include "scenario/document/replaced_stack.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/draft.hpp"
-#include "scenario/edition.hpp"
 #include "scenario/expectations/expect.hpp"
 #include "scenario/expectations/known_results.hpp"
 #include "scenario/faults/fault_period.hpp"
@@ -25,6 +24,7 @@
 #include "scenario/scenario_text.hpp"
 #include "scenario/schema/error_examples.hpp"
 #include "scenario/schema/remedies.hpp"
+#include "scenario/schema/removed_keys.hpp"
 #include "scenario/schema/unused_settings.hpp"
 #include "scenario/shadowed_components.hpp"
 
@@ -58,6 +58,9 @@ void fill_in(Draft& draft, const std::filesystem::path& file) {
   scenario.strict = section.strict.value_or(false);
   scenario.over_time = section.over_time;
   scenario.stop_at = section.stop_at;
+  scenario.stop_after_work = section.stop_after_work;
+  scenario.stop_early = section.stop_early && draft.document.find("stop_at") && !section.stop_after_work;
+  scenario.results = section.results;
   // The module of applications follows the files that the scenario lists.
   if (section.python)
     std::copy_n(scenario.python.begin(), std::min(section.python->size(), scenario.python.size()),
@@ -65,7 +68,7 @@ void fill_in(Draft& draft, const std::filesystem::path& file) {
   scenario.resolved = ScenarioSection::params().write(&section);
   if (!draft.document.find("stop_at"))
     std::erase_if(scenario.resolved.entries, [](const Value::Entry& entry) { return entry.key == "stop_at"; });
-  // A scenario without `sizes` must keep its resolved text, whose hash is stored with results.
+  // An empty list of `sizes` is no part of the resolved scenario, because it would count as stated.
   if (Value* regions = scenario.resolved.find("platform")->find("regions"))
     std::erase_if(regions->entries,
                   [](const Value::Entry& entry) { return entry.key == "sizes" && entry.value.items.empty(); });
@@ -77,10 +80,10 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
   assumed.complete_document(document);
   Draft draft{.document = document, .files = files, .diagnostics = diagnostics, .assumed = std::move(assumed)};
   if (!read_python(draft)) return {};  // or else every name that the files declare would be reported as unknown
+  drop_removed_keys(document, diagnostics);
   restore_application_options(document, diagnostics);
   ScenarioSection::params().read(document, &draft.section, diagnostics);
   if (!document.find("stop_at")) draft.section.stop_at = kNoStopAt;
-  apply_edition(draft);
   draft.scenario.roster.set_random_streams(draft.section.random_streams.value_or(RandomStreams::by_number));
   read_platform(draft);
   check_network(draft);

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string_view>
 #include <utility>
 
@@ -19,9 +18,8 @@ struct Choices<PlacementOrder> {
                                                                            {PlacementOrder::spread, "spread"}};
 };
 
-/// Returns the order that the resolved scenario states, or nothing if it leaves the order to the default.
-inline std::optional<PlacementOrder> stated_placement(const Scenario& scenario) {
-  return option_in<PlacementOrder>(&scenario.resolved, "placement");
+inline PlacementOrder placement_order(const Scenario& scenario) {
+  return option_in<PlacementOrder>(&scenario.resolved, "placement").value_or(PlacementOrder::spread);
 }
 
 }  // namespace conclave

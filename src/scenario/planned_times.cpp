@@ -63,10 +63,6 @@ bool has_derived_end(const Scenario& scenario) {
   return scenario.stop_at == kNoStopAt && !scenario.resolved.find("stop_at");
 }
 
-bool waits_for_actual_faults(const Scenario& scenario) {
-  return option_in<DerivedWaits>(&scenario.resolved, "derived_waits") == DerivedWaits::actual;
-}
-
 bool has_lasting_disturbance(const Scenario& scenario) {
   const Time end(scenario.stop_at);
   const auto lasts = [&](const BehaviourFault& fault) {

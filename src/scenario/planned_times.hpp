@@ -12,9 +12,6 @@ namespace conclave {
 /// True if the scenario has no `stop_at`. Its member of that name is then kNoStopAt.
 bool has_derived_end(const Scenario& scenario);
 
-/// True with `derived_waits: actual`.
-bool waits_for_actual_faults(const Scenario& scenario);
-
 /// True if a fault of links, or a behaviour other than a crash, lasts until the end of the run.
 bool has_lasting_disturbance(const Scenario& scenario);
 

@@ -118,7 +118,7 @@ struct NetworkSection {
 };
 
 struct CryptoSection {
-  SignatureScheme signatures = SignatureScheme::ed25519;
+  SignatureScheme signatures = SignatureScheme::modelled;
   Duration sign{};
   Duration verify{};
   static const ParamTable& params();
@@ -252,10 +252,10 @@ struct OverTimeSection {
 enum class TraceKept : std::uint8_t { always, small, never };
 enum class ListLength : std::uint8_t { brief, extended };
 
-/// How much a run keeps. A member without a value has the default of edition 1: `always` and `extended`.
+/// How much a run keeps.
 struct ResultsSection {
-  std::optional<TraceKept> trace;
-  std::optional<ListLength> lists;
+  TraceKept trace = TraceKept::small;
+  ListLength lists = ListLength::brief;
   static const ParamTable& params();
 };
 
@@ -294,8 +294,6 @@ struct Scenario {
   std::vector<std::string> expected_to_pass;  ///< checkers that `expect` names so, even if they find nothing to judge
   std::vector<Advisory> warnings;             ///< found while loading
   std::vector<Advisory> notes;                ///< found while loading; they do not fail `strict`
-  int edition = 1;                            ///< selects the defaults of settings that the file leaves out
-  bool signatures_given = false;              ///< the file sets `crypto.signatures`, so the edition does not
   bool stop_early = false;                    ///< see run/judge/settled_end.hpp
   std::optional<Duration> stop_after_work;    ///< see run/judge/work_end.hpp
   ResultsSection results;

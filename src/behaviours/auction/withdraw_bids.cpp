@@ -10,7 +10,7 @@ namespace {
 class WithdrawBids final : public Behaviour {
  public:
   struct Options : MessageOptions {
-    Duration after = std::chrono::milliseconds(10);
+    Duration after{};  ///< The bidding ends with the last answer, so a later withdrawal can have no effect.
     static const ParamTable& params() {
       static const auto table = message_params<Options>().add(
           "after", &Options::after, "time from a bid to its withdrawal");
@@ -47,9 +47,6 @@ class WithdrawBids final : public Behaviour {
   PutOff<std::pair<AgentId, std::uint64_t>> withdrawals_{1};  ///< by auctioneer and auction
 };
 
-/// With `adaptive_window`, the bidding ends with the last answer, so a later withdrawal would have no effect.
-constexpr EditionOption kWithdrawalEditionOptions[] = {{4, "after", "0s"}};
-
 const bool registered = BehaviourCatalog::add<WithdrawBids>(
     {.name = "withdraw_bids",
      .family = "auction",
@@ -59,7 +56,7 @@ const bool registered = BehaviourCatalog::add<WithdrawBids>(
               "Afterwards the bid stands, and the bidder honours an award. A bid in an auction with "
               "rounds cannot be withdrawn.",
      .example = "- { behaviour: withdraw_bids, agents: \"bidder[3]\" }",
-     .traits = {.idle_when_silent = true, .edition_options = kWithdrawalEditionOptions}});
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

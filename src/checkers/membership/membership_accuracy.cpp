@@ -9,7 +9,6 @@
 #include "checkers/membership/membership_checker.hpp"
 #include "core/faults/agent_excuses.hpp"
 #include "observe/deadline_tally.hpp"
-#include "observe/effects_demand.hpp"
 
 namespace conclave {
 namespace {
@@ -26,7 +25,7 @@ struct Choices<AccuracyMode> {
 
 namespace {
 
-class MembershipAccuracy final : public MembershipChecker, public EffectsDemand {
+class MembershipAccuracy final : public MembershipChecker {
  public:
   struct Options {
     AccuracyMode mode = AccuracyMode::eventual;
@@ -43,15 +42,6 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
   };
   MembershipAccuracy(const Options& options, const RunFacts& facts)
       : MembershipChecker(facts, options.within), options_(options), tally_(facts, timeline()) {}
-
-  /// Full exchanges repair a false declaration within the derived bound, so it then violates only the strict mode.
-  bool needs_delayed_effects() const override {
-    const auto lacks_repair = [](const Cluster& cluster) {
-      return std::min(cluster.options.exchange_interval, cluster.options.reconnect_interval) == Duration::zero();
-    };
-    return options_.mode == AccuracyMode::strict || !has_default_bound() ||
-           std::ranges::any_of(clusters(), lacks_repair);
-  }
 
   Verdict conclude(const RunEnd& end) override {
     advance(end.at);

@@ -36,11 +36,11 @@ nlohmann::ordered_json options_value(const ParamTable& table) {
     nlohmann::ordered_json option{{"name", param.name},
                                   {"type", param.type},
                                   {"required", param.required},
-                                  {"default", newest_default(param).value},
+                                  {"default", shown_default(param).value},
                                   {"limits", param.limits},
                                   {"meaning", param.meaning},
                                   {"only_if", condition_text(param)}};
-    if (newest_default(param).is_derived) option["derived"] = true;
+    if (shown_default(param).is_derived) option["derived"] = true;
     if (!param.same_as.empty()) option["same_as"] = param.same_as;
     if (param.section) option["options"] = options_value(*param.section);
     options.push_back(std::move(option));

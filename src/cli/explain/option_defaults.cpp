@@ -10,8 +10,6 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "scenario/draft.hpp"
-#include "scenario/edition.hpp"
 #include "scenario/schema/sections.hpp"
 
 namespace conclave {
@@ -65,54 +63,15 @@ OptionDefault* default_entry(const ParamTable& table, std::string_view name, Def
   return &all.try_emplace(&*param, OptionDefault{param->default_value}).first->second;
 }
 
-void add_section_defaults(const ParamTable& table, const Value& values, DefaultsByOption& all) {
-  for (const ParamTable::Param& param : table.params()) {
-    const Value* value = values.find(param.name);
-    if (value && value->is_scalar()) all[&param].value = value->text;
-    if (value && value->is_map() && param.section) add_section_defaults(*param.section, *value, all);
-  }
-}
-
 std::vector<std::string> names_between_spaces(std::string_view text) {
   std::istringstream names{std::string(text)};
   return {std::istream_iterator<std::string>(names), {}};
 }
 
-/// Applies the edition to a scenario that sets nothing but `stop_at`, without which `stop_early` has no default.
-DefaultsByOption newest_edition_defaults() {
-  Value document = Value::map();
-  document.set("stop_at", Value::scalar("1s"));
-  OtherFiles files(".");
-  Diagnostics none;
-  Draft draft{.document = document,
-              .files = files,
-              .diagnostics = none,
-              .section = {},
-              .scenario = {},
-              .checks_of_components = {}};
-
-  draft.section.edition = kLatestEdition;
-  apply_edition(draft);
-  draft.section.edition.reset();
-
-  Value keys = ScenarioSection::params().write(&draft.section);
-  keys.set("stop_at", Value());
-  keys.set("promised_checks", ParamType<bool>::write(draft.section.promised_checks.has_value()));
+DefaultsByOption derived_defaults() {
   DefaultsByOption all;
-  add_section_defaults(ScenarioSection::params(), keys, all);
-  if (edition_defaults(draft.scenario).sizes_regions)
-    *default_entry(RegionsSection::params(), "hosts", all) = {.value = "", .is_derived = true};
+  *default_entry(RegionsSection::params(), "hosts", all) = {.value = "", .is_derived = true};
 
-  for (const ComponentInfo& component : all_components()) {
-    Value options = Value::map();
-    add_edition_options(options, component, draft.scenario);
-    add_section_defaults(*component.params, options, all);
-  }
-  return all;
-}
-
-DefaultsByOption newest_defaults() {
-  DefaultsByOption all = newest_edition_defaults();
   for (const auto& [components, options] : kDerivedOptions)
     for (const std::string& name : names_between_spaces(components))
       for (const std::string_view kind : {ProtocolKind::kName, LayerKind::kName, CheckerKind::kName})
@@ -124,14 +83,14 @@ DefaultsByOption newest_defaults() {
 
 }  // namespace
 
-OptionDefault newest_default(const ParamTable::Param& param) {
-  static const DefaultsByOption all = newest_defaults();
+OptionDefault shown_default(const ParamTable::Param& param) {
+  static const DefaultsByOption all = derived_defaults();
   const auto found = all.find(&param);
   return found == all.end() ? OptionDefault{param.default_value} : found->second;
 }
 
 std::string default_text(const ParamTable::Param& param) {
-  const auto [value, is_derived] = newest_default(param);
+  const auto [value, is_derived] = shown_default(param);
   if (value.empty() || value.starts_with('{')) return is_derived ? "derived" : "";
   return (is_derived ? "derived from the scenario; otherwise " : "default ") + value;
 }

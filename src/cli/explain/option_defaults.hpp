@@ -1,5 +1,4 @@
-// The defaults that the help, the option pages and the schema give: those of the newest edition. An option's
-// declaration has the default of edition 1.
+// The defaults that the help, the option pages and the schema give: the declared ones, and whether a run derives them.
 #pragma once
 
 #include <string>
@@ -14,7 +13,7 @@ struct OptionDefault {
 };
 
 /// Requires that the components of Python files are declared before the first call.
-OptionDefault newest_default(const ParamTable::Param& param);
+OptionDefault shown_default(const ParamTable::Param& param);
 
 /// Returns a text such as `default 100`, `derived` or `derived from the scenario; otherwise 2s`. It is empty if there
 /// is no default, and for a section, whose keys have their own.

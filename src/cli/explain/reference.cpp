@@ -40,7 +40,7 @@ std::string markdown_table(const ParamTable& table) {
 
   std::string out = "| key | type | default | limits | meaning |\n|---|---|---|---|---|\n";
   for (const ParamTable::Param& param : table.params()) {
-    const auto [value, is_derived] = newest_default(param);
+    const auto [value, is_derived] = shown_default(param);
     std::string by_default = value.empty() || value.starts_with('{') ? "" : fmt::format("`{}`", markdown_cell(value));
     if (is_derived) by_default.insert(0, by_default.empty() ? "derived" : "derived; otherwise ");
     const std::string mode = param.condition.empty() ? "" : ". Only if " + condition_text(param);

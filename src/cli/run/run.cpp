@@ -23,7 +23,6 @@
 #include "cli/style.hpp"
 #include "core/estimates/protocol_growth.hpp"
 #include "core/hash.hpp"
-#include "core/hosting/signature_count.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/json.hpp"
 #include "core/units.hpp"
@@ -76,7 +75,8 @@ struct RunCommand {
 };
 
 /// A run of external programs is not repeated for a report, so its trace is never too large.
-Recording::Trace trace_by_default(const Scenario& scenario, TraceKept kept) {
+Recording::Trace trace_by_default(const Scenario& scenario) {
+  const TraceKept kept = scenario.results.trace;
   if (kept == TraceKept::never) return Recording::Trace::none;
   const bool limited = kept == TraceKept::small && !has_external_programs(scenario);
   return limited ? Recording::Trace::small : Recording::Trace::plain;
@@ -86,20 +86,13 @@ Recording::Trace trace_of(const RunCommand& command, const Scenario& scenario) {
   if (command.no_trace) return Recording::Trace::none;
   if (command.compress) return Recording::Trace::compressed;
   if (command.with_trace) return Recording::Trace::plain;
-  return trace_by_default(scenario, scenario.results.trace.value_or(TraceKept::always));
+  return trace_by_default(scenario);
 }
 
-/// These notes depend on the command's flags, so they are no part of the run folder.
+/// This note depends on the command's flags, so it is no part of the run folder.
 void add_cost_note(const RunCommand& command, Report& report) {
-  const Scenario& scenario = report.scenario;
-  const bool chosen = command.no_trace || command.compress || command.with_trace || scenario.results.trace;
-  const bool drops_trace = !chosen && !has_external_programs(scenario);
-  std::optional<Advisory> note = edition_note(report, ed25519_signatures_made(), drops_trace);
-  if (note && !scenario.signatures_given)
-    std::erase_if(report.explanation.advisories.notes,
-                  [](const Advisory& other) { return other.kind == kSigningCost; });
-  if (!note && !command.json) note = trace_size_note(report);
-  if (note) report.amendments.notes.push_back(std::move(*note));
+  if (command.json) return;
+  if (std::optional<Advisory> note = trace_size_note(report)) report.amendments.notes.push_back(std::move(*note));
 }
 
 /// Only `conclave test` fails on these, because a run may have another seed or other settings than they assume.
@@ -148,7 +141,6 @@ void announce_growth(const RunCommand& command, const Run& run) {
 
 Recording recording_of(const RunCommand& command, const Scenario& scenario) {
   Recording recording{results_folder(command, scenario), trace_of(command, scenario)};
-  recording.finds_settled_point = !scenario.resolved.find("edition") && !scenario.resolved.find("stop_early");
   if (command.tables) recording.keep_tables();
   if (command.waits) ask_for_waits(recording.detail);
   if (command.no_waits) decline_waits(recording.detail);
@@ -320,8 +312,8 @@ void add_run(const Command& app) {
       .of("DIR");
   run.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   run.flag("--json", command->json, "print one JSON object instead of the summary");
-  run.flag("--verbose", command->verbose, "print every result; the default for one seed in edition 1");
-  run.flag("--trace", command->with_trace, "write the trace even if it is large; the default in edition 1");
+  run.flag("--verbose", command->verbose, "print every result");
+  run.flag("--trace", command->with_trace, "write the trace even if it is large");
   run.flag("--no-trace", command->no_trace, "do not write the trace; the fingerprint is the same");
   run.flag("--tables", command->tables,
            "keep every list in the results whole, and write work_units.csv even without a trace");

@@ -32,7 +32,6 @@
 #include "run/results/verdicts/shown_verdict.hpp"
 #include "run/results/work/work_summary.hpp"
 #include "scenario/assumed_values.hpp"
-#include "scenario/edition.hpp"
 #include "scenario/expectations/promised_checks.hpp"
 #include "scenario/planned_times.hpp"
 #include "trace/counters/usage_history.hpp"
@@ -362,17 +361,9 @@ class RunSummary {
     return text;
   }
 
-  std::string no_checks_line() const {
-    if (scenario_.edition > 1) return "  no checks: the scenario lists none\n";
-    return fmt::format(
-        "  no checks: the scenario lists none; begin it with `edition: {}` to get the checks of its "
-        "protocols\n",
-        kLatestEdition);
-  }
-
   /// Untested checks come last, because they are usually the consequence of another failure.
   std::string own_checks() const {
-    std::string out = report_.verdicts.checks.empty() ? no_checks_line() : "", untested;
+    std::string out = report_.verdicts.checks.empty() ? "  no checks: the scenario lists none\n" : "", untested;
     for (std::size_t i = 0; i < report_.verdicts.checks.size(); i++) {
       const CheckResult& check = report_.verdicts.checks[i];
       if (has_own_line(check)) (check.state() == CheckState::vacuous ? untested : out) += check_lines(check, i);
@@ -393,8 +384,7 @@ class RunSummary {
   std::string deadline_remark(const CheckResult& check, std::size_t position) const {
     if (!check.verdict.holds || check.vacuity != Vacuity::none || position >= scenario_.checks.size()) return {};
     const CheckerCatalog::Chosen& chosen = scenario_.checks[position];
-    const bool is_derived = has_derived_rules(scenario_, position) && chosen.options.find("within") &&
-                            !(chosen.written && is_given(*chosen.written, "within"));
+    const bool is_derived = chosen.options.find("within") && !(chosen.written && is_given(*chosen.written, "within"));
     return is_derived ? " · the deadline is derived, not measured" : "";
   }
 
@@ -527,9 +517,8 @@ class RunSummary {
 }  // namespace
 
 std::string report_text(const Report& report, const Placement& placement, bool colour, bool verbose) {
-  const bool full = verbose || report.scenario.edition < 2;
-  std::string whole = RunSummary(report, placement, colour, full, Abridgement::none).text();
-  if (full || !report.passed()) return whole;
+  std::string whole = RunSummary(report, placement, colour, verbose, Abridgement::none).text();
+  if (verbose || !report.passed()) return whole;
 
   const auto has_row = [](const OutcomeResult& outcome) { return !outcome.summary.key().empty(); };
   const bool is_plain =
@@ -542,7 +531,7 @@ std::string report_text(const Report& report, const Placement& placement, bool c
   // If no abridgement makes the summary fit, it loses nothing.
   for (const Abridgement step : {Abridgement::placement, Abridgement::further_faults, Abridgement::further_waits,
                                  Abridgement::further_causes, Abridgement::all_waits})
-    if (std::string text = RunSummary(report, placement, colour, full, step).text(); fits(text)) return text;
+    if (std::string text = RunSummary(report, placement, colour, verbose, step).text(); fits(text)) return text;
   return whole;
 }
 

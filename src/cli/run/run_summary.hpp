@@ -7,8 +7,7 @@
 
 namespace conclave {
 
-/// From edition 2 on, the summary is short unless `verbose` is set: passing checks share a line, and outcomes give only
-/// their key figures.
+/// The summary is short unless `verbose` is set: passing checks share a line, and outcomes give only their key figures.
 std::string report_text(const Report& report, const Placement& placement, bool colour, bool verbose = false);
 
 }  // namespace conclave

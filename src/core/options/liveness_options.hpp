@@ -11,9 +11,6 @@ inline constexpr std::string_view kAfterOlderWorkMeaning =
     "count `within` from the last completion of older work, so that a queue is no violation; by default only a "
     "derived bound counts in that way";
 
-/// With this option, a checker also judges the units that any protocol marks with work events, whatever its family.
-inline constexpr const char* kMarkedWorkOption = "marked_work";
-
 /// Work that is requested this long after `heal_at` must be done. A search sets it, and adds such a request.
 inline constexpr const char* kRecoveryOption = "recovery";
 

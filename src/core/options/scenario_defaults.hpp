@@ -1,5 +1,4 @@
-// Defaults of a protocol's options that depend on the edition and on other groups. Unlike an edition's plain default,
-// such an option is absent from every scenario that it does not concern, so the hashes of those stay the same.
+// Defaults of a protocol's options that depend on other groups.
 #pragma once
 
 #include <vector>
@@ -13,7 +12,7 @@ struct ScenarioDefault {
   std::string_view value;
   /// It is asked for each group whose protocol has the option and does not set it. `options` are those of that
   /// protocol, and `agents` is the scenario's list. Both are as the user wrote them, and may be invalid.
-  bool (*applies)(const ComponentInfo& protocol, const Value& options, const Value& agents, int edition);
+  bool (*applies)(const ComponentInfo& protocol, const Value& options, const Value& agents);
 };
 
 inline std::vector<ScenarioDefault>& scenario_defaults() {

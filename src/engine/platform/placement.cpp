@@ -13,7 +13,6 @@
 #include "core/diagnostics.hpp"
 #include "engine/platform/host_separation.hpp"
 #include "engine/platform/platform.hpp"
-#include "scenario/edition.hpp"
 #include "scenario/platform_graph.hpp"
 
 namespace conclave {
@@ -60,7 +59,7 @@ class RegionTurns {
 std::vector<std::uint32_t> default_host_order(const Scenario& scenario, std::size_t hosts, const HostZones& zones) {
   std::vector<std::uint32_t> order(hosts);
   std::iota(order.begin(), order.end(), 0u);
-  if (stated_placement(scenario) != PlacementOrder::spread) return order;
+  if (placement_order(scenario) == PlacementOrder::packed) return order;
   CONCLAVE_ASSERT(zones.of_host.size() == hosts);
   std::vector<std::uint32_t> taken(zones.names.size()), turn(hosts);
   for (const std::uint32_t host : order) turn[host] = taken[zones.of_host[host]]++;
@@ -177,10 +176,8 @@ std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vec
       choices.of_agent.push_back(has_node ? HostChoices::kGraphNode : HostChoices::kAnyHost);
     }
   }
-  if (edition_defaults(scenario).sizes_regions) {
-    CONCLAVE_ASSERT(zones.of_host.size() == hosts.size());
-    separate_agents(placed, choices, zones.of_host);
-  }
+  CONCLAVE_ASSERT(zones.of_host.size() == hosts.size());
+  separate_agents(placed, choices, zones.of_host);
   return placed;
 }
 

@@ -38,10 +38,9 @@ std::vector<std::uint32_t> hosts_called(std::string_view pattern, const std::vec
 
 /// The host of every agent, as indices into `hosts`. A group that names its hosts takes them in turn; the others take
 /// all hosts in turn, one group after the other. The name of a region stands for its next host in turn, over all
-/// groups. From edition 3 on, separate_agents() then resolves collisions. That and `placement: spread` require the
-/// zones. Throws PlatformError if a pattern matches no host.
+/// groups. separate_agents() then resolves collisions. Throws PlatformError if a pattern matches no host.
 std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vector<std::string>& hosts,
-                                        const HostZones& zones = {});
+                                        const HostZones& zones);
 
 /// A note for each entry of `outages` whose hosts have no agent.
 std::vector<std::string> unused_outages(const Scenario& scenario, const Placement& placement);

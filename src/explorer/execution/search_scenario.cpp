@@ -323,7 +323,7 @@ std::vector<std::string> relaxed_checks(const Scenario& given, bool safety_only)
     Value searched = check.options;
     replace_options(searched, traits(check).search_options);
     for (const Value::Entry& option : check.options.entries) {
-      if (has_derived_rules(given, position) && !(check.written && check.written->find(option.key))) continue;
+      if (!check.written || !check.written->find(option.key)) continue;
       const Value* replaced = searched.find(option.key);
       const bool bounds_time = std::ranges::find(kTimeBounds, option.key) != std::end(kTimeBounds);
       if (option.value.is_scalar() && (bounds_time || !replaced || replaced->text != option.value.text))

@@ -8,7 +8,6 @@
 #include "core/estimate.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
-#include "core/text/join_text.hpp"
 #include "words/auction/missed.hpp"
 #include "words/auction/task_queued.hpp"
 
@@ -43,8 +42,7 @@ ReservationWaits::ReservationWaits(const RunFacts& facts) {
   for (const Group& group : facts.roster.groups()) {
     const Value* options = bidding_options(facts.estimate, group);
     if (!options || option_in<Duration>(options, "shortest_window")) continue;
-    for (const std::string_view option : {"close_early", "adaptive_window"})
-      if (!option_in<bool>(options, option).value_or(false)) remedies_.insert(option);
+    if (option_in<bool>(options, "close_early") != true) waits_whole_window_ = true;
   }
 }
 
@@ -105,9 +103,8 @@ std::vector<Advisory> ReservationWaits::notes() const {
   if (blocked_s_ <= kShareLeast * open_s_) return {};
 
   const double share = blocked_s_ / open_s_;
-  const std::string reason = remedies_.empty()
-                                 ? "while answers were slow or missing"
-                                 : fmt::format("for a whole `bid_window` (`{}`)", join_text(remedies_, "`, `"));
+  const std::string_view reason =
+      waits_whole_window_ ? "for a whole `bid_window` (`close_early`)" : "while answers were slow or missing";
   return {{"reserved_bidders",
            fmt::format("tasks spent {:.0f}% of their time waiting for idle bidders that other auctions had reserved {}"
                        "; raise the bidders' `capacity`, or use `mechanism: confirmed_contract_net`",

@@ -359,11 +359,10 @@ constexpr const char* kBidWindowHelp =
     "time from the call for bids to the deadline. By default twice the time of the call and all bids plus the bidders' "
     "`thinking`, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h. If it is given "
     "without `shortest_window` or `close_early`, bidding no longer ends once all bidders have answered";
-constexpr const char* kAdaptiveWindowHelp =
-    "derive `shortest_window`, unless `bid_window` or `round` is given or `close_early` is false";
 constexpr const char* kShortestWindowHelp =
-    "bidding ends when all bidders have answered. This is the minimum wait for one that stays silent. With "
-    "`adaptive_window` by default 1.25 times the time of the call and all bids, plus the bidders' `thinking`";
+    "bidding ends when all bidders have answered. This is the minimum wait for one that stays silent. Unless "
+    "`bid_window` or `round` is given, by default 1.25 times the time of the call and all bids, plus the bidders' "
+    "`thinking`";
 constexpr const char* kDataWithinHelp =
     "timeout for the transfer of a task's input, and for that of its result. By default at least twice the "
     "time for the data of a whole lot. In `auctioned`, an estimate for the data of each task is added";
@@ -386,9 +385,8 @@ const ParamTable& AuctioneerOptions::params() {
           .add("tasks", &Self::tasks, "task descriptions, used in turn for each request and each place in its lot")
           .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
           .add("bid_window", &Self::bid_window, kBidWindowHelp, {.least = Duration(1)})
-          .add("adaptive_window", &Self::adaptive_window, kAdaptiveWindowHelp)
           .add("shortest_window", &Self::shortest_window, kShortestWindowHelp, {.least = Duration(1)})
-          .only_if("adaptive_window is not false and close_early is not false")
+          .only_if("close_early is not false")
           .add("close_early", &Self::close_early, kCloseEarlyHelp)
           .only_if("the mechanism takes one bid per bidder, unlike `bertsekas`", bids_once)
           .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")

@@ -153,8 +153,7 @@ struct AuctioneerOptions {
   std::uint32_t busy_retries = 16;
   Duration busy_wait{};
   std::optional<bool> close_early{};
-  std::optional<bool> adaptive_window{};
-  std::optional<Duration> shortest_window{};  ///< derived for `adaptive_window`, unless the window is given
+  std::optional<Duration> shortest_window{};  ///< derived, unless the window is given
   std::optional<RecordScope> records{};
 
   static const ParamTable& params();
@@ -167,7 +166,7 @@ struct AuctioneerOptions {
   /// deadline is for the longest that prices can fall.
   Duration bidding_most() const;
   /// False if an option forbids the use of `shortest_window`.
-  bool may_adapt_window() const { return adaptive_window.value_or(true) && close_early.value_or(true); }
+  bool may_adapt_window() const { return close_early.value_or(true); }
   std::unique_ptr<Mechanism> make_mechanism() const { return make_by_name<MechanismCatalog>(mechanism.published()); }
   /// Whom it asks, in the order of their numbers. Requires that the groups exist.
   std::vector<AgentRange> asked(const Roster& roster) const;

@@ -172,8 +172,6 @@ class Auctioned final : public Companion {
   std::map<std::uint64_t, Sale> for_sale_;  ///< by task
 };
 
-constexpr EditionOption kAuctionedEditionOptions[] = {{4, "auctioneer.adaptive_window", "true"}};
-
 const bool registered =
     LayerCatalog::add<Auctioned>(
         {.name = "auctioned",
@@ -188,7 +186,6 @@ const bool registered =
                     .serves = "auctioned_tasks",
                     .idle_when_silent = true,
                     .instance = {.joins = "nothing"},
-                    .edition_options = kAuctionedEditionOptions,
                     .known_peers = true}}) &&
     declare_promises("auctioned",
                      {.checks = "auction_holders, auction_progress, auction_bids, auction_awards, auction_payments, "

@@ -57,10 +57,6 @@ Duration disk_time(const Deployment& deployment, const Group& replicas, std::uin
                   replica_traits(replicas).rotates_leader ? 2 : 1);
 }
 
-bool derives_limits(const Deployment& deployment, const Group& replicas) {
-  return configured_option<bool>(deployment.estimate, replicas, "derive_limits") == true;
-}
-
 /// The time for which a replica processes the votes on this many open requests. They share a batch only as far as the
 /// protocol limits its concurrent proposals.
 Duration concurrent_votes(const Deployment& deployment, const Group& replicas, std::uint64_t requests) {
@@ -70,8 +66,7 @@ Duration concurrent_votes(const Deployment& deployment, const Group& replicas, s
   const AgentsEstimate replica = deployment.estimate.of(replicas.agents);
   if (traits.votes == VotePattern::to_leader) {
     constexpr std::uint64_t kQueuedAppends = 3;  // a derived limit allows more only if their replies do not queue
-    const std::uint64_t appends = derives_limits(deployment, replicas) ? std::min(requests, kQueuedAppends) : requests;
-    return repeated(replica.handling, appends * replica.count);
+    return repeated(replica.handling, std::min(requests, kQueuedAppends) * replica.count);
   }
 
   const std::uint64_t slots = configured_option<std::uint32_t>(deployment.estimate, replicas, "pipeline").value_or(1);
@@ -113,7 +108,7 @@ std::uint64_t transmissions_per_request(const Deployment& deployment, const Grou
 /// client.
 std::uint32_t receiving_replicas(const Deployment& deployment, const Group& clients, Asked ask, const Group& replicas) {
   const NetworkEstimate& estimate = deployment.estimate;
-  if (!replica_traits(replicas).every_replica_proposes || !derives_limits(deployment, replicas)) return 1;
+  if (!replica_traits(replicas).every_replica_proposes) return 1;
   if (ask != Asked::nearest) return ask == Asked::spread ? replicas.agents.count : 1;
 
   std::vector<Duration> distances;
@@ -137,16 +132,13 @@ std::optional<Clients> clients_of(const Deployment& deployment, const Group& gro
 
   const std::uint64_t copies = transmissions_per_request(deployment, replicas);
   const Duration processing = leader.handling + leader.verify, writing = disk_time(deployment, replicas, bytes);
-  const bool acknowledged =
-      replica_traits(replicas).votes == VotePattern::to_leader && !derives_limits(deployment, replicas);
-  const Duration replies = acknowledged ? concurrent_votes(deployment, replicas, 1) : Duration::zero();
 
   return Clients{.group = &group,
                  .path = path,
                  .offered = offered,
                  .mean = {.bytes = bytes, .signatures = 1},
                  .cost = std::max({processing, leader.transmission(copies * bytes), writing}),
-                 .arrival_cost = std::max({processing + replies, leader.transmission(bytes), writing}),
+                 .arrival_cost = std::max({processing, leader.transmission(bytes), writing}),
                  .idle_latency = idle_latency(deployment, replicas, path),
                  .outstanding = options ? options->outstanding : std::nullopt,
                  .open_loop = offered && offered->open_loop() && !(options && options->closed_loop == true)};

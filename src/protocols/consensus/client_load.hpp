@@ -150,9 +150,6 @@ Duration longest_limited_backlog(const Deployment& deployment, const Group& repl
 /// The time in which a replica processes a further copy of a request. A leader that alone keeps requests verifies it.
 Duration duplicate_cost(const Deployment& deployment, const Group& replicas);
 
-/// The trait `edition_options` of a protocol with the option `derive_limits`.
-inline constexpr EditionOption kReplicaEditionOptions[] = {{4, "derive_limits", "true"}};
-
 /// Raises a limit on the requests in a batch, unless it is set, until only `batch_bytes` and the time for their
 /// signatures limit a batch. `concurrent` batches share that time.
 void derive_request_limit(std::string_view option, std::uint32_t& limit, const Deployment& deployment,

@@ -198,8 +198,6 @@ class Committed final : public Companion {
   std::map<std::uint64_t, Waiting> waiting_;  ///< by request
 };
 
-constexpr EditionOption kCommittedEditionOptions[] = {{4, "consensus_client.follow_failover", "true"}};
-
 const bool registered =
     LayerCatalog::add<Committed>(
         {.name = "committed",
@@ -214,7 +212,6 @@ const bool registered =
                     .serves = "requests",
                     .idle_when_silent = true,
                     .instance = {.joins = "nothing", .own_checks = "commitment"},
-                    .edition_options = kCommittedEditionOptions,
                     .known_peers = true}}) &&
     declare_promises("committed", {.checks = "commitment, progress", .timers = "consensus_client.retry"});
 

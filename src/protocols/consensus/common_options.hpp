@@ -23,10 +23,6 @@ Params<Options> with_common_params(Params<Options> params) {
     params.add("skip_absent_leaders", &Options::skip_absent_leaders,
                "do not wait for a leader that has been silent since it caused a timeout; otherwise each of its turns "
                "costs one");
-  if constexpr (requires { &Options::derive_limits; })
-    params.add("derive_limits", &Options::derive_limits,
-               "derive the limits on batches and on concurrent proposals that are not set from the links and "
-               "processors, so that no fixed count caps the throughput");
   params
       .add("retransmit", &Options::retransmit,
            "`paced`: a message that is still queued is not repeated, retries back off, answers have a byte limit, and "

@@ -254,8 +254,6 @@ class ConsensusClient final : public Protocol {
   const std::unique_ptr<RefusalVotes> refusals_;
 };
 
-constexpr EditionOption kConsensusClientEditionOptions[] = {{4, "follow_failover", "true"}};
-
 const bool registered =
     ProtocolCatalog::add<ConsensusClient>({.name = kConsensusClientName,
                                            .family = "consensus",
@@ -265,7 +263,6 @@ const bool registered =
                                                       .serves = "requests",
                                                       .idle_when_silent = true,
                                                       .retry_timer = {"retry", 0},
-                                                      .edition_options = kConsensusClientEditionOptions,
                                                       .known_peers = true,
                                                       .finite_work = true}}) &&
     declare_promises("consensus_client", {.checks = "progress, external_validity if accept_refusals is given, "

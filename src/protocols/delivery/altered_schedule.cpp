@@ -33,16 +33,11 @@ ReliableOptions reliable_options_in(const Value& resolved) {
 
 /// What the senders of one group have done.
 struct ObservedSchedule {
-  struct Waits {
-    Duration shortest = kLongestDuration;
-    Duration longest{};
-  };
-
   const Group* group;
   const LayerCatalog::Chosen* layer;
   bool is_fixed = true;  ///< False if only `factor` is stated, and the first wait is measured or derived.
-  std::map<std::uint32_t, Waits> waits{};  ///< The key is the number of the attempt before the wait.
-  std::uint32_t waits_max = 0;             ///< The most waits that one message has completed.
+  std::map<std::uint32_t, Duration> longest_waits{};  ///< The key is the number of the attempt before the wait.
+  std::uint32_t waits_max = 0;                        ///< The most waits that one message has completed.
   /// The fewest attempts of a message that was given up for lack of an answer.
   std::uint32_t fewest_attempts = UINT32_MAX;
   std::uint64_t unacknowledged_max = 0;
@@ -50,29 +45,20 @@ struct ObservedSchedule {
   bool given(std::string_view option) const { return is_given(*layer->written, option); }
 };
 
-struct ScheduleDeviations {
-  bool early = false;
-  bool late = false;
-};
-
-ScheduleDeviations deviations_of(const ObservedSchedule& observed, const ReliableOptions& options,
-                                 const RunFacts& facts) {
-  ScheduleDeviations found{.late = observed.fewest_attempts < options.attempts};
+bool has_deviated_late(const ObservedSchedule& observed, const ReliableOptions& options, const RunFacts& facts) {
+  if (observed.fewest_attempts < options.attempts) return true;
 
   // A busy sender or a wrong clock shifts attempts too, so the times would prove nothing.
   const AgentsEstimate senders = facts.estimate.of(observed.group->agents);
   if (senders.handling + senders.sign + senders.verify + senders.sync > Duration() ||
       !facts.estimate.perfect_clocks() || options.jitter == BackoffJitter::decorrelated)
-    return found;
+    return false;
 
   constexpr std::int64_t kToleratedPart = 10;
-  for (const auto& [attempt, waits] : observed.waits) {
-    const Duration wait = scheduled_wait(options, attempt, options.cap), tolerance = wait / kToleratedPart;
-    const Duration shortest = options.jitter == BackoffJitter::equal ? wait / 2 : wait;
-    found.early = found.early || (options.jitter != BackoffJitter::full && waits.shortest < shortest - tolerance);
-    found.late = found.late || waits.longest > wait + tolerance;
-  }
-  return found;
+  return std::ranges::any_of(observed.longest_waits, [&](const auto& longest) {
+    const Duration wait = scheduled_wait(options, longest.first, options.cap);
+    return longest.second > wait + wait / kToleratedPart;
+  });
 }
 
 void note_altering_defaults(const ObservedSchedule& observed, const RunFacts& facts, std::vector<Advisory>& notes) {
@@ -80,7 +66,6 @@ void note_altering_defaults(const ObservedSchedule& observed, const RunFacts& fa
   if (!resolved) return;
   ReliableOptions options = reliable_options_in(*resolved);
   if (options.timer == RetryTimer::adaptive) options.timeout = options.least;  // No first wait is shorter.
-  const ScheduleDeviations deviations = deviations_of(observed, options, facts);
 
   std::vector<std::string> names, settings;
   const auto add = [&](bool has_altered, std::string_view option) {
@@ -89,18 +74,16 @@ void note_altering_defaults(const ObservedSchedule& observed, const RunFacts& fa
     names.emplace_back(option);
     settings.push_back(fmt::format("`{}: {}`", option, value ? value->text : "false"));
   };
-  add(deviations.late && options.congestion_control && !observed.given("pace"), "congestion_control");
+  add(options.congestion_control && !observed.given("pace") && has_deviated_late(observed, options, facts),
+      "congestion_control");
   add(observed.given("factor") && scheduled_wait(options, observed.waits_max, kLongestDuration) > options.cap, "cap");
-  add(observed.waits_max > 0 && options.jitter != BackoffJitter::none, "jitter");
   add(observed.unacknowledged_max > options.window, "window");
   add(options.deadline && observed.fewest_attempts < UINT32_MAX, "attempts");
-  add(deviations.early, "exact_schedule");
   if (names.empty()) return;
 
   const std::string path = fmt::format("agents.{}.{}", observed.group->name, observed.layer->name);
   notes.push_back({"altered_schedule",
-                   fmt::format("defaults altered the retry schedule of `{}`: {}{}", path, join_text(settings, ", "),
-                               options.exact_schedule || !observed.is_fixed ? "" : "; edition 4 follows it exactly"),
+                   fmt::format("defaults altered the retry schedule of `{}`: {}", path, join_text(settings, ", ")),
                    {{"option", path}, {"defaults", names}}});
 }
 
@@ -108,14 +91,15 @@ class AlteredSchedules final : public LayerWarningSource {
  public:
   void on_layer(const Group& group, const LayerCatalog::Chosen& layer) override {
     const ComponentInfo& info = *find_component(LayerKind::kName, layer.name);
-    if (std::ranges::count(info.params->params(), "exact_schedule", &ParamTable::Param::name) == 0 || !layer.written)
+    if (std::ranges::count(info.params->params(), "congestion_control", &ParamTable::Param::name) == 0 ||
+        info.traits.stack.role != StackRole::reliability || !layer.written)
       return;
 
     ObservedSchedule observed{&group, &layer};
     const auto given = [&observed](std::string_view option) { return observed.given(option); };
     observed.is_fixed = states_schedule(reliable_options_in(layer.options), given);
     if (observed.is_fixed || (given("factor") && !given("cap"))) schedules_.push_back(observed);
-    if (observed.is_fixed) needs_times_ = needs_times_ || !given("exact_schedule") || given("window_bytes");
+    if (observed.is_fixed) needs_times_ = needs_times_ || given("window_bytes");
   }
 
   EventKinds interests() const override {
@@ -168,8 +152,8 @@ class AlteredSchedules final : public LayerWarningSource {
     LastAttempt& last = attempts_[{event.agent, event.peer, envelope.sequence}];
     const Time before = std::exchange(last.at, event.time);
     if (before == kNever || last.answered || envelope.attempt < 2) return;
-    ObservedSchedule::Waits& waits = observed.waits[envelope.attempt - 1];
-    waits = {std::min(waits.shortest, event.time - before), std::max(waits.longest, event.time - before)};
+    Duration& longest = observed.longest_waits[envelope.attempt - 1];
+    longest = std::max(longest, event.time - before);
   }
 
   /// Forgets the messages that have arrived, so that the memory does not grow with the run.

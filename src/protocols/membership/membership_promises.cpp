@@ -13,18 +13,12 @@ SwimOptions promised_swim_options(const Value& resolved) {
   return options;
 }
 
-/// It allows for the crash of half the group.
-Duration longest_swim_bound(const Value& resolved, std::uint32_t members) {
-  return repair_bound(promised_swim_options(resolved), members, members / 2);
-}
-
 /// It leaves out the repairs, because the outcome keeps the run going while one is pending.
 Duration swim_bound_for_faults(const Value& resolved, std::uint32_t members, std::uint32_t faulty) {
   return detection_bound(promised_swim_options(resolved), members, faulty);
 }
 
 constexpr Promises kSwimPromises{.checks = "failure_detection, membership_accuracy",
-                                 .longest_bound = longest_swim_bound,
                                  .bound_for_faults = swim_bound_for_faults};
 
 const bool registered = declare_promises("swim", kSwimPromises) && declare_promises("swim_layer", kSwimPromises);

@@ -6,7 +6,6 @@
 #include <array>
 #include <memory>
 #include <nlohmann/json.hpp>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -38,7 +37,7 @@ constexpr std::string_view kExitedOrListening = "exited_or_listening";
 struct FinalProcess {
   AgentId agent = kNobody;
   ProcessState state = ProcessState::running;
-  std::string expected;  ///< the name of a state, or kExitedOrListening; empty without a declaration
+  std::string expected;  ///< the name of a state, or kExitedOrListening
   bool listens = false;
   std::string stack;
 
@@ -83,7 +82,6 @@ class ApplicationStateCheck final : public Checker {
 
   Verdict conclude(const RunEnd& end) override {
     std::vector<FinalProcess> processes = final_processes(facts_, end.at);
-    std::erase_if(processes, [](const FinalProcess& each) { return each.expected.empty(); });
     if (end.interrupted)
       return with_cases({.detail = "the run was interrupted", .judged = processes.size()},
                         {.undecided = processes.size()});
@@ -93,8 +91,7 @@ class ApplicationStateCheck final : public Checker {
       return each.state == ProcessState::down || !facts_.roster.cooperative(each.agent);
     });
     const std::size_t judged = processes.size();
-    if (judged == 0)
-      return {.detail = "no agent with an `expected_final_state` is up at the end", .judged = 0, .cases = cases};
+    if (judged == 0) return {.detail = "no application is up at the end", .judged = 0, .cases = cases};
 
     cases.held = std::erase_if(processes, [](const FinalProcess& each) { return each.is_as_expected(); });
     cases.violated = processes.size();
@@ -157,34 +154,14 @@ class ApplicationsOutcome final : public Outcome {
 /// The notes that run/judge/application_warnings.hpp can turn into warnings.
 class ApplicationNotes final : public FinalAdvisories {
  protected:
-  Advisories collect(const RunFacts& facts) const override {
+  Advisories collect(const RunFacts&) const override {
     Advisories found;
     for (const Object& each : elements_of(runtime("logged_connection_errors")().get()))
       found.note(kLoggedConnectionError, each["text"].as<std::string>(),
                  {{"agents", each["agents"].as<std::vector<std::string>>()},
                   {"since_ns", each["since_ns"].as<std::int64_t>()},
                   {"time_ns", each["time_ns"].as<std::int64_t>()}});
-    if (!has_raised()) add_unfinished(facts, found);  // an exception explains why others wait
     return found;
-  }
-
- private:
-  /// Adds at most one note for each group.
-  static void add_unfinished(const RunFacts& facts, Advisories& found) {
-    const std::vector<FinalProcess> processes = final_processes(facts, facts.stop_at);
-    const auto exited = std::ranges::count(processes, ProcessState::exited, &FinalProcess::state);
-    std::set<std::string> groups;
-    for (const FinalProcess& each : processes) {
-      const std::string& group = facts.roster.group_of(each.agent).name;
-      if (each.state != ProcessState::running || each.listens || !each.expected.empty() ||
-          !facts.roster.cooperative(each.agent) || !groups.insert(group).second)
-        continue;
-      found.note(kUnfinishedApplication,
-                 fmt::format("{} listens on no port and has not exited; it waits {}; set `expected_final_state` to "
-                             "`exited` or `running`",
-                             facts.roster.name(each.agent), each.stack),
-                 {{"group", group}, {"exited", exited}});
-    }
   }
 };
 
@@ -212,7 +189,7 @@ void declare_application_observers() {
       {.name = kApplicationStateCheck,
        .family = "any",
        .summary = "each application ends the run in its `expected_final_state`",
-       .about = "Every scenario with that option has this check. A case is an agent that is not down at the end.",
+       .about = "Every scenario with an application has this check. A case is an agent that is not down at the end.",
        .traits = {.checker = {.property = PropertyKind::liveness}, .covers = CoveredAgents::while_honest}});
   has_declared_applications_outcome = declare_without_options<OutcomeCatalog, ApplicationsOutcome>(
       {.name = kApplicationsOutcome,

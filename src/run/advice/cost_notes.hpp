@@ -1,4 +1,4 @@
-// Notes on the default settings that make a long run expensive.
+// Notes on the settings that make a long run expensive.
 #pragma once
 
 #include <cstdint>
@@ -14,10 +14,6 @@ inline constexpr std::string_view kSigningCost = "signing_cost";
 /// Returns a note if real signatures take most of the time of a long run. It depends only on counts, so equal runs get
 /// equal notes.
 std::optional<Advisory> signing_note(const RunResult& result, std::uint64_t signatures);
-
-/// Returns a note for a long run of a scenario without the key `edition`, if edition 2 would be much faster. It depends
-/// only on counts. `drops_trace` says that the run wrote a trace only because that is the default.
-std::optional<Advisory> edition_note(const Report& report, std::uint64_t signatures, bool drops_trace);
 
 /// Returns a note if the run folder holds a large uncompressed trace.
 std::optional<Advisory> trace_size_note(const Report& report);

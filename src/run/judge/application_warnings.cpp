@@ -8,10 +8,8 @@
 #include "core/faults/fault_traits.hpp"
 #include "host/stop.hpp"
 #include "observe/fault_timeline.hpp"
-#include "run/judge/checker_set.hpp"
 #include "run/results/phases/finished_run.hpp"
 #include "scenario/python/python_checks.hpp"
-#include "scenario/python/python_files.hpp"
 
 namespace conclave {
 
@@ -22,14 +20,6 @@ const Content& value_of_note(const Advisory& note, std::string_view name) {
   const auto found = std::ranges::find(note.values, name, &NamedValue::name);
   CONCLAVE_ASSERT(found != note.values.end());
   return std::get<Content>(found->content);
-}
-
-/// True for a check with evidence, except for the checks that also hold for programs that do nothing.
-bool shows_application_work(const CheckResult& check) {
-  return check.name != kExceptionCheck && check.name != kPythonWarningCheck && check.name != kApplicationStateCheck &&
-         check.vacuity == Vacuity::none &&
-         (check.verdict.cases ? check.verdict.cases->held + check.verdict.cases->violated > 0
-                              : check.verdict.judged != 0);
 }
 
 /// The note says whose faults can explain the error, and in which period.
@@ -89,18 +79,13 @@ void note_unsynced_files(const FaultTimeline& faults, const FinishedRun& run, Ad
 
 }  // namespace
 
-void promote_application_notes(const FaultTimeline& faults, const FinishedRun& run, std::span<const CheckResult> checks,
-                               Advisories& advisories) {
+void promote_application_notes(const FaultTimeline& faults, const FinishedRun& run, Advisories& advisories) {
   const auto is_warning = [&](const Advisory& note) {
-    if (note.kind == kLoggedConnectionError) return !fault_explains_error(note, faults, run);
-    return note.kind == kUnfinishedApplication && !run.result.end.interrupted &&
-           value_of_note<std::int64_t>(note, "exited") == 0 && std::ranges::none_of(checks, shows_application_work);
+    return note.kind == kLoggedConnectionError && !fault_explains_error(note, faults, run);
   };
 
   for (const Advisory& note : advisories.notes)
-    if (is_warning(note))
-      advisories.warnings.push_back(note.kind == kLoggedConnectionError ? Advisory("logged_exception", note.text)
-                                                                        : note);
+    if (is_warning(note)) advisories.warnings.emplace_back("logged_exception", note.text);
   std::erase_if(advisories.notes, is_warning);
   note_unsynced_files(faults, run, advisories);
 }

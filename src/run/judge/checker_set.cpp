@@ -185,7 +185,7 @@ void CheckerSet::apply_evidence(CheckResult& result, bool is_promised, const Run
   } else if (evidence == Evidence::service_stopped) {
     result.vacuity = is_expected ? Vacuity::tolerated : Vacuity::failed;
   } else if (!is_expected) {
-    result.vacuity = fails_inconclusive_checks(*scenario_) ? Vacuity::failed : Vacuity::tolerated;
+    result.vacuity = Vacuity::failed;
   }
 
   if (evidence == Evidence::service_stopped) describe_service_stop(verdict, Time(scenario_->stop_at));

@@ -25,7 +25,7 @@ enum class Vacuity {
   failed,         ///< the verdict does not hold
   expected,       ///< the scenario's `expect` names it as passing
   family_absent,  ///< No agent runs a protocol of the checker's family, which gives a warning.
-  tolerated,      ///< a warning replaces the failure, as with `inconclusive_checks: warn`
+  tolerated,      ///< `expect` names it as passing, but the service has stopped, which gives a warning
   no_case,        ///< the check is only promised, so it needs no case
 };
 

@@ -5,7 +5,6 @@
 
 #include "core/faults/fault_traits.hpp"
 #include "core/offers.hpp"
-#include "observe/effects_demand.hpp"
 #include "observe/fault_recorder.hpp"
 #include "observe/limited_demand.hpp"
 #include "observe/served_work.hpp"
@@ -42,7 +41,6 @@ DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts
     : faults_(facts.faults->timeline()),
       accounts_(std::move(accounts)),
       heal_at_(facts.heal_at),
-      is_exact_(waits_for_actual_faults(scenario)),
       faults_end_(last_planned_event(scenario)),
       planned_until_(end_of_plan(scenario, facts.estimate)) {
   const LivenessBounds bounds(scenario, facts.estimate);
@@ -66,8 +64,6 @@ void DecidedEnd::consult(const Observer& observer) {
   if (const auto* demand = dynamic_cast<const TimeDemand*>(&observer)) demands_.push_back(demand);
   if (const auto* deadlines = dynamic_cast<const OwnDeadlines*>(&observer)) deadlines_.push_back(deadlines);
   if (const auto* effects = dynamic_cast<const DelayedEffects*>(&observer)) effects_.push_back(effects);
-  if (const auto* demand = dynamic_cast<const EffectsDemand*>(&observer); demand && demand->needs_delayed_effects())
-    awaits_effects_ = true;
 }
 
 void DecidedEnd::report_to(std::span<Observer* const> observers) {
@@ -102,7 +98,6 @@ std::optional<Time> DecidedEnd::look(Time now, const PendingInputs& pending) {
 /// run that has had no event at all for very long.
 Time DecidedEnd::next_look(Time now) const {
   constexpr std::int64_t kLooksPerSilence = 4096;
-  if (!is_exact_) return next_survey_.at;
   return std::min(next_survey_.at, now + std::max(catch_up_, (now - last_activity_.at) / kLooksPerSilence));
 }
 
@@ -121,7 +116,7 @@ Time DecidedEnd::end_after(const WorkSurvey& survey, Time now, const PendingInpu
   else if (end <= now && pending.activities)
     end = survey.last_end + bound_ + Duration(1);
 
-  if (end > now || !awaits_effects_) return end;
+  if (end > now) return end;
   for (const DelayedEffects* effects : effects_)
     end = std::max(end, effects->effects_due(faults_end_, now) + Duration(1));
   return end;
@@ -133,7 +128,7 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
   const bool are_all_planned = planned != planned_units_.end() &&
                                (planned->second == UINT64_MAX || account.count(now).offered <= planned->second);
   // The peer of other work is a worker, which another can replace.
-  const bool needs_peer = is_exact_ && account.kind().name == kMessagesWork;
+  const bool needs_peer = account.kind().name == kMessagesWork;
 
   account.each_with_in_flight(now, [&](const WorkUnit& unit) {
     if (needs_peer && unit.state != WorkState::completed && faults_.is_down_for_good(unit.peer, now) &&

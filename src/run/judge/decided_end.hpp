@@ -93,8 +93,6 @@ class DecidedEnd final : public EndRule {
   const FaultTimeline& faults_;
   const Accounts accounts_;
   const Time heal_at_;
-  const bool is_exact_;  ///< It is true with `derived_waits: actual`.
-  bool awaits_effects_ = is_exact_;
   Duration bound_{};
   Duration catch_up_{};
   Duration held_by_limit_{};  ///< For so long after a unit has ended, a message in flight counts as a transfer.

@@ -5,8 +5,7 @@
 namespace conclave {
 
 EarlyEnds::EarlyEnds(const Scenario& scenario, const RunFacts& facts, CheckerSet& checkers,
-                     const NamedOutcomes& outcomes, const UserWork& user_work, bool finds_settled_point,
-                     RunOptions& options)
+                     const NamedOutcomes& outcomes, const UserWork& user_work, RunOptions& options)
     : settled_(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); }),
       idle_(scenario) {
   if (has_derived_end(scenario)) {
@@ -18,14 +17,13 @@ EarlyEnds::EarlyEnds(const Scenario& scenario, const RunFacts& facts, CheckerSet
     return;
   }
 
-  // Without `stop_early`, the settled point is only found and reported.
+  // If a component has not declared that it is idle, the settled point is only found and reported.
   for (const auto& [name, outcome] : outcomes) idle_.add(OutcomeKind::kName, name);
-  const bool settles = scenario.stop_early ? !idle_.refused() : finds_settled_point && idle_.all_idle();
-  if (settles && !scenario.stop_after_work) {
+  if (scenario.stop_early && !idle_.refused()) {
     for (const auto& [name, outcome] : outcomes) settled_.consult(*outcome);
     options.observers.push_back(&settled_);
     options.end_rule = &settled_;
-    options.end_rule_ends = scenario.stop_early && idle_.all_idle();
+    options.end_rule_ends = idle_.all_idle();
   }
 
   // The engine takes one rule, so WorkEnd passes its looks on to SettledEnd.

@@ -18,7 +18,7 @@ class EarlyEnds {
  public:
   /// Adds the rules to the options. Borrows all other arguments.
   EarlyEnds(const Scenario& scenario, const RunFacts& facts, CheckerSet& checkers, const NamedOutcomes& outcomes,
-            const UserWork& user_work, bool finds_settled_point, RunOptions& options);
+            const UserWork& user_work, RunOptions& options);
 
   /// Call it after the run.
   void add_notes(const WorkLedger& ledger, const RunResult& result, std::vector<Advisory>& notes) const;

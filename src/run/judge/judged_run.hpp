@@ -29,7 +29,6 @@ struct Recording {
   ResultDetail detail{};
   bool work_table = false;           ///< also without a trace
   CauseTester* causes = nullptr;     ///< borrowed; tests the causes of a failure
-  bool finds_settled_point = false;  ///< even without `stop_early`, for RunResult::settled
 
   /// As `conclave run --tables` does.
   void keep_tables() {

@@ -82,6 +82,10 @@ Duration lasting_fault_delay(const Scenario& scenario, IntermittentFaults interm
   return longest;
 }
 
+bool declares_bound(const Promises& promises) {
+  return promises.longest_bound || promises.bound_for_faults;
+}
+
 /// An outage counts as one member.
 std::uint32_t faulty_members(const Scenario& scenario, const GroupSection& group) {
   auto faulty = static_cast<std::uint32_t>(scenario.outages.size());
@@ -127,7 +131,8 @@ std::string_view family_of_timers(const CheckerCatalog::Chosen& check, const Ros
   const auto marks = [](const Group& group) {
     return is_marked_by_work_events(served_by(group)) && !bundles_its_work(group);
   };
-  const bool judges_any = option_applies_to(check, kMarkedWorkOption) && std::ranges::any_of(roster.groups(), marks);
+  const bool judges_any = traits_of(CheckerKind::kName, check.name).checker.judges_marked_work &&
+                          std::ranges::any_of(roster.groups(), marks);
   return judges_any ? kEveryFamily : find_component(CheckerKind::kName, check.name)->family;
 }
 
@@ -184,7 +189,6 @@ CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
     return checker;
   };
 
-  if (!has_derived_rules(scenario_, position)) return chosen;
   if (computes_own_bound(chosen) && chosen.options.find(kRecoveryOption)) return chosen;  // it counts from `heal_at`
   if (computes_own_bound(chosen)) {
     const Time healed = start_of_own_bound(find_component(CheckerKind::kName, chosen.name)->family);
@@ -208,7 +212,6 @@ CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
 Value LivenessBounds::recorded_in(Value resolved) const {
   for (std::size_t i = 0; i < scenario_.checks.size(); i++) {
     const std::optional<std::size_t> position = promised_position(scenario_, i);
-    if (!has_derived_rules(scenario_, i)) continue;
     Value options = position ? bounded_options(scenario_.checks[i]) : with_queue_rule(i);
     if (options.entries.empty()) continue;
 
@@ -266,9 +269,9 @@ Duration LivenessBounds::declared_bound(std::string_view family) const {
   for (const GroupSection& group : scenario_.groups)
     for (const StackComponent& component : stack_components(group)) {
       const Promises& promises = promises_of(component.info->name);
-      if (!promises.longest_bound || (family != kEveryFamily && family != component.info->family)) continue;
+      if (!declares_bound(promises) || (family != kEveryFamily && family != component.info->family)) continue;
       const Value& options = *estimate_.options(group.name, component.info->name);
-      bound = std::max(bound, promises.bound_for_faults && waits_for_actual_faults(scenario_)
+      bound = std::max(bound, promises.bound_for_faults
                                   ? promises.bound_for_faults(options, group.count, faulty_members(scenario_, group))
                                   : promises.longest_bound(options, group.count));
     }
@@ -298,15 +301,14 @@ Duration LivenessBounds::lasting_fault_watch() const {
   if (!has_lasting_disturbance(scenario_)) return watch;
   for (const GroupSection& group : scenario_.groups)
     for (const StackComponent& component : stack_components(group))
-      if (component.info->traits.serves.empty() && promises_of(component.info->name).longest_bound)
+      if (component.info->traits.serves.empty() && declares_bound(promises_of(component.info->name)))
         watch = std::max(watch, declared_bound(component.info->family));
   return watch;
 }
 
 std::optional<Advisory> LivenessBounds::limit_note(std::size_t position) const {
   const CheckerCatalog::Chosen& check = scenario_.checks.at(position);
-  const bool is_derived = has_derived_rules(scenario_, position) && bounded_options(check).find("within") &&
-                          !option_in<Duration>(check.written.get(), "within");
+  const bool is_derived = bounded_options(check).find("within") && !option_in<Duration>(check.written.get(), "within");
   if (!is_derived) return std::nullopt;
 
   const Duration allowed = leader_changes(), needed = leader_changes(kLongestDuration);
@@ -376,9 +378,8 @@ Duration LivenessBounds::of_family(std::string_view family) const {
   const Duration recovery = std::max(repeated(recovery_step(family), kRecoveryStepsPerBound), declared_bound(family));
 
   Duration overload{};
-  if (waits_for_actual_faults(scenario_))
-    for (const Group& group : scenario_.roster.groups())
-      overload = std::max(overload, wait_behind_requests(group, scenario_.roster, estimate_));
+  for (const Group& group : scenario_.roster.groups())
+    overload = std::max(overload, wait_behind_requests(group, scenario_.roster, estimate_));
   const Duration waits = overload + repeated(temporary_faults(scenario_).length, kWaitsPerFault) + leader_changes() +
                          slow_leader_changes();
   return rounded_up(std::max(recovery + waits, with_tcp_backoff(waits)));

@@ -25,7 +25,7 @@ class LivenessBounds {
   LivenessBounds(const Scenario& scenario, const NetworkEstimate& estimate)
       : scenario_(scenario), estimate_(estimate) {}
 
-  /// Returns the check at this position. With has_derived_rules(), the bounds that the scenario leaves out are derived.
+  /// Returns the check at this position. The bounds that the scenario leaves out are derived.
   CheckerCatalog::Chosen check(std::size_t position) const;
   /// Writes these bounds into the scenario's resolved form.
   Value recorded_in(Value resolved) const;

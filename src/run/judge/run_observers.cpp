@@ -72,8 +72,7 @@ void note_limited_bounds(const LivenessBounds& bounds, std::span<const CheckResu
 
 }  // namespace
 
-RunObservers::RunObservers(const Scenario& scenario, Run& run, ResultDetail& detail, bool finds_settled_point,
-                           RunOptions& options)
+RunObservers::RunObservers(const Scenario& scenario, Run& run, ResultDetail& detail, RunOptions& options)
     : scenario_(scenario),
       run_(run),
       scope_(scenario),
@@ -112,8 +111,7 @@ RunObservers::RunObservers(const Scenario& scenario, Run& run, ResultDetail& det
   }
   performance_ = std::make_unique<PerformanceMeter>(scenario, detail, observers);
   waits_ = WaitMeter::subscribe(detail, scenario.roster.size(), observers);
-  early_ends_ =
-      std::make_unique<EarlyEnds>(scenario, facts_, checkers_, outcomes_, *user_work_, finds_settled_point, options);
+  early_ends_ = std::make_unique<EarlyEnds>(scenario, facts_, checkers_, outcomes_, *user_work_, options);
 }
 
 FinishedRun RunObservers::close(RunResult result, const ResultDetail& detail, Expect expect) {
@@ -128,7 +126,7 @@ FinishedRun RunObservers::close(RunResult result, const ResultDetail& detail, Ex
   Advisories advisories{scenario_.warnings, scenario_.notes};
   add_advisories({run_.option_warnings(), run_.option_notes()}, advisories);
   add_advisories({coverage_.missed(result), result.notes}, advisories);
-  PlacementSummary placement = summarise_placement(scenario_, run_.placement(), advisories);
+  PlacementSummary placement = summarise_placement(scenario_, run_.placement());
   add_advisories({.notes = coverage_.idle_samples(result)}, advisories);
   add_advisories(coverage_.unknown_phases(), advisories);
   if (!result.end.interrupted) add_advisories(rule_coverage_->advisories(), advisories);
@@ -155,7 +153,7 @@ Verdicts RunObservers::conclude_checks(const FinishedRun& finished) {
 
   Advisories advisories;
   warning_sources_->advise(facts_, advisories.warnings, advisories.notes);
-  promote_application_notes(faults_.timeline(), finished, checks, advisories);
+  promote_application_notes(faults_.timeline(), finished, advisories);
   note_limited_bounds(LivenessBounds(scenario_, run_.estimate()), checks, advisories);
   add_vacuity_warnings(scenario_, checks, advisories);
   add_scope_notes(scope_, checks, outcomes_, advisories);

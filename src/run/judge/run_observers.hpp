@@ -7,7 +7,6 @@
 //   LimitedDemand          does so only until a time that it names                 demanded_until()
 //   OwnDeadlines           has deadlines that depend on the work                   DecidedEnd
 //   DelayedEffects         knows when the effects of an ended fault are due        DecidedEnd
-//   EffectsDemand          asks the run to wait for those effects                  DecidedEnd
 //   EndForecastReader      learns how long a run without `stop_at` will last       DecidedEnd
 //   TemporaryFaultsReader  gets the periods of the temporary faults                LivenessBounds
 //   StagedHealingReader    gets the stages of its `heal_at`                        LivenessBounds
@@ -27,7 +26,7 @@
 //
 // If a family has several instances, their observers are hidden behind an EventRouter and a SplitChecker. The router
 // forwards ComputationReader, LinkCutsReader and IdleRunReader by hand, and the checker forwards TimeDemand,
-// LimitedDemand, OwnDeadlines and EffectsDemand. A new interface may have to be added there too.
+// LimitedDemand and OwnDeadlines. A new interface may have to be added there too.
 #pragma once
 
 #include <memory>
@@ -74,7 +73,7 @@ struct MeasuredWork {
 class RunObservers {
  public:
   /// Adds the observers and the end rule to the options. Borrows the scenario, the run and `detail`.
-  RunObservers(const Scenario& scenario, Run& run, ResultDetail& detail, bool finds_settled_point, RunOptions& options);
+  RunObservers(const Scenario& scenario, Run& run, ResultDetail& detail, RunOptions& options);
   RunObservers(const RunObservers&) = delete;
   RunObservers& operator=(const RunObservers&) = delete;
 

@@ -8,7 +8,7 @@
 //   - No checker or outcome needs more time.
 //
 // Checkers and outcomes then conclude at `stop_at`, as if the rest of the run had no events. So no case becomes too
-// late to judge, and no rate gets another period. The quiet periods are part of edition 2's fingerprints.
+// late to judge, and no rate gets another period.
 //
 // No rule can see from outside whether a protocol will act again, so a false declaration can hide a failure. Marking
 // single timers as heartbeats would not suffice, because a heartbeat also drives failure detection.

@@ -195,13 +195,6 @@ Time SplitChecker::latest_deadline(Time now) const {
   return latest;
 }
 
-bool SplitChecker::needs_delayed_effects() const {
-  return std::ranges::any_of(pieces_, [](const Piece& piece) {
-    const auto* demand = dynamic_cast<const EffectsDemand*>(piece.checker.get());
-    return demand && demand->needs_delayed_effects();
-  });
-}
-
 bool SplitChecker::has_failed(Time now) const {
   return std::ranges::any_of(pieces_, [now](const Piece& piece) {
     const auto* own = dynamic_cast<const OwnDeadlines*>(piece.checker.get());

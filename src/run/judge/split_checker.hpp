@@ -14,14 +14,13 @@
 #include "core/component.hpp"
 #include "core/work/derived_end.hpp"
 #include "core/work/run_end.hpp"
-#include "observe/effects_demand.hpp"
 #include "observe/limited_demand.hpp"
 #include "run/judge/checker_set.hpp"
 #include "run/judge/run_instances.hpp"
 
 namespace conclave {
 
-class SplitChecker final : public Checker, public LimitedDemand, public OwnDeadlines, public EffectsDemand {
+class SplitChecker final : public Checker, public LimitedDemand, public OwnDeadlines {
  public:
   /// Adds a checker to each part. Borrows the instances and the parts. The parts of one instance must be adjacent.
   SplitChecker(const CheckerCatalog::Chosen& check, const FamilyInstances& instances, std::span<RunPart* const> parts);
@@ -39,7 +38,6 @@ class SplitChecker final : public Checker, public LimitedDemand, public OwnDeadl
   Time waits_until(Time faults_end, Time stop_at) const override;
   Time latest_deadline(Time now) const override;
   bool has_failed(Time now) const override;
-  bool needs_delayed_effects() const override;
   /// The verdict of each instance, which is valid after conclude(). It is empty if the family has one instance.
   const std::vector<InstanceVerdict>& verdicts() const { return verdicts_; }
 

@@ -2,10 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <utility>
+
 #include "core/checker.hpp"
 #include "core/text/join_text.hpp"
 #include "scenario/draft.hpp"
-#include "scenario/edition.hpp"
 #include "scenario/expectations/merged_checks.hpp"
 #include "scenario/expectations/promised_checks.hpp"
 #include "scenario/schema/component_hint.hpp"
@@ -38,7 +39,7 @@ std::string checker_hint(const std::string& name, const Scenario& scenario) {
                      any ? "\n" + hint : "");
 }
 
-void read_check(const Value& entry, Draft& draft, Value& all_resolved) {
+void read_check(const Value& entry, Draft& draft) {
   const bool with_options = entry.is_map() && entry.entries.size() == 1;
   if (!entry.is_scalar() && !with_options)
     return params_detail::wrong_type(entry, "a checker such as `agreement` or `progress: { within: 5s }`",
@@ -56,22 +57,7 @@ void read_check(const Value& entry, Draft& draft, Value& all_resolved) {
   };
   CheckerCatalog::Chosen chosen =
       configure<CheckerCatalog>(draft, name, with_options ? &entry.entries[0].value : nullptr, named, check);
-  Value resolved = Value::map();
-  set_options(resolved, chosen);
-  all_resolved.items.push_back(resolved.entries.empty() ? Value::scalar(name) : std::move(resolved));
   draft.scenario.checks.push_back(std::move(chosen));
-}
-
-/// Adds the defaults of the scenario's edition. A malformed entry stays as it is.
-void add_edition_options_to_check(Value& entry, const Scenario& scenario) {
-  const ComponentInfo* checker = find_component(CheckerKind::kName, name_of_check_entry(entry));
-  if (!checker || entry.entries.size() > 1) return;
-  const bool is_bare = entry.entries.empty() || entry.entries.front().value.kind == Value::Kind::null;
-  Value options = is_bare ? Value::map(entry.at) : entry.entries.front().value;
-  add_edition_options(options, *checker, scenario);
-  if (options.entries.empty()) return;
-  if (entry.entries.empty()) entry = Value::map(entry.at);
-  entry.set(std::string(checker->name), std::move(options));
 }
 
 }  // namespace
@@ -80,29 +66,15 @@ void add_edition_options_to_check(Value& entry, const Scenario& scenario) {
 void read_checks(Draft& draft) {
   ScenarioSection& section = draft.section;
   Value& listed = section.checks.written;
-  Value no_promises = Value::list();
-  Value& promised = section.promised_checks ? section.promised_checks->entries : no_promises;
-  if (section.promised_checks && section.promised_checks->of_stacks && draft.roster_complete &&
-      draft.diagnostics.empty())
+  Value& promised = section.promised_checks.entries;
+  if (std::exchange(section.promised_checks.of_stacks, false) && draft.roster_complete && draft.diagnostics.empty())
     promised = promised_entries(draft);
-  const bool merges = section.merge_checks.value_or(false);
-  if (merges) {
-    merge_check_entries(listed, promised);
-  } else {
-    std::erase_if(promised.items, [&listed](const Value& entry) {
-      return std::ranges::count(listed.items, name_of_check_entry(entry), name_of_check_entry) > 0;
-    });
-  }
-  Value with_defaults = Value::list();
-  const auto read = [&](Value& entry) {
-    add_edition_options_to_check(entry, draft.scenario);
-    read_check(entry, draft, with_defaults);
-  };
-  for (Value& entry : listed.items) read(entry);
-  if (!merges) listed = with_defaults;
-  for (Value& entry : promised.items)
+  merge_check_entries(listed, promised);
+
+  for (const Value& entry : listed.items) read_check(entry, draft);
+  for (const Value& entry : promised.items)
     if (std::ranges::none_of(listed.items, [&entry](const Value& own) { return is_same_check(own, entry); }))
-      read(entry);
+      read_check(entry, draft);
 }
 
 }  // namespace conclave

@@ -1,4 +1,4 @@
-// `merge_checks`: an entry of `checks` changes only the options that it names of the promised check with its name.
+// An entry of `checks` changes only the options that it names of the promised check with its name.
 // Both lists hold entries as the user writes them: a name, or a map from one name to its options.
 #pragma once
 

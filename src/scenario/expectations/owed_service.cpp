@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "core/groups/group_stack.hpp"
-#include "core/options/liveness_options.hpp"
 #include "core/promises.hpp"
 #include "scenario/expectations/promised_checks.hpp"
 #include "scenario/groups/instances.hpp"
@@ -39,7 +38,7 @@ std::optional<OwedService> service_of_component(const ComponentInfo& serving, st
   for (std::size_t i = 0; i < scenario.checks.size(); i++) {
     const CheckerCatalog::Chosen& check = scenario.checks[i];
     const bool applies = promised.empty() || serving.traits.serves.empty()
-                             ? option_in<bool>(&check.options, kMarkedWorkOption) == true
+                             ? traits_of(CheckerKind::kName, check.name).checker.judges_marked_work
                              : promised.contains(check.name);
     if (!applies || option_in<std::string>(&check.options, "group").value_or(group.name) != group.name) continue;
 
@@ -105,7 +104,7 @@ std::vector<OwedService> owed_services(const Scenario& scenario) {
           component.info->kind == ProtocolKind::kName && !component.info->built_in && scenario.groups[group].workload;
       if (component.info->traits.serves.empty() && !may_mark) continue;
       const std::optional<OwedService> service = service_of_component(*component.info, group, scenario);
-      if (!service || !has_derived_rules(scenario, service->check)) continue;
+      if (!service) continue;
 
       const InstancesByGroup& instances =
           families.try_emplace(service->family, scenario, service->family).first->second;

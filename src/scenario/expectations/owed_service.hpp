@@ -23,7 +23,7 @@ struct OwedService {
   std::vector<bool> is_apart{};
 };
 
-/// One entry for each instance and kind of work, if a check with derived rules answers for it (has_derived_rules()).
+/// One entry for each instance and kind of work, if a check answers for it.
 std::vector<OwedService> owed_services(const Scenario& scenario);
 
 }  // namespace conclave

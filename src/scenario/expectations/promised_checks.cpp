@@ -168,12 +168,6 @@ bool is_promised_check(const Scenario& scenario, std::size_t check) {
                                : check < written_check_count(scenario);
 }
 
-bool has_derived_rules(const Scenario& scenario, std::size_t check) {
-  return check < resolved_entries(scenario, "checks").size()
-             ? option_in<bool>(&scenario.resolved, "merge_checks") == true
-             : check < written_check_count(scenario);
-}
-
 bool has_only_default_promises(const Scenario& scenario) {
   if (!resolved_entries(scenario, "checks").empty()) return false;
   std::set<std::string_view> names;
@@ -193,10 +187,6 @@ std::size_t written_check_count(const Scenario& scenario) {
 std::string path_of_check(const Scenario& scenario, std::size_t check) {
   const std::optional<std::size_t> promised = promised_position(scenario, check);
   return fmt::format("{}[{}]", promised ? kPromisedChecksKey : "checks", promised.value_or(check));
-}
-
-bool fails_inconclusive_checks(const Scenario& scenario) {
-  return option_in<InconclusiveChecks>(&scenario.resolved, "inconclusive_checks") == InconclusiveChecks::fail;
 }
 
 }  // namespace conclave

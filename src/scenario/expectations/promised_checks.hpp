@@ -1,5 +1,5 @@
-// The keys `promised_checks`, `merge_checks` and `inconclusive_checks`. Scenario::checks has the entries of `checks`,
-// then the promised ones, and then those that Python files imply.
+// The key `promised_checks`. Scenario::checks has the entries of `checks`, then the promised ones, and then those that
+// Python files imply.
 #pragma once
 
 #include <array>
@@ -25,8 +25,6 @@ Value promised_entries(Draft& draft);
 std::optional<std::size_t> promised_position(const Scenario& scenario, std::size_t check);
 /// True if the check at this position is promised, even if `checks` changes its options. It then needs no case.
 bool is_promised_check(const Scenario& scenario, std::size_t check);
-/// True if its bounds are derived and it requires service: it is promised, or listed under `merge_checks`.
-bool has_derived_rules(const Scenario& scenario, std::size_t check);
 /// True if no check is listed or declared, so all come from core/options/default_promise.hpp. Its protocols need not
 /// emit the events of those checks.
 bool has_only_default_promises(const Scenario& scenario);
@@ -34,7 +32,5 @@ bool has_only_default_promises(const Scenario& scenario);
 std::size_t written_check_count(const Scenario& scenario);
 /// The path of such an entry in the resolved scenario, such as `checks[2]`.
 std::string path_of_check(const Scenario& scenario, std::size_t check);
-
-bool fails_inconclusive_checks(const Scenario& scenario);
 
 }  // namespace conclave

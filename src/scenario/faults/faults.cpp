@@ -11,7 +11,6 @@
 #include "core/text/join_text.hpp"
 #include "host/stop.hpp"
 #include "scenario/draft.hpp"
-#include "scenario/edition.hpp"
 #include "scenario/faults/fault_count.hpp"
 #include "scenario/faults/fault_period.hpp"
 #include "scenario/faults/leader_partition.hpp"
@@ -290,7 +289,6 @@ void read_fault(const Value& entry, std::size_t position, bool lasts_zero, Claim
                                         FaultSection::params().names(), options, draft.diagnostics);
   refuse_link_counts(options, draft.diagnostics);
   end_at_healing(section.behaviour, options, draft);
-  add_edition_options(options, *find_component(BehaviourKind::kName, section.behaviour), draft.scenario);
   BehaviourFault fault;
   fault.behaviour = configure<BehaviourCatalog>(draft, section.behaviour, &options, entry.at, check);
   if (controls_disk(fault.behaviour) && !only_kills(section.behaviour)) require_disks(*named, chosen, draft);

@@ -146,7 +146,6 @@ FailedViews views_of_faulty_leaders(const Scenario& scenario, std::size_t group_
   const ReplicaTraits& traits = traits_of(ProtocolKind::kName, group.protocol).replica;
   FaultyLeaders faulty(scenario, group, traits);
   if (faulty.exceed_fault_model()) return {};
-  if (!waits_for_actual_faults(scenario)) return doubling_views(faulty.count());
 
   faulty.add_unmarked(scenario);
   if (faulty.count() > 1 && !group.plan)

@@ -8,7 +8,6 @@
 #include "core/options/scenario_defaults.hpp"
 #include "host/clock_options.hpp"
 #include "scenario/draft.hpp"
-#include "scenario/edition.hpp"
 #include "scenario/files/job_file.hpp"
 #include "scenario/groups/access_link.hpp"
 #include "scenario/groups/changes_section.hpp"
@@ -169,7 +168,7 @@ void add_scenario_defaults(Value& entry, const Draft& draft) {
     const Value* given = entry.find(name.text);
     Value options = given && given->kind != Value::Kind::null ? *given : Value::map(name.at);
     if (!options.is_map() || options.find(option)) continue;
-    if (!applies(*protocol, options, *draft.document.find("agents"), draft.scenario.edition)) continue;
+    if (!applies(*protocol, options, *draft.document.find("agents"))) continue;
     options.set(std::string(option), Value::scalar(std::string(value), false, options.at));
     entry.set(name.text, std::move(options));
   }
@@ -183,8 +182,7 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   }
   const std::size_t errors_before = draft.diagnostics.count();
   const Value full = in_full(with_count_of_graph(written, draft), draft.files.folder(written.at), draft.diagnostics);
-  Value entry = with_edition_options(
-      with_electors(with_tasks_of_file(with_application(full, draft), draft), draft.document), draft.scenario);
+  Value entry = with_electors(with_tasks_of_file(with_application(full, draft), draft), draft.document);
   add_scenario_defaults(entry, draft);
   GroupSection group = read_keys(entry, draft.diagnostics);
   complete_workload(entry, group, draft);

@@ -12,8 +12,7 @@ inline constexpr std::string_view kMainCheck = "main_returns";
 /// Fails if an application does not end the run in its `expected_final_state`.
 inline constexpr std::string_view kApplicationStateCheck = "application_states";
 
-/// The kinds of the notes that run/judge/application_warnings.hpp turns into warnings.
-inline constexpr std::string_view kUnfinishedApplication = "unfinished_application";
+/// The kind of the note that run/judge/application_warnings.hpp can turn into a warning.
 inline constexpr std::string_view kLoggedConnectionError = "logged_connection_error";
 
 }  // namespace conclave

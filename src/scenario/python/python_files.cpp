@@ -44,10 +44,8 @@ void note_unlisted_checkers(Draft& draft) {
       {{"checks", own}});
 }
 
-bool declares_final_state(const GroupSection& group) {
-  if (group.protocol.name != kPythonApplication) return false;
-  const Value* state = group.protocol.options.find("expected_final_state");
-  return state && state->is_scalar();
+bool is_application_group(const GroupSection& group) {
+  return group.protocol.name == kPythonApplication;
 }
 
 void add_unless_listed(std::string_view check, Draft& draft) {
@@ -105,7 +103,7 @@ void add_exception_check(Draft& draft) {
   if (draft.scenario.python.empty()) return;
   note_unlisted_checkers(draft);
   add_unless_listed(kExceptionCheck, draft);
-  if (std::ranges::any_of(draft.scenario.groups, declares_final_state))
+  if (std::ranges::any_of(draft.scenario.groups, is_application_group))
     add_unless_listed(kApplicationStateCheck, draft);
 }
 

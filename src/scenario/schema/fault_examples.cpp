@@ -72,7 +72,7 @@ std::string scenario_with_faults(const std::vector<FaultExample>& faults, const 
   for (const FaultExample& fault : faults) section += fmt::format("  {}\n", fault.entry);
 
   for (const ExampleInput& base : example_inputs()) {
-    const auto is_basic = [](const Value::Entry& key) { return key.key == "edition" || key.key == "agents"; };
+    const auto is_basic = [](const Value::Entry& key) { return key.key == "agents"; };
     if (!std::ranges::all_of(base.document.entries, is_basic)) continue;
     if (!families_in_use(base.document).contains(faults.front().family)) continue;
 

@@ -5,7 +5,6 @@
 
 #include "core/setting_scope.hpp"
 #include "host/clock_options.hpp"
-#include "scenario/edition.hpp"
 #include "scenario/groups/access_link.hpp"
 #include "scenario/groups/changes_section.hpp"
 #include "scenario/groups/disk_settings.hpp"
@@ -344,20 +343,8 @@ const ParamTable& ResultsSection::params() {
 
 constexpr std::string_view kPromisedChecksMeaning =
     "also run the checks that the components promise, with derived bounds; one without a case does not "
-    "fail. Without `merge_checks`, `checks` replaces them. A run stores them as a list";
+    "fail. A run stores them as a list";
 
-constexpr std::string_view kMergeChecksMeaning =
-    "`checks` adds to the promised checks and follows their rules, so an entry changes only the options that it names";
-
-constexpr std::string_view kInconclusiveChecksMeaning =
-    "what an entry of `checks` does if it has cases, but none that could have failed";
-
-constexpr const char* kDerivedWaitsMeaning =
-    "what derived liveness bounds and a derived end allow for. actual: the scenario's "
-    "own faults; worst_case: the worst order of leaders and the size of each group, and the end can be 12.5% late";
-constexpr const char* kEditionMeaning =
-    "selects the defaults of other keys; 4 is recommended, and the help gives its defaults. A scenario "
-    "without this key has edition 1";
 constexpr const char* kExploreMeaning =
     "options of `conclave explore`, which its flags override; `conclave test` also searches a scenario that "
     "has this section, unless it is `false`";
@@ -365,7 +352,6 @@ constexpr const char* kExploreMeaning =
 const ParamTable& ScenarioSection::params() {
   static const auto table =
       Params<ScenarioSection>()
-          .add("edition", &ScenarioSection::edition, kEditionMeaning, {.least = 1, .most = kLatestEdition})
           .add("include", &ScenarioSection::include,
                "base scenarios, which this file overrides; maps are merged by key and agent groups by name")
           .add("title", &ScenarioSection::title, "one-line description; the file name by default")
@@ -412,7 +398,6 @@ const ParamTable& ScenarioSection::params() {
                "end the run this long after its last unit of work has ended, even if faults last; the checkers "
                "conclude at that time instead of `stop_at`",
                {.least = std::chrono::milliseconds(1)})
-          .add("derived_waits", &ScenarioSection::derived_waits, kDerivedWaitsMeaning)
           .add("results", &ScenarioSection::results, "how much of the trace and of the outcome's lists a run keeps")
           .add("strict", &ScenarioSection::strict, "fail the run if it has any warning that `expect` does not state")
           .add("over_time", &ScenarioSection::over_time,
@@ -420,10 +405,9 @@ const ParamTable& ScenarioSection::params() {
           .add("measure", &ScenarioSection::measure,
                "the kind of work that the results under `performance` describe, such as `jobs`; needed if workloads "
                "offer several kinds")
-          .add("checks", &ScenarioSection::checks, "checkers to run; write `name: {…}` to set options")
+          .add("checks", &ScenarioSection::checks,
+               "checkers to run beside the promised ones; `name: {…}` sets options, also those of a promised check")
           .add("promised_checks", &ScenarioSection::promised_checks, kPromisedChecksMeaning)
-          .add("merge_checks", &ScenarioSection::merge_checks, kMergeChecksMeaning)
-          .add("inconclusive_checks", &ScenarioSection::inconclusive_checks, kInconclusiveChecksMeaning)
           .add("expect", &ScenarioSection::expect,
                "results that `conclave test` requires; `conclave run` uses it only to accept vacuous checks that are "
                "listed as `pass`")

@@ -145,12 +145,8 @@ struct PromisedChecks {
   Value entries = Value::list();
 };
 
-enum class InconclusiveChecks : std::uint8_t { warn, fail };
-enum class DerivedWaits : std::uint8_t { worst_case, actual };
-
 /// The whole file.
 struct ScenarioSection {
-  std::optional<std::uint32_t> edition;
   std::optional<Included> include;
   std::string title;
   std::uint64_t seed = 1;
@@ -158,7 +154,7 @@ struct ScenarioSection {
   std::optional<std::vector<std::string>> python;  ///< imported by read_python()
   std::optional<bool> python_outside_access;
   PlatformSection platform;
-  std::optional<PlacementOrder> placement;
+  PlacementOrder placement = PlacementOrder::spread;
   NetworkSection network;
   CryptoSection crypto;
   ProcessorSharing processors = ProcessorSharing::own;
@@ -170,16 +166,13 @@ struct ScenarioSection {
   std::vector<OutageSection> outages;
   Duration heal_at{};
   Duration stop_at{};
-  std::optional<bool> stop_early;
+  bool stop_early = true;
   std::optional<Duration> stop_after_work;
-  std::optional<DerivedWaits> derived_waits;
-  std::optional<ResultsSection> results;
+  ResultsSection results;
   std::optional<OverTimeSection> over_time;
   std::optional<std::string> measure;
   OpenList<CheckEntry> checks;
-  std::optional<PromisedChecks> promised_checks;
-  std::optional<bool> merge_checks;
-  std::optional<InconclusiveChecks> inconclusive_checks;
+  PromisedChecks promised_checks{.of_stacks = true};
   std::optional<bool> strict;
   std::optional<ExpectSection> expect;
   std::optional<ExploreSection> explore;
@@ -196,18 +189,6 @@ struct SectionInfo {
 std::vector<SectionInfo> all_sections();
 
 template <>
-struct Choices<InconclusiveChecks> {
-  static constexpr std::pair<InconclusiveChecks, std::string_view> kNames[] = {{InconclusiveChecks::warn, "warn"},
-                                                                               {InconclusiveChecks::fail, "fail"}};
-};
-
-template <>
-struct Choices<DerivedWaits> {
-  static constexpr std::pair<DerivedWaits, std::string_view> kNames[] = {{DerivedWaits::worst_case, "worst_case"},
-                                                                         {DerivedWaits::actual, "actual"}};
-};
-
-template <>
 struct ParamType<PromisedChecks> {
   static std::string name() { return "true, false, or list of checkers"; }
   static std::string schema() { return R"({"anyOf":[{"type":"boolean"},{"type":"array"}]})"; }
@@ -215,7 +196,9 @@ struct ParamType<PromisedChecks> {
     if (value.is_list()) return PromisedChecks{.entries = value};
     return PromisedChecks{.of_stacks = ParamType<bool>::read(value, diagnostics).value_or(false)};
   }
-  static Value write(const PromisedChecks& checks) { return checks.entries; }
+  static Value write(const PromisedChecks& checks) {
+    return checks.of_stacks ? ParamType<bool>::write(true) : checks.entries;
+  }
 };
 
 template <>

@@ -12,7 +12,6 @@
 #include "core/setting_scope.hpp"
 #include "core/text/join_text.hpp"
 #include "scenario/draft.hpp"
-#include "scenario/edition.hpp"
 #include "scenario/expectations/promised_checks.hpp"
 #include "scenario/schema/sections.hpp"
 
@@ -85,11 +84,8 @@ class UnusedSettings {
 
   void report() {
     const SettingScope* const root = &root_;
-    const CryptoSection crypto = edition_defaults(scenario_).crypto;
-    const std::string crypto_text = params_detail::inline_text(CryptoSection::params().write(&crypto));
     for (const ParamTable::Param& param : ScenarioSection::params().params())
-      if (param.name != "agents" && param.name != "faults")
-        visit_option("", param, scenario_.resolved, {&root, 1}, param.name == "crypto" ? &crypto_text : nullptr);
+      if (param.name != "agents" && param.name != "faults") visit_option("", param, scenario_.resolved, {&root, 1});
 
     for (std::size_t i = 0; i < groups_.size(); i++) visit_group(i);
     for (const BehaviourFault& fault : scenario_.faults) visit_behaviour(fault);
@@ -199,10 +195,9 @@ class UnusedSettings {
     for (const ParamTable::Param& param : table.params()) visit_option(prefix, param, options, scopes);
   }
 
-  /// Notes an option that has no effect, or else visits its section. `by_edition` replaces the default that the table
-  /// declares.
-  void visit_option(const std::string& prefix, const ParamTable::Param& param, const Value& options, OuterScopes scopes,
-                    const std::string* by_edition = nullptr) {
+  /// Notes an option that has no effect, or else visits its section.
+  void visit_option(const std::string& prefix, const ParamTable::Param& param, const Value& options,
+                    OuterScopes scopes) {
     const Value* value = options.find(param.name);
     if (!value) return;
 
@@ -211,8 +206,7 @@ class UnusedSettings {
     const ParamTable* section = embedded ? static_cast<const ParamTable*>(embedded->params) : param.section;
     const bool nested = section && has_conditions(*section);
     if (param.condition.empty() && !nested) return;
-    if (params_detail::inline_text(*value) == (by_edition ? *by_edition : param.default_value)) return;
-    if (is_edition_option(scenario_, param.name, value->text)) return;
+    if (params_detail::inline_text(*value) == param.default_value) return;
     if (is_former_default(prefix + param.name, value->text)) return;
 
     const auto applies = [&param](const SettingScope* scope) {

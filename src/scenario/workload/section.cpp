@@ -11,7 +11,6 @@
 #include "core/options/quantity.hpp"
 #include "core/text/decimal.hpp"
 #include "scenario/draft.hpp"
-#include "scenario/edition.hpp"
 #include "scenario/workload/rate_profile.hpp"
 #include "scenario/workload/replayed_requests.hpp"
 
@@ -528,7 +527,7 @@ void complete_workload(const Value& entry, GroupSection& group, Draft& draft) {
   }
 
   const bool states_pace = written->find("every") || written->find("rate") || has_listed_times(workload);
-  if (!states_pace && edition_defaults(draft.scenario).unpaced_loops && states_closed_loop(entry, group)) {
+  if (!states_pace && states_closed_loop(entry, group)) {
     workload.every = Duration::zero();
     workload.requests = workload.requests_max.value_or(kRequestsMax);
   }
@@ -537,8 +536,7 @@ void complete_workload(const Value& entry, GroupSection& group, Draft& draft) {
 
   check_generated(workload, *written, draft.diagnostics);
   convert_rate(workload, *written, group.count, has_default_sessions(entry, group), draft.diagnostics);
-  if (edition_defaults(draft.scenario).opens_loops && has_default_sessions(entry, group) && !has_listed_times(workload))
-    workload.arrivals = ArrivalPattern::periodic;
+  if (has_default_sessions(entry, group) && !has_listed_times(workload)) workload.arrivals = ArrivalPattern::periodic;
   if (draft.diagnostics.empty()) count_generated(workload, *written, group.count, draft);
 }
 

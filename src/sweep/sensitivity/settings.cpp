@@ -86,7 +86,7 @@ class SettingLister {
       return setting.value.empty() || (factor_ && std::ranges::none_of(endings, is));
     });
 
-    if (!factor_) visit_keys("", {"edition", "network", "stop_at"}, ScenarioSection::params(), scenario, root);
+    if (!factor_) visit_keys("", {"network", "stop_at"}, ScenarioSection::params(), scenario, root);
     visit_keys("", {"crypto"}, ScenarioSection::params(), scenario, root);
 
     const SettingForms groups = forms_below(scenario, "agents");

@@ -26,7 +26,6 @@ std::optional<AuctionRetries::NextCall> AuctionRetries::schedule_retry(const Vie
   std::optional<Time> again = next_call_with_longer_limit(view.now, session, at, has_new_scale);
   if (!again) again = wait_for_link(view.now, session, at);
   if (!again) again = next_call_without_slack(view.now, session, at);
-  if (!again) again = next_call_without_slow_bidders(view.now, session, at);
   if (!again) again = context_.queue.wait_for_bidders(view, session, at);
 
   const TaskSetback& setback = state.setback;
@@ -89,21 +88,6 @@ std::optional<Time> AuctionRetries::next_call_without_slack(Time now, const Sess
 
   context_.schedule.rush(task.number);
   return context_.queue.enqueue(now, task.number);
-}
-
-bool AuctionRetries::calls_again_without_slow_bidders(const Session& session) const {
-  return context_.mechanism.in_rounds() && !context_.options.adaptive_window.has_value() && session.tasks.size() == 1 &&
-         session.states.front().due.has_value();
-}
-
-std::optional<Time> AuctionRetries::next_call_without_slow_bidders(Time now, const Session& session, std::size_t at) {
-  if (!calls_again_without_slow_bidders(session)) return std::nullopt;
-
-  const std::uint64_t task = session.tasks[at].number;
-  const std::size_t before = context_.schedule.at(task).excluded.size();
-  const std::size_t excluded = context_.schedule.exclude(task, too_slow_bidders(now, session, at));
-  const bool others_idle = excluded + session.declined.size() < context_.asked;
-  return excluded > before && others_idle ? std::optional(now) : std::nullopt;
 }
 
 std::optional<Time> AuctionRetries::next_call_until_due(Time now, const Session& session, std::size_t at) const {

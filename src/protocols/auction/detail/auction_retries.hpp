@@ -58,9 +58,6 @@ class AuctionRetries {
                                          Outbox& out);
   /// Drops the budget of a closed task.
   void forget(std::uint64_t task) { failures_.erase(task); }
-  /// True if a bidder that is too slow may enter the rounds, and is left out of the next call. This holds only for a
-  /// single task with a `due` under the defaults before edition 4, whose released scenarios expect that second call.
-  bool calls_again_without_slow_bidders(const Session& session) const;
 
  private:
   /// The part of its budget that a task has used.
@@ -74,7 +71,6 @@ class AuctionRetries {
   std::optional<Time> next_call_with_longer_limit(Time now, const Session& session, std::size_t at, bool has_new_scale);
   std::optional<Time> wait_for_link(Time now, const Session& session, std::size_t at);
   std::optional<Time> next_call_without_slack(Time now, const Session& session, std::size_t at);
-  std::optional<Time> next_call_without_slow_bidders(Time now, const Session& session, std::size_t at);
   std::optional<Time> next_call_until_due(Time now, const Session& session, std::size_t at) const;
   std::optional<Time> next_call_after_failure(Time now, const Session& session, std::size_t at);
 

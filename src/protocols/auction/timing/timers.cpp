@@ -147,7 +147,7 @@ void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Durati
   if (window != plain || !in_rounds) options.bid_window = window;
 
   const bool is_stated = derivation.given("bid_window") || (in_rounds && derivation.given("round"));
-  if (options.adaptive_window && options.may_adapt_window() && !is_stated && !options.shortest_window)
+  if (options.may_adapt_window() && !is_stated && !options.shortest_window)
     options.shortest_window =
         rounded_up(std::max<Duration>(first + first / 4 + thinking, std::chrono::microseconds(1)));
 }

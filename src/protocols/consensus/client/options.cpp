@@ -80,18 +80,12 @@ const ParamTable& ClientOptions::params() {
                "leaders, such as `hotstuff`, otherwise `leader`")
           .add("retry", &Options::retry,
                "time without a result after which the request is sent again, to all replicas unless `ask` is "
-               "`nearest` or `spread`. If not set, at least 1.5 "
-               "times the estimated latency of a request at the offered load",
+               "`nearest` or `spread`. If not set, a part of the replicas' leader timeout up to 1s, but at least 1.5 "
+               "times the estimated latency of a request at the offered load, and more for a backlog of many clients",
                {.least = std::chrono::nanoseconds(1)})
           .add("extend_retry", &Options::extend_retry,
                "postpone a retry while earlier requests of this client complete and no later one has, which "
                "shows a backlog and not a loss. By default true under an open loop, unless `retry` is set")
-          .add("follow_failover", &Options::follow_failover,
-               "a `retry` that is not set follows the replicas: it is a part of their leader timeout up to 1s, "
-               "unless "
-               "the latency or the backlog of many clients needs more. Retries also back off if those of all "
-               "clients would load a "
-               "replica's link")
           .add("outstanding", &Options::outstanding,
                "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
                "If not set, 1; but each request is sent at once if the workload has `rate`, `arrivals`, "
@@ -117,7 +111,7 @@ const ParamTable& ClientOptions::params() {
                "workload has more requests")
           .add(kAcceptRefusalsOption, &Options::accept_refusals,
                "replicas answer a request that their `context` rejects, and f + 1 equal refusals end it; otherwise it "
-               "stays open. By default true if they have a `context`, but before edition 3 only with `proposals`"));
+               "stays open. By default true if they have a `context`"));
   return table;
 }
 

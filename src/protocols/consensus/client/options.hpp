@@ -43,7 +43,6 @@ struct ClientOptions {
   RetransmitMode retransmit = RetransmitMode::paced;
   std::optional<bool> closed_loop;  ///< read by observe/consensus/request_ledger.hpp
   std::optional<bool> extend_retry;
-  std::optional<bool> follow_failover;
   ProposalList proposals;
   std::optional<bool> accept_refusals;
   static const ParamTable& params();

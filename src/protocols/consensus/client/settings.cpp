@@ -79,13 +79,13 @@ Duration request_latency(const Deployment& deployment, const Group& replicas, st
 
 /// The time that the busiest replica spends if every client retries one request. A fixed leader also receives the
 /// copies that the others relay.
-Duration retry_round_cost(const Deployment& deployment, const Group& replicas, bool counts_link) {
+Duration retry_round_cost(const Deployment& deployment, const Group& replicas) {
   const AgentsEstimate replica = deployment.estimate.of(replicas.agents);
   const std::uint64_t copies = usually_asked(replicas) == Asked::leader ? replica.count : 1;
   const std::uint64_t bytes = deployment.estimate.of(deployment.group.agents).payload_bytes + kRequestOverheadBytes;
   const Duration processing =
       replica.handling + replica.verify + repeated(duplicate_cost(deployment, replicas), copies - 1);
-  return repeated(std::max(processing, counts_link ? replica.transmission(copies * bytes) : Duration::zero()),
+  return repeated(std::max(processing, replica.transmission(copies * bytes)),
                   std::max<std::uint64_t>(client_count(deployment, replicas), 1));
 }
 
@@ -117,7 +117,7 @@ Duration retry_for_backlog(Duration backlog, Duration round_cost) {
 /// it outwaits the backlog of an overload, and the queue that forms while all clients look for a new leader.
 Duration retry_among_many(const ClientLoad& load, const Deployment& deployment, const Group& replicas) {
   const Duration backlog =
-      retry_for_backlog(longest_backlog(deployment, replicas), retry_round_cost(deployment, replicas, true));
+      retry_for_backlog(longest_backlog(deployment, replicas), retry_round_cost(deployment, replicas));
   if (replica_traits(replicas).every_replica_proposes) return backlog;
   const Duration cost = duplicate_cost(deployment, replicas),
                  round = repeated(cost, client_count(deployment, replicas));
@@ -138,7 +138,7 @@ RetrySettings retry_settings(const ClientOptions& options, const Deployment& dep
           .open_loop = load.open_loop,
           .utilisation = load.utilisation,
           .arrivals_per_s = load.arrivals_per_s,
-          .usual_round_cost = retry_round_cost(deployment, replicas, options.follow_failover == true),
+          .usual_round_cost = retry_round_cost(deployment, replicas),
           .limited_copy = limited_request_time(deployment, replicas.agents)};
 }
 
@@ -249,7 +249,7 @@ void derive_client_options(ClientOptions& options, const Deployment& deployment,
   const ClientLoad load = client_load(deployment, replicas);
   const Duration loaded = std::max(latency, load.latency_under_open_loops);
 
-  if (options.follow_failover == true && !derivation.given("retry")) {
+  if (!derivation.given("retry")) {
     const Duration wanted =
         retry_for_failover(options.ask.value_or(usually_asked(replicas)), deployment.estimate, replicas);
     options.retry =

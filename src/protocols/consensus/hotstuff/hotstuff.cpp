@@ -412,7 +412,6 @@ const bool registered =
                                                .idle_when_silent = true,
                                                .retry_timer = {"resend", HotStuff::kResendTimer},
                                                .size_options = kHotstuffSizeOptions,
-                                               .edition_options = kReplicaEditionOptions,
                                                .known_peers = true}}) &&
     declare_promises(
         "hotstuff",

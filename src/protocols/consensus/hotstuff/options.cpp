@@ -70,7 +70,7 @@ void HotStuff::derive(Options& options, const Deployment& deployment, Derivation
   const std::uint32_t n = deployment.group.agents.count;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
-  if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
+  derive_request_limit("batch", options.batch, deployment, derivation);
 
   const std::uint32_t voters = deployment.group.stake ? n : n - options.f.value_or(most_faulty(n));  // an upper bound
   const std::uint64_t signatures = options.certificates == ProofForm::list ? voters : 1;

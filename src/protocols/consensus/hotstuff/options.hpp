@@ -45,7 +45,6 @@ struct HotStuffOptions {
   std::optional<std::uint32_t> first_leader;
   Factor backoff = Factor::of(2);
   bool skip_absent_leaders = false;
-  std::optional<bool> derive_limits;
   std::optional<bool> adapt_batches{};
   static const ParamTable& params();
 };

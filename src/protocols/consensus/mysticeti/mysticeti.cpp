@@ -385,7 +385,6 @@ const bool registered =
                                                 .idle_when_silent = true,
                                                 .retry_timer = {"resend", Mysticeti::kRetry},
                                                 .size_options = kMysticetiSizeOptions,
-                                                .edition_options = kReplicaEditionOptions,
                                                 .known_peers = true,
                                                 .finite_work = true}}) &&
     declare_promises("mysticeti", {.checks = "agreement, validity, integrity, total_order, certificates, belief, "

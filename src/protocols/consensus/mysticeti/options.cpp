@@ -120,7 +120,7 @@ void Mysticeti::derive(Options& options, const Deployment& deployment, Derivatio
   if (!options.adapt_batches && !derivation.given("batch_bytes")) options.adapt_batches = true;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
-  if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
+  derive_request_limit("batch", options.batch, deployment, derivation);
 
   const MessageEstimate empty{.bytes = kMysticetiBlockOverheadBytes + kMysticetiRefBytes * peers.senders.count,
                               .signatures = 1};

@@ -27,7 +27,6 @@ struct MysticetiOptions {
   ByteCount state;
   DataContextChoice context;
   ByteCount reply;
-  std::optional<bool> derive_limits;
   std::optional<bool> adapt_batches{};
   static const ParamTable& params();
   /// The rounds by which a validator may lag while it replays. It gets only the spare capacity, so its lag grows until

@@ -164,7 +164,7 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
   note_capped_option("pipeline", options.pipeline, "window", options.window, derivation);
-  if (options.derive_limits == true) derive_pbft_limits(options, deployment, derivation);
+  derive_pbft_limits(options, deployment, derivation);
 
   const Duration prepares = peers.all_to_all({.bytes = 120, .signatures = 1});
   const std::uint32_t n = deployment.group.agents.count;
@@ -181,9 +181,8 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
   derivation.at_least("resend", options.resend, retransmission_period(slot));
   derivation.at_least("view_timeout", options.view_timeout, options.batch_delay + repeated(slot, 6));
   // An overloaded primary sees the votes only after its queue of requests, and another primary would fare no better.
-  if (options.derive_limits == true)
-    derivation.at_least("view_timeout", options.view_timeout,
-                        retransmission_period(longest_processor_backlog(deployment, deployment.group)));
+  derivation.at_least("view_timeout", options.view_timeout,
+                      retransmission_period(longest_processor_backlog(deployment, deployment.group)));
 
   if (!options.extend_view_timeout) options.extend_view_timeout = !derivation.given("view_timeout");
   note_large_view_change(options, deployment, derivation);

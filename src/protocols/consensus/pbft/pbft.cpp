@@ -237,7 +237,6 @@ const bool registered =
                     .idle_when_silent = true,
                     .retry_timer = {"resend", kPbftResendTimer, true},
                     .size_options = kPbftSizeOptions,
-                    .edition_options = kReplicaEditionOptions,
                     .known_peers = true}}) &&
     declare_promises(
         "pbft",

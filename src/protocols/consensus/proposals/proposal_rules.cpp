@@ -97,10 +97,9 @@ void check_proposals(std::span<const ConfiguredGroup> groups, Diagnostics& diagn
   }
 }
 
-/// From edition 3 on, a client promises `progress`, which a refusal without an answer would violate.
-bool accepts_refusals_by_default(const ComponentInfo& protocol, const Value& options, const Value& agents,
-                                 int edition) {
-  if (!can_offer_proposals(protocol.name) || (edition < 3 && !options.find(kProposalsOption))) return false;
+/// A client promises `progress`, which a refusal without an answer would violate.
+bool accepts_refusals_by_default(const ComponentInfo& protocol, const Value& options, const Value& agents) {
+  if (!can_offer_proposals(protocol.name)) return false;
 
   const auto has_context = [](const Value::Entry& key) { return context_in(key.key, key.value) != nullptr; };
   const std::optional<std::string> replicas = option_in<std::string>(&options, "replicas");

@@ -50,7 +50,7 @@ Params<Raft::Options> raft_limit_params() {
            "maximum number of unacknowledged log entries per follower", {.least = 1})
       .add("appends_in_flight", &Options::appends_in_flight,
            "maximum number of unacknowledged messages with entries per follower; further entries form batches. If not "
-           "set, there is no limit unless `derive_limits` chooses one",
+           "set, it is derived",
            {.least = 1})
       .add("history", &Options::history,
            "number of executed log entries kept for followers that have fallen behind; one that lacks more gets a "
@@ -108,8 +108,7 @@ Duration append_in_slow_start(const PathEstimate& peers, MessageEstimate batch) 
 }
 
 /// The heartbeats of an overloaded leader wait behind its requests, and another leader would fare no better.
-Duration overload_wait(const Raft::Options& options, const Deployment& deployment) {
-  if (options.derive_limits != true) return Duration::zero();
+Duration overload_wait(const Deployment& deployment) {
   return retransmission_period(longest_processor_backlog(deployment, deployment.group));
 }
 
@@ -214,7 +213,7 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   const PathEstimate peers = deployment.estimate.between(group, group);
   const PathEstimate local = without_latency(peers);
   const ClientLoad load = load_for_timers(deployment, derivation);
-  if (options.derive_limits == true) derive_raft_limits(options, deployment, derivation);
+  derive_raft_limits(options, deployment, derivation);
 
   const Duration plain_heartbeat = options.heartbeat;
   const Duration heartbeat_cost =
@@ -245,7 +244,7 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   // No backoff corrects this timer, and under TCP heartbeats wait for lost entries, which can be lost twice.
   // They also wait while a layer stalls, and behind an append in slow start.
   const Duration repairs = std::max(load.open_loop ? repeated(peers.repair(), 3) : Duration::zero(), peers.stall);
-  const Duration warm = std::max(sending, options.heartbeat + append + repairs + overload_wait(options, deployment));
+  const Duration warm = std::max(sending, options.heartbeat + append + repairs + overload_wait(deployment));
 
   const Duration cold =
       append_in_slow_start(peers, load.in_slow_start().batch(options.entries_per_append, options.batch_bytes));

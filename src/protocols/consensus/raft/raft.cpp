@@ -200,7 +200,6 @@ const bool registered =
                                                        .changes_members = true},
                                            .idle_when_silent = true,
                                            .size_options = kRaftSizeOptions,
-                                           .edition_options = kReplicaEditionOptions,
                                            .known_peers = true}}) &&
     declare_promises("raft", {.checks = "agreement, validity, integrity, total_order, certificates, belief, "
                                         "durability, configuration if members is given or changes is given",

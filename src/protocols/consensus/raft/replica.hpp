@@ -74,7 +74,6 @@ class Raft final : public Protocol {
     RaftLeaderSync leader_sync = RaftLeaderSync::parallel;
     std::optional<Duration> first_election_timeout;
     std::optional<bool> catch_up;
-    std::optional<bool> derive_limits;
     std::optional<std::uint32_t> appends_in_flight;
     std::optional<bool> adapt_batches{};
     static const ParamTable& params();

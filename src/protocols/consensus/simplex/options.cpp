@@ -76,7 +76,7 @@ void Simplex::derive(Options& options, const Deployment& deployment, Derivation&
   if (!options.adapt_batches && !derivation.given("batch_bytes")) options.adapt_batches = true;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
-  if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
+  derive_request_limit("batch", options.batch, deployment, derivation);
 
   const MessageEstimate certificate = certificate_estimate(options, Stake(deployment.group));
   const MessageEstimate vote{.bytes = kVoteBytes, .signatures = 1};
@@ -150,7 +150,6 @@ const bool registered =
                                               .retry_timer = {"resend", Simplex::kResendTimer},
                                               .size_options = kSimplexSizeOptions,
                                               .instance = {.own_checks = "nullification"},
-                                              .edition_options = kReplicaEditionOptions,
                                               .known_peers = true}}) &&
     declare_promises("simplex", {.checks = "agreement, validity, integrity, total_order, certificates, belief, "
                                            "durability, accountability, nullification",

@@ -30,7 +30,6 @@ struct SimplexOptions {
   ByteCount reply;
   Factor backoff = Factor::of(2);
   bool skip_absent_leaders = false;
-  std::optional<bool> derive_limits;
   std::optional<bool> adapt_batches{};
 
   /// The rank of the leader of a view. Views count from 1.

@@ -120,7 +120,7 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
   note_many_failed_rounds(options, deployment, derivation);
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
-  if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
+  derive_request_limit("batch", options.batch, deployment, derivation);
 
   const auto proposal = [&](MessageEstimate batch) { return peers.senders.sync + load.proposing(peers, batch); };
   const Duration votes = peers.senders.sync + peers.all_to_all({.bytes = 120, .signatures = 1});

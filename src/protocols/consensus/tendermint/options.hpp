@@ -40,7 +40,6 @@ struct TendermintOptions {
   Duration timeout_commit{};
   Factor backoff = Factor::of(1);
   bool skip_absent_leaders = false;
-  std::optional<bool> derive_limits;
   std::optional<bool> adapt_batches{};
   /// The table that all replicas with these options share. A scenario cannot set it.
   std::shared_ptr<TendermintNilBooks> nil_books = std::make_shared<TendermintNilBooks>();

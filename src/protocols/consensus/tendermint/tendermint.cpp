@@ -329,7 +329,6 @@ const bool registered =
                                                  .idle_when_silent = true,
                                                  .retry_timer = {"gossip", Tendermint::kAsk},
                                                  .size_options = kTendermintSizeOptions,
-                                                 .edition_options = kReplicaEditionOptions,
                                                  .known_peers = true}}) &&
     declare_promises("tendermint",
                      {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, "

@@ -131,10 +131,9 @@ void check_reliable_options(const ReliableOptions& options, const Value& written
 
 void derive_reliable_options(ReliableOptions& options, const Deployment& deployment, Derivation& derivation) {
   const LayerEstimate estimate(deployment);
-  const bool exact = options.exact_schedule.value_or(false);
-  if (exact) derive_exact_schedule(options, derivation);
+  derive_exact_schedule(options, derivation);
   derive_timeouts(options, estimate, receipt_sync_time(deployment), derivation);
-  if (exact) derive_attempts(options, derivation);
+  derive_attempts(options, derivation);
   derive_window_bytes(options, estimate, derivation);
   note_unused_receiver_options(deployment, derivation);
   note_inner_order_at_restart(deployment, derivation);

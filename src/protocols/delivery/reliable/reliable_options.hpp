@@ -34,34 +34,26 @@ struct ReliableOptions : Backoff {
   std::optional<Duration> deadline;
   std::optional<Factor> budget;
   bool congestion_control = true;
-  std::uint32_t window = 1024;
+  std::uint32_t window = 65'536;  ///< By default only `window_bytes` is a limit, because it follows the network.
   ByteCount window_bytes{1u << 20};
   std::uint32_t buffer = 65'536;
-  std::uint32_t credit = 1024;
+  std::uint32_t credit = 65'536;
   std::uint32_t remember = 1024;
   std::uint32_t evidence = 8;
   bool confirm = false;
   bool durable = false;
   AcknowledgeAt acknowledge = AcknowledgeAt::after_sync;
   RecordAt record = RecordAt::with_step;
-  std::optional<bool> exact_schedule;
 
   /// True if only its own timer retransmits an unacknowledged message.
-  bool follows_schedule() const {
-    return exact_schedule.value_or(false) && timer == RetryTimer::fixed && !congestion_control;
-  }
+  bool follows_schedule() const { return timer == RetryTimer::fixed && !congestion_control; }
 };
-
-/// From edition 4 on, only `window_bytes` limits the messages in flight by default, because it follows the network.
-inline constexpr EditionOption kReliableEditionOptions[] = {
-    {4, "exact_schedule", "true"}, {4, "window", "65536"}, {4, "credit", "65536"}};
 
 /// The traits of the reliable layers, which differ only in whether they deliver duplicates.
 constexpr Traits reliable_traits(bool delivers_duplicates) {
   return {.reads = "nothing",
           .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
           .idle_when_silent = true,
-          .edition_options = kReliableEditionOptions,
           .known_peers = true,
           .delivery = {.retransmissions = Retransmissions::reported, .delivers_duplicates = delivers_duplicates}};
 }
@@ -80,7 +72,9 @@ Params<Options> reliable_params() {
            "first measurement. If not given: fixed if `timeout` is given, otherwise adaptive")
       .add("timeout", &Options::timeout,
            "wait for an acknowledgement before the first retransmission. The default follows the network and the load, "
-           "and the run's `scenario.yaml` records it. If it is given, `timer` is `fixed` by default",
+           "and the run's `scenario.yaml` records it. If it is given, `timer` is `fixed` by default. Together with "
+           "`factor`, `cap`, `jitter`, `attempts` or `deadline` it states a schedule, which no default alters: jitter, "
+           "congestion control and fast retransmission are then off unless they are given",
            {.least = Duration(1)})
       .add("least", &Options::least,
            "minimum of the adaptive timer. If neither this nor `timer` is given, it is raised to 200 ms, or to twice "
@@ -103,10 +97,6 @@ Params<Options> reliable_params() {
       .add("budget", &Options::budget,
            "retransmissions allowed per submitted message, plus 10 in total; a message that would exceed this is given "
            "up; unlimited if not given")
-      .add("exact_schedule", &Options::exact_schedule,
-           "true: no default alters a stated schedule, which is a fixed `timeout` with `factor`, `cap`, `jitter`, "
-           "`attempts` or `deadline`. Jitter and congestion control are then off unless they are given, and so is fast "
-           "retransmission. A given `factor` raises the default `cap`, and `deadline` the default `attempts`")
       .add("congestion_control", &Options::congestion_control,
            "true: timers start when a message has left the link, `window_bytes` applies, and a silent receiver gets "
            "only "

@@ -138,21 +138,19 @@ void Labour::begin(const View& view, Item& item, Outbox& out) {
   compute(item, out);
 }
 
-/// Starts the task's next piece. Without a known speed, the whole task is one computation.
+/// Starts the task's next piece. With several cores, or without a known speed, it is all of a task or a time slice.
 void Labour::compute(Item& item, Outbox& out) {
   constexpr std::uint64_t kPiecesMost = 16;  // of a task, each of which takes a second or more
   const TaskDetails& details = item.details();
   const std::uint64_t whole = flops_of(*item.order), second = truth_.machine.speed * details.cores;
-  const bool single = single_computation_ && details.cores > 1 && second > 0;
+  const bool single = details.cores > 1 && second > 0;
   std::uint64_t piece =
       second == 0 || single ? item.left : std::min(item.left, std::max(second, whole / kPiecesMost + 1));
   const double slice = seconds(std::max(details.time_slice, kTimeSliceMin)) * static_cast<double>(second);
   if (details.time_slice > Duration() && second > 0)
     piece = std::min(item.left, static_cast<std::uint64_t>(std::clamp(slice, 1.0, 1e19)));
   item.left -= piece;
-  item.computation = computations_ + 1;
-  item.parts = item.parts_left =
-      second == 0 || single ? 1 : static_cast<std::uint32_t>(std::clamp<std::uint64_t>(piece, 1, details.cores));
+  item.computation = ++computations_;
   annotate(item, false, out);
   if (single) {
     const RecordPtr execution = share(ExecutionNote{.started = item.started, .cores = details.cores});
@@ -166,8 +164,7 @@ void Labour::compute(Item& item, Outbox& out) {
                         .memory_bytes = details.memory,
                         .priority = details.priority,
                         .skill = item.order->task.skill});
-  for (std::uint32_t part = 0; part < item.parts; part++)
-    out.compute({.id = ++computations_}, piece / item.parts + (part < piece % item.parts));
+  out.compute({.id = item.computation}, piece);
 }
 
 /// Whether a task of a higher priority waits. If its cores had been free, it would have begun.
@@ -257,11 +254,10 @@ void Labour::say_finished(const HierarchyDelegate& order, const HierarchyResult&
 
 ResultPtr Labour::finish(const View& view, const WorkFinished& work, Outbox& out) {
   const auto item = std::find_if(queue_.begin(), queue_.end(), [&](const Item& each) {
-    return each.computation != 0 && work.key.id >= each.computation && work.key.id < each.computation + each.parts;
+    return each.computation != 0 && each.computation == work.key.id;
   });
   if (item == queue_.end()) return nullptr;
   item->failed = item->failed || !work.completed;
-  if (--item->parts_left > 0) return nullptr;
   if (item->failed || item->left == 0) return conclude(view, item, std::nullopt, out);
   must_yield(*item) ? preempt(view, *item, out) : compute(*item, out);
   return nullptr;
@@ -328,8 +324,7 @@ ResultPtr Labour::remove(const View& view, TaskName name, Outbox& out) {
   const bool under_way = item->computation != 0;
   const OrderPtr order = item->order;
   if (under_way && item->details().calls) caller_->cancel(view, item->computation, out);
-  for (std::uint32_t part = 0; under_way && part < item->parts; part++)
-    out.cancel_work({.id = item->computation + part});
+  if (under_way && !item->details().calls) out.cancel_work({.id = item->computation});
   if (item->started) {
     annotate(*item, true, out);
     out.emit(TaskStopped{.job = name.job, .task = name.task});

@@ -48,8 +48,6 @@ class Labour {
   /// From now on it changes its role for a task if its place permits that.
   void switch_among(std::vector<RoleSection> roles);
   void take_roles(const OrgNode& place);
-  /// From now on a task with several cores is one computation, or one for each time slice.
-  void use_single_computations() { single_computation_ = true; }
 
   /// Queues a task, which must fit its cores and its memory. False if it has it already, or has done it.
   bool take(const View& view, AgentId manager, const OrderPtr& order, Outbox& out);
@@ -108,16 +106,14 @@ class Labour {
     AgentId manager;
     OrderPtr order;
     std::uint64_t arrival = 0;  ///< Numbers the tasks as they arrive.
-    /// The first of its current piece, which has one on each core, or the key of its conversation; 0 if it waits.
+    /// The key of its current piece or of its conversation; 0 if it waits.
     std::uint64_t computation = 0;
     std::uint64_t left = 0;         ///< work that has not been begun; above 0 for a waiting task if it is preempted
     Time began{};                   ///< or resumed
     Time truly_began{};             ///< for the trace
     Duration ran{};                 ///< before it was last preempted
     Duration truly_ran{};
-    std::uint32_t parts = 0;       ///< computations of its current piece
-    std::uint32_t parts_left = 0;  ///< of those, the ones that have not ended
-    bool failed = false;           ///< one of them has
+    bool failed = false;           ///< a computation of it has failed
     RecordPtr started{};           ///< the TaskStarted of its execution
 
     const TaskDetails& details() const { return details_of(order->task); }
@@ -147,7 +143,6 @@ class Labour {
   ModelCaller* caller_;
   std::string model_;
   bool sells_;
-  bool single_computation_ = false;
   std::shared_ptr<WorkerRoles> roles_;  ///< null unless it may switch roles
   AgentId self_ = kNobody;
   std::deque<Item> queue_;     ///< by priority, then by arrival

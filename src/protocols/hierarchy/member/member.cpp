@@ -227,9 +227,6 @@ std::uint32_t HierarchyMember::kinds_left_to_root() const {
 
 namespace {
 
-constexpr EditionOption kMemberEditionOptions[] = {
-    {3, "switch_roles", "true"}, {3, "single_computation", "true"}, {4, "demote_managers", "true"}};
-
 constexpr Assumption kHierarchyMemberAssumptions[] = {
     {.condition = Assumed::temporary_cuts, .reason = "a root needs its electors, and a member needs the root"}};
 
@@ -241,7 +238,6 @@ const bool registered =
                                            .traits = {.reads = "crypto",
                                                       .idle_when_silent = true,
                                                       .instance = {.joins = "nothing"},
-                                                      .edition_options = kMemberEditionOptions,
                                                       .known_peers = true,
                                                       .assumptions = kHierarchyMemberAssumptions}}) &&
     declare_promises("hierarchy_member", {.checks = "tree, role_holder, capacity, assignment_certificate, supervision",

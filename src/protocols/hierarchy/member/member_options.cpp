@@ -36,9 +36,6 @@ void add_plan(Params<MemberOptions>& table) {
       .add("data", &O::data,
            "results above 4KiB go through the root, or directly to the worker that needs them, at no cost on one host")
       .add("all_cores", &O::all_cores, "a worker runs one task on each core of its host, instead of one at a time")
-      .add("single_computation", &O::single_computation,
-           "simulate a task with several `cores` as one computation instead of up to 16 for each core, which is faster")
-      .only_if("all_cores is true")
       .add("memory", &O::memory, "memory that each member has for the tasks that it runs at once; unlimited by default")
       .add("speculate", &O::speculate,
            "give a late task to a second worker as well; false by default with a `caller` or a `worker_loss_limit`, "
@@ -159,9 +156,6 @@ void add_care(Params<MemberOptions>& table) {
       .add("task_timeout", &O::task_timeout,
            "time that a subordinate may keep a task, per level of its branch, or three times its expected work if "
            "that is more. The second violation that no wrong estimate explains dismisses it. 0s: no limit")
-      .add("demote_managers", &O::demote_managers,
-           "the root demotes a manager if a member repeatedly fails to join below it")
-      .only_if("heartbeat is not 0s")
       .add("probation", &O::probation, "time for which a dismissed member gets no place");
 }
 

@@ -99,10 +99,8 @@ struct MemberOptions {
   std::uint32_t delegation_tokens = 0;
   std::optional<JobOrder> job_order{};
   std::optional<std::uint32_t> job_limit{};
-  bool switch_roles = false;
-  bool single_computation = false;
-  std::optional<bool> demote_managers{};  ///< optional, so that earlier editions keep their resolved scenario
-  std::optional<bool> rebalance{};        ///< likewise; true if empty
+  bool switch_roles = true;
+  std::optional<bool> rebalance{};  ///< true if empty
   std::optional<Duration> speculate_after{};
   std::optional<StaffingPolicy> staffing{};
   std::optional<FailurePolicy> on_failure{};

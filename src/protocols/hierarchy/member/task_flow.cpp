@@ -90,7 +90,6 @@ TaskFlow::TaskFlow(const Context& context, Scheduler& scheduler, const Deploymen
               sells_work(deployment.estimate, deployment.group)),
       replay_(deployment.estimate.of(deployment.group.agents)) {
   if (options_.switch_roles) labour_.switch_among(options_.roles);
-  if (options_.single_computation) labour_.use_single_computations();
 }
 
 TaskFlow::~TaskFlow() = default;

@@ -18,8 +18,7 @@ void Elector::on_profile(const View& view, AgentId from, const HierarchyProfile&
 
   if (is_root()) {
     audit_.query_alarm(view, from, profile.heard, out);
-    const AgentId demoted =
-        options_.demote_managers.value_or(false) ? audit_.demote_unheard_manager(from, profile.heard) : kNobody;
+    const AgentId demoted = audit_.demote_unheard_manager(from, profile.heard);
     if (demoted != kNobody) remove_member(view, demoted, kNobody, LossReason::silent, out);
   }
 

@@ -14,16 +14,16 @@ FRAMES_MAX = 8  # of one stack
 
 class FinalProcess(NamedTuple):
     agent: int
-    expected: str  # empty without a declaration
+    expected: str
     has_exited: bool
     listens: bool
     stack: str  # the text that follows "it waits" in a message
 
 
-def describe(loop: Any, expected: str | None, package: str | None) -> FinalProcess:
+def describe(loop: Any, expected: str, package: str | None) -> FinalProcess:
     """Requires that the process has not been killed. `package` is the installed package that `run` names."""
     stack = "" if loop.has_exited else _stacks(loop, package)
-    return FinalProcess(loop.agent, expected or "", loop.has_exited, listens(loop), stack)
+    return FinalProcess(loop.agent, expected, loop.has_exited, listens(loop), stack)
 
 
 def _stacks(loop: Any, package: str | None) -> str:

@@ -40,7 +40,7 @@ current: "Process | None" = None
 
 class Process:
     def __init__(self, loop: Any, files: AgentFolder, sources: Sources, fresh: tuple[str, ...], *, refuses_changes: bool,
-                 expected_state: str | None) -> None:
+                 expected_state: str) -> None:
         folder = files.path
         self.logged_errors = _logged_errors.LoggedErrors(loop, sources.installed_program)
         self.lines = _output.Lines(native.name(loop.agent))

@@ -99,10 +99,11 @@ class Application(Agent):
     source: str = option(".", "the folder in which `run` and the application's own modules are found; relative to the scenario")
     folder: str | None = option(None, "a folder of which each agent gets a copy as its working directory; by default that is empty")
     fresh: list[str] = option([], "installed packages that are also executed afresh for each agent and each life")
-    expected_final_state: Literal["exited", "running", "exited_or_listening"] | None = option(
-        None, "whether the program must have exited when the run ends, must be running, or may run only if it listens on a port")
+    expected_final_state: Literal["exited", "running", "exited_or_listening"] = option(
+        "exited_or_listening",
+        "whether the program must have exited when the run ends, must be running, or may run only if it listens on a port")
     outside_changes: Literal["report", "refuse"] = option(
-        "report", "what happens if the program changes a file outside its own folders; it guards against accidents only")
+        "refuse", "what happens if the program changes a file outside its own folders; it guards against accidents only")
 
     _process: Process | None = None
 

@@ -25,7 +25,6 @@ struct PlacementSummary {
   std::vector<GroupZones> group_zones{};  ///< It is empty unless the platform has several zones.
 };
 
-/// Also notes the zones that the default placement leaves empty.
-PlacementSummary summarise_placement(const Scenario& scenario, const Placement& placement, Advisories& advisories);
+PlacementSummary summarise_placement(const Scenario& scenario, const Placement& placement);
 
 }  // namespace conclave

@@ -15,12 +15,10 @@ namespace conclave {
 
 namespace {
 
-/// False if the option is absent, at an edition's default, or at a default that switches it off.
+/// False if the option is absent, or at a default that switches it off.
 bool shapes_requirement(const ComponentInfo& checker, const Value::Entry& option) {
   const Value& value = option.value;
   if (!value.is_scalar()) return !value.items.empty() || !value.entries.empty();
-  for (const EditionOption& usual : checker.traits.edition_options)
-    if (usual.option == option.key && usual.value == value.text) return false;
   if (value.text != "0" && value.text != "0ns" && value.text != "false") return !value.text.empty();
   return std::ranges::none_of(checker.params->params(), [&](const ParamTable::Param& param) {
     return param.name == option.key && param.default_value == value.text;
