@@ -38,7 +38,6 @@ Roster Roster::part(std::span<const std::size_t> positions) const {
   for (const std::size_t position : positions) view.groups_.push_back(groups_.at(position));
   view.overlays_ = overlays_;
   view.geography_ = geography_;
-  view.random_streams_ = random_streams_;
   return view;
 }
 
@@ -93,7 +92,7 @@ std::string Roster::name(AgentId id) const {
   return fmt::format("{}[{}]", group.name, group.agents.rank(id));
 }
 
-std::uint64_t Roster::name_key(AgentId id) const {
+std::uint64_t Roster::random_key(AgentId id) const {
   if (index(id) >= size()) return index(id);
   const Group& group = group_of(id);
   return hash64(group.name, group.agents.rank(id));

@@ -40,9 +40,6 @@ struct PlannedFault {
   TimeWindow window;
 };
 
-/// What identifies an agent's random streams: its number in the run, or its group's name and its rank in that group.
-enum class RandomStreams : std::uint8_t { by_number, by_name };
-
 class Roster {
  public:
   /// Appends a group of `count` agents after those already there and returns their numbers.
@@ -127,14 +124,9 @@ class Roster {
   const Geography* geography() const { return geography_.get(); }
   void set_geography(std::shared_ptr<const Geography> geography) { geography_ = std::move(geography); }
 
-  /// The argument of Stream::child() for an agent's own random stream. It follows the scenario's `random_streams`.
-  std::uint64_t random_key(AgentId id) const {
-    return random_streams_ == RandomStreams::by_name ? name_key(id) : index(id);
-  }
-  /// A key that depends only on the agent's name, so not on the size of any group.
-  std::uint64_t name_key(AgentId id) const;
-  RandomStreams random_streams() const { return random_streams_; }
-  void set_random_streams(RandomStreams streams) { random_streams_ = streams; }
+  /// The argument of Stream::child() for an agent's own random stream. It depends only on the agent's name, so not on
+  /// the size of any group.
+  std::uint64_t random_key(AgentId id) const;
 
  private:
   /// Null if none of groups() has the agent.
@@ -149,7 +141,6 @@ class Roster {
   std::map<AgentId, std::vector<PlannedFault>> planned_;
   std::shared_ptr<const Overlays> overlays_;
   std::shared_ptr<const Geography> geography_;
-  RandomStreams random_streams_ = RandomStreams::by_number;
   Standings standings_;
 };
 

@@ -36,8 +36,6 @@ struct ClockSection {
   /// Uniform within the bounds, in both directions, and independent for each agent. The key is its
   /// Roster::random_key().
   ClockError sample(std::uint64_t seed, std::uint64_t agent_key) const;
-  /// Ignores `random_streams: by_name`.
-  ClockError sample(std::uint64_t seed, AgentId id) const { return sample(seed, index(id)); }
 };
 template <>
 struct ParamType<std::shared_ptr<const ClockSection>> {

@@ -84,7 +84,6 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
   restore_application_options(document, diagnostics);
   ScenarioSection::params().read(document, &draft.section, diagnostics);
   if (!document.find("stop_at")) draft.section.stop_at = kNoStopAt;
-  draft.scenario.roster.set_random_streams(draft.section.random_streams.value_or(RandomStreams::by_number));
   read_platform(draft);
   check_network(draft);
   read_agents(draft);

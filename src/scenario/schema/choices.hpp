@@ -9,12 +9,6 @@
 namespace conclave {
 
 template <>
-struct Choices<RandomStreams> {
-  static constexpr std::pair<RandomStreams, std::string_view> kNames[] = {{RandomStreams::by_number, "by_number"},
-                                                                          {RandomStreams::by_name, "by_name"}};
-};
-
-template <>
 struct Choices<NetworkModel> {
   static constexpr std::pair<NetworkModel, std::string_view> kNames[] = {{NetworkModel::message, "message"},
                                                                          {NetworkModel::flow, "flow"}};

@@ -30,6 +30,7 @@ constexpr RemovedKey kRemovedKeys[] = {
     {"inconclusive_checks", "agents", "fail",
      "remove it, and name each check that may stay untested in `expect: { checks: { NAME: pass } }`"},
     {"derived_waits", "agents", "actual", "remove it; for a longer wait, state the check's `within`, or `stop_at`"},
+    {"random_streams", "agents", "by_name", "remove it; the runs get other random numbers"},
     {"marked_work", "deltas", "true", "remove it, and state a `within` that suits your protocol's own work too"},
     {"derive_limits", "adapt_batches", "true", "remove it, and state the limits that you want, such as `batch`"},
     {"follow_failover", "extend_retry", "true", "remove it, and state `retry`"},

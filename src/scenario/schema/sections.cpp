@@ -356,9 +356,6 @@ const ParamTable& ScenarioSection::params() {
                "base scenarios, which this file overrides; maps are merged by key and agent groups by name")
           .add("title", &ScenarioSection::title, "one-line description; the file name by default")
           .add("seed", &ScenarioSection::seed, "random seed; the same seed reproduces the same run")
-          .add("random_streams", &ScenarioSection::random_streams,
-               "by_name: an agent's random numbers depend on its name, so resizing a group does not change the jobs, "
-               "costs or operations of others; by_number (the default): on its number in the run")
           .add("python", &ScenarioSection::python,
                "Python files that define protocols, checkers and other components; relative to the scenario")
           .add("python_outside_access", &ScenarioSection::python_outside_access,

@@ -150,7 +150,6 @@ struct ScenarioSection {
   std::optional<Included> include;
   std::string title;
   std::uint64_t seed = 1;
-  std::optional<RandomStreams> random_streams;
   std::optional<std::vector<std::string>> python;  ///< imported by read_python()
   std::optional<bool> python_outside_access;
   PlatformSection platform;

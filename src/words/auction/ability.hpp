@@ -104,18 +104,10 @@ struct BidderAbility : RecordOf<BidderAbility> {
   /// Returns the bidder's cost for a task, or nothing if it cannot do the task or the task has model calls.
   /// `auctioneer_key` is the auctioneer's Roster::random_key().
   std::optional<Millionths> cost(const Stream& draws, std::uint64_t auctioneer_key, const AuctionTask& task) const;
-  /// Ignores `random_streams: by_name`.
-  std::optional<Millionths> cost(const Stream& draws, AgentId auctioneer, const AuctionTask& task) const {
-    return cost(draws, index(auctioneer), task);
-  }
 };
 
 /// The random stream for a bidder's costs and quality. `bidder_key` is its Roster::random_key().
 Stream bidder_draws(std::uint64_t seed, std::uint64_t bidder_key);
-/// Ignores `random_streams: by_name`.
-inline Stream bidder_draws(std::uint64_t seed, AgentId bidder) {
-  return bidder_draws(seed, index(bidder));
-}
 
 /// The quality at which a task is done, and the resulting cost.
 struct DoneSo {

@@ -66,8 +66,8 @@ ModelCaller::ModelCaller(const CallerOptions& options, const Deployment& deploym
       timer_name_(timer_name),
       session_(session_of(deployment, timer_name)),
       seed_(deployment.seed),
-      jitter_(Stream(seed_, "model backoff").child(deployment.roster.name_key(deployment.self)).child(session_)),
-      contexts_(Stream(seed_, "model contexts").child(deployment.roster.name_key(deployment.self)).child(session_)) {
+      jitter_(Stream(seed_, "model backoff").child(deployment.roster.random_key(deployment.self)).child(session_)),
+      contexts_(Stream(seed_, "model contexts").child(deployment.roster.random_key(deployment.self)).child(session_)) {
   for (const Group& group : deployment.roster.groups()) {
     if (group.protocol != ProtocolCatalog::built_in_name(kModelProvider)) continue;
     providers_.push_back(group.agents);

@@ -34,7 +34,7 @@ class ModelProvider final : public Protocol {
         roster_(deployment.roster),
         limiter_(options.limits),
         seed_(deployment.seed),
-        errors_(Stream(seed_, "model errors").child(deployment.roster.name_key(deployment.self))) {
+        errors_(Stream(seed_, "model errors").child(deployment.roster.random_key(deployment.self))) {
     for (const ModelOptions& model : options.models)
       models_.push_back({RateLimiter(model.limits), AnswerModel(model, model.name, seed_),
                          model.cache ? std::optional(PromptCache(*model.cache)) : std::nullopt});
