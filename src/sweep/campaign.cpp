@@ -11,6 +11,7 @@
 #include "engine/platform/platform.hpp"
 #include "scenario/document/include.hpp"
 #include "scenario/document/override.hpp"
+#include "scenario/schema/sections.hpp"
 #include "sweep/design/axis.hpp"
 #include "sweep/design/completion_bound.hpp"
 #include "sweep/design/equal_points.hpp"
@@ -30,6 +31,12 @@ namespace {
 /// The most points that are loaded only to find their input files. The files of further points become inputs of their
 /// runs.
 constexpr std::size_t kSurveyedPointsMax = 1000;
+
+/// The seed at which a plan of this revision begins.
+std::uint64_t first_seed_of(const Campaign& campaign, int revision) {
+  const std::uint64_t by_default = revision > 4 ? ScenarioSection().seed : 0;
+  return stated_first_seed(campaign.sweep, campaign.document).value_or(by_default);
+}
 
 Location place_of_parameter(const Sweep& sweep, const std::string& path) {
   const auto found = std::find(sweep.paths.begin(), sweep.paths.end(), path);
@@ -228,18 +235,18 @@ std::string load_scenario_of(Campaign& campaign) {
   if (!document || !document->is_map()) return first.load().errors;
   campaign.document = *std::move(document);
 
-  campaign.plan = {
-      .sweep = sweep.name,
-      .title = sweep.title,
-      .provenance = {.scenario = sweep.scenario.string(), .first_seed = first_seed_of(sweep, campaign.document)},
-      .fixed = sweep.fixed,
-      .paths = sweep.paths,
-      .points = sweep.points,
-      .repetitions = sweep.repetitions_max(),
-      .until = sweep.until,
-      .repetitions_least = sweep.repetitions,
-      .folder = sweep.file.parent_path().string(),
-      .variants = sweep.variants};
+  const std::uint64_t first_seed = first_seed_of(campaign, kPlanRevision);
+  campaign.plan = {.sweep = sweep.name,
+                   .title = sweep.title,
+                   .provenance = {.scenario = sweep.scenario.string(), .first_seed = first_seed},
+                   .fixed = sweep.fixed,
+                   .paths = sweep.paths,
+                   .points = sweep.points,
+                   .repetitions = sweep.repetitions_max(),
+                   .until = sweep.until,
+                   .repetitions_least = sweep.repetitions,
+                   .folder = sweep.file.parent_path().string(),
+                   .variants = sweep.variants};
 
   const std::size_t files_of_document = campaign.inputs->files().size();
   if (std::string error = read_further_scenarios(campaign); !error.empty()) return error;
@@ -253,7 +260,8 @@ std::string load_scenario_of(Campaign& campaign) {
   for (std::size_t i = files_of_document; i < files.size(); i++)
     if (files[i].kind == InputKind::yaml) files[i].kind = InputKind::data;
   for (const std::string& hash : campaign.python_hashes) files.push_back({.name = "python", .hash = hash});
-  campaign.plan.provenance = provenance_of(sweep, campaign.document, std::move(files), CONCLAVE_VERSION);
+  campaign.file_hashes = file_hashes_of(std::move(files));
+  campaign.plan.provenance = provenance_of(sweep, campaign.document, campaign.file_hashes, first_seed);
 
   campaign.plan.present(with_fault_marks(campaign));
   if (!campaign.plan.entry_names.empty()) campaign.plan.present("entry_names", campaign.plan.entry_names);
@@ -344,13 +352,15 @@ std::string errors_of_points(const Campaign& campaign, const Where& where) {
 
 std::string plan_difference(const Campaign& campaign, const SweepPlan& stored) {
   const SweepPlan& wanted = campaign.plan;
-  const std::string content =
-      stored.revision == 1 ? content_of_revision_1(campaign.sweep, campaign.document) : wanted.provenance.content;
+  const std::uint64_t first_seed = first_seed_of(campaign, stored.revision);
+  const std::string content = stored.revision == 1
+                                  ? content_of_revision_1(campaign.sweep, campaign.document, first_seed)
+                                  : content_hash(campaign.sweep, campaign.document, campaign.file_hashes, first_seed);
   if (content != stored.provenance.content)
     return campaign.sweep.hold || !stored.held.empty() ? "another scenario or `hold`" : "another scenario";
   if (wanted.provenance.metrics != stored.provenance.metrics) return "other metrics";
   if (!same_points(wanted.points, stored.points)) return "other points";
-  if (wanted.provenance.first_seed != stored.provenance.first_seed) return "another seed";
+  if (first_seed != stored.provenance.first_seed) return "another seed";
   // The oldest plans do not have their stop rule.
   if (stored.repetitions_least > 0 && text_of(wanted.until) != text_of(stored.until)) return "another stop rule";
   return {};

@@ -24,6 +24,7 @@ struct Campaign {
   Value document;                                 ///< the first scenario with its includes
   SweepPlan plan;
   std::set<std::filesystem::path> identity_files;   ///< the inputs that `plan.provenance.content` covers
+  std::string file_hashes;                          ///< their names and hashes, see file_hashes_of()
   std::map<std::string, std::string> option_files;  ///< hashes by option_file_key()
   std::string declared_inputs;                      ///< names and hashes of the sweep's `inputs`
   std::set<std::string> python_hashes;              ///< the Scenario::python_hash of each point
@@ -56,7 +57,7 @@ LoadedCampaign load_campaign(const std::filesystem::path& file, SweepUse use = S
 std::string errors_of_points(const Campaign& campaign, const Where& where);
 
 /// How a stored plan differs from the campaign's, for example "other points"; empty if it does not. The program and the
-/// number of repetitions are not compared.
+/// number of repetitions are not compared, and a seed that is not stated has the default of the stored plan's revision.
 std::string plan_difference(const Campaign& campaign, const SweepPlan& stored);
 
 }  // namespace conclave

@@ -101,7 +101,7 @@ bool has_valid_points(const Campaign& campaign, const Where& where) {
 SweepPlan SweepSource::plan(const Store& store) const {
   if (!campaign) return store.plan();
   SweepPlan stored = matching_plan(*campaign, store, database);
-  if (stored.provenance.content != campaign->plan.provenance.content)
+  if (stored.revision == 1 && stored.provenance.content != campaign->plan.provenance.content)
     print_sweep_warning(fmt::format(
         "{} is from version 0.1, which did not record all input files of this sweep; they may have changed since",
         database.string()));

@@ -18,47 +18,55 @@ std::string hash_of(const std::string& text) {
   return hash128(text).text();
 }
 
-std::string content_hash(const Sweep& sweep, const Value& document, const std::string& files) {
-  std::string content = write_yaml(document) + "\n" + files;
-  for (const std::string& setting : sweep.fixed) content += setting + "\n";
-  if (sweep.hold) {  // A run depends on the options that its reference point derives with its first seed.
-    std::set<std::string> references;
-    for (const std::size_t point : sweep.hold->references) references.insert(sweep.points[point].key());
-    content += fmt::format("hold {}\n{}\n", sweep.hold->condition, first_seed_of(sweep, document));
-    for (const std::string& reference : references) content += reference + "\n\n";
-  }
-  return hash_of(content + variants_text(sweep.variants));
-}
-
 }  // namespace
 
 std::string Provenance::campaign() const {
   return hash_of(fmt::format("{}\n{}\n{}\n", program, content, metrics));
 }
 
-std::uint64_t first_seed_of(const Sweep& sweep, const Value& document) {
+std::optional<std::uint64_t> stated_first_seed(const Sweep& sweep, const Value& document) {
+  if (sweep.seed) return sweep.seed;
   const Value* seed = document.find(kSeedPath);
-  return sweep.seed.value_or(seed ? read_seed(seed->text).value_or(0) : 0);
+  return seed ? read_seed(seed->text) : std::nullopt;
 }
 
-Provenance provenance_of(const Sweep& sweep, const Value& document, std::vector<InputFile> files,
-                         const std::string& version) {
-  // YAML files count by what they say, which is in `document`. Names instead of paths let a project be moved.
+std::string file_hashes_of(std::vector<InputFile> files) {
+  // YAML files count by what they say, which is in the document. Names instead of paths let a project be moved.
   std::erase_if(files, [](const InputFile& file) { return file.kind == InputKind::yaml; });
   std::stable_sort(files.begin(), files.end(), [](const InputFile& a, const InputFile& b) { return a.name < b.name; });
-  std::string hashes, metrics;
+
+  std::string hashes;
   for (const InputFile& file : files) hashes += fmt::format("{} {}\n", file.name, file.hash);
-  for (const MetricSpec& metric : sweep.metrics)
-    if (!metric.optional) metrics += fmt::format("{}\n{}\n{}\n", metric.name, metric.path, metric.unit);
-  return {.version = version,
-          .program = hash_of_file("/proc/self/exe"),
-          .scenario = sweep.scenario.string(),
-          .content = content_hash(sweep, document, hashes),
-          .metrics = hash_of(metrics),
-          .first_seed = first_seed_of(sweep, document)};
+  return hashes;
 }
 
-std::string content_of_revision_1(const Sweep& sweep, const Value& document) {
+std::string content_hash(const Sweep& sweep, const Value& document, const std::string& file_hashes,
+                         std::uint64_t first_seed) {
+  std::string content = write_yaml(document) + "\n" + file_hashes;
+  for (const std::string& setting : sweep.fixed) content += setting + "\n";
+  if (sweep.hold) {  // A run depends on the options that its reference point derives with its first seed.
+    std::set<std::string> references;
+    for (const std::size_t point : sweep.hold->references) references.insert(sweep.points[point].key());
+    content += fmt::format("hold {}\n{}\n", sweep.hold->condition, first_seed);
+    for (const std::string& reference : references) content += reference + "\n\n";
+  }
+  return hash_of(content + variants_text(sweep.variants));
+}
+
+Provenance provenance_of(const Sweep& sweep, const Value& document, const std::string& file_hashes,
+                         std::uint64_t first_seed) {
+  std::string metrics;
+  for (const MetricSpec& metric : sweep.metrics)
+    if (!metric.optional) metrics += fmt::format("{}\n{}\n{}\n", metric.name, metric.path, metric.unit);
+  return {.version = CONCLAVE_VERSION,
+          .program = hash_of_file("/proc/self/exe"),
+          .scenario = sweep.scenario.string(),
+          .content = content_hash(sweep, document, file_hashes, first_seed),
+          .metrics = hash_of(metrics),
+          .first_seed = first_seed};
+}
+
+std::string content_of_revision_1(const Sweep& sweep, const Value& document, std::uint64_t first_seed) {
   std::set<std::string> texts, settings(sweep.fixed.begin(), sweep.fixed.end());
   for (const char* section : {"platform", "agents"})
     if (const Value* written = document.find(section)) collect_texts(*written, texts);
@@ -74,7 +82,7 @@ std::string content_of_revision_1(const Sweep& sweep, const Value& document) {
   for (const std::string& text : texts)
     if (const std::filesystem::path file = file_named(text, sweep.scenario.parent_path()); !file.empty())
       hashes += fmt::format("{} {}\n", text, hash_of(*read_input(file).text));
-  return content_hash(sweep, document, hashes);
+  return content_hash(sweep, document, hashes, first_seed);
 }
 
 std::string run_key(const Provenance& provenance, const Point& point, std::uint64_t seed) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -24,16 +25,23 @@ struct Provenance {
   std::string campaign() const;
 };
 
-/// The seed of the first repetition of points that have no seed of their own.
-std::uint64_t first_seed_of(const Sweep& sweep, const Value& document);
+/// The seed that the sweep or else its scenario states for the first repetition of points without a seed of their own.
+std::optional<std::uint64_t> stated_first_seed(const Sweep& sweep, const Value& document);
 
-/// `document` is the scenario with its includes; `files` are those that the reader has recorded for the sweep.
-Provenance provenance_of(const Sweep& sweep, const Value& document, std::vector<InputFile> files,
-                         const std::string& version);
+/// The names and hashes of the files that the reader has recorded for a sweep, as far as they count by their bytes.
+std::string file_hashes_of(std::vector<InputFile> files);
+
+/// Provenance::content. `document` is the scenario with its includes as it is written, so that no change of a default
+/// or of the loader separates a sweep file from its stored runs.
+std::string content_hash(const Sweep& sweep, const Value& document, const std::string& file_hashes,
+                         std::uint64_t first_seed);
+
+Provenance provenance_of(const Sweep& sweep, const Value& document, const std::string& file_hashes,
+                         std::uint64_t first_seed);
 
 /// Provenance::content as plans of revision 1 computed it: from every text of the scenario and the sweep that is the
 /// name of a file. It serves only to tell whether such a plan belongs to a sweep file.
-std::string content_of_revision_1(const Sweep& sweep, const Value& document);
+std::string content_of_revision_1(const Sweep& sweep, const Value& document, std::uint64_t first_seed);
 
 /// Names a run for good: the same point and seed of the same campaign have the same key on every machine.
 std::string run_key(const Provenance& provenance, const Point& point, std::uint64_t seed);

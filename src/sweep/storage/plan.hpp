@@ -17,8 +17,9 @@ namespace conclave {
 
 /// The rules by which this version runs a plan. Revision 1 ignored a seed in `set` or in a point, applied overlapping
 /// paths in the order of the file, and stored neither failed checks nor warnings. Revisions 1 and 2 ignored an
-/// override of `include`. Revisions up to 3 confused zeros and missing values (earlier_zeros.hpp).
-inline constexpr int kPlanRevision = 4;
+/// override of `include`. Revisions up to 3 confused zeros and missing values (earlier_zeros.hpp). Revisions up to 4
+/// began at seed 0 if no seed was stated.
+inline constexpr int kPlanRevision = 5;
 
 /// The `path=value` overrides that `hold` adds to each point, by Point::key(). A reference point has none.
 using HeldOverrides = std::map<std::string, std::vector<std::string>>;
