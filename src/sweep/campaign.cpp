@@ -20,7 +20,6 @@
 #include "sweep/settings/held_options.hpp"
 #include "sweep/statistics/fault_marks.hpp"
 #include "sweep/statistics/limit_search.hpp"
-#include "sweep/statistics/pairing.hpp"
 #include "sweep/statistics/stop_rule.hpp"
 #include "sweep/storage/named_inputs.hpp"
 
@@ -106,7 +105,7 @@ class PointSurvey {
     for (std::size_t i = 0; i < points.size(); i++) {
       const bool new_paths = has_new_paths(points[i]);
       const bool new_value = surveyed < kSurveyedPointsMax && has_new_value(points[i]);
-      if (!new_paths && !new_value && !(surveyed < kSurveyedPointsMax && pairing_.wants(points[i]))) continue;
+      if (!new_paths && !new_value) continue;
       surveyed++;
 
       const Loaded loaded = campaign_.load(i, 0);
@@ -119,12 +118,10 @@ class PointSurvey {
       record_entry_names(points[i]);
       metrics_.add(*loaded.scenario);
       all_bound_completion_ = all_bound_completion_ && expects_completed_share(*loaded.scenario);
-      pairing_.add(points[i], loaded.scenario->roster);
     }
 
     complete_limit();
     campaign_.metric_errors = metrics_.errors();
-    if (!pairing_.note().empty()) campaign_.plan.notes.push_back(pairing_.note());
     return {};
   }
 
@@ -192,7 +189,6 @@ class PointSurvey {
   std::set<std::set<std::string>> path_sets_;
   std::set<std::pair<std::string, std::string>> values_;
   std::set<std::string> texts_;
-  PairingCheck pairing_;
   MetricCheck metrics_;
   bool all_bound_completion_ = true;
 };

@@ -10,7 +10,6 @@ designs:   # each overrides some keys, as `--set` does
   HotStuff: { agents.replica.stack: [hotstuff] }
 parameters:
   - grid: { agents.replica.count: [4, 7, 10] }
-set: { random_streams: by_name }   # an agent gets the same random numbers at every size
 repetitions: 5   # seeds for each combination
 metrics:         # `conclave explain metrics` lists them
   latency: performance.latency_ns.p50

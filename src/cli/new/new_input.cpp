@@ -270,18 +270,9 @@ std::string first_metrics_text(const Scenario& scenario) {
 
 std::string first_sweep_text(const fs::path& named, const Scenario& scenario) {
   std::string grids;
-  const std::vector<SuggestedParameter> parameters = suggested_parameters(scenario.file);
-  for (const SuggestedParameter& parameter : parameters)
+  for (const SuggestedParameter& parameter : suggested_parameters(scenario.file))
     grids += fmt::format("{}- grid: {{ \"{}\": [{}] }}\n", grids.empty() ? "parameters:\n  " : "  # ", parameter.path,
                          join_text(parameter.values, ", "));
-
-  const auto is_size = [](const SuggestedParameter& each) {
-    return each.path.starts_with("agents.") && each.path.ends_with(".count");
-  };
-  if (std::ranges::any_of(parameters, is_size))
-    grids +=
-        fmt::format("{}set: {{ random_streams: by_name }}   # an agent gets the same random numbers at every size\n",
-                    is_size(parameters.front()) ? "" : "# ");
 
   return fmt::format(
       "# `conclave explain sweep` lists all keys, such as `designs` to compare alternatives.\n"

@@ -42,7 +42,6 @@ void print_json(const Campaign& campaign, const Where& where) {
                   {"repetitions", campaign.sweep.repetitions},
                   {"repetitions_max", campaign.sweep.repetitions_max()},
                   {"runs_max", campaign.sweep.runs_max()},
-                  {"notes", campaign.plan.notes},
                   {"inputs", std::move(inputs)},
                   {"points", std::move(points)}};
   fmt::print("{}\n", json_line(plan));

@@ -96,8 +96,12 @@ class SettingLister {
         for (std::size_t i = 0; i < entries->items.size(); i++)
           visit_fault(fmt::format("{}[{}].", key, i), entries->items[i], root);
 
-    // A sweep has its own seeds.
-    add_other_stated("", scenario.written, {"title", "include", "seed", "faults", "outages"});
+    // A sweep has its own seeds, and a key that the loader ignores is no setting.
+    std::vector<std::string> not_settings{"title", "include", "seed", "faults", "outages"};
+    const std::vector<std::string> known = ScenarioSection::params().names();
+    for (const Value::Entry& entry : scenario.written->entries)
+      if (std::ranges::count(known, entry.key) == 0) not_settings.push_back(entry.key);
+    add_other_stated("", scenario.written, not_settings);
     return std::move(settings_);
   }
 

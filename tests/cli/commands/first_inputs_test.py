@@ -60,7 +60,7 @@ class FirstInputs(CliTest):
         for count, sizes in ((4, "[4, 8, 16]"), (100, "[25, 50, 100]")):
             self.said("new", "sweep", self.write(f"s{count}.yaml", PBFT.replace("count: 4", f"count: {count}")))
             self.assertIn(f'\n  - grid: {{ "agents.replica.count": {sizes} }}', (self.folder / f"s{count}_sweep.yaml").read_text())
-            self.assertNotIn("random_streams", self.said("sweep", "plan", f"s{count}_sweep.yaml"))
+            self.assertIn("3 points", self.said("sweep", "plan", f"s{count}_sweep.yaml"))
 
     def test_a_single_request_gets_no_percentile(self):
         self.said("new", "sweep", self.write("one.yaml", re.sub(r"workload: \{.*?\}", "workload: { requests: 1 }", PBFT)))

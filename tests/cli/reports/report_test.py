@@ -228,8 +228,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
                           ("ruled", "not set", 1, "not reached: all values are equal")],
                          [(row["sweep"], row["count"], round(float(row["worst [ms]"])), row["stop rule"])
                           for row in self.rows("points")])
-        for text in ("gets other random numbers", "ruled: 0 of 1 points reached ±5%"):
-            self.assertIn(text, self.text("body"))
+        self.assertIn("ruled: 0 of 1 points reached ±5%", self.text("body"))
         self.assertIn("mac", {row["kind"]: row["note"] for row in self.rows("notes")}["no_effect"])
 
     def test_names_the_failed_checks_and_warnings_of_each_run(self):

@@ -109,25 +109,18 @@ class Variants(Designs):
 
 
 class Pairing(Designs):
-    def values(self, scenario, group, metric, streams):
+    def values(self, scenario, group, metric):
         self.write("case.yaml", scenario)
-        self.write("sweep.yaml", f"scenario: case.yaml\nset: {{ random_streams: {streams} }}\nmetrics: {{ x: '{metric}' }}\n"
+        self.write("sweep.yaml", f"scenario: case.yaml\nmetrics: {{ x: '{metric}' }}\n"
                                  f"parameters: [grid: {{ agents.{group}.count: [3, 4, 5] }}]\nrepetitions: 2\n")
-        said = self.run_sweep().stdout
-        self.assertEqual(streams == "by_number", "gets other random numbers" in said)
-        self.assertEqual(streams == "by_number", bool(self.status()["notes"]))
+        self.run_sweep()
         return {(row["seed"], row["value"]) for row in self.rows()}
 
-    def test_streams_by_name_give_every_point_the_same_jobs_and_costs(self):
+    def test_every_size_of_a_group_gets_the_same_jobs_and_costs(self):
         for case in ((JOBS, "member", "outcome.hierarchy.jobs[0].complexity.work_flops"),
                      (AUCTION, "bystander", "sum(outcome.auction.auctions[].bids[].price)")):
-            self.assertEqual(6, len(self.values(*case, "by_number")))
-            paired = self.values(*case, "by_name")
+            paired = self.values(*case)
             self.assertEqual((2, 2), (len(paired), len({value for _, value in paired})))
-
-    def test_resizing_the_last_group_keeps_the_points_paired(self):
-        self.design("parameters: [grid: { agents.client.count: [1, 2] }]", "tiny.yaml")
-        self.assertNotIn("other random numbers", self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml")).stdout)
 
 
 class Notes(Designs):
