@@ -1,6 +1,5 @@
 # Compares two protocols as the group grows. `conclave explain sweep` lists all keys.
 scenario:   # or the name of a file
-  edition: 4
   agents:
     - { group: replica, count: 4, stack: [pbft] }
     - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 2s } }
