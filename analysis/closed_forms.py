@@ -28,8 +28,7 @@ FAMILY_ERROR = 0.01
 def scenario(layer, options, traffic, faults, pairs, every, requests, stop, latency="500us", header="0B"):
     """`pairs` sources, each of which writes to the sink of its own rank, over its own links."""
     lines = "\n".join(f"  - {fault}" for fault in faults)
-    return f"""edition: 4
-seed: SEED
+    return f"""seed: SEED
 platform: {{ star: {{ hosts: {2 * pairs}, latency: {latency}, bandwidth: 1Tbps }} }}
 network: {{ header: {header} }}
 agents:
@@ -254,8 +253,7 @@ def multicast_repair(table, program, messages):
     for receivers in (10, 100, 1000):
         multicasts = max(200, math.ceil(messages / receivers))
         options = "{ timeout: 10ms, factor: 1, jitter: none, attempts: 1000 }"
-        text = f"""edition: 4
-seed: SEED
+        text = f"""seed: SEED
 platform: {{ star: {{ hosts: {receivers + 1}, latency: 500us, bandwidth: 1Tbps }} }}
 network: {{ header: 0B }}
 agents:

@@ -1,5 +1,4 @@
 # GossipSub with messages of 1 MB among 1,500 peers. docs/validation/gossipsub.md compares it with a published study.
-edition: 4
 seed: 1
 platform:
   regions:

@@ -71,7 +71,7 @@ def simulated_ms(program: str, validators: int, crashed: int, seconds: int, seed
     if crashed:
         settings.append(f'--set=faults=[{{behaviour: crash, agents: "validator[0..{crashed - 1}]", at: 0s}}]')
     with tempfile.TemporaryDirectory() as folder:
-        result = subprocess.run([program, "run", str(SCENARIO), "--set=edition=4", *settings, "--trace", "--out", f"{folder}/run"],
+        result = subprocess.run([program, "run", str(SCENARIO), *settings, "--trace", "--out", f"{folder}/run"],
                                 capture_output=True, encoding="utf-8", check=False)
         if result.returncode != 0:
             sys.exit(result.stdout + result.stderr)

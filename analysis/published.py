@@ -32,8 +32,7 @@ SERIES = {"hotstuff_p1024": HOTSTUFF_P1024, "hotstuff_10ms": HOTSTUFF_10MS, "pbf
 REAL = {"hotstuff_p1024": {"agents.replica.handling": "8us", "platform.star.latency": "100us"},
         "hotstuff_10ms": {"agents.replica.handling": "2us"}}
 
-# The shipped scenarios are older than the edition that is measured. It derives the size of a block, which the study fixed.
-EDITION = {"edition": "4"}
+# By default the size of a block is derived, but the study fixed it.
 HOTSTUFF_BLOCKS = {"agents.replica.hotstuff.batch": "400"}
 
 
@@ -108,7 +107,7 @@ def main():
                     continue
                 folder = "scenarios/published" if n == 4 else "analysis/published"
                 scenario = PROJECT / f"{folder}/{series}_{n}.yaml"
-                settings = dict(EDITION)
+                settings = {}
                 if series.startswith("hotstuff"):
                     settings.update(HOTSTUFF_BLOCKS)
                 if column == 1:

@@ -46,7 +46,7 @@ def scenario(setting: Setting) -> dict[str, object]:
     faults = [{"behaviour": "crash", "agents": [f"{group}[0..{setting.crashed - 1}]" for group in groups], "at": "0s"}]
     if setting.latency_range_ms:
         faults.append({"link": "jitter", "distribution": "uniform", "mean": f"{setting.latency_range_ms / 2}ms"})
-    return {"edition": 4, "platform": {"star": {"latency": f"{setting.latency_ms / 2}ms", "bandwidth": "100Gbps"}},
+    return {"platform": {"star": {"latency": f"{setting.latency_ms / 2}ms", "bandwidth": "100Gbps"}},
             "agents": [{"group": group, "count": setting.replicas, "stack": ["raft"], "raft": raft} for group in groups],
             "faults": faults, "stop_at": f"{setting.stop_ms}ms", "checks": ["certificates"]}
 

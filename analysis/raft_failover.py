@@ -35,7 +35,7 @@ class Failover:
 
 def failover(program: str, seed: int, settings: Sequence[str]) -> Failover:
     with tempfile.TemporaryDirectory() as folder:
-        command = [program, "run", str(SCENARIO), "--set=edition=4", "--seed", str(seed), "--trace", "--out", f"{folder}/run"]
+        command = [program, "run", str(SCENARIO), "--seed", str(seed), "--trace", "--out", f"{folder}/run"]
         result = subprocess.run(command + [f"--set={setting}" for setting in settings], capture_output=True, encoding="utf-8",
                                 check=False)
         if result.returncode != 0:

@@ -53,7 +53,6 @@ BUGS = PROJECT / "tests/bugs"
 PARTS = ("published", "compiled", "python", "services", "applications", "public", "quorums", "mutants", "repaired", "robustness",
          "finders", "generators")
 SAFETY_CHECKS = ("agreement", "belief", "certificates", "durability", "integrity", "total_order", "validity")
-EDITION = 4
 SLOW_FACTOR = 100
 QUORUM_SCHEDULES = 600
 SEARCH_TITLES = ("schedules", "budget", "found by", "faults", "longest time")
@@ -109,9 +108,7 @@ class Case:
     options: tuple[str, ...] = ()
 
     def command(self, name: str, *more: str) -> list[str]:
-        # A mutant keeps the edition of its card's scenario, in which it is known to fail.
-        edition = () if self.control else (f"edition={EDITION}",)
-        changes = [f"--set={each}" for each in edition + self.settings + more]
+        changes = [f"--set={each}" for each in self.settings + more]
         return [str(self.program), name, str(self.file), "--json", "--jobs", "1", *changes, *self.options]
 
 
@@ -512,7 +509,7 @@ class Benchmark:
         version = subprocess.check_output([options.build / "conclave", "--version"], text=True).split()[1]
         seeds = options.share_seeds if part == "public" else options.seeds
         limit = f"{options.schedules:,} schedules or {options.seconds} s"
-        lines = [f"Version: {version}{source_commit()}. Edition: {EDITION}. Seeds: {seeds}. Limit: {limit}.{only}", ""]
+        lines = [f"Version: {version}{source_commit()}. Seeds: {seeds}. Limit: {limit}.{only}", ""]
         for line in getattr(self, part)():
             print(line, flush=True)
             lines.append(line)

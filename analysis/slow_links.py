@@ -83,7 +83,7 @@ def scenario_of(case: Case) -> dict[str, Any]:
         if link.limit_mbps:
             faults.append({"link": "bandwidth", "agents": group["group"], "limit": f"{link.limit_mbps}Mbps",
                            "from": f"{link.from_ms}ms", "until": f"{link.until_ms}ms"})
-    return {"edition": 4, "agents": groups, "faults": faults, "stop_at": f"{STOP_MS}ms"}
+    return {"agents": groups, "faults": faults, "stop_at": f"{STOP_MS}ms"}
 
 
 def fluid_time_s(case: Case, header_bytes: float) -> float:

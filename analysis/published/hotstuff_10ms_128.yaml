@@ -1,6 +1,5 @@
 # HotStuff with empty requests, blocks of 400 and 10 ms +- 1 ms between replicas. Two clients, 1 ms away, share 1 600 requests
 # under way. Published by Delphi-BFT: 19.2 kop/s and 84 ms simulated, 15.11 and 106 measured.
-edition: 4
 title: HotStuff, 10 ms, n = 128
 seed: 1
 platform: { star: { hosts: 130, latency: 500us, bandwidth: 10737Mbps } }

@@ -1,6 +1,5 @@
 # HotStuff with empty requests, blocks of 400 and 10 ms +- 1 ms between replicas. Two clients, 1 ms away, share 1 600 requests
 # under way. Published by Delphi-BFT: 20 kop/s and 80 ms simulated, 18.19 and 88.4 measured.
-edition: 4
 title: HotStuff, 10 ms, n = 32
 seed: 1
 platform: { star: { hosts: 34, latency: 500us, bandwidth: 10737Mbps } }

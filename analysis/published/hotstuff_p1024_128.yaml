@@ -1,6 +1,5 @@
 # HotStuff with requests and replies of 1 KiB, blocks of 400 and links of 1 ms and 10 Gibit/s. Two clients share 2 800
 # requests under way. Published by Delphi-BFT: 20 kop/s and 148.1 ms simulated, 22.1 and 108.3 measured.
-edition: 4
 title: HotStuff, 1 KiB, n = 128
 seed: 1
 platform: { star: { hosts: 130, latency: 500us, bandwidth: 10737Mbps } }

@@ -1,6 +1,5 @@
 # HotStuff with requests and replies of 1 KiB, blocks of 400 and links of 1 ms and 10 Gibit/s. Two clients share 2 800
 # requests under way. Published by Delphi-BFT: 75.8 kop/s and 37.1 ms simulated, 61.4 and 39.3 measured.
-edition: 4
 title: HotStuff, 1 KiB, n = 32
 seed: 1
 platform: { star: { hosts: 34, latency: 500us, bandwidth: 10737Mbps } }

@@ -1,6 +1,5 @@
 # HotStuff with requests and replies of 1 KiB, blocks of 400 and links of 1 ms and 10 Gibit/s. Two clients share 2 800
 # requests under way. Published by Delphi-BFT: 200 kop/s and 14 ms simulated, 118.9 and 19.9 measured.
-edition: 4
 title: HotStuff, 1 KiB, n = 8
 seed: 1
 platform: { star: { hosts: 10, latency: 500us, bandwidth: 10737Mbps } }

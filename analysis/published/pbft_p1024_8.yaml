@@ -1,6 +1,5 @@
 # PBFT with requests and replies of 1 KiB, batches of 400 or what has come in 10 ms, and links of 1 ms and 10 Gibit/s. Two
 # clients share 1 600 requests under way. Published by Delphi-BFT for Themis: 146.5 kop/s and 10.4 ms simulated.
-edition: 4
 title: PBFT, 1 KiB, n = 8
 seed: 1
 platform: { star: { hosts: 10, latency: 500us, bandwidth: 10737Mbps } }

@@ -2,7 +2,6 @@
 # simulate. The gallery calculates each knee.
 title: latency against throughput of six consensus protocols
 scenario:
-  edition: 4
   platform: { star: { latency: 25ms, bandwidth: 10Mbps } }
   agents:
     - { group: replica, count: 4, stack: [pbft] }

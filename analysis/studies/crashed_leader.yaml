@@ -2,7 +2,6 @@
 # cheap to simulate. The first 3 s are a warm-up, and the leader crashes for good 2 s later.
 title: consensus with and without a crashed leader
 scenario:
-  edition: 4
   platform: { star: { latency: 10ms, bandwidth: 10Mbps } }
   agents:
     - { group: replica, count: 4, stack: [pbft] }

@@ -2,7 +2,6 @@
 # as its root, which never crashes, as the auctioneer does not.
 title: an auction against a hierarchy under crashes
 scenario:
-  edition: 4
   platform: { star: { latency: 5ms } }
   agents:
     - group: owner

@@ -2,7 +2,6 @@
 # requests keep that cheap to simulate. The search tries about 13 of the 99 rates for each protocol.
 title: the highest load of consensus under a target for the 99th percentile
 scenario:
-  edition: 4
   platform: { star: { latency: 10ms, bandwidth: 10Mbps } }
   agents:
     - { group: replica, count: 4, stack: [pbft] }

@@ -1,7 +1,6 @@
 # What happens when the leader crashes for good? Six consensus protocols at their default options, at 20 requests per second.
 title: consensus around a crashed leader
 scenario:
-  edition: 4
   platform: { star: { latency: 10ms, bandwidth: 10Mbps } }
   agents:
     - { group: replica, count: 4, stack: [pbft] }

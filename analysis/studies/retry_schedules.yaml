@@ -1,7 +1,6 @@
 # Four retransmission schedules on a lossy path with a round trip of 20 ms.
 title: retry schedules against loss
 scenario:
-  edition: 4
   platform: { star: { latency: 5ms } }
   agents:
     - group: sender

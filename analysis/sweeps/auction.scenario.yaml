@@ -1,6 +1,5 @@
 # What the auction sweep starts from: one task at a time among ten bidders, on links that lose messages. Times are generous, so
 # that the same can be run over a layer that sends again what was lost.
-edition: 4
 title: tasks among ten bidders on lossy links
 seed: 1
 platform: { star: { hosts: 11, latency: 500us, bandwidth: 1Gbps } }

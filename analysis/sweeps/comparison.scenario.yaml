@@ -1,6 +1,5 @@
 # The base of the comparison: 10 replicas in 5 regions over TCP, and 10 clients with Poisson arrivals beside them. Narrow links and
 # large requests keep saturation cheap to simulate. Connections stay warm, and the first 5 s are left out as warm-up.
-edition: 4
 title: Byzantine consensus on a WAN over TCP
 seed: 1
 platform:

@@ -1,6 +1,5 @@
 # What the sweeps of consensus start from: replicas around one switch, and clients that ask them all. Signatures are tokens
 # that cost what real ones do. Every agent has a host of its own; hosts beyond that stand idle.
-edition: 4
 title: replicas that agree on the requests of clients
 seed: 1
 platform: { star: { hosts: 300, latency: 500us, bandwidth: 1Gbps } }

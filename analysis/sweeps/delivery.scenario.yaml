@@ -1,5 +1,4 @@
 # What the sweeps of delivery start from: six agents, each of which writes to all others every five milliseconds.
-edition: 4
 title: six agents that write to each other
 seed: 1
 platform: { star: { hosts: 6, latency: 500us } }

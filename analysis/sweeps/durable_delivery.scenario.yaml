@@ -1,5 +1,4 @@
 # A producer sends 500 messages per second to a consumer, whose power fails about twice per second.
-edition: 4
 title: durable delivery to a consumer that loses power
 seed: 1
 platform: { star: { hosts: 2, latency: 250us } }

@@ -1,5 +1,4 @@
 # 8 workers, and jobs of 4 tasks with a mean of 1 s each, so the capacity is 2 jobs per second. A job is good if it ends within 8 s.
-edition: 4
 title: a stream of jobs with a deadline
 seed: 1
 platform: { star: { hosts: 10 } }

@@ -1,7 +1,6 @@
 # Coverage of a flood among moving peers, against the radio range.
 title: coverage against radio range
 scenario: ../../scenarios/gossip/moving_peers.yaml
-set: { edition: 4 }
 parameters:
   - grid: { network.range.within: [60, 80, 100, 120, 150, 200] }
 repetitions: 5

@@ -1,6 +1,5 @@
 # What the sweeps of hierarchies start from: a thousand members, managers that take 200 us for each message, links of 1 ms. The job is
 # small, so that what counts is how soon everybody is reached.
-edition: 4
 title: a small job for a thousand members
 seed: 1
 platform: { star: { hosts: 1001, latency: 500us, bandwidth: 10Gbps } }

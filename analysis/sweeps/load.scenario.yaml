@@ -1,6 +1,5 @@
 # The base of the load study: 7 replicas in 5 regions, and one client with Poisson arrivals in each region.
 # No timer is set. The workload starts after Raft's first election, and its first 5 s are left out as warm-up.
-edition: 4
 title: consensus on a WAN under Poisson load
 seed: 1
 platform: { file: ../../platforms/wan_5_regions.xml }

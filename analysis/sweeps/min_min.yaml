@@ -1,6 +1,5 @@
 title: Min-Min in Python against the built-in schedulers
 scenario: ../../scenarios/python/min_min.yaml
-set: { edition: 4 }
 parameters:
   - grid:
       agents.member.hierarchy_member.scheduler: [min_min, heft, least_loaded]

@@ -10,7 +10,7 @@ designs:
   vote of five, small: ../../scenarios/models/study_vote.yaml
   manager and reviewer: ../../scenarios/models/study_review.yaml
   auction, small or large: ../../scenarios/models/study_auction.yaml
-set: { edition: 4, agents.user.workload.requests: 400 }
+set: { agents.user.workload.requests: 400 }
 parameters:
   - grid: { agents.user.workload.rate: [10/min, 20/min, 30/min, 40/min, 60/min, 100/min] }
 repetitions: 5

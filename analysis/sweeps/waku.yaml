@@ -1,7 +1,6 @@
 # GossipSub beside Waku's study of 1,000 nodes, for docs/validation/gossipsub.md.
 title: Latency from publication to receipt
 scenario: ../../scenarios/published/waku_500kB.yaml
-set: { edition: 4 }
 designs:
   Conclave: {}
   # Shadow's TCP does not restart after idle, and nim-libp2p limits flood publishing by an assumed bandwidth.
