@@ -124,10 +124,10 @@ class Run(Sweeps):
         self.write("long.yaml", "seed: 1\nplatform: { star: { hosts: 2 } }\nstop_at: 12s\nagents:\n"
                                 "  - { group: replica, count: 1, stack: [raft] }\n"
                                 "  - { group: client, count: 1, stack: [consensus_client],\n"
-                                "      workload: { requests: 1010, every: 10ms } }\n")
+                                "      workload: { requests: 110, every: 10ms } }\n")
         total = self.run_json("long.yaml", "--no-trace", "--out", "out")["outcome"]["consensus"]["rounds_decided"]
-        with self.assertWarnsRegex(UserWarning, f"only 1000 of {total} rounds"):
-            self.assertEqual(1000, len(conclave.load_run(self.folder / "out").rounds))
+        with self.assertWarnsRegex(UserWarning, f"only 100 of {total} rounds"):
+            self.assertEqual(100, len(conclave.load_run(self.folder / "out").rounds))
         self.run_json("long.yaml", "--no-trace", "--tables", "--out", "out")
         self.assertEqual(total, len(conclave.load_run(self.folder / "out").rounds))
 

@@ -64,7 +64,7 @@ class Designs(Comparison):
                       "set: { stop_at: 2ms, checks: [delivery_integrity] }\n", "--shard=1/1")
         self.expect(OK, self.conclave("sweep", "merge", "merged.sqlite", "results"))
         said = self.conclave("sweep", "status", "merged.sqlite").stdout
-        self.assertIn("conclave run sweep.yaml --seed 0 --set stop_at=2ms", said)
+        self.assertIn("conclave run sweep.yaml --seed 1 --set stop_at=2ms", said)
         self.assertIn("--set 'faults[0].mean=1ms'\n", said)
         self.assertRegex(said, r"near +0 ± 0 F4(?! I)")
         self.assertLessEqual({"noise [ms]", "failed runs"}, set(self.figure(source="merged.sqlite").itertext()))
@@ -179,8 +179,8 @@ class Performance(Comparison):
 class Numbers(Comparison):
     def victims(self, group: str, seed: int, *counts: object) -> list[set[str]]:
         self.write("a.yaml", json.dumps({
-            "platform": {"star": {"hosts": 9}}, "agents": [{"group": group, "count": 9, "stack": ["traffic"]}], "stop_at": "1s",
-            "faults": [{"behaviour": "crash", "agents": group, "count": count, "at": "1ms"} for count in counts]}))
+            "agents": [{"group": group, "count": 9, "stack": ["traffic"], "workload": {"requests": 1}}],
+            "faults": [{"behaviour": "crash", "agents": group, "count": count, "at": "1s"} for count in counts]}))
         self.run_json("a.yaml", "--seed", seed, "--out", "out")
         faults = yaml.safe_load((self.folder / "out/scenario.yaml").read_text())["faults"]
         return [{name.removeprefix(group) for name in fault["agents"]} for fault in faults]
@@ -193,20 +193,17 @@ class Numbers(Comparison):
         self.assertEqual([], self.victims("a", 1, 0))
         self.assertIn("only 9 agents", self.expect(USAGE, self.conclave("run", "a.yaml", "--set", "faults[0].count=10")).stderr)
 
-    def test_rate_is_an_open_loop_and_a_default_limit_is_noted(self) -> None:
-        said = self.run_text("""scenario: tiny.yaml
+    def test_a_load_is_an_open_loop_unless_the_sessions_are_stated(self) -> None:
+        self.run_text("""scenario: tiny.yaml
 set: { platform.star.latency: 5ms, agents.client.workload.requests: 10 }
 designs:
-  open: { agents.client.workload.rate: 200/s }
-  default: { agents.client.workload.every: 5ms }
-  chosen: { agents.client.workload.rate: 200/s, agents.client.consensus_client.outstanding: 1 }
-  stalled: { faults: [{ link: slow, by: 1s, from: 100ms, until: 101ms }] }
+  rate: { agents.client.workload.rate: 200/s }
+  every: { agents.client.workload.every: 5ms }
+  one session: { agents.client.workload.rate: 200/s, agents.client.consensus_client.outstanding: 1 }
 """ + LATENCY)
-        opened, default, chosen, _ = self.values("latency")
-        self.assertEqual(default, chosen)
-        self.assertLess(opened, default / 4)
-        self.assertEqual(["default"], [row["design"] for row in self.rows() if "spent in the client" in row["notes"]])
-        self.assertRegex(said, r"default +[\d.]+ C\n")
+        by_rate, by_interval, in_one_session = self.values("latency")
+        self.assertEqual(by_rate, by_interval)
+        self.assertLess(by_rate, in_one_session / 4)
 
     def test_rate_is_that_of_the_group(self) -> None:
         self.write("a.yaml", SMALL.replace("count: 1", "count: 2"))

@@ -85,7 +85,7 @@ def planted(family, draw):
 class Sensitivity(CliTest):
     def command(self, scenario, *flags, code=OK):
         self.write("server.py", SERVER)
-        self.write("a.yaml", json.dumps({"edition": 4, "platform": {"star": {"latency": "10ms"}}, **scenario}))
+        self.write("a.yaml", json.dumps({"platform": {"star": {"latency": "10ms"}}, **scenario}))
         return self.expect(code, self.conclave("sweep", "sensitivity", "a.yaml", "--jobs", 1, *flags))
 
     def ranking(self, scenario, *flags):

@@ -9,7 +9,6 @@ from sweep_support import RARE_SWEEP, RARE_VALUES, Sweeps
 # A message crosses two links, and the fault then holds it back.
 PARTS = """\
 scenario:
-  edition: 4
   agents: [{ group: peer, count: 2, stack: [traffic], workload: { requests: 2 } }]
   faults: [{ behaviour: delay, agents: peer, by: 6ms }]
 parameters: [{ grid: { platform.star.latency: [1ms, 3ms] } }]

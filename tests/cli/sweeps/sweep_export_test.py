@@ -42,7 +42,6 @@ class Export(Sweeps):
     def test_a_parameter_has_no_quotes(self):
         self.write("sweep.yaml", """\
 scenario:
-  edition: 4
   agents: [{ group: peer, count: 2, stack: [fifo, traffic], workload: { requests: 2 } }]
   faults: [{ link: loss, probability: 1% }]
 parameters: [{ grid: { "faults[0].senders": ["peer[0]", peer] } }]

@@ -7,7 +7,6 @@ from support import OK, USAGE
 from sweep_support import Sweeps
 
 PBFT = """\
-edition: 4
 agents:
   - { group: replica, count: 7, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 1s } }
@@ -60,7 +59,7 @@ faults:
         self.study(shards, f"metrics: [{re.search('such as `(.*)`', hint)[1]}]")
 
     def test_an_asymmetric_interval_shows_that_seeds_differ_but_that_of_a_verdict_does_not(self):
-        peers = "edition: 4\nagents: [{ group: peer, count: 2, stack: [traffic], workload: { requests: 20, every: 10ms } }]\n"
+        peers = "agents: [{ group: peer, count: 2, stack: [traffic], workload: { requests: 20, every: 10ms } }]\n"
         sweep = "repetitions: 5\nmetrics: [performance.completed_share, performance.latency_ns.p50, verdict]"
         self.assertIn("all seeds", self.study(peers, sweep).stdout)
         self.assertNotIn("all seeds", self.study(peers + "faults: [{ link: loss, probability: 1% }]", sweep).stdout)

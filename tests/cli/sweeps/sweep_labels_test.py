@@ -8,7 +8,6 @@ from support import OK, CliTest
 
 SCENARIO = """\
 scenario:
-  edition: 4
   platform: { star: { latency: 5ms, bandwidth: 1Mbps } }
   agents:
     - { group: peer, count: 2, stack: [at_least_once, traffic], workload: { rate: 10/s, duration: 1s } }
@@ -18,7 +17,6 @@ MESSAGES = "metrics: { sent: metrics.messages_sent }\n"
 # The client's link carries about 30 requests per second.
 LOADED = """\
 scenario:
-  edition: 4
   platform: { star: { latency: 5ms, bandwidth: 1Mbps } }
   agents:
     - { group: replica, count: 4, stack: [pbft] }

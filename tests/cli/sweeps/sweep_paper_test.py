@@ -12,7 +12,6 @@ from sweep_support import Sweeps
 
 SCENARIO = """\
 scenario:
-  edition: 4
   platform: { star: { latency: 5ms } }
   agents:
     - { group: replica, count: 4, stack: [pbft] }
@@ -258,7 +257,7 @@ references:
             with self.subTest(reference):
                 self.write("t.csv", table)
                 refused = self.study(DELAYS + f"references: {{ {reference} }}", USAGE).stderr
-                self.assertRegex(refused, rf"(?s)sweep.yaml:10:\d+: error.*{re.escape(error)}")
+                self.assertRegex(refused, rf"(?s)sweep.yaml:9:\d+: error.*{re.escape(error)}")
 
 
 class Tables(Paper):

@@ -16,7 +16,6 @@ from sweep_support import Sweeps
 DIFFER = "derived settings differ between the points"
 FLEET = """\
 scenario:
-  edition: 4
   strict: true
   platform: { star: { latency: 5ms, bandwidth: 500kbps } }
   agents:
@@ -33,7 +32,6 @@ HELD_FLEET = FLEET + "hold: count = 30\n"
 WINDOW = "agents.buyer.auctioneer.shortest_window"
 RAFT = """\
 scenario:
-  edition: 4
   platform: { star: { latency: 50ms } }
   agents:
     - { group: replica, count: 4, stack: [raft] }
@@ -90,7 +88,7 @@ class Stored(Studies):
         self.assertEqual(["stated", "true", "4", "30", "4", "30"], rows["agents.bidder.count"])
         self.assertEqual(["stated", "true", "", "", "crash", "crash"], rows["faults[0].behaviour"])
         self.assertEqual(["derived", "true"], rows[WINDOW][:2])
-        self.assertEqual(["default", "false"], rows["agents.buyer.auctioneer.adaptive_window"][:2])
+        self.assertEqual(["default", "false"], rows["agents.buyer.auctioneer.reawards"][:2])
 
     def test_shards_and_resumed_sweeps_keep_them(self) -> None:
         self.write("sweep.yaml", HELD_FLEET)
@@ -120,7 +118,7 @@ class Stored(Studies):
         for layer, option, stated in (("forward_once", "fanout", ""), ("push", "rounds", ""), ("rumour", "k", ""),
                                       ("rumour", "rounds", "faults: [{ behaviour: crash, agents: 'peer[1..29]', at: 0s }],")):
             with self.subTest(layer=layer, option=option):
-                sweep = (f"scenario: {{ edition: 4, stop_at: 1min, {stated} agents: [{{ group: peer, "
+                sweep = (f"scenario: {{ stop_at: 1min, {stated} agents: [{{ group: peer, "
                          f"stack: [{layer}, gossip_peer], gossip_peer: {{ messages: 1 }} }}] }}\n"
                          "parameters: [{ grid: { agents.peer.count: [30, 100] } }]\n")
                 self.assertRegex(self.study(sweep + "hold: count = 100"), rf"{option} \d+ to \d+.*`hold` leaves them")
@@ -231,7 +229,7 @@ hold: count = 5
                                  ("desgin = alive", r".*`design`"), ("verdict = pass", "`verdict` selects runs"),
                                  ("true", "`true` is no condition")):
             self.write("sweep.yaml", f"{FLEET}hold: {condition}\n")
-            self.assertRegex(self.run_sweep(code=USAGE).stderr, "sweep.yaml:14:7: error: `hold`: " + error)
+            self.assertRegex(self.run_sweep(code=USAGE).stderr, "sweep.yaml:13:7: error: `hold`: " + error)
 
     def test_an_invalid_reference_is_an_error(self) -> None:
         self.write("sweep.yaml", RAFT + "parameters: [{ grid: { agents.replica.count: [3, 0] } }]\nhold: count = 0")

@@ -9,7 +9,6 @@ from support import OK, USAGE, CliTest
 
 BURST = """\
 scenario:
-  edition: 4
   agents:
     - group: node
       count: 50
@@ -27,7 +26,6 @@ metrics:
 """
 LOAD = """\
 scenario:
-  edition: 4
   agents:
     - { group: member, count: 5, stack: [hierarchy_member], hierarchy_member: { structure: flat, window: 1, heartbeat: 1s } }
     - group: owner
