@@ -25,7 +25,7 @@ class Dag(Pages):
         self.assertNotIn("first round", self.text("main"))
 
     def test_faults_are_marked_and_a_long_dag_has_a_window(self):
-        self.open(self.report(TWINS, "--set", "agents.client.workload.requests=10"))
+        self.open(self.report(TWINS, "--set", "agents.client.workload.requests=15"))
         self.assertEqual({"replica[2]"}, {cell.split(",")[0] for cell in self.cells("equivocated")})
         self.assertIn("replica[5]", {cell.split(",")[0] for cell in self.cells("skipped")})
         self.assertRegex(self.text("main"), r"rounds 1 to 24 of \d+")

@@ -18,7 +18,7 @@ class Membership(Pages):
 
     def test_a_real_failure_precedes_an_earlier_false_death(self):
         swim = "{ profile: paper, probe_interval: 1s, suspicion_timeout: 1s }"
-        lossy = (f"edition: 4\nseed: 0\nstop_at: 40s\nagents: [{{ group: member, count: 32, stack: [swim], swim: {swim} }}]\n"
+        lossy = (f"seed: 0\nstop_at: 40s\nagents: [{{ group: member, count: 32, stack: [swim], swim: {swim} }}]\n"
                  "faults:\n  - { link: loss, probability: 20% }\n")
         self.open(self.report(self.write("a.yaml", lossy + '  - { behaviour: crash, agents: "member[7]", at: 20s }\n')))
         self.assertRegex(self.text("[aria-labelledby^=the-first-failure-detection] .causes"), r"probe of member\[7\]")

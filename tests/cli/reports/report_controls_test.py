@@ -6,7 +6,6 @@ from report_test import Pages
 from support import OK
 
 ROVERS = """\
-edition: 4
 network: { range: { within: 10 } }
 agents:
   - group: rover
@@ -16,7 +15,6 @@ agents:
     places: { at: [[0, 0], [1, 0]], speed: 9 }
 """
 REPLICAS = """\
-edition: 4
 platform: { star: { latency: 10ms } }
 agents:
   - { group: replica, count: 4, stack: [pbft] }

@@ -51,13 +51,14 @@ class Stalls(CliTest):
         self.assertEqual(2, len(self.drawing.findall(SVG + "rect[@class='down']")))  # the legend and replica[3]
 
     def test_a_request_waits_in_its_client(self):
-        busy = SMALL.replace("requests: 3, every: 100ms", "requests: 40, every: 1ms")
+        busy = SMALL.replace("requests: 3, every: 100ms }", "requests: 40, every: 1ms }, consensus_client: { outstanding: 1 }")
         self.assert_steps(busy.replace("within: 1s", "within: 50ms"),
                           r"waits [\w. ]+ for its turn in the client",
                           r"request \d+ of client\[0\] ends \(the last of \d+ ahead of it\)")
 
     def test_a_broadcast_waits_for_withheld_votes(self):
-        self.assert_steps(PROJECT / "scenarios/consensus/bracha_votes_withheld.yaml",
+        self.assert_steps("agents: [{ group: replica, count: 4, stack: [bracha], workload: { requests: 2, every: 100ms } }]\n"
+                          'faults: [{ behaviour: withhold_votes, agents: "replica[2..3]" }]\n',
                           r"broadcast 1 of replica\[0\] waits [\w. ]+ for a quorum",
                           r"replica\[2..3\] withhold “bracha echo” messages")
 

@@ -26,7 +26,7 @@ class Families(Pages):
     def test_a_failure_shows_both_events_and_the_fault(self):
         for name, conflicting, fault, *options in (
                 ("auction/fake_second_price", r"bidder\[\d\] bids ", "fake second price"),
-                ("auction/cbba_phantom_winner", r"robot\[\d\] claims tasks", "phantom winner"),
+                ("auction/cbba_phantom_winner", r"robot\[\d\] claims tasks", "phantom winner", "--seed", 3),
                 ("hierarchy/split_bully", r"member\[2\] leads term|member\[0\] settles task", "lost"),
                 ("delivery/amnesia", r"peer\[2\] delivers message", "crash recover"),
                 ("pipeline/bare", r"owner\[0\] (submits|receives the result)", "lost", "--set", "stop_at=20s"),

@@ -10,7 +10,6 @@ from report_test import Pages
 from support import OK, PROJECT
 
 CONSENSUS = """\
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 2/s, duration: 8s } }
@@ -21,13 +20,10 @@ faults:
   - { behaviour: crash, agents: "replica[0]", at: 5s }
 """
 DELIVERY = """\
-edition: 4
 agents: [{ group: peer, count: 3, stack: [exactly_once, traffic], workload: { rate: 10/s, duration: 2s } }]
 faults: [{ link: loss, probability: 20% }]
 """
 MARKET = """\
-edition: 4
-seed: 7
 agents:
   - group: buyer
     stack: [auctioneer]

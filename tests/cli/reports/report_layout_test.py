@@ -9,7 +9,6 @@ from report_faults_test import CONSENSUS, FAULTS
 from report_test import Pages
 
 LATE_JOB = """\
-edition: 4
 seed: 7
 platform: { star: { latency: 5ms } }
 agents:
@@ -26,7 +25,6 @@ stop_at: 10s
 """
 
 HALTED = """\
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
@@ -110,7 +108,7 @@ class Layout(Pages):
         agents = [{"group": "replica", "count": 7, "stack": ["mysticeti"]},
                   {"group": "client", "count": 2, "stack": ["consensus_client"], "workload": {"rate": "20/s", "duration": "4s"}}]
         faults = [{"behaviour": "crash", "agents": f"replica[{rank}]", "at": at} for rank, at in enumerate(("1020ms", "1300ms"))]
-        self.open(self.report(self.write("a.yaml", json.dumps({"edition": 4, "agents": agents, "faults": faults}))))
+        self.open(self.report(self.write("a.yaml", json.dumps({"agents": agents, "faults": faults}))))
         self.assertIn("times out and sends the request again", self.text("main"))
         self.assertNotIn("as its leader", self.text("main"))
 
@@ -121,7 +119,7 @@ class Layout(Pages):
     def test_a_check_that_cannot_apply_is_not_shown_as_untested(self) -> None:
         agents = [{"group": "member", "count": 4, "stack": ["hierarchy_member"]},
                   {"group": "owner", "stack": ["job_owner"], "workload": {"requests": 2}}]
-        self.open(self.report(self.write("a.yaml", json.dumps({"edition": 4, "agents": agents}))))
+        self.open(self.report(self.write("a.yaml", json.dumps({"agents": agents}))))
         self.assertRegex(self.text("main"), r"job_stop\s*– not applicable")
 
     def test_the_table_of_checks_does_not_repeat_the_headline(self) -> None:

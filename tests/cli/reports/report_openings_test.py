@@ -10,7 +10,6 @@ from support import OK, PROJECT
 
 MANAGER_CRASH = PROJECT / "scenarios/gallery/manager_crash.yaml"
 CROWD = """\
-edition: 4
 agents:
   - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 8, work: 100Mf } }, workload: { requests: 1 } }
   - { group: member, count: 4, stack: [auctioned, hierarchy_member], auctioned: { auctioneer: { bidders: contractor } } }
@@ -42,7 +41,7 @@ class Openings(Pages):
     def test_two_runs_begin_with_their_work(self) -> None:
         runs = [self.run_json(MANAGER_CRASH, "--set", f"faults[0].count={count}")["work_timing"] for count in (1, 0)]
         self.open(self.report(MANAGER_CRASH, MANAGER_CRASH, "--set-b", "faults[0].count=0"))
-        self.assertRegex(self.text("h1"), r"^The mean latency of jobs is \S+ s in A and \S+ s in B \(−\d+%\)")
+        self.assertRegex(self.text("h1"), r"^The mean latency of jobs is \S+ s in A and \S+ s in B \(−\d+(\.\d)?%\)")
         self.assertEqual(["Work", "First divergence and its causes"], self.headings()[:2])
         worst = next(row for row in self.rows("comparison") if row["figure"] == "worst latency")
         self.assertEqual([f"{run['jobs']['latency_ns']['max'] / 1e9:.4g} s" for run in runs], [worst["A"], worst["B"]])

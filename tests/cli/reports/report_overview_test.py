@@ -7,14 +7,12 @@ from report_test import Pages
 from support import PROJECT, SMALL
 
 PEERS = """\
-edition: 2
 seed: 1
 platform: { star: { hosts: 8, latency: 10ms } }
 stop_at: 60s
 agents:
 """
 MEMBERS = """\
-edition: 2
 seed: 1
 platform: { star: { hosts: 101 } }
 agents:
@@ -68,7 +66,7 @@ class Overview(Pages):
     def test_a_batch_has_no_plot_of_latency_against_time(self):
         for every, is_plotted in (("1us", False), ("100ms", True)):
             group = f"  - {{ group: peer, count: 2, stack: [traffic], workload: {{ requests: 20, every: {every}, payload: 1MB }} }}"
-            self.open(self.report(self.write("a.yaml", PEERS + group + "\nchecks: []\n")))
+            self.open(self.report(self.write("a.yaml", PEERS + group + "\npromised_checks: false\n")))
             self.assertEqual(is_plotted, "End-to-end latency" in self.texts("figcaption strong"))
             self.assertEqual(["NO CHECKS"], self.texts(".verdict.quiet"))
 
@@ -121,7 +119,7 @@ class Overview(Pages):
         verdict["advisories"] = [{"values": {"group": "client", "never_offered": 9}}]
         self.write("out/verdict.json", json.dumps(verdict))
         self.open(self.report("out"))
-        self.assertIn("3 of 4 checks pass; 1 was untested.", self.text("h1"))
+        self.assertIn("8 of 9 checks pass; 1 was untested.", self.text("h1"))
         self.assertEqual([["? untested", "0", "5", "7"], ["✔ pass", "2", "5", "7"]],
                          [[row[key] for key in ("verdict", "cases checked", "skipped", "undecided")]
                           for row in self.rows("checks")[:2]])

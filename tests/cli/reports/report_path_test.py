@@ -9,14 +9,13 @@ from report_test import Pages
 from support import OK
 
 BUSY_UPLINK = """\
-edition: 4
 platform: { star: { latency: 5ms, bandwidth: 10Mbps } }
 agents:
   - { group: replica, count: 7, stack: [pbft] }
   - { group: client, count: 4, stack: [consensus_client], workload: { rate: 17/s, arrivals: poisson, duration: 3s, payload: 10kB } }
 """
 FAILED_CONTRACTS = """\
-edition: 4
+seed: 52  # the last task is awarded to several contractors that crash
 platform: { star: { latency: 10ms } }
 agents:
   - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 6, work: 500Mf } }, workload: { requests: 1 } }
@@ -27,7 +26,6 @@ faults:
   - { behaviour: delay, agents: "contractor[11]", by: 1ms }
 """
 CONSENSUS = """\
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { requests: 10, every: 100ms } }

@@ -6,20 +6,17 @@ from xml.etree import ElementTree
 from report_test import Pages
 
 HOURS = """\
-edition: 4
 agents:
   - { group: member, count: 3, stack: [hierarchy_member], hierarchy_member: { structure: flat, heartbeat: 5min } }
   - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 1, work: 12600Gf } }, workload: { requests: 5, every: 4h } }
 """
 RAFT = """\
-edition: 4
 agents:
   - { group: replica, count: 3, stack: [raft] }
   - { group: client, stack: [consensus_client], workload: { requests: 50, every: 100ms } }
 """
 # Above 20,000 completed units, the latencies are drawn as lines.
 OUTAGE = """\
-edition: 4
 agents:
   - { group: peer, count: 2, stack: [traffic], workload: { requests: 14000, every: 1ms } }
 faults:

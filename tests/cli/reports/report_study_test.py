@@ -9,7 +9,6 @@ from support import OK
 
 RETRIES = """\
 scenario:
-  edition: 4
   agents:
     - { group: node, count: 4, stack: [at_least_once, traffic], traffic: { to: server }, workload: { requests: 1 },
         at_least_once: { timeout: 300ms, factor: 1 } }

@@ -78,7 +78,7 @@ class Run(Pages):
     def test_of_a_folder_names_a_command_that_repeats_it(self):
         first = self.run_json(self.write("a.yaml"), "--set", "agents.client.workload.requests=2", "--out", "out")
         self.open(self.report("out"))
-        self.assertIn("All 4 checks pass", self.text("h1"))
+        self.assertIn("All 9 checks pass", self.text("h1"))
         command = self.text(".command code").split()
         self.assertEqual("conclave", command[0])
         self.assertEqual(first["fingerprint"], self.run_json(*command[2:], "--out", "again")["fingerprint"])
@@ -86,7 +86,7 @@ class Run(Pages):
     def test_without_a_trace_says_so(self):
         self.run_json(self.write("a.yaml"), "--out", "out", "--no-trace")
         self.open(self.report("out"))
-        self.assertIn("All 4 checks pass", self.text("h1"))
+        self.assertIn("All 9 checks pass", self.text("h1"))
         self.assertIn("without a trace", self.text("main"))
         self.assertIn("quorums by phase", self.text("main"))
 
@@ -180,6 +180,7 @@ metrics: { "=latency": "median(outcome.consensus.rounds[].latency_ns)" }
 
     # The leader's link carries about 150 requests per second to two followers.
     LOADED = """\
+seed: 1
 platform: { star: { hosts: 6, latency: 5ms, bandwidth: 10Mbps } }
 agents:
   - { group: replica, count: 3, stack: [raft] }
@@ -191,7 +192,7 @@ checks: [agreement]
 scenario: a.yaml
 repetitions: 2
 parameters:
-  - grid: { agents.replica.count: [3, 5], agents.client.workload.every: [400ms, 4ms, 80ms] }
+  - grid: { agents.replica.count: [3, 5], agents.client.workload.every: [250ms, 4ms, 80ms] }
 metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timing.requests.latency_ns.max }
 """
 
@@ -228,7 +229,8 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
                           ("ruled", "not set", 1, "not reached: all values are equal")],
                          [(row["sweep"], row["count"], round(float(row["worst [ms]"])), row["stop rule"])
                           for row in self.rows("points")])
-        self.assertIn("ruled: 0 of 1 points reached ±5%", self.text("body"))
+        for text in ("far: agents share hosts at 1 of 2 points", "ruled: 0 of 1 points reached ±5%"):
+            self.assertIn(text, self.text("body"))
         self.assertIn("mac", {row["kind"]: row["note"] for row in self.rows("notes")}["no_effect"])
 
     def test_names_the_failed_checks_and_warnings_of_each_run(self):
@@ -295,7 +297,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.assertEqual("latency against throughput", self.text("figcaption strong"))
         self.assertLess(self.browser.run("document.querySelector('figure').getBoundingClientRect().bottom"), 800)
         points = list(csv.DictReader(io.StringIO(self.saved("figure button + button"))))
-        self.assertEqual([(count, every) for count in "35" for every in ("4ms", "80ms", "400ms")],
+        self.assertEqual([(count, every) for count in "35" for every in ("4ms", "80ms", "250ms")],
                          [(point["count"], point["every"]) for point in points])
         self.assertEqual(["2", "0", "0"] * 2, [point["saturated runs"] for point in points])
         left, _, _, bottom = self.frame()
@@ -311,14 +313,14 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
                          [tuple(map(float, re.fullmatch(r"M(\S+) ([\d.]+)m[^M]*", ring).groups())) for ring in rings])
         self.assertLessEqual({"throughput [1/s]", "replica count 3", "replica count 5", "saturated"}, set(drawing.itertext()))
         self.assertNotIn("var(", self.saved("figure button"))
-        self.assertEqual([("saturated", "4"), ("session_limit", "4")], [(row["kind"], row["runs"]) for row in self.rows("notes")])
+        self.assertEqual([("saturated", "4")], [(row["kind"], row["runs"]) for row in self.rows("notes")])
         self.check_controls()
 
     def check_controls(self):
         self.choose("along", "count")
         self.assertEqual([2, 2, 2], [len(line) for line in self.places()])
         self.choose("x", "every")
-        for logarithmic, share in ((True, math.log(20) / math.log(100)), (False, 38 / 198)):
+        for logarithmic, share in ((True, math.log(80 / 4) / math.log(250 / 4)), (False, (80 - 4) / (250 - 4))):
             self.assertEqual(logarithmic, self.browser.run("document.querySelector('[name=logX]').checked"))
             first, second, third = (x for x, _ in self.places()[0])
             self.assertAlmostEqual(share, (second - first) / (third - first), places=2)
@@ -341,7 +343,8 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.assertEqual([], self.browser.complaints)
 
     def test_states_the_runs_that_are_missing_and_the_values_of_each_mean(self):
-        self.write("a.yaml", RARE_VALUES)
+        self.write("rare.yaml", RARE_VALUES)
+        self.write("a.yaml", "include: rare.yaml\npromised_checks: false\n")  # so that a run without a delivery only warns
         self.write("sweep.yaml", RARE_SWEEP)
         self.expect(OK, self.conclave("sweep", "run", "sweep.yaml", "--where", "probability > 1%"))
         self.open(self.report("sweep.yaml"))

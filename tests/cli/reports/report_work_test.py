@@ -11,7 +11,8 @@ seed: 3
 platform: { star: { hosts: 4, latency: 2ms } }
 agents:
   - { group: replica, count: 3, stack: [raft] }
-  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 80, every: 20ms, start: 1s } }
+  - { group: client, stack: [consensus_client], consensus_client: { outstanding: 1 },
+      workload: { requests: 80, every: 20ms, start: 1s } }
 faults: [{ behaviour: crash, agents: "replica[leader]", at: 2s }]
 stop_at: 6s
 """
@@ -41,8 +42,10 @@ class WorkPlots(Pages):
         self.assertAlmostEqual(80, completed, places=3)
 
     def test_rejected_results_and_the_lost_trust_of_their_bidder_are_shown(self):
-        self.open(self.report(PROJECT / "scenarios/auction/overclaiming.yaml"))
-        self.assertEqual(3, self.browser.run("document.querySelectorAll('.bar.bad').length"))
+        result = self.run_json(PROJECT / "scenarios/auction/overclaiming.yaml", "--out", "out")
+        self.open(self.report("out"))
+        self.assertEqual(result["outcome"]["auction"]["contract_ends"]["below specification"],
+                         self.browser.run("document.querySelectorAll('.bar.bad').length"))
         _, *last = self.plotted("Assessed reliability")[-1]
         cheat = last.pop(3)
         self.assertLess(cheat, min(last) / 2)
