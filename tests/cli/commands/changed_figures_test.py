@@ -11,8 +11,7 @@ import yaml
 from sizes import count, in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, SMALL, USAGE, CliTest
 
-FAST = SMALL + "edition: 2\n"
-SLOW = FAST.replace("500us", "650us")
+SLOW = SMALL.replace("500us", "650us")
 JITTER = "faults: [{ link: jitter, mean: 1ms }]\n"
 VOTE = "        self.broadcast(vote)\n"
 HARMLESS = {
@@ -53,20 +52,20 @@ class Recorded(CliTest):
         return (self.folder / "expected.txt").read_text()
 
     def test_a_failure_and_an_update_list_the_largest_change_first(self):
-        self.check(FAST, "--update")
+        self.check(SMALL, "--update")
         for options, code in (([], CHECK_FAILED), (["--update"], OK)):
             self.assertRegex(self.check(SLOW.replace("requests: 3", "requests: 6"), *options, code=code),
                              r"(?s)messages sent: 87 → 174 \(\+100%, worse\)\s+completed requests: 3 → 6 \(\+100%, better\).*"
                              r"median latency of requests: 5\.\d+ ms → 6\.\d+ ms \(\+29\.\d%, worse\)")
 
     def test_equal_figures_are_called_equal(self):
-        self.check(FAST, "--update")
+        self.check(SMALL, "--update")
         for options, code in (([], CHECK_FAILED), (["--tolerance", "0%"], OK), (["--update"], OK)):
-            self.assertIn("figures are equal", self.check(FAST.replace("100ms", "100ms, start: 1ms"), *options, code=code))
+            self.assertIn("figures are equal", self.check(SMALL.replace("100ms", "100ms, start: 1ms"), *options, code=code))
 
     def test_the_tolerance_includes_its_bound_and_guards_an_update(self):
-        self.check(FAST.replace("requests: 3", "requests: 10"), "--update")
-        before, fewer = self.record(), FAST.replace("requests: 3", "requests: 7")
+        self.check(SMALL.replace("requests: 3", "requests: 10"), "--update")
+        before, fewer = self.record(), SMALL.replace("requests: 3", "requests: 7")
         self.check(fewer, "--tolerance", "30%")
         self.check(fewer, "--tolerance", "30%", "--decisions", code=CHECK_FAILED)
         self.assertIn("not recorded: completed requests", self.check(fewer, "--tolerance", "29.9%", "--update", code=CHECK_FAILED))
@@ -75,25 +74,25 @@ class Recorded(CliTest):
             self.check(fewer, f"--tolerance={wrong}", code=USAGE)
 
     def test_a_record_without_figures_holds_but_tolerates_nothing(self):
-        self.check(FAST, "--update")
+        self.check(SMALL, "--update")
         self.write("expected.txt", re.sub("# s.yaml main figures.*\n", "", self.record()))
-        self.assertNotIn("figures", self.check(FAST))
-        self.assertIn("warning: --tolerance has no figures", self.check(FAST, "--tolerance", "50%"))
+        self.assertNotIn("figures", self.check(SMALL))
+        self.assertIn("warning: --tolerance has no figures", self.check(SMALL, "--tolerance", "50%"))
         self.assertIn("has no figures", self.check(SLOW, "--tolerance", "50%", code=CHECK_FAILED))
 
     def test_damaged_figures_are_an_error(self):
-        self.check(FAST, "--update")
+        self.check(SMALL, "--update")
         whole = self.record()
         for old, new in (("}", ""), (": 87", ": -87"), ("p50_ns", "p5_ns"), ("1 seed", "a seed")):
             self.write("expected.txt", whole.replace(old, new))
             self.assertIn("expected.txt:4: error", self.expect(USAGE, self.conclave("test", ".")).stderr)
-        self.check(FAST, "--update")
+        self.check(SMALL, "--update")
         self.assertEqual(whole, self.record())
 
     def test_several_seeds_compare_their_means(self):
-        self.check(FAST + JITTER, "--update", "--seeds", 3)
+        self.check(SMALL + JITTER, "--update", "--seeds", 3)
         medians = [self.run_json("s.yaml", "--seed", seed)["performance"]["latency_ns"]["p50"] for seed in (7, 8, 9)]
-        self.assertNotIn("wrote", self.check(FAST + JITTER, "--update"))
+        self.assertNotIn("wrote", self.check(SMALL + JITTER, "--update"))
         case, = json.loads(self.check(SLOW + JITTER, "--seeds", 3, "--tolerance", "50%", "--json"))["scenarios"]
         recorded = {each["name"]: each["recorded"] for each in case["changed_figures"]}
         self.assertEqual(round(statistics.mean(medians)), recorded["requests.p50_ns"])
@@ -136,7 +135,7 @@ class Noise(CliTest):
         self.assertRegex(said, "median latency of messages.* got more than 10% worse")
 
     def test_the_noise_is_that_of_the_t_distribution(self):
-        self.expect(OK, self.conclave(*self.TEST, self.write("s.yaml", FAST), "--update"))
+        self.expect(OK, self.conclave(*self.TEST, self.write("s.yaml", SMALL), "--update"))
         record = (self.folder / "expected.txt").read_text()
         self.write("expected.txt", record.replace("[87, 0, 20]", "[70, 40, 20]"))
         case, = json.loads(self.expect(OK, self.conclave(*self.TEST, "s.yaml", "--json")).stdout)["scenarios"]
@@ -146,7 +145,6 @@ class Noise(CliTest):
 
 class SteadyRegression(CliTest):
     LOSSY = """\
-edition: 4
 platform: { star: { latency: 5ms } }
 agents:
   - group: sensor
@@ -158,7 +156,6 @@ agents:
 faults: [{ link: loss, probability: 20% }]
 """
     GOSSIP = """\
-edition: 4
 platform: { star: { latency: 10ms } }
 agents:
   - { group: peer, count: 60, stack: [forward_once, gossip_peer], forward_once: { fanout: 2 }, gossip_peer: { messages: 3 } }
@@ -205,7 +202,6 @@ expect: { warnings: [incomplete_work] }
 class RareRegression(CliTest):
     """The crash hits the leader in 5 of the 20 seeds."""
     SCENARIO = """\
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft], pbft: { view_timeout: 200ms } }
   - { group: client, stack: [consensus_client], consensus_client: { retry: 100ms }, workload: { rate: 5/s, duration: 2s } }
@@ -235,7 +231,6 @@ faults: [{ behaviour: crash, agents: replica, count: 1, at: 1s }]
     def test_a_slight_shift_of_all_seeds_does_not_make_a_rare_event_a_regression(self):
         def check(code, faults, *options):
             self.write("s.yaml", f"""\
-edition: 4
 seed: 101
 agents:
   - {{ group: replica, count: 4, stack: [pbft] }}
@@ -260,7 +255,7 @@ faults: [{faults}]
 class Formats(CliTest):
     def test_each_has_the_warnings_and_the_figures_as_text(self):
         name, idle = "a`|<b>&,%.yaml", "faults: [{ link: loss, kinds: [new_view] }]\n"
-        self.expect(OK, self.conclave("test", "--update", self.write(name, FAST + idle)))
+        self.expect(OK, self.conclave("test", "--update", self.write(name, SMALL + idle)))
         warning, = self.run_json(self.write(name, SLOW + idle))["warnings"]
         done = self.expect(OK, self.conclave("test", name, "--decisions", "--tap", "--github", "--junit", "j.xml",
                                              environment={"GITHUB_STEP_SUMMARY": "summary.md"}))

@@ -5,7 +5,7 @@ import unittest
 
 from support import CHECK_FAILED, OK, USAGE, CliTest
 
-RAFT = """edition: 4
+RAFT = """\
 agents:
   - { group: replica, count: 5, stack: [raft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, start: 1s, duration: 2s } }
@@ -56,10 +56,7 @@ class ConsoleLines(CliTest):
         self.write("s.yaml", PBFT + "expect: { values: { work.requests.completed: 1 } }")
         self.assertIn("failed (an expectation is not met)", self.expect(CHECK_FAILED, self.conclave("test", "s.yaml")).stdout)
 
-    def test_a_scenario_without_an_edition_is_told_how_to_get_checks(self):
-        self.write("s.yaml", PBFT.replace("edition: 4", "seed: 1\nplatform: { star: { hosts: 5 } }\nstop_at: 4s")
-                   .replace("group: client,", "group: client, count: 1,"))
-        self.assertIn("lists none; begin it with `edition: 4`", self.expect(OK, self.conclave("run", "s.yaml")).stdout)
+    def test_a_run_without_checks_says_so(self):
         self.write("s.yaml", PBFT + "promised_checks: false")
         self.assertIn("lists none\n", self.expect(OK, self.conclave("run", "s.yaml")).stdout)
 

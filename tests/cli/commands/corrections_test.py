@@ -7,7 +7,7 @@ import unittest
 import yaml
 from support import OK, USAGE, CliTest
 
-HEAD = "edition: 2\nseed: 1\nplatform: { star: { hosts: 9 } }\nstop_at: 30s\nagents:\n"
+HEAD = "seed: 1\nplatform: { star: { hosts: 9 } }\nstop_at: 30s\nagents:\n"
 CONSENSUS = HEAD + """
 - { group: replica, count: 4, stack: [pbft] }
 - { group: client, count: 1, stack: [consensus_client], workload: { requests: 5 } }

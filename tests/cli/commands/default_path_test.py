@@ -4,7 +4,7 @@ import unittest
 
 from support import CHECK_FAILED, OK, USAGE, CliTest
 
-SOUND = """edition: 4
+SOUND = """\
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { requests: 5 } }

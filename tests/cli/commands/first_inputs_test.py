@@ -9,7 +9,7 @@ from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
 STARTERS = PROJECT / "docs/templates/starters"
-RAFT = """edition: 3
+RAFT = """\
 agents:
   - { group: replica, count: 3, stack: [raft] }
   - { group: client, stack: [consensus_client], workload: { rate: 20/s, duration: 2s } }
@@ -129,7 +129,7 @@ class FirstInputs(CliTest):
         self.assertEqual([0, 1], [len(self.notes(crash % at, "fault_after_work")) for at in ("1s", "3s")])
 
     def test_lost_electors_are_named_as_the_cause(self):
-        self.write("s.yaml", """edition: 3
+        self.write("s.yaml", """\
 agents:
   - { group: member, count: 10, stack: [hierarchy_member] }
   - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 4 } }, workload: { rate: 2/s, duration: 5s } }

@@ -16,7 +16,7 @@ FILES = ["ladder.json", "metrics.json", "outcome.json", "scenario.yaml", "trace.
 class Interrupt(CliTest):
     def interrupt(self, *arguments, signals=(signal.SIGINT,)):
         """Starts a run, waits until its trace grows, interrupts it, and returns what `--json` says."""
-        command = [PROGRAM, "run", *map(str, arguments), "--json", "--out", "out"]
+        command = [PROGRAM, "run", *map(str, arguments), "--trace", "--json", "--out", "out"]
         run = subprocess.Popen(command, cwd=self.folder, env=clean_environment(), stdout=subprocess.PIPE,
                                stderr=subprocess.PIPE, text=True)
         self.addCleanup(end, run)
@@ -57,7 +57,7 @@ class Interrupt(CliTest):
         self.assertEqual(FILES, self.files(self.folder / "out.interrupted"))
 
     def test_a_later_run_removes_the_leftovers_of_a_killed_one_only(self):
-        command = [PROGRAM, "run", self.write("endless.yaml", ENDLESS), "--out", "out"]
+        command = [PROGRAM, "run", self.write("endless.yaml", ENDLESS), "--trace", "--out", "out"]
         run = subprocess.Popen(command, cwd=self.folder, env=clean_environment(), stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         self.addCleanup(end, run)
         wait_until(lambda: self.trace_bytes() > 0, "the trace to grow")
@@ -105,8 +105,7 @@ class Interrupt(CliTest):
 
     def test_of_a_large_run(self):
         scenario = PROJECT / "scenarios/consensus/pbft_1000.yaml"
-        report = self.interrupt(scenario, "--trace", "--set", "agents.client.workload.requests=1000000",
-                                "--set", "stop_at=2000h")
+        report = self.interrupt(scenario, "--set", "agents.client.workload.requests=1000000", "--set", "stop_at=2000h")
         self.assertEqual("interrupted", report["verdict"])
         self.assertEqual(FILES, self.files(self.folder / "out"))
 

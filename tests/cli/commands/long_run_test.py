@@ -24,7 +24,6 @@ class Slow(conclave.Agent):
 """
 
 VIEW_CHANGE = """\
-edition: 3
 platform: { star: { latency: 5ms } }
 agents:
   - { group: replica, count: 300, stack: [pbft] }
@@ -37,7 +36,7 @@ class SlowSteps(CliTest):
     def start(self, executor):
         self.write("slow.py", SLOW)
         agents = [{"group": "node", "count": 1000, "stack": ["slow"], "workload": {"requests": 100, "every": "1s", "start": "1s"}}]
-        self.write("s.yaml", json.dumps({"edition": 4, "python": ["slow.py"], "agents": agents, "executor": executor}))
+        self.write("s.yaml", json.dumps({"python": ["slow.py"], "agents": agents, "executor": executor}))
         run = subprocess.Popen([PROGRAM, "run", "s.yaml", "--json", "--any-memory"], cwd=self.folder, env=clean_environment(),
                                stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
         self.addCleanup(end, run)

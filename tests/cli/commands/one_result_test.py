@@ -48,8 +48,8 @@ SCENARIOS = {
     "passing": PBFT + "checks: [agreement]\n",
     # Its checker has two wordings.
     "violated": PBFT + "faults: [{ link: loss, senders: client, until: 4s }]\nchecks: [{ deadlock: { quiet: 500ms } }]\n",
-    # `progress` fails by itself without a case, so its text has no prefix.
-    "untested": PBFT.replace("10s", "2s")
+    # `progress` fails by itself without a case, so its text has no prefix. `agreement` fails only if it is not promised.
+    "untested": PBFT.replace("10s", "2s") + "promised_checks: false\n"
     + "faults: [{ link: loss, senders: client }]\nchecks: [agreement, { progress: { within: 5s } }]\n",
     "overloaded": """\
 seed: 1
@@ -192,7 +192,7 @@ class SameResult(Commands):
         for command, console in self.consoles().items():
             self.assertIn(shown, console, command)
         for found in (self.printed("shrink", "s.yaml"), self.printed("explore", "s.yaml")["found"]):
-            again, = self.printed("run", found["scenario"])["checks"]
+            again, = (each for each in self.printed("run", found["scenario"])["checks"] if each["verdict"] == "fail")
             self.assertEqual((name, "violated", found["detail"]), (again["name"], again["state"], again["detail"]))
 
     def test_untested(self):

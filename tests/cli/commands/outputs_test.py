@@ -188,7 +188,9 @@ class FirstSteps(OutputsTest):
         self.expect(OK, self.conclave("test", "#1.yaml"))
 
     def test_explore_rejects_a_search_that_can_find_nothing(self):
-        self.refused("explore", "s.yaml", "--set", "checks=[reliable_broadcast]", says="every check is untested")
+        untested = ("explore", "s.yaml", "--set", "checks=[reliable_broadcast]")
+        self.refused(*untested, says="a check is untested: `reliable_broadcast`")
+        self.refused(*untested, "--set", "promised_checks=false", says="every check is untested")
         self.refused("explore", "s.yaml", "--set", "agents.client.workload.requests=0", says="nothing to explore")
 
     def test_each_command_has_examples_of_its_own(self):

@@ -69,9 +69,9 @@ class Expectation(Regression):
         nothing = self.expect(CHECK_FAILED, self.run_tests("scenarios/a.yaml", "--against", "./nothing"))
         self.assertIn("the runs cannot be compared: No such file", nothing.stdout)
 
-    def test_of_what_others_include_only_if_it_is_whole(self):
-        self.write("scenarios/base.yaml", TINY.replace("seed: 7\n", ""))
-        self.write("scenarios/d.yaml", "include: base.yaml\nseed: 8\n")
+    def test_of_what_others_include_only_if_it_has_agents(self):
+        self.write("scenarios/base.yaml", "platform: { star: { latency: 1ms } }\n")
+        self.write("scenarios/d.yaml", "include: base.yaml\n" + TINY)
         self.write("scenarios/e.yaml", "include: [a.yaml]\nseed: 8\n")
         self.assertIn("5 passed, 0 failed", self.expect(OK, self.run_tests("--update")).stdout)
         self.assertNotIn("base.yaml", self.expected_a.read_text())

@@ -32,12 +32,13 @@ class ExitCode(CliTest):
         silent = "faults: [{ behaviour: silent, agents: 'replica[2..3]' }]\n"
         report = self.run_json(self.write("small.yaml", SMALL + silent), code=CHECK_FAILED)
         for check in report["checks"][:3]:
-            self.assertEqual(("fail", 0), (check["verdict"], check["judged"]), check)
+            self.assertEqual(("vacuous", 0), (check["state"], check["judged"]), check)
             self.assertIn("nothing was judged", check["detail"])
         self.assertEqual(("fail", 3), (report["checks"][3]["verdict"], report["checks"][3]["judged"]))
 
     def test_nothing_to_judge_passes_where_it_is_expected(self):
         scenario = SMALL.replace(", { progress: { within: 1s } }", "") + (
+            "promised_checks: false\n"
             "faults: [{ behaviour: silent, agents: 'replica[2..3]' }]\n"
             "expect: { checks: { agreement: pass, validity: pass, integrity: pass } }\n")
         report = self.run_json(self.write("small.yaml", scenario))
@@ -59,7 +60,8 @@ class ExitCode(CliTest):
 
     def test_somebody_still_computes_at_the_end(self):
         job = PROJECT / "scenarios/hierarchy/cycles.yaml"
-        self.expect(OK, self.conclave("run", job, "--set", "stop_at=700ms", "--set", "checks=[]", "--no-trace"))
+        result = self.conclave("run", job, "--set", "stop_at=700ms", "--set", "checks=[]", "--no-trace")
+        self.assertIn("untested: no job has ended", self.expect(CHECK_FAILED, result).stdout)
 
 
 class StandardInput(CliTest):
@@ -210,10 +212,12 @@ class Json(CliTest):
         self.assertEqual("pass", report["verdict"])
         self.assertEqual(7, report["seed"])
         self.assertRegex(report["fingerprint"], "^[0-9a-f]{32}$")
-        self.assertEqual(["agreement", "validity", "integrity", "progress"],
+        promised = ["total_order", "certificates", "belief", "durability", "accountability"]
+        self.assertEqual(["agreement", "validity", "integrity", "progress", *promised],
                          [check["name"] for check in report["checks"]])
         for check in report["checks"]:
-            self.assertEqual({"name", "verdict", "detail", "judged", "cases", "state", "kind", "values"}, check.keys())
+            optional = {"reworded"} if check["name"] in promised else set()
+            self.assertEqual({"name", "verdict", "detail", "judged", "cases", "state", "kind", "values"}, check.keys() - optional)
             self.assertGreater(check["judged"], 0)
         self.assertGreater(report["sim_time_s"], 0.2)
         self.assertGreater(report["wall_time_s"], 0)

@@ -4,7 +4,7 @@ import unittest
 
 from support import OK, USAGE, CliTest
 
-MARKET = """edition: 4
+MARKET = """\
 agents:
   - { group: buyer, stack: [auctioneer], workload: { requests: 2, every: 2s } }
   - { group: bidder, count: 3, stack: [bidder] }

@@ -7,7 +7,7 @@ from xml.etree import ElementTree
 
 from support import CHECK_FAILED, OK, SMALL, CliTest
 
-SOUND = SMALL.split("checks:")[0].replace("client, count: 1", "client, count: 2") + "edition: 2\nchecks: [agreement]\n"
+SOUND = SMALL.split("checks:")[0].replace("client, count: 1", "client, count: 2") + "checks: [agreement]\n"
 LATE = SOUND.replace("[agreement]", "[agreement, { progress: { within: 1ms } }]")
 STALL, IDLE = "{ behaviour: crash, agents: replica, at: 150ms }", "{ link: loss, kinds: [new_view] }"
 FORK = '{ behaviour: two_faced, agents: "replica[0..1]" }'
@@ -77,7 +77,7 @@ class Strict(CliTest):
             self.said(OK, SOUND + faults(IDLE) + stated)
 
     def test_a_swarm_reports_lost_work(self):
-        text = SOUND + swarm(STALL)
+        text = SOUND + "promised_checks: false\n" + swarm(STALL)  # otherwise `progress` fails the run
         self.assertRegex(self.said(OK, text, "swarm --seeds 2 --junit j.xml"),
                          r"(?s)warning in 2 runs.*only 4 of 6 requests.*2 passed, 0 failed; 2 with warnings")
         self.assertIn("only 4 of 6 requests", ElementTree.parse(self.folder / "j.xml").findtext(".//system-err"))

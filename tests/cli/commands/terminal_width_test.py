@@ -15,7 +15,6 @@ from support import OK, PROGRAM, TIME_LIMIT_S, CliTest, clean_environment
 
 COLUMNS = 60
 PBFT = """\
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 1s } }

@@ -111,16 +111,17 @@ class Updating(CliTest):
         recorded = self.recorded()
         for line_end in ("\n", "\r\n", "\r", "  \n"):
             self.write("expected.txt", recorded.replace("\n", line_end))
-            self.assertIn("not recorded: agreement changed", self.update(expected + FORK, code=CHECK_FAILED))
+            self.assertIn("not recorded: agreement, durability, total_order changed",
+                          self.update(expected + FORK, code=CHECK_FAILED))
 
     def test_an_accepted_stall_hides_no_fork(self):
         self.update(SOUND)
-        stall = SOUND + FORK.replace("two_faced", "silent")
+        stall = SOUND.replace("stop_at: 10s\n", "") + FORK.replace("two_faced", "silent")
         refusal = self.update(stall, code=CHECK_FAILED)
-        self.assertIn("progress changed from pass to fail; agreement changed from pass to untested", refusal)
+        self.assertIn("not recorded: progress changed from pass to fail\n", refusal)
         self.update(stall + refusal.split("add to the scenario: ")[1].splitlines()[0])
         refusal = self.update(SOUND + FORK + "expect: { verdict: fail, because: a stall }", code=CHECK_FAILED)
-        self.assertIn("agreement changed from pass to fail", refusal)
+        self.assertIn("agreement, durability, total_order changed from pass to fail", refusal)
 
     def test_a_record_without_its_failed_checks_still_holds(self):
         self.update(LATE)

@@ -15,18 +15,15 @@ class Fragile(conclave.Layer):
         raise RuntimeError("restarted")
 """
 PEERS = """\
-edition: 4
 python: [fragile.py]
 agents: [{ group: peer, count: 2, stack: [exactly_once, fragile, traffic], workload: { requests: 2 } }]
 """
 REPLICAS = """\
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [%s] }
   - { group: client, count: 2, stack: [consensus_client], workload: { rate: 4/s, duration: 2s } }
 """
 MARKET = """\
-edition: 4
 agents:
   - { group: auctioneer, stack: [auctioneer], auctioneer: { tasks: [{ reserve: 80 }] }, workload: { requests: 3, every: 1s } }
   - { group: bidder, stack: [bidder] }

@@ -66,7 +66,7 @@ class Splits(SearchTest):
 
     def test_two_byzantine_voters_complete_the_quorums_of_both_inputs(self):
         self.write("poll.py", POLL)
-        file = self.write("s.yaml", "edition: 3\npython: [poll.py]\nagents: [{ group: node, count: 8, stack: [poll] }]\n"
+        file = self.write("s.yaml", "python: [poll.py]\nagents: [{ group: node, count: 8, stack: [poll] }]\n"
                                     "stop_at: 1s\nchecks: [agreement]\n")
         self.assertEqual("agreement", self.explore(file, 48, "--method=splits", code=CHECK_FAILED)["found"]["check"])
 

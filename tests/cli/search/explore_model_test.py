@@ -65,7 +65,7 @@ class FaultModel(ExploreTest):
         self.write("found.yaml")  # it passes, and must not be taken for the counterexample
         for scenario, *options in ((LAYERED,), (SMALL, "--requests", 1, "--set", "agents.client.count=5")):
             report = self.explore(scenario, "--byzantine", 2, "--method", "by_view", "--schedules", 2000,
-                                  "--set", "checks=[agreement]", *options, code=CHECK_FAILED)
+                                  "--set", "checks=[agreement]", "--set", "promised_checks=false", *options, code=CHECK_FAILED)
             self.assertEqual(("agreement", True), (report["found"]["check"], report["found"]["confirmed"]))
             self.assertIn("tolerates only f = 1", report["warnings"][0])
             self.expect(CHECK_FAILED, self.conclave("run", "found.yaml", "--no-trace"))

@@ -19,8 +19,9 @@ SCHEDULES = {
         {link: loss, senders: "broker[2]", receivers: "broker[0]", from: 300ms, until: 3s},
         {behaviour: crash_recover, agents: ["broker[0]", "broker[3]"], from: 1035ms, until: 3s},
         {behaviour: crash_recover, agents: "broker[1]", from: 1450ms, until: 3s}"""),
+    # The seed decides the elections, which this schedule relies on.
     "reused_context": ("linearizable", ["agents.client.workload={requests: 3, every: 2s}", "heal_at=8s", "stop_at=10s",
-                                        "agents.client.store_client.script=rrr wwr"], """
+                                        "agents.client.store_client.script=rrr wwr", "seed=5"], """
         {link: slow, by: 3630ms, senders: "client[0]", receivers: "node[2]", when: {nth_on_link: 1}},
         {link: slow, by: 3030ms, senders: "node[1]", receivers: "node[2]", when: {fields: {context: CONTEXT}, nth_on_link: 1},
          kinds: [reused_context_appended]},

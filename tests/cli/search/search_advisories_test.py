@@ -113,7 +113,7 @@ class Advisories(Search):
 
     def test_a_variable_that_changes_only_under_faults_is_noted(self):
         self.define("RETRIES = []\n" + textwrap.dedent(PATIENT).replace("pass", "RETRIES.append(1)"), scenario=PAIR)
-        seen, = self.explore(schedules=100)["advisories"]
+        seen, = (each for each in self.explore(schedules=100)["advisories"] if each["executions"] > 0)
         self.assertEqual("shared_variable", seen["kind"])
         self.assertIn(seen["text"], self.run_json(*shlex.split(seen["repeat"])[2:])["notes"])
 

@@ -10,7 +10,6 @@ from support import CHECK_FAILED, OK, USAGE, CliTest
 
 # Without a reliable layer, `fifo` misses the loss of its last message.
 FIFO = """\
-edition: 4
 agents: [{ group: peer, count: 2, stack: [fifo, traffic], workload: { requests: 2 } }]
 checks: [conservation]
 """
@@ -150,7 +149,7 @@ class Options(SearchTest):
             with self.subTest(section):
                 self.write("a.yaml", f"{FIFO}explore: {section}\n")
                 self.assertRegex(self.expect(USAGE, self.conclave("explore", "a.yaml")).stderr,
-                                 rf"(?s)a.yaml:[45]:\d+.*{remedy}")
+                                 rf"(?s)a.yaml:[34]:\d+.*{remedy}")
 
 
 if __name__ == "__main__":

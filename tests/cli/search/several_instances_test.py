@@ -50,7 +50,7 @@ class SeveralInstances(PythonTest):
         groups = "".join(f"  - {{ group: g{i}, count: 4, stack: [echo], echo: {{ quorum: {quorum} }} }}\n"
                          for i, quorum in enumerate(quorums))
         self.define(ECHO.replace("TRAITS", traits).replace("VIEW", f"{field}: int"), groups,
-                    "edition: 2\nseed: 1\npython: [mine.py]\nplatform: { star: { hosts: 12, latency: 1ms } }\n"
+                    "seed: 1\npython: [mine.py]\nplatform: { star: { hosts: 12, latency: 1ms } }\n"
                     "stop_at: 2s\nchecks: [agreement]\nagents:\n")
 
     def search(self, schedules, *arguments, code=CHECK_FAILED):

@@ -45,7 +45,6 @@ class Findings(CliTest):
     """What the shipped searches have found."""
 
     ROOT_WITHOUT_MEMORY = """\
-edition: 4
 platform: { star: { latency: 1ms } }
 agents:
   - { group: member, count: 5, stack: [hierarchy_member], hierarchy_member: { span: 2 } }
@@ -56,10 +55,10 @@ faults:
   - { behaviour: crash_recover, agents: "member[2]", state: lost, at: 1001ms, lasts: 1ms }
 """
 
+    # With this seed, the declaration of the dead letter waits behind a refused message unless it is sent ahead.
     DEAD_LETTER = """\
-edition: 4
 platform: { star: { latency: 5ms } }
-seed: 429054
+seed: 52
 agents:
   - group: peer
     count: 2
@@ -76,7 +75,6 @@ faults:
 """
 
     EARLY_DECLARATIONS = """\
-edition: 4
 platform: { star: { latency: 5ms } }
 agents:
   - group: sender

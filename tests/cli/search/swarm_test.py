@@ -75,7 +75,7 @@ class Swarm(CliTest):
         self.assertIn("there is no section `swarm`", run.stderr)
 
     def test_kills_a_run_that_takes_too_long(self):
-        self.write("endless.yaml", SWARM.replace("requests: 3, every: 100ms", "requests: 1000000000, every: 1ms").replace(
+        self.write("endless.yaml", SWARM.replace("requests: 3, every: 100ms", "requests: 5000000, every: 1ms").replace(
             "stop_at: 10s", "stop_at: 2000h"))
         run = self.conclave("swarm", "endless.yaml", "--seeds", "1", "--time-limit", "300ms")
         self.assertEqual(CHECK_FAILED, run.returncode)

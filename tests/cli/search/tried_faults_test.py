@@ -121,7 +121,6 @@ class ProtocolTest(SearchTest):
     def define_protocol(self, name, code):
         self.write("mine.py", code)
         self.write("mine.yaml", f"""\
-edition: 4
 python: [mine.py]
 platform: {{ star: {{ latency: 1ms }} }}
 agents: [{{ group: node, count: 3, stack: [{name}] }}]

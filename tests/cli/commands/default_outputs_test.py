@@ -1,16 +1,15 @@
-"""The defaults of `edition: 2`, their single keys, and the commands that repeat a run without a trace."""
+"""What a run keeps and prints by default, the keys that change it, and the commands that repeat a run without a trace."""
 
 import json
 import unittest
 
 from support import CHECK_FAILED, OK, PROJECT, SMALL, USAGE, CliTest
 
-SECOND = "edition: 2\n" + SMALL
-LONG = SECOND.replace("requests: 3, every: 100ms", "requests: 300, every: 10ms")
+LONG = SMALL.replace("requests: 3, every: 100ms", "requests: 300, every: 10ms")
 WITH_TRACE = {"trace.jsonl", "ladder.json", "work_units.csv"}
 
 
-class Edition(CliTest):
+class OutputTest(CliTest):
     def run_text(self, text, *arguments, out="out", **options):
         return self.run_json(self.write("s.yaml", text), "--out", out, *arguments, **options)
 
@@ -19,40 +18,33 @@ class Edition(CliTest):
         return set(self.files(self.folder / "out")) - {"scenario.yaml", "verdict.json", "metrics.json", "outcome.json"}
 
 
-class Defaults(Edition):
-    def test_edition_1_adds_nothing_to_the_resolved_scenario(self):
-        self.run_text(SMALL)
-        self.assertNotRegex((self.folder / "out/scenario.yaml").read_text(), "edition|stop_early|results")
+class Defaults(OutputTest):
+    def test_the_summary_is_short_unless_verbose(self):
+        self.write("s.yaml")
+        short, verbose = (self.expect(OK, self.conclave("run", "s.yaml", *more)).stdout for more in ((), ("--verbose",)))
+        self.assertLess(len(short.splitlines()), len(verbose.splitlines()))
 
     def test_signatures_are_modelled_unless_the_scenario_names_them(self):
         def fingerprint(text):
             return self.run_text(text)["fingerprint"]
-        real, modelled = fingerprint(SMALL), fingerprint(SMALL + "crypto: { signatures: modelled }\n")
+        real, modelled = (fingerprint(SMALL + f"crypto: {{ signatures: {scheme} }}\n") for scheme in ("ed25519", "modelled"))
         self.assertNotEqual(real, modelled)
-        self.assertEqual([modelled, modelled, real, real],
-                         [fingerprint(SECOND), fingerprint(SECOND + "crypto: { sign: 0s }\n"),
-                          fingerprint(SECOND + "crypto: { signatures: ed25519 }\n"), fingerprint("edition: 1\n" + SMALL)])
+        self.assertEqual([modelled, modelled], [fingerprint(SMALL), fingerprint(SMALL + "crypto: { sign: 0s }\n")])
 
     def test_only_signatures_other_than_the_default_are_reported_as_unused(self):
-        unsigned = ("edition: 2\nseed: 1\nplatform: { star: { hosts: 2 } }\nstop_at: 1s\n"
+        unsigned = ("seed: 1\nplatform: { star: { hosts: 2 } }\nstop_at: 1s\n"
                     "agents: [{ group: peer, count: 2, stack: [traffic], workload: { requests: 1 } }]\n")
         self.assertEqual([], self.run_text(unsigned)["notes"])
         self.assertIn("`crypto` has no effect", self.run_text(unsigned + "crypto: { signatures: ed25519 }\n")["notes"][0])
 
-    def test_an_unknown_edition_is_rejected(self):
-        for edition in (0, 5):
-            result = self.conclave("run", self.write("s.yaml", f"edition: {edition}\n" + SMALL))
-            self.assertIn("s.yaml:1:10: error", self.expect(USAGE, result).stderr)
-
     def test_a_trace_is_kept_while_it_is_small_or_on_request(self):
-        self.assertEqual(WITH_TRACE, self.kept(SECOND))
+        self.assertEqual(WITH_TRACE, self.kept(SMALL))
         self.assertEqual(set(), self.kept(LONG))
         self.assertEqual({"work_units.csv"}, self.kept(LONG, "--tables"))
         self.assertEqual(WITH_TRACE, self.kept(LONG, "--trace"))
         self.assertIn("trace.jsonl.zst", self.kept(LONG, "--compress"))
         self.assertEqual(WITH_TRACE, self.kept(LONG + "results: { trace: always }\n"))
-        self.assertEqual(set(), self.kept(SECOND + "results: { trace: never }\n"))
-        self.assertEqual(set(), self.kept(LONG + "results: { trace: small }\n", "--set", "edition=1"))
+        self.assertEqual(set(), self.kept(SMALL + "results: { trace: never }\n"))
         self.expect(USAGE, self.conclave("run", "s.yaml", "--trace", "--no-trace"))
 
     def test_giving_the_trace_up_changes_no_result(self):
@@ -64,8 +56,8 @@ class Defaults(Edition):
             self.assertEqual({**traced, "wall_time_s": 0}, {**omitted, "wall_time_s": 0})
 
     def test_external_programs_keep_their_trace(self):
-        program = (PROJECT / "scenarios/programs/broadcast.yaml", "--set", "edition=2")
-        self.assertNotIn("trace_omitted", self.run_json(*program, "--set", "agents.c.maelstrom_client.rate=400", "--out", "out"))
+        program = PROJECT / "scenarios/programs/broadcast.yaml"
+        self.assertNotIn("trace_omitted", self.run_json(program, "--set", "agents.c.maelstrom_client.rate=400", "--out", "out"))
         self.assertGreater((self.folder / "out/trace.jsonl").read_text().count("\n"), 20_001)
         (self.folder / "out/trace.jsonl").unlink()
         self.assertIn("it has external programs", self.expect(USAGE, self.conclave("diff", "out", "out")).stderr)
@@ -85,7 +77,7 @@ class Defaults(Edition):
         self.assertEqual(300, row["metrics"]["slots"]["value"])
 
 
-class Repetition(Edition):
+class Repetition(OutputTest):
     def test_an_export_equals_that_of_a_kept_trace(self):
         self.run_text(LONG, "--trace", out="traced")
         self.run_text(LONG)
