@@ -57,7 +57,7 @@ def narrowed(protocol):
                    workload={"duration": "10s", "payload": "4kB"})
     return scenario([group("replica", 4, protocol, **{protocol: {}}), client],
                     [{"link": "bandwidth", "agents": "replica", "limit": "1Mbps", "from": "500ms"}], "10s", {"latency": "20ms"},
-                    edition=4, promised_checks=False, stop_early=False)
+                    promised_checks=False, stop_early=False)
 
 
 def replicas(protocol, short_history, *modes):
@@ -545,8 +545,6 @@ VALUES = {
     "min_votes": [4],
     "auctioned.auctioneer": [{"bid_window": "300ms"}],
     "auctioneer.bidders": ["other"],
-    "adaptive_window": [True, False],
-    "demote_managers": [True, False],
     "rebalance": [False],
     "shortest_window": ["20ms"],
     "mechanism": ["second_price"],
@@ -631,7 +629,6 @@ NOT_SHOWN = {
     "sender_belief.within": "the built-in layers confirm a message only after its delivery",
     "hierarchy_member.speed": "every member declares its own speed, which a note says",
     "reorganisations.calm": "it needs two voluntary reorganisations, which only large groups make",
-    "progress.marked_work": "it needs a protocol of the user, so promised_checks_test.py shows it",
     "job_owner.job_model": "it names a class in Python",
     **{f"small_segments.{option}": "it needs streams, so python_write_stops_test.py shows it"
        for option in ("from", "until", "bytes")},

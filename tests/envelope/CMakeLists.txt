@@ -20,7 +20,7 @@ add_test(NAME "envelope: scenarios"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --count 20 --jobs 1)
 add_test(NAME "envelope: scenarios, further seeds"
          COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --first 2 --count 40 --jobs 1)
-add_test(NAME "envelope: defaults of edition 3"
+add_test(NAME "envelope: defaults"
          COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/defaults.py $<TARGET_FILE:conclave> --count 20 --jobs 1)
 add_test(NAME "envelope: defaults with failed tasks, slow links and many retries"
          COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/defaults.py $<TARGET_FILE:conclave> --jobs 1
@@ -61,7 +61,7 @@ add_test(NAME "envelope: idle workers after reorganisations, loans and copies"
                  --seeds 5019 5058 5101 5147 5149 6113 6239)
 set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws" "envelope: sustained load"
                      "envelope: replacement" "envelope: collapses" PROPERTIES ENVIRONMENT "${environment}")
-conclave_label_slow("envelope: scenarios, further seeds" "envelope: defaults of edition 3")
+conclave_label_slow("envelope: scenarios, further seeds" "envelope: defaults")
 
 if(NOT CONCLAVE_SANITIZE)
   add_test(NAME "envelope: scenarios, in full"

@@ -59,7 +59,7 @@ class BeyondTrial(sustained.Trial):
         client = {"group": "client", "count": 2, "stack": ["consensus_client"],
                   "workload": {"arrivals": "poisson", "rate": "15/s", "duration": "8s"}}
         self.scenarios = {"beyond": {
-            "edition": 2, "title": self.title, "seed": seed, "platform": {"star": {"hosts": replicas + 2, "latency": "5ms"}},
+            "title": self.title, "seed": seed, "platform": {"star": {"hosts": replicas + 2, "latency": "5ms"}},
             "agents": [group, client], "faults": draw_faults(stream, replicas, has_disk), "stop_at": "12s", "checks": CHECKS}}
 
     def findings(self, program: Program) -> Iterator[tuple[str, Optional[str]]]:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Run systems of edition 4 at 50%, 75% and 200% of their computed capacity.
+"""Run systems at 50%, 75% and 200% of their computed capacity.
 
 Seeds take the systems of capacity_systems.py in turn, and then a LAN or WAN with 1 or 1,000 clients. The exit code is 1 if a law
 is broken.
@@ -56,7 +56,7 @@ class Trial(sustained.Trial):
                     "duration": duration_of(duration)} | ({"payload": f"{subject.payload}B"} if subject.payload else {})
         users = subject.users | ({"count": COLD_START_CLIENTS} if is_cold else {})
         self.scenarios[name] = {
-            "edition": 4, "title": self.title, "seed": self.seed, "measure": subject.kind,
+            "title": self.title, "seed": self.seed, "measure": subject.kind,
             "platform": {"star": {"latency": duration_of(self.delay / 2), "bandwidth": f"{BANDWIDTH:.0f}bps", "speed": "1Gf"}},
             "agents": [{"group": "server", **subject.servers}, {"group": "user", **users, "workload": workload}],
             **sections}

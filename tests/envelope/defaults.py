@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Run the scenarios of envelope.py in edition 3, without their timers, checks and `stop_at`.
+"""Run the scenarios of envelope.py without their timers, checks and `stop_at`.
 
 Each must end by itself, pass its promised checks, and complete the work that its generator requires.
 It must fail if its servers halt at the start, or halt midway and leave work undone.
@@ -34,7 +34,7 @@ def without_timers(value: Any) -> Any:
 
 def with_defaults(case: Case) -> Case:
     kept = {key: value for key, value in case.scenario.items() if key not in ("checks", "stop_at", "expect")}
-    return dataclasses.replace(case, scenario={**kept, "edition": 3, "agents": without_timers(kept["agents"])})
+    return dataclasses.replace(case, scenario={**kept, "agents": without_timers(kept["agents"])})
 
 
 def with_halted_servers(scenario: Json, at_ns: int) -> Json:

@@ -86,7 +86,7 @@ def draw_scenario(seed):
         user["consensus_client"] = {"closed_loop": True, "outstanding": draw.choice([1, 4])}
     (user or server)["workload"] = workload
     groups = [{"group": name, **group} for name, group in (("server", server), ("user", user)) if group]
-    return {"edition": 4, "title": f"{server['stack'][-1]}, {kind}", "seed": seed, "platform": {"star": {"latency": "20ms"}},
+    return {"title": f"{server['stack'][-1]}, {kind}", "seed": seed, "platform": {"star": {"latency": "20ms"}},
             "agents": groups, "faults": draw_faults(draw, is_loop)}
 
 

@@ -66,8 +66,8 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--totals", type=pathlib.Path, metavar="FILE",
                         help="fail if a family's traffic or latency differs by 25%% from this record of the same scenarios")
     parser.add_argument("--record", type=pathlib.Path, metavar="FILE", help="write the record for --totals")
-    parser.add_argument("--editions", type=positive, default=25, metavar="N",
-                        help="require equal results in both editions for every Nth seed (default: 25)")
+    parser.add_argument("--shortcuts", type=positive, default=25, metavar="N",
+                        help="for every Nth seed, require equal results with Ed25519 and without an early end (default: 25)")
     parser.add_argument("--jobs", type=positive, default=os.cpu_count(), help="simulations that run at the same time")
     return parse_with_program(parser)
 
@@ -89,7 +89,7 @@ def main() -> int:
     pool = concurrent.futures.ThreadPoolExecutor(arguments.jobs)
 
     def run(name: tuple[str, int]) -> judge.Result:
-        return judge.run(arguments.program, families.generate(*name), both_editions=name[1] % arguments.editions == 0)
+        return judge.run(arguments.program, families.generate(*name), tests_shortcuts=name[1] % arguments.shortcuts == 0)
 
     try:
         for (family, _), result in zip(names, pool.map(run, names)):

@@ -111,7 +111,7 @@ class Trial:
         *servers, owners = self.system.agents
         file = self.folder / f"{self.seed}_{'disturbed' if faults else 'calm'}_{stop_s}.yaml"
         file.write_text(json.dumps({
-            "edition": 4, "seed": self.seed, "platform": {"star": {"latency": "10ms"}}, "network": self.network,
+            "seed": self.seed, "platform": {"star": {"latency": "10ms"}}, "network": self.network,
             "agents": [*servers, owners | {"workload": self.system.workload | self.profile}],
             "faults": faults, "stop_at": f"{stop_s}s"}))
 

@@ -99,7 +99,7 @@ def draw_case(seed: int, members_most: int) -> Case:
     star: Json = {"hosts": members + 1}
     if members > MEMBERS_PER_GBIT:  # otherwise tasks wait for their data at the root's link, where no idle worker can help
         star["bandwidth"] = f"{math.ceil(members / MEMBERS_PER_GBIT)}Gbps"
-    scenario = {"edition": 2, "seed": seed, "title": f"{options['structure']}, {members} members, {roles} roles, {fault}",
+    scenario = {"seed": seed, "title": f"{options['structure']}, {members} members, {roles} roles, {fault}",
                 "platform": {"star": star}, "crypto": {"signatures": "modelled"}, "agents": agents,
                 "faults": faults, "stop_at": "10min", "checks": ["tree", "completion"]}
     return Case(scenario, tasks, is_equal, downtimes)

@@ -49,31 +49,31 @@ def simulate(program: Program, folder: pathlib.Path, scenario: Json, *options: s
     return "", json.loads(finished.stdout)
 
 
-def same_in_all_editions(report: Json) -> Json:
+def unaffected_by_shortcuts(report: Json) -> Json:
     """The texts of verdicts are left out, because they can name digests of signed messages."""
     checks = [(check["name"], check["verdict"], check["judged"]) for check in report["checks"]]
     return {"checks": checks, **{key: report.get(key) for key in ("work", "work_timing", "over_time")}}
 
 
-def edition_differences(program: Program, folder: pathlib.Path, case: Case) -> list[str]:
-    """Runs the case with each edition's own signatures, and with enough time to end early."""
-    crypto = {key: value for key, value in case.scenario["crypto"].items() if key != "signatures"}
-    stop_at = f"{microseconds(case.scenario['stop_at']) + IDLE_MICROSECONDS}us"
+def shortcut_differences(program: Program, folder: pathlib.Path, case: Case) -> list[str]:
+    """Runs the case with and without the defaults that only save time and space, and with enough time to end early."""
+    usual = {**case.scenario, "stop_at": f"{microseconds(case.scenario['stop_at']) + IDLE_MICROSECONDS}us"}
+    thorough = {**usual, "crypto": {**usual["crypto"], "signatures": "ed25519"}, "stop_early": False, "results": {"lists": "long"}}
     results = []
-    for edition in (1, 2):
-        problem, report = simulate(program, folder, {**case.scenario, "edition": edition, "crypto": crypto, "stop_at": stop_at})
+    for name, scenario in ("without", thorough), ("with", usual):
+        problem, report = simulate(program, folder, scenario)
         if problem:
-            return [f"in edition {edition}: {problem}"]
-        results.append(same_in_all_editions(report))
+            return [f"{name} shortcuts: {problem}"]
+        results.append(unaffected_by_shortcuts(report))
     first, second = results
-    return [f"edition 2 changes `{key}`: {second[key]} instead of {first[key]}" for key in first if second[key] != first[key]]
+    return [f"the shortcuts change `{key}`: {second[key]} instead of {first[key]}" for key in first if second[key] != first[key]]
 
 
-def run(program: Program, case: Case, both_editions: bool = False) -> Result:
+def run(program: Program, case: Case, tests_shortcuts: bool = False) -> Result:
     with tempfile.TemporaryDirectory() as folder:
         write_files(pathlib.Path(folder), case)
         problem, report = simulate(program, pathlib.Path(folder), case.scenario)
         if problem:
             return Result(case, [problem], report)
-        differences = edition_differences(program, pathlib.Path(folder), case) if both_editions else []
+        differences = shortcut_differences(program, pathlib.Path(folder), case) if tests_shortcuts else []
     return Result(case, problems_in(case, report) + differences, report)

@@ -1,9 +1,9 @@
-"""Generates small Python protocols that act after their offered work has ended, and compares their runs in both editions.
+"""Generates small Python protocols that act after their offered work has ended, and runs them with and without `stop_early`.
 
     late_protocols.py PROGRAM [--against PROGRAM] [--first SEED] [--count N] [--jobs N] [--keep FOLDER]
 
 Five of six act after their work has ended: by timers, counted ticks, a chain of messages, long sleeps or a rare random event. The
-sixth only sends heartbeats, and declares `idle_when_silent`. Half of the runs have a fault. Both editions must give equal
+sixth only sends heartbeats, and declares `idle_when_silent`. Half of the runs have a fault. Both runs must give equal
 verdicts, warnings, work and latencies.
 """
 
@@ -174,8 +174,8 @@ def generate(seed):
                              "faults": [draw_fault(draw)] if draw.random() < 0.5 else [], "stop_at": "90s", "checks": ["solvent"]}
 
 
-def run(program, folder, edition):
-    done = program.run(["shop.yaml", "--no-trace", "--cause-runs=0", f"--set=edition={edition}"],
+def run(program, folder, stop_early):
+    done = program.run(["shop.yaml", "--no-trace", "--cause-runs=0", f"--set=stop_early={stop_early}"],
                        cwd=folder, env={"CONCLAVE_PYTHON": sys.executable, **os.environ})
     if done.returncode not in (0, 1):
         raise RuntimeError(f"{folder.name}: {done.stderr}")
@@ -189,10 +189,10 @@ def compare(program, root, seed):
     folder.mkdir(parents=True, exist_ok=True)
     (folder / "shop.py").write_text(source)
     (folder / "shop.yaml").write_text(json.dumps(scenario))
-    first, second = run(program, folder, 1), run(program, folder, 2)
+    first, second = run(program, folder, "false"), run(program, folder, "true")
     different = [key for key in ("verdict", "checks", "warnings", "work", "work_timing") if first[key] != second[key]]
     if different:
-        print(f"seed {seed} ({pattern}): the editions differ in {', '.join(different)}")
+        print(f"seed {seed} ({pattern}): `stop_early` changes {', '.join(different)}")
     return bool(different), first["verdict"] == "fail", "settled_at_ns" in second
 
 

@@ -359,5 +359,5 @@ def sample_case(seed: int, variant: Variant) -> Case:
         group["hosts"] = list(dict.fromkeys(itertools.islice(hosts, group["count"])))
 
     end = {} if variant.model == "transfers" else {"stop_at": "3600s"}
-    case.scenario = {"edition": 4, "seed": seed, "network": MODELS[variant.model], **end, **case.scenario, "agents": case.groups}
+    case.scenario = {"seed": seed, "network": MODELS[variant.model], **end, **case.scenario, "agents": case.groups}
     return case

@@ -39,7 +39,7 @@ class OfferTrial(sustained.Trial):
 
     def requests(self, program: Program, clients: int) -> list[dict[str, str]]:
         scenario = self.scenarios[f"{clients}_clients"] = {
-            "edition": 2, "title": self.title, "seed": self.seed, "platform": {"star": {"hosts": 4 + clients, "latency": "5ms"}},
+            "title": self.title, "seed": self.seed, "platform": {"star": {"hosts": 4 + clients, "latency": "5ms"}},
             "agents": [{"group": "replica", "count": 4, "stack": [self.family]},
                        {"group": "client", "count": clients, "stack": ["consensus_client"],
                         "workload": {"rate": f"{self.rate}/s", "duration": f"{SECONDS}s"}}],

@@ -59,7 +59,7 @@ def draw_pair(seed: int) -> tuple[Document, Document]:
     draw = random.Random(seed)
     nodes, users = draw_groups(SYSTEMS[seed % len(SYSTEMS)], draw)
     permanent = draw.choice(PERMANENT)
-    baseline = {"edition": 4, "seed": seed, "platform": {"star": {"latency": f"{draw.randint(8, 30)}ms"}},
+    baseline = {"seed": seed, "platform": {"star": {"latency": f"{draw.randint(8, 30)}ms"}},
                 "network": {"transport": draw.choice(["none", "tcp"])}, "faults": permanent, "stop_at": f"{ONSET_S + 1}s",
                 "agents": [{"group": "node", **nodes}, {"group": "user", **users}]}
     event = EVENTS[seed % len(EVENTS)] | {"from": f"{ONSET_S}s"}

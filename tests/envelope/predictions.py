@@ -105,7 +105,7 @@ def draw_case(seed: int) -> Case:
     members = {"group": "member", "count": draw.randint(5, 25), "stack": ["hierarchy_member"], "hierarchy_member": options}
     owner = {"group": "owner", "stack": ["job_owner"], "job_owner": {"job": job}, "workload": {"requests": 1}}
     title = f"{options['structure']} with {', '.join(features)}"
-    case = Case({"edition": 4, "title": title, "seed": seed, "agents": [members, owner]}, {})
+    case = Case({"title": title, "seed": seed, "agents": [members, owner]}, {})
     if "regions" in features:
         case.scenario["platform"] = draw_regions(draw)
     if "unequal links" in features:

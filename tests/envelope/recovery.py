@@ -104,7 +104,7 @@ class RecoveryTrial(sustained.Trial):
                                    {"for": duration_of(self.length), "factor": round(BURST_LOAD / given.load, 3)}, {"for": "1h"}]
         star = {"hosts": sum(group["count"] for group in served.agents), "latency": duration_of(given.delay / 2),
                 "bandwidth": f"{int(given.bandwidth)}bps", "speed": "1Gf"}
-        return {"edition": 2, "title": self.title, "seed": self.seed, "platform": {"star": star},
+        return {"title": self.title, "seed": self.seed, "platform": {"star": star},
                 "network": {"transport": "tcp"} if given.tcp else {}, "agents": [*others, user | {"workload": workload}],
                 "faults": [{"link": "loss", "probability": f"{LOSS:.0%}"}] * self.lossy + self.faults * disturbed,
                 "stop_at": duration_of(duration + 3 * served.unqueued + 2 * served.timeout), "checks": served.checks}

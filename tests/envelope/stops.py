@@ -58,7 +58,7 @@ SYSTEMS = ("service", "raft", "service", "pbft", "tendermint", "hotstuff")
 def draw_system(seed, draw, may_share_hosts):
     """The group `replica` is on the first hosts."""
     system = SYSTEMS[seed % len(SYSTEMS)]
-    scenario = {"edition": 2, "seed": seed, "platform": {"star": {"hosts": 5}}, "stop_at": "12s",
+    scenario = {"seed": seed, "platform": {"star": {"hosts": 5}}, "stop_at": "12s",
                 "network": {"transport": draw.choice(["none", "none", "tcp"])},
                 "processors": draw.choice(["own", "own", "shared"])}
     workload = {"requests": 40, "every": "200ms", "start": "50ms"}

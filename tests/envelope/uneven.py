@@ -107,7 +107,7 @@ def late(program: Program, scenario: Json, folder: pathlib.Path) -> None:
 def judge(program: Program, seed: int, keep: Optional[pathlib.Path]) -> bool:
     """Returns true if the seed's scenario obeys its law."""
     draw_scenario, law = (draw_firm, shares) if seed % 2 else (draw_late_workers, late)
-    scenario = {"edition": 4, "seed": seed, **draw_scenario(random.Random(seed))}
+    scenario = {"seed": seed, **draw_scenario(random.Random(seed))}
     try:
         with tempfile.TemporaryDirectory() as folder:
             law(program, scenario, pathlib.Path(folder))

@@ -176,7 +176,7 @@ class Trial:
 
     def run(self, name, *faults, **sections):
         file = self.folder / f"{self.seed}_{name}.yaml"
-        file.write_text(json.dumps({"edition": 4, "seed": self.seed, "agents": self.failure.agents,
+        file.write_text(json.dumps({"seed": self.seed, "agents": self.failure.agents,
                                     "faults": [*self.failure.faults, *faults],
                                     "checks": [{self.check: self.failure.options}], **sections}))
 

@@ -72,7 +72,7 @@ class ZoneTrial(sustained.Trial):
     def run_for(self, program: Program, name: str, faults: list[Json], duration: float) -> laws.Run:
         system = systems(self.size, duration)[self.family]
         self.scenarios[name] = {
-            "edition": 2, "title": self.title, "seed": self.seed, "agents": system.agents, "faults": faults,
+            "title": self.title, "seed": self.seed, "agents": system.agents, "faults": faults,
             "platform": {"star": {"hosts": self.size + 1, "latency": "20ms", "bandwidth": "1Gbps"}},
             "stop_at": duration_of(duration + 60 + self.size // 4), "checks": system.checks}
         return sustained.execute(program, self.scenarios[name], system.kind)

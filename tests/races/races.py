@@ -42,11 +42,10 @@ CASES = {
 
 def run(program: str, scenario: dict[str, object], folder: str) -> str:
     """The problem, or an empty string."""
-    common = {"seed": 1, "platform": {"star": {"hosts": 400, "latency": "2ms"}}, "crypto": {"signatures": "modelled"},
-              "executor": "windowed", "stop_at": "2s"}
+    common = {"seed": 1, "platform": {"star": {"hosts": 400, "latency": "2ms"}}, "executor": "windowed", "stop_at": "2s"}
     pathlib.Path(folder, "scenario.yaml").write_text(json.dumps(common | scenario))
-    finished = subprocess.run([program, "run", "scenario.yaml", "--threads", str(THREADS), "--out", "results"], cwd=folder,
-                              env=os.environ | {"TSAN_OPTIONS": "halt_on_error=1 verbosity=1"},
+    finished = subprocess.run([program, "run", "scenario.yaml", "--threads", str(THREADS), "--trace", "--out", "results"],
+                              cwd=folder, env=os.environ | {"TSAN_OPTIONS": "halt_on_error=1 verbosity=1"},
                               capture_output=True, text=True)
     if finished.returncode != 0:
         return finished.stdout + finished.stderr

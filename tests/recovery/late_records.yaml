@@ -11,4 +11,5 @@ agents:
     traffic: { burst: 2 }
     workload: { requests: 2, every: 10s }
 stop_at: 20s
+promised_checks: false
 checks: [no_duplication]

@@ -8,3 +8,4 @@ agents:
     exactly_once: { window: 1, timeout: 30s }
     workload: { requests: 2, every: 10s }
 stop_at: 20s
+promised_checks: false

@@ -11,4 +11,5 @@ agents:
   - { group: client, count: 2, stack: [consensus_client], workload: { requests: 2, every: 10s } }
   - { group: burst, count: 1, stack: [consensus_client], workload: { requests: 2, every: 1ms } }
 stop_at: 20s
+promised_checks: false
 checks: [durability]

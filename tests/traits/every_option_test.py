@@ -4,7 +4,6 @@ A new fingerprint is no effect, and neither is a result that only repeats the in
 An option without a condition must have an effect while its component's switches and choices are at their defaults, so an
 option of another mode fails until it declares `only_if`. An option with a condition must have an effect in some mode, and
 none where it is reported. The options come from `conclave explain --all --json`, and the scenarios from option_scenarios.py.
-All are tested in edition 1 and in edition 4, whose defaults must not cancel a stated option.
 Set COMPONENTS="pbft raft" to test only those.
 """
 
@@ -40,6 +39,8 @@ CHOSEN_BY = {"mechanism": ("auctioneer", "mechanism"), "scoring": ("auctioneer",
 # A key of a fault, and those that it replaces.
 REPLACES = {"until": ["lasts"], "lasts": ["until"], "at": ["from"], "from": ["at"], "when": ["at"], "after_write": ["at"],
             "after": ["at"]}
+# Derived bounds and early ends follow the timers, which would count as an effect of each.
+COMMON = {"promised_checks": False, "stop_early": False, "results": {"lists": "long"}}
 RESULTS = ("checks", "metrics", "outcome", "work", "work_timing")
 # The results that repeat an option, or that are a hash or a sum of options.
 REPEATED_INPUTS = {
@@ -86,7 +87,7 @@ def shown_elsewhere(name, path):
 
 
 def candidates(component, path, option):
-    """`explain` gives the default of the newest edition, which can be a change in edition 1."""
+    """The default comes last. It is a change only if the scenario states or derives another value."""
     listed = VALUES.get(f"{component['name']}.{dotted(path)}") or VALUES.get(dotted(path)) or VALUES.get(path[-1])
     choices = option["type"].split(" | ") if " | " in option["type"] and is_mode(option) else []
     values = listed or choices or BY_TYPE.get(option["type"], [])
@@ -151,14 +152,12 @@ def at_path(target, path):
 
 
 def in_default_mode(component, options):
-    """`switch_roles` is left out, because each of its values is the default of some edition."""
     return all(json.dumps(options[option["name"]]).strip('"') == option["default"]
-               for option in component["options"] if is_mode(option) and option["name"] in set(options or {}) - {"switch_roles"})
+               for option in component["options"] if is_mode(option) and option["name"] in (options or {}))
 
 
 class EveryOptionTest(CliTest):
     maxDiff = None
-    edition = {}
 
     def setUp(self):
         super().setUp()
@@ -172,7 +171,7 @@ class EveryOptionTest(CliTest):
 
     def simulate(self, scenario):
         """The results and the notes, or None if the scenario is rejected."""
-        text = json.dumps({**self.edition, **scenario})
+        text = json.dumps({**COMMON, **scenario})
         if text not in self.known:
             print(text, file=self.runner.stdin, flush=True)
             result = json.loads(self.runner.stdout.readline())
@@ -223,11 +222,6 @@ class EveryOptionTest(CliTest):
                     problems[whole] = problem
         self.assertEqual([], [f"{option} {problem}" for option, problem in problems.items()])
         self.assertEqual(set(), set(NOT_SHOWN) - paths)
-
-
-class EveryOptionInEdition4Test(EveryOptionTest):
-    # Derived bounds and early ends follow the timers, which would count as an effect of each.
-    edition = {"edition": 4, "promised_checks": False, "stop_early": False, "results": {"lists": "long"}}
 
 
 if __name__ == "__main__":

@@ -19,17 +19,17 @@ class UserComponents(AllocationTest):
         self.assertEqual(1, len(notes(report, "shadowed_checker")))
 
     def test_a_protocol_and_a_message_keep_their_names(self):
-        own = self.run_document({"edition": 4, "stop_at": "1s", "agents": [{"group": "node", "count": 2, "stack": ["raft"]}]})
+        own = self.run_document({"stop_at": "1s", "agents": [{"group": "node", "count": 2, "stack": ["raft"]}]})
         self.assertEqual(6, own["metrics"]["messages_sent"])
         self.assertEqual(["task_precedence"], [check["name"] for check in own["checks"]])
 
-        built_in = self.run_document({"edition": 4, "agents": [
+        built_in = self.run_document({"agents": [
             {"group": "replica", "count": 3, "stack": ["built_in_raft"]},
             {"group": "client", "stack": ["consensus_client"], "workload": {"requests": 2}}]}, "--strict")
         self.assertIn("agreement", [check["name"] for check in built_in["checks"]])
 
     def test_every_spelling_of_a_record_finds_its_events(self):
-        report = self.run_document({"edition": 4, "checks": ["spellings"], "agents": [
+        report = self.run_document({"checks": ["spellings"], "agents": [
             {"group": "replica", "count": 4, "stack": ["pbft"]},
             {"group": "client", "stack": ["consensus_client"], "workload": {"requests": 3, "every": "100ms"}}]})
         self.assertEqual("12 decisions", report["checks"][0]["detail"])
