@@ -1,4 +1,4 @@
-// Rows of commands as a user of edition 2 types them. Each figure is the CPU time or peak memory of the whole command.
+// Rows of commands as a user types them. Each figure is the CPU time or peak memory of the whole command.
 
 #include <fmt/format.h>
 
@@ -15,7 +15,7 @@ namespace {
 Measurement default_run(const std::string& scenario, const std::vector<std::string>& settings,
                         const std::string& folder) {
   const std::string file = fmt::format("{}/tests/bench/scenarios/{}.yaml", CONCLAVE_SOURCE_DIR, scenario);
-  std::vector<std::string> command{CONCLAVE_PROGRAM, "run", file, "--set", "edition=2", "--out", folder};
+  std::vector<std::string> command{CONCLAVE_PROGRAM, "run", file, "--out", folder};
   for (const std::string& setting : settings) command.insert(command.end(), {"--set", setting});
   return cpu_time_of(command);
 }
@@ -47,7 +47,7 @@ Measurement search_schedules(int schedules) {
 }
 
 Measurement load_shards(int shards) {
-  std::string text = fmt::format("edition: 2\nseed: 1\nplatform: {{ star: {{ hosts: {} }} }}\nagents:\n", 5 * shards);
+  std::string text = fmt::format("seed: 1\nplatform: {{ star: {{ hosts: {} }} }}\nagents:\n", 5 * shards);
   for (int i = 0; i < shards; i++)
     text += fmt::format(
         "  - {{ group: s{0}, count: 4, stack: [pbft] }}\n"

@@ -1,4 +1,5 @@
 // Rows of consensus protocols: one decision, from the request to the last reply, under the checkers of safety.
+// Only the listed checkers run, so that the rows and their guards measure the protocols and not their promises.
 
 #include <fmt/format.h>
 
@@ -21,6 +22,7 @@ Played play_decision(std::uint32_t replicas, const char* signatures) {
                   "  - {{ group: replica, count: {}, stack: [pbft] }}\n"
                   "  - {{ group: client, count: 1, stack: [consensus_client], workload: {{ requests: 1 }},\n"
                   "      consensus_client: {{ retry: 10s }} }}\n"
+                  "promised_checks: false\n"
                   "checks: [agreement, validity, integrity, progress]\n",
                   replicas + 1, signatures, replicas));
 }
@@ -64,6 +66,7 @@ Measurement decide(const Contender& contender, std::uint32_t replicas) {
                        "agents:\n"
                        "  - {{ group: replica, count: {}, {} }}\n"
                        "{}"
+                       "promised_checks: false\n"
                        "checks: {}\n",
                        replicas + 1, replicas, contender.group, contender.clients, contender.checks));
   return {played.loop_seconds, 1};
@@ -107,6 +110,7 @@ Row around_the_world(const Contender& contender, double limit) {
         "agents:\n"
         "  - {{ group: replica, count: 1000, {} }}\n"
         "{}"
+        "promised_checks: false\n"
         "checks: {}\n"
         "executor: {}\n",
         contender.group, contender.clients, contender.checks, executor);

@@ -1,5 +1,5 @@
 // Rows of delivery: what each layer costs in the simulator, as a factor on the same messages without a layer. A hundred
-// agents write to each other on a network that loses nothing, so that the work is the layer's own.
+// agents write to each other on a network that loses nothing, and no checker runs, so that the work is the layer's own.
 
 #include <fmt/format.h>
 
@@ -18,6 +18,7 @@ Case traffic(std::string name, std::uint32_t agents, std::uint32_t requests, con
   return {std::move(name), [=] {
             const Played played =
                 play(fmt::format("platform: {{ star: {{ hosts: {0}, latency: 500us, spread: 100ns }} }}\n"
+                                 "promised_checks: false\n"
                                  "agents:\n"
                                  "  - {{ group: peer, count: {0}, stack: [{1}traffic], traffic: {{ pattern: {2} }},\n"
                                  "      workload: {{ requests: {3}, every: 1ms, payload: 100B }} }}\n",

@@ -47,16 +47,16 @@ Row length_row(std::string_view title, const std::string& scenario, const Change
 }  // namespace
 
 std::vector<Row> steady_rows() {
-  const std::string modelled = "crypto.signatures=modelled";
   const Changes more_requests{"agents.client.workload.requests=200000", "stop_at=202s"};
   Row auction = message_cost_row("auction: 100 bidders, 10 tasks per second", "steady_auction", {});
   auction.targets.push_back(within_mebibytes(100));
-  return {message_cost_row("pbft_ed25519: five replicas, 1000 requests per second", "steady_consensus", {}),
-          message_cost_row("pbft_modelled: the same with modelled signatures", "steady_consensus", {modelled}),
+  return {message_cost_row("pbft_ed25519: five replicas, 1000 requests per second", "steady_consensus",
+                           {"crypto.signatures=ed25519"}),
+          message_cost_row("pbft_modelled: the same with modelled signatures", "steady_consensus", {}),
           auction,
           message_cost_row("delivery: `exactly_once, fifo` among 100 peers", "steady_delivery", {}),
-          length_row("long_pbft: PBFT", "steady_consensus", {modelled}, more_requests),
-          length_row("long_raft: Raft", "steady_consensus", {modelled, "agents.replica.stack=[raft]"}, more_requests),
+          length_row("long_pbft: PBFT", "steady_consensus", {}, more_requests),
+          length_row("long_raft: Raft", "steady_consensus", {"agents.replica.stack=[raft]"}, more_requests),
           length_row("long_auction: auctions", "steady_auction", {}, {"agents.auctioneer.workload.requests=10000"}),
           length_row("long_delivery: delivery", "steady_delivery", {}, {"agents.peer.workload.requests=10000"})};
 }

@@ -34,6 +34,7 @@ agents:
 faults: [{ behaviour: mumbles, agents: "replica[3]" }, { link: detour }]
 swarm: { of: replica, victims: 1, faults: 1..2, draw: [{ behaviour: mumbles, probability: 1%..100% }, { link: detour }] }
 stop_at: 20s
+promised_checks: false
 checks: [letters_read]
 """
 AUCTION = """seed: 3

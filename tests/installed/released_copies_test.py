@@ -20,12 +20,12 @@ from variants import QUICK_BUILD
 SKIPPED = 77
 COPIES = (("0.9.0", "keen", "auction/bidder.cpp"), ("0.9.0", "graph", "delivery/ordered/dag.cpp"),
           ("0.10.0", "eager", "auction/bidder.cpp"))
-MARKET = """edition: 4
+MARKET = """\
 agents:
   - { group: buyer, stack: [auctioneer], workload: { requests: 20, every: 500ms } }
   - { group: sellers, count: 4, stack: [NAME] }
 """
-PEERS = """edition: 4
+PEERS = """\
 platform: { star: { latency: 500us } }
 agents:
   - group: peer

@@ -62,7 +62,7 @@ def compare(test, program, project):
         return done.stdout
 
     def results(scenario, name, code=0):
-        (project / "s.yaml").write_text("edition: 4\n" + scenario.replace("NAME", name))
+        (project / "s.yaml").write_text(scenario.replace("NAME", name))
         report = json.loads(output("run", "s.yaml", "--json", "--out=out", "--cause-runs=0", code=code))
         return {"checks": [(check["name"], check["verdict"], check.get("cases")) for check in report["checks"]],
                 "advisories": [each["kind"] for each in report["advisories"]],
@@ -74,7 +74,7 @@ def compare(test, program, project):
             test.assertEqual(results(scenario, original), results(scenario, copy))
     test.assertIn(("agreement", "fail"), [check[:2] for check in results(TWO_FACED, "hasty", code=1)["checks"]])
     test.assertIn("certificates", output("test", "scenarios/hasty/tendermint.yaml", "--jobs=1", code=1))
-    (project / "s.yaml").write_text("edition: 4\nagents: [{ group: peer, count: 2, stack: [queued, traffic], "
+    (project / "s.yaml").write_text("agents: [{ group: peer, count: 2, stack: [queued, traffic], "
                                     "traffic: { conversations: 2 }, workload: { requests: 2 } }]")
     asserted = subprocess.run([program, "run", "s.yaml"], cwd=project, text=True, capture_output=True).stderr
     test.assertIn("variants/queued/fifo.cpp", asserted)

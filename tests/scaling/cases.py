@@ -13,10 +13,10 @@ NODE = str(pathlib.Path(__file__).resolve().parents[1] / "programs" / "node.py")
 
 
 def as_users_write(scenario: dict) -> dict:
-    """The scenario in edition 4, which adds the promised checks, and with a derived end if it can have one."""
+    """The scenario with a derived end, if it can have one."""
     endless = any(fault.get("behaviour") == "churn" and "until" not in fault for fault in scenario["faults"])
     needs_end = endless or any("program" in each for each in scenario["agents"])
-    return {"edition": 4, **{key: value for key, value in scenario.items() if key != "stop_at" or needs_end}}
+    return {key: value for key, value in scenario.items() if key != "stop_at" or needs_end}
 
 
 @dataclasses.dataclass(frozen=True)

@@ -18,8 +18,7 @@ def plain(agents: list[dict], checks: list, **more: object) -> dict:
     """The first group serves, and the last one offers the work."""
     hosts = sum(each["count"] for each in agents)
     end = more or {"stop_at": "1h", "stop_after_work": "1s"}
-    return {"edition": 3, "seed": 1, "platform": {"star": {"hosts": hosts, "latency": "2ms"}}, "agents": agents,
-            "checks": checks, **end}
+    return {"seed": 1, "platform": {"star": {"hosts": hosts, "latency": "2ms"}}, "agents": agents, "checks": checks, **end}
 
 
 def replicated(protocol: str, replicas: int, requests: int) -> dict:

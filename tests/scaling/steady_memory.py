@@ -98,13 +98,17 @@ class Growth:
         return f"{self.mebibytes:5.1f} MiB for {self.units} more {self.kind}, {max(self.bytes_each, 0):.0f} bytes each"
 
 
+def with_only(checks: list, scenario: dict) -> dict:
+    return {**scenario, "promised_checks": False, "checks": checks}
+
+
 def growth_of(options: argparse.Namespace, name: str, case: cases.Case, checks: list) -> Growth:
     size, length = case.long or (case.sizes[0], 1)
     short = SHORT_RUN * length
     if name.startswith("auction/"):
         short = max(short, -(-AUCTIONS_LEAST // case.scenario(size, 1)["agents"][0]["workload"]["requests"]))
     # This part judges memory. Its CPU limit only stops a run that does not end, so it grows with the run's length.
-    return Growth.between(*(measure(options.program, {**case.scenario(size, times * short), "checks": checks},
+    return Growth.between(*(measure(options.program, with_only(checks, case.scenario(size, times * short)),
                                     3 * times * options.cpu_limit, allocated=True, flags=("--no-waits",))
                             for times in (1, LONG_RUN)))
 
@@ -112,7 +116,7 @@ def growth_of(options: argparse.Namespace, name: str, case: cases.Case, checks: 
 def step_log_excesses(options: argparse.Namespace, case: cases.Case) -> list[str]:
     """The run has several times as many steps as the log keeps."""
     size, length = case.long or (case.sizes[0], 1)
-    scenario = {**case.scenario(size, 4 * LONG_RUN * SHORT_RUN * length), "checks": []}
+    scenario = with_only([], case.scenario(size, 4 * LONG_RUN * SHORT_RUN * length))
     with_log, without = (measure(options.program, scenario, 3 * options.cpu_limit, allocated=True, flags=flags).mebibytes
                          for flags in ((), ("--no-waits",)))
 

@@ -1,5 +1,4 @@
 title: the contract net of python/simpy_families.py
-edition: 4
 platform: { star: { latency: 5ms, bandwidth: 1Gbps } }
 network: { header: 0B }
 agents:

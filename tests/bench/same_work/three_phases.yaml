@@ -1,5 +1,4 @@
 title: the model of python/simpy_three_phases.py
-edition: 4
 platform: { star: { latency: 500us, bandwidth: 1Gbps } }
 network: { header: 0B }
 agents:

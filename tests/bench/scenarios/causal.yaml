@@ -12,4 +12,5 @@ faults:
   - { link: loss, probability: 10% }
   - { link: reorder, probability: 50%, spread: 50ms }
 stop_at: 20s
+promised_checks: false  # the row compares two layers under the same checkers
 checks: [delivery_integrity, no_duplication, fifo_order, { conservation: { within: 15s, complete: true } }]

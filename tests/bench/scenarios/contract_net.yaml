@@ -1,5 +1,4 @@
 title: the contract net of python/simpy_families.py, at default options
-edition: 4
 platform: { star: { latency: 5ms } }
 agents:
   - { group: bidder, count: 1000, stack: [bidder] }

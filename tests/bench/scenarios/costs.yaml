@@ -1,5 +1,4 @@
 title: one PBFT decision among 3,000 replicas with processing costs
-edition: 4
 seed: 1
 platform: { star: { hosts: 3001, latency: 500us, spread: 100ns } }
 crypto: { sign: 20us, verify: 50us }

@@ -1,5 +1,4 @@
 title: 2,000 HotStuff replicas whose first leader is down
-edition: 4
 platform: { star: { latency: 10ms } }
 agents:
   - { group: replica, count: 2000, stack: [hotstuff] }

@@ -10,3 +10,4 @@ agents:
     overlay: { random_regular: { degree: 16 } }
     gossip_peer: { messages: 200 }
 stop_at: 200s
+promised_checks: false  # a moving peer can be out of range, so the row has no `coverage`

@@ -11,3 +11,4 @@ agents:
     places: { area: [1000, 1000], speed: 5, random_waypoints: true }
     gossip_peer: { messages: 200 }
 stop_at: 200s
+promised_checks: false  # a moving peer can be out of range, so the row has no `coverage`

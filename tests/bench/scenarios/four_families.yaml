@@ -1,5 +1,4 @@
 # The README's main example as of 0.11.0. It stays unchanged, so that the records of different releases are comparable.
-edition: 4
 title: a thousand agents in all four families
 platform:
   regions:

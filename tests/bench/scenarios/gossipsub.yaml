@@ -1,6 +1,5 @@
 # GossipSub at its default options. Each peer dials 10 others, so it has about 20 neighbours.
 title: ten messages over GossipSub
-edition: 4
 seed: 1
 platform: { star: { hosts: 100000, latency: 25ms, bandwidth: 50Mbps } }
 agents:

@@ -1,5 +1,4 @@
 title: 100 HotStuff replicas order 1,000 requests, and one crashes
-edition: 2
 seed: 1
 platform: { star: { hosts: 101, latency: 5ms } }
 agents:

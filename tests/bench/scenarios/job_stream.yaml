@@ -1,5 +1,4 @@
 title: 500 members work on a stream of 20 jobs, and one crashes
-edition: 2
 seed: 1
 platform: { star: { hosts: 501, latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 title: 500 PBFT replicas under TCP, with a limit long after the only decision
-edition: 4
 platform: { star: { latency: 10ms } }
 network: { transport: tcp }
 agents:

@@ -1,6 +1,5 @@
 # 1,000 agents with 250 conversations of four turns each. About 3% of their million calls are refused and retried.
 title: A million model calls of 1,000 agents
-edition: 4
 seed: 1
 platform: { star: { hosts: 1001, latency: 10ms } }
 agents:

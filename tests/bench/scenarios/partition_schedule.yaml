@@ -1,5 +1,4 @@
 title: 500 PBFT replicas with 20 partitions in a row
-edition: 4
 platform: { star: { latency: 10ms } }
 agents:
   - { group: replica, count: 500, stack: [pbft] }

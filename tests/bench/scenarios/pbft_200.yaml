@@ -1,5 +1,4 @@
 title: 200 replicas order ten requests
-edition: 2
 seed: 1
 platform: { star: { hosts: 201, latency: 10ms } }
 agents:

@@ -1,5 +1,4 @@
 title: 1,000 agents in Python write to quorums with ask, gather and timeouts
-edition: 4
 seed: 1
 platform: { star: { hosts: 1000, latency: 5ms } }
 python: [../python/quorum_writes.py]

@@ -1,5 +1,4 @@
 title: 1,000 members finish one short job
-edition: 4
 seed: 1
 platform: { star: { hosts: 1001, latency: 500us } }
 agents:

@@ -1,5 +1,4 @@
 title: 500 PBFT replicas, of which 50 have a delay of their own
-edition: 4
 platform: { star: { latency: 10ms } }
 agents:
   - { group: replica, count: 500, stack: [pbft] }

@@ -1,6 +1,5 @@
 # SWIM with memberlist's LAN defaults.
 title: SWIM with 5,000 members
-edition: 4
 seed: 1
 platform: { star: { hosts: 5000, latency: 500us } }
 agents:

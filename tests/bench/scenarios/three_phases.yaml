@@ -1,5 +1,4 @@
 title: five PBFT replicas under Poisson load, at default options
-edition: 4
 seed: 1
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }
 agents:

@@ -1,5 +1,4 @@
 title: five replicas in Python vote in three phases, under Poisson load
-edition: 4
 seed: 1
 python: [../python/three_phases.py]
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

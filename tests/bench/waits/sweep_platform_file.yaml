@@ -1,6 +1,5 @@
 # 100 short runs on a platform file.
 scenario:
-  edition: 4
   platform: { file: platforms/wan_5_regions.xml }
   agents:
     - { group: replica, count: 4, stack: [pbft] }

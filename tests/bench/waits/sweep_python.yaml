@@ -1,6 +1,5 @@
 # 100 short runs of a protocol in Python.
 scenario:
-  edition: 4
   python: [ballot.py]
   platform: { star: { latency: 500us } }
   agents: [{ group: replica, count: 4, stack: [at_least_once, ballot], ballot: { slots: 5 } }]

@@ -1,4 +1,3 @@
-edition: 2
 seed: &two 2
 platform: { star: { hosts: 6 } }
 agents:

@@ -1,5 +1,4 @@
 # Quantities as a program prints them, and an anchor under a key of its own.
-edition: 4
 x-load: &load { rate: 66.66666666666667/s, duration: 3.3000000000000003s, payload: 1e+03B }
 platform: { star: { latency: 5e-05s, bandwidth: 333.3333333333333Mbps } }
 agents:

@@ -1,4 +1,3 @@
-edition: 4
 agents:
   - group: buyer
     stack: [auctioneer]

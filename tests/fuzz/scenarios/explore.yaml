@@ -1,4 +1,3 @@
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, count: 2, stack: [consensus_client], workload: { requests: 2 } }

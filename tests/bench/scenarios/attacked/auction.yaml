@@ -1,4 +1,3 @@
-edition: 4
 title: an auctioneer holds 20 auctions
 platform: { star: { latency: 10ms, bandwidth: 1Gbps } }
 agents:

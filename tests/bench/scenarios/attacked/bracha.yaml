@@ -1,4 +1,3 @@
-edition: 4
 title: five origins broadcast once
 platform: { star: { latency: 10ms, bandwidth: 1Gbps } }
 agents:

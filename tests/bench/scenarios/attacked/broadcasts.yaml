@@ -1,4 +1,3 @@
-edition: 4
 title: the peers send about 20 broadcasts in all
 platform: { star: { latency: 10ms, bandwidth: 1Gbps } }
 agents:

@@ -1,4 +1,3 @@
-edition: 4
 title: CBBA allocates 20 tasks; it tolerates only silent agents
 platform: { star: { latency: 10ms, bandwidth: 1Gbps } }
 agents:

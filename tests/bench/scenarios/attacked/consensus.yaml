@@ -1,4 +1,3 @@
-edition: 4
 title: replicas order five requests
 platform: { star: { latency: 10ms, bandwidth: 1Gbps } }
 agents:

@@ -1,4 +1,3 @@
-edition: 4
 title: the first 10 primaries of 100 PBFT replicas equivocate
 platform: { star: { latency: 10ms, bandwidth: 1Gbps } }
 agents:

@@ -1,4 +1,3 @@
-edition: 4
 title: ten messages spread over an overlay
 platform: { star: { latency: 10ms, bandwidth: 1Gbps } }
 agents:

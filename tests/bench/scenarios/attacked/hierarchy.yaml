@@ -1,4 +1,3 @@
-edition: 4
 title: a hierarchy executes six jobs with one task for each member
 platform: { star: { latency: 10ms, bandwidth: 1Gbps } }
 agents:

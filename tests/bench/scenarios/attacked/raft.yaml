@@ -1,4 +1,3 @@
-edition: 4
 title: Raft orders five requests; it tolerates only silent replicas
 platform: { star: { latency: 10ms, bandwidth: 1Gbps } }
 agents:

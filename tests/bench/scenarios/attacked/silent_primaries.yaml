@@ -1,4 +1,3 @@
-edition: 4
 title: the first 20 primaries of 200 PBFT replicas are silent
 platform: { star: { latency: 10ms, bandwidth: 1Gbps } }
 agents:

@@ -1,4 +1,3 @@
-edition: 4
 title: SWIM detects 100 crashes; it tolerates no Byzantine member
 platform: { star: { latency: 10ms, bandwidth: 1Gbps } }
 agents:

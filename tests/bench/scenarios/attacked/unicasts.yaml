@@ -1,4 +1,3 @@
-edition: 4
 title: each peer sends 20 messages to random peers
 platform: { star: { latency: 10ms, bandwidth: 1Gbps } }
 agents:

@@ -1,5 +1,4 @@
 title: 30 bidders compete for 100 tasks
-edition: 2
 seed: 1
 platform: { star: { hosts: 31 } }
 agents:

@@ -1,5 +1,4 @@
 title: four replicas order 100 requests
-edition: 2
 seed: 1
 platform: { star: { hosts: 5 } }
 agents:

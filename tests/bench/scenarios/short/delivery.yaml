@@ -1,5 +1,4 @@
 title: ten peers send 100 messages each
-edition: 2
 seed: 1
 platform: { star: { hosts: 10 } }
 agents:

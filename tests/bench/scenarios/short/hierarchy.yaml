@@ -1,5 +1,4 @@
 title: 21 members execute one job
-edition: 2
 seed: 1
 platform: { star: { hosts: 22 } }
 agents:

@@ -1,5 +1,4 @@
 # The setting that all scenarios of this folder share. None of them sets a timer.
-edition: 4
 seed: 1
 strict: true
 platform:
