@@ -7,8 +7,8 @@ from support import OK, CliTest
 
 def scenario(agents, checks, cores=1, **sections):
     hosts = sum(group["count"] for group in agents)
-    return {"edition": 2, "seed": 1, "platform": {"star": {"hosts": hosts, "cores": cores}}, "crypto": {"signatures": "modelled"},
-            "agents": agents, "stop_at": "1h", "checks": checks, **sections}
+    return {"seed": 1, "platform": {"star": {"hosts": hosts, "cores": cores}}, "agents": agents, "stop_at": "1h",
+            "checks": checks, **sections}
 
 
 def group(name, count, protocol, options=None, **more):
@@ -36,13 +36,13 @@ def auction(options, bidders, workload=None, **sections):
 
 
 def short_hierarchy(members, options, job, workload, **sections):
-    return {"edition": 4, "agents": [group("member", members, "hierarchy_member", options),
-                                     group("owner", 1, "job_owner", {"job": job}, workload=workload)], **sections}
+    return {"agents": [group("member", members, "hierarchy_member", options),
+                       group("owner", 1, "job_owner", {"job": job}, workload=workload)], **sections}
 
 
 def short_market(bidders, options, workload, sellers=1, bidder=None, **sections):
-    return {"edition": 4, "agents": [group("auctioneer", sellers, "auctioneer", options, workload=workload),
-                                     group("bidder", bidders, "bidder", bidder)], **sections}
+    return {"agents": [group("auctioneer", sellers, "auctioneer", options, workload=workload),
+                       group("bidder", bidders, "bidder", bidder)], **sections}
 
 
 def notes(report, kind):

@@ -1,13 +1,10 @@
 """Providers and callers against derived answers. Run by itself, it prints the table of docs/validation/language-models.md."""
 
 import collections
-import functools
 import math
 
-import model_support
-from model_support import PRICES, client, model, outcome, provider, seeds
+from model_support import PRICES, client, model, outcome, provider, scenario, seeds
 
-scenario = functools.partial(model_support.scenario, edition=4)
 Row = collections.namedtuple("Row", "quantity predicted simulated tolerance")
 STANDARD_ERRORS = 4
 NO_RETRIES = {"retries": 0}

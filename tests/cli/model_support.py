@@ -10,6 +10,7 @@ from support import PROGRAM, TIME_LIMIT_S
 
 PRICES = {"input": 3, "cached_input": 0.3, "output": 15}
 CALL_COST = 0.006  # of the default call at PRICES
+NO_SERVICE = ["model_progress"]  # fails in a run that completes no request
 
 
 def model(name="large", **options):
@@ -74,10 +75,10 @@ def failed_checks(report):
     return {check["name"]: check["detail"] for check in report["checks"] if check["verdict"] == "fail"}
 
 
-def outcome(document):
-    """The outcome `models` of a run in which no check fails."""
+def outcome(document, failing=()):
+    """The outcome `models` of a run in which only these checks fail."""
     report = simulate(document)
-    assert not failed_checks(report), failed_checks(report)
+    assert list(failed_checks(report)) == list(failing), failed_checks(report)
     return report["outcome"]["models"]
 
 

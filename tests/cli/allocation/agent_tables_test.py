@@ -6,7 +6,7 @@ import unittest
 
 from support import USAGE, CliTest
 
-MARKET = """edition: 4
+MARKET = """\
 agents:
   - group: auctioneer
     stack: [auctioneer]

@@ -77,7 +77,7 @@ class AuctionFigures(AllocationTest):
             options = {"tasks": 0, "operations": "300Gf", "travel": "tour", "capacity": 12, "cost_least": 20, "cost_most": 20,
                        "round": "500ms", "heartbeat": "5s", **more}
             robots = group("robot", 4, "cbba", options, workload={"requests": 4, "every": "7min", "burst": 4})
-            return self.run_document({"edition": 4, "agents": [robots]}, "--strict")
+            return self.run_document({"agents": [robots]}, "--strict")
 
         [note] = notes(run(), "bids_rounded_to_zero")
         self.assertEqual("agents.robot.cbba.half_life", note["values"]["option"])

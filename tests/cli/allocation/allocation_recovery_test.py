@@ -103,7 +103,9 @@ class Hierarchies(CliTest):
         for election, electors in (("lease", "0..2"), ("lease", "0..1"), ("lease", "1..2"), ("bully", "0..2")):
             with self.subTest(election=election, electors=electors):
                 crash = f'{{ behaviour: crash, agents: "member[{electors}]", at: 8s }}'
-                self.simulate(hierarchy(5, "tasks: 8, work: 20Mf", crash, options=f"election: {election}"))
+                scenario = hierarchy(5, "tasks: 8, work: 20Mf", crash, options=f"election: {election}")
+                tree = self.run_json(self.write("recovery.yaml", scenario), "--no-trace", code=CHECK_FAILED)["checks"][0]
+                self.assertEqual(("tree", "vacuous"), (tree["name"], tree["state"]))
 
     def test_orphans_are_not_excused_while_a_root_can_be_elected(self):
         for election, electors in (("lease", "0"), ("bully", "0..1")):

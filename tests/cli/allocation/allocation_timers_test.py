@@ -92,7 +92,7 @@ class Auctions(TimerTest):
     def test_auctions_that_overlap_beyond_capacity_without_retries_get_a_warning(self):
         for capacity, warnings, all_done in ((1, 1, False), (3, 0, True)):
             with self.subTest(capacity=capacity):
-                scenario = auction(FAR, 6, "busy_retries: 0,", bidder=f"capacity: {capacity}")
+                scenario = auction(FAR, 6, "busy_retries: 0, close_early: false,", bidder=f"capacity: {capacity}")
                 report = self.simulate(scenario.replace("every: 1s", "every: 200ms"))
                 self.assertEqual(warnings, sum("needs `capacity: 2`" in warning for warning in report["warnings"]))
                 self.assertEqual(all_done, report["outcome"]["auction"]["done"] == 20)

@@ -6,6 +6,7 @@ import unittest
 from support import CHECK_FAILED, OK, PROJECT, CliTest, work_counts
 
 CHECKS = "auction_holders, auction_progress, auction_bids, auction_awards, auction_payments"
+WHOLE_WINDOW = "close_early: false"  # bidding lasts for 100 ms, so calls can overlap and a fault can hit one
 
 
 def auction(options="", faults="", workload="requests: 10, every: 1s", bidders=6, auctioneers=1, checks=CHECKS, layers="",
@@ -40,7 +41,14 @@ checks: [auction_holders, cbba_bundles]
 
 class AuctionTest(CliTest):
     def simulate(self, text, code=OK):
-        return self.run_json(self.write("faults.yaml", text), "--no-trace", code=code)
+        return self.run_json(self.write("faults.yaml", text), "--no-trace", "--tables", code=code)
+
+    def simulate_stopped(self, text):
+        """The run violates nothing, and fails only because the market has stopped serving."""
+        report = self.simulate(text, CHECK_FAILED)
+        self.assertEqual([("auction_progress", "vacuous")],
+                         [(check["name"], check["state"]) for check in report["checks"] if check["verdict"] == "fail"])
+        return report
 
     def assert_work(self, report, offered, completed, failed=0, kind="auctioned_tasks"):
         expected = work_counts(offered=offered, completed=completed, failed=failed, open=offered - completed - failed)
@@ -54,7 +62,8 @@ class Overlap(AuctionTest):
     def test_overlapping_calls_wait_for_idle_bidders(self):
         for auctioneers, every in ((1, "100ms"), (1, "1ms"), (3, "100ms"), (3, "1ms")):
             with self.subTest(auctioneers=auctioneers, every=every):
-                report = self.simulate(auction(workload=f"requests: 20, every: {every}", auctioneers=auctioneers, bidders=10))
+                report = self.simulate(auction(WHOLE_WINDOW, workload=f"requests: 20, every: {every}", auctioneers=auctioneers,
+                                               bidders=10))
                 self.assert_work(report, 20 * auctioneers, 20 * auctioneers)
                 self.assertEqual([], report["warnings"])
 
@@ -72,7 +81,7 @@ class Overlap(AuctionTest):
         self.assert_work(report, 3, 3)
 
     def test_without_retries_the_cause_is_capacity(self):
-        report = self.simulate(auction("busy_retries: 0", workload="requests: 10, every: 100ms"))
+        report = self.simulate(auction(f"busy_retries: 0, {WHOLE_WINDOW}", workload="requests: 10, every: 100ms"))
         self.assert_work(report, 10, 5, 5)
         self.assert_cause(report, "5 tasks found no bidder with free capacity")
 
@@ -86,9 +95,9 @@ class EarlyClose(AuctionTest):
         self.assertIn("`close_early`", str(stream("false")["notes"]))
         self.assertLess(stream("true")["work_timing"]["auctioned_tasks"]["latency_ns"]["mean"], 1.1e9)
 
-    def test_a_silent_bidder_has_the_whole_window(self):
+    def test_a_silent_bidder_has_the_whole_of_a_stated_window(self):
         for faults, seconds in (("", 0), ('{ behaviour: crash, agents: "bidder[0]", at: 0s }', 0.1)):
-            result = self.simulate(auction("close_early: true", faults))["outcome"]["auction"]
+            result = self.simulate(auction("bid_window: 100ms, close_early: true", faults))["outcome"]["auction"]
             self.assertAlmostEqual(seconds, result["time_to_award_median_ns"] / 1e9, delta=0.005)
 
 
@@ -107,20 +116,20 @@ class Causes(AuctionTest):
     def test_only_the_limit_that_the_bids_miss_is_named(self):
         for option, value in (("within", "1s"), ("due", "1s"), ("quality_least", 1)):
             text = auction(task=f"operations: 5Gf, {option}: {value}", checks="auction_progress")
-            self.assert_cause(self.simulate(text), f"had no acceptable bid (`{option}`)")
+            self.assert_cause(self.simulate_stopped(text), f"had no acceptable bid (`{option}`)")
 
     def test_the_reserve_is_blamed_only_for_the_bidders_that_it_excludes(self):
         for others, cause in (("500", "cost every bidder more"), ('"-"', "cost 1 of 4 bidders more")):
             costs = f"costs: [[dig], [500], [{others}], [{others}], [{others}]]"
             text = auction(bidders=4, task="name: dig", bidder=costs, checks="auction_progress")
-            self.assert_cause(self.simulate(text), f"10 tasks {cause} than the `reserve`")
+            self.assert_cause(self.simulate_stopped(text), f"10 tasks {cause} than the `reserve`")
 
 
 class Recovery(AuctionTest):
     def test_a_task_outlasts_more_bad_winners_than_reawards(self):
         bad = '{ behaviour: no_show, agents: "bidder[0..9]" }, { behaviour: shade_bids, factor: 0.1, agents: "bidder[0..9]" }'
         self.assert_work(self.simulate(auction("mechanism: first_price", bad, "requests: 1", 12)), 1, 1)
-        report = self.simulate(auction("mechanism: first_price, reawards: 3", bad, "requests: 1", 12, checks="auction_progress"))
+        report = self.simulate_stopped(auction("mechanism: first_price, reawards: 3", bad, "requests: 1", 12))
         self.assert_work(report, 1, 0, 1)
         self.assert_cause(report, "ran out of retries")
 
@@ -129,7 +138,7 @@ class Recovery(AuctionTest):
 
     def test_an_auctioneer_that_lost_its_state_gets_bids_at_once(self):
         crash = "{ behaviour: crash_recover, agents: auctioneer, at: 5050ms, until: 5500ms, state: lost }"
-        report = self.simulate(auction(faults=crash, bidder="capacity: 2"))
+        report = self.simulate(auction(WHOLE_WINDOW, crash, bidder="capacity: 2"))
         self.assert_work(report, 10, 9, 1)
         self.assertEqual(10, report["outcome"]["auction"]["auctions_total"])
         self.assert_cause(report, "1 task vanished when an auctioneer lost its state")
@@ -142,12 +151,12 @@ class Recovery(AuctionTest):
 
 class Verdicts(AuctionTest):
     def test_a_crash_of_the_auctioneer_excuses_only_what_follows(self):
-        report = self.simulate(auction(faults="{ behaviour: crash, agents: auctioneer, at: 5050ms }"))
+        report = self.simulate_stopped(auction(faults="{ behaviour: crash, agents: auctioneer, at: 5050ms }"))
         self.assert_work(report, 10, 5, 5)
         self.assert_cause(report, "4 tasks reached an auctioneer while it was down")
 
     def test_requests_to_a_host_that_is_off_are_counted(self):
-        self.assert_work(self.simulate(auction() + "outages: [{ host: host-0, at: 4500ms }]"), 10, 5, 5)
+        self.assert_work(self.simulate_stopped(auction() + "outages: [{ host: host-0, at: 4500ms }]"), 10, 5, 5)
 
     def test_slow_and_paused_agents_violate_nothing(self):
         for fault in ("{ behaviour: pause, agents: auctioneer, from: 2050ms, until: 90s }",
@@ -155,7 +164,7 @@ class Verdicts(AuctionTest):
                       '{ behaviour: slow, agents: "bidder[0..2]", by: 2s, kinds: [contract_start] }',
                       "{ behaviour: slow, agents: auctioneer, by: 30ms, kinds: [bid] }"):
             with self.subTest(fault):
-                self.assert_work(self.simulate(auction(faults=fault, checks=CHECKS + ", auction_trust")), 10, 10)
+                self.assert_work(self.simulate(auction(WHOLE_WINDOW, fault, checks=CHECKS + ", auction_trust")), 10, 10)
 
     def test_a_bid_is_on_time_if_its_verification_begins_before_the_deadline(self):
         text = auction("bid_window: 100ms", workload="requests: 1").replace("modelled", "modelled, verify: 30ms")
@@ -164,15 +173,15 @@ class Verdicts(AuctionTest):
         self.simulate(text)
 
     def test_within_applies_to_late_work(self):
-        for within, code in (("400ms", OK), ("250ms", CHECK_FAILED)):
+        for within, code in (("300ms", OK), ("150ms", CHECK_FAILED)):
             self.simulate(auction(checks=f"{{ auction_progress: {{ within: {within} }} }}"), code)
 
     def test_within_counts_the_wait_for_bidders(self):
-        self.simulate(auction(workload="requests: 6, every: 1ms", checks="{ auction_progress: { within: 400ms } }"), CHECK_FAILED)
+        text = auction(WHOLE_WINDOW, workload="requests: 6, every: 1ms", checks="{ auction_progress: { within: 400ms } }")
+        self.simulate(text, CHECK_FAILED)
 
     def test_late_bids_are_not_called_missing(self):
-        report = self.simulate(auction("bid_window: 100ms, reawards: 0", workload="requests: 1", latency="30ms",
-                                       checks="auction_progress"))
+        report = self.simulate_stopped(auction("bid_window: 100ms, reawards: 0", workload="requests: 1", latency="30ms"))
         self.assert_cause(report, "6 of 6 bids arrived too late")
         self.assertIn("6 bids arrived after `bid_window`", report["outcome"]["auction"]["auctions"][0]["tasks"][0]["why"])
 
@@ -258,7 +267,7 @@ class Excuses(AuctionTest):
 
     def holders(self, behaviour, *more, code, costs=""):
         faults = ", ".join([f'{{ agents: "bidder[1]", behaviour: {behaviour} }}', self.NO_CANCELLATION, *more])
-        text = auction(faults=faults, workload="requests: 1, start: 1s", bidders=2, task="operations: 1Gf",
+        text = auction(WHOLE_WINDOW, faults, workload="requests: 1, start: 1s", bidders=2, task="operations: 1Gf",
                        checks="auction_holders").replace("seed: 1", "seed: 3").replace("modelled", "modelled" + costs)
         return self.simulate(text, code)["checks"][0]["detail"]
 

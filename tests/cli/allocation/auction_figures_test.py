@@ -6,7 +6,6 @@ import unittest
 from support import CHECK_FAILED, OK, CliTest
 
 MARKET = """\
-edition: 4
 agents:
   - group: buyer
     stack: [auctioneer]

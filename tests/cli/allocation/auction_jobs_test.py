@@ -5,8 +5,8 @@ import json
 import random
 import unittest
 
-from auction_faults_test import AuctionTest, auction
-from support import CHECK_FAILED
+from auction_faults_test import WHOLE_WINDOW, AuctionTest, auction
+from support import CHECK_FAILED, OK
 
 
 class Waste(AuctionTest):
@@ -18,11 +18,12 @@ class Waste(AuctionTest):
         for key in ("accusations", "repeated_calls", "fallback_awards", "repeated_executions", "unpaid_executions", "unpaid_ns"):
             self.assertEqual(0, waste[key], key)
         self.assertAlmostEqual(7e9, waste["makespan_lower_bound_ns"], delta=10)
-        self.assertAlmostEqual(7.104e9, waste["makespan_ns"], delta=1e6)
+        self.assertAlmostEqual(7.006e9, waste["makespan_ns"], delta=1e6)  # three round trips of 2 ms
 
     def test_the_bound_of_a_burst_is_the_work_of_all_bidders(self):
         waste = self.waste(auction(workload="requests: 8, every: 1ms", bidders=2, task="operations: 1Gf, due: 1min"))
-        self.assertAlmostEqual(4e9, waste["makespan_lower_bound_ns"], delta=10)
+        self.assertAlmostEqual(4e9, waste["work_lower_bound_ns"], delta=10)
+        self.assertTrue(4e9 <= waste["makespan_lower_bound_ns"] <= waste["makespan_ns"], waste)
         self.assertEqual(0, waste["idle_bidders"])
         self.assertGreater(waste["repeated_calls"], 0)
 
@@ -39,13 +40,13 @@ class Waste(AuctionTest):
     def test_work_for_a_crashed_auctioneer_is_unpaid(self):
         text = auction(faults="{ behaviour: crash, agents: auctioneer, at: 1s }", workload="requests: 1", task="operations: 2Gf",
                        checks="auction_holders")
-        self.assertEqual(1, self.waste(text)["unpaid_executions"])
+        self.assertEqual(1, self.simulate_stopped(text)["outcome"]["auction"]["waste"]["unpaid_executions"])
 
 
 class BusyBidders(AuctionTest):
     def test_a_task_outlasts_the_failure_of_the_only_bidder_with_room(self):
         members = "members: [{}, {}, {}, {}, {}, { capacity: 2, cost: 90 }]"
-        report = self.simulate(auction(faults='{ behaviour: below_specification, agents: "bidder[5]" }', bidder=members,
+        report = self.simulate(auction(WHOLE_WINDOW, '{ behaviour: below_specification, agents: "bidder[5]" }', bidder=members,
                                        workload="requests: 2, every: 10ms", checks="auction_progress"))
         self.assert_work(report, 2, 2)
 
@@ -121,7 +122,7 @@ class Waiting(AuctionTest):
     def test_tasks_that_wait_for_their_first_call_are_not_done(self):
         text = auction("busy_wait: 1h", workload="requests: 100, every: 1s", bidders=1, task="operations: 9Gf",
                        checks="{ auction_progress: { done: 50% } }")
-        self.assertIn("only 21 of 100 tasks were done", json.dumps(self.simulate(text, CHECK_FAILED)))
+        self.assertIn("only 22 of 100 tasks were done", json.dumps(self.simulate(text, CHECK_FAILED)))
 
     def test_a_backlog_is_called_in_parallel_if_bidders_have_room(self):
         text = auction("mechanism: confirmed_contract_net, busy_wait: 1h", workload="requests: 200, every: 1ms", bidders=20,
@@ -132,8 +133,8 @@ class Waiting(AuctionTest):
 
 
 class Limits(AuctionTest):
-    def limits(self, text):
-        auctions = self.simulate(text)["outcome"]["auction"]["auctions"]
+    def limits(self, text, code=OK):
+        auctions = self.simulate(text, code)["outcome"]["auction"]["auctions"]
         return [(task["requirements"]["within_ns"] / 1e9, task["status"]) for each in auctions for task in each["tasks"]]
 
     def test_within_follows_the_task_and_the_bidders(self):
@@ -143,7 +144,7 @@ class Limits(AuctionTest):
 
     def test_a_given_limit_stays(self):
         text = auction(workload="requests: 1", task="operations: 20Gf, within: 10s", checks="auction_progress")
-        self.assertEqual([(10, "failed")], self.limits(text))
+        self.assertEqual([(10, "failed")], self.limits(text, CHECK_FAILED))
 
     def test_bidders_that_share_a_host_cost_one_further_call(self):
         text = auction(workload="requests: 2, every: 50s", bidders=4, task="operations: 4Gf")
@@ -214,8 +215,8 @@ class TimedLots(AuctionTest):
                          [(each["opened_at_ns"], [task["task"] for task in each["tasks"]]) for each in auctions])
 
     def test_an_auctioneer_that_is_busy_at_the_deadline_still_awards(self):
-        text = auction("mechanism: vcg, lot: 2", workload="requests: 2, every: 99ms", task="due: 1s", bidder="capacity: 2",
-                       checks="auction_progress")
+        text = auction(f"mechanism: vcg, lot: 2, {WHOLE_WINDOW}", workload="requests: 2, every: 99ms", task="due: 1s",
+                       bidder="capacity: 2", checks="auction_progress")
         self.assert_work(self.simulate(text.replace("count: 1\n", "count: 1\n    handling: 2ms\n")), 4, 4)
 
 

@@ -8,6 +8,7 @@ import unittest
 
 import sizes
 from allocation_support import AllocationTest, auction, hierarchy, pipeline
+from support import CHECK_FAILED, OK
 
 CHECKS = ["auction_holders", "auction_progress", "auction_bids", "auction_awards", "auction_payments"]
 MECHANISMS = ("contract_net", "confirmed_contract_net", "second_price", "bertsekas")
@@ -79,8 +80,8 @@ class Overload(AllocationTest):
     def test_a_task_is_done_if_its_computation_fits_before_due(self):
         for due, done in ("10050ms", 1), ("9990ms", 0):
             with self.subTest(due=due):
-                document = market([{"operations": "10Gf", "due": due}], [1, 1], None) | {"checks": ["auction_bids"]}
-                outcome = self.run_document(document)["outcome"]["auction"]
+                document = market([{"operations": "10Gf", "due": due}], [1, 1], None)
+                outcome = self.run_document(document, code=OK if done else CHECK_FAILED)["outcome"]["auction"]
                 self.assertEqual((done, done, bool(done)), (outcome["done"], len(outcome["executions"]), outcome["optimum"] > 0))
 
     def test_an_idle_bidder_takes_a_task_that_it_can_finish_only_without_slack(self):
@@ -128,7 +129,7 @@ class Overload(AllocationTest):
     def test_the_order_of_equal_tasks_among_the_winners_is_no_effect_of_a_losing_bid(self):
         document = auction({"mechanism": "vcg", "lot": 4}, [{"cost": cost} for cost in (10, 13, 16, 19, 22)],
                            {"requests": 10, "every": "2s"}) | {"checks": ["auction_deletion"]}
-        (check,) = self.run_document(document)["checks"]
+        (check,) = (each for each in self.run_document(document)["checks"] if each["name"] == "auction_deletion")
         self.assertEqual(10, check["judged"])
 
     def test_a_silent_bidder_does_not_limit_the_rate_of_auctions(self):
@@ -138,7 +139,7 @@ class Overload(AllocationTest):
         self.assertGreater(self.run_document(document)["outcome"]["auction"]["done"], 0.9 * ideal)
 
     def test_a_task_that_nobody_can_finish_ends_after_one_call(self):
-        report = self.run_document(market([{"operations": "30Gf", "due": "20s"}], [1, 1], None) | {"checks": ["auction_bids"]})
+        report = self.run_document(market([{"operations": "30Gf", "due": "20s"}], [1, 1], None), code=CHECK_FAILED)
         (task,) = calls(report)
         self.assertIn("no bidder can finish it in time", task["why"])
         self.assertIn("(`due`): no idle bidder could finish", str(report["causes"]))
@@ -149,14 +150,15 @@ class Overload(AllocationTest):
         self.assertEqual((12, 0), (outcome["done"], outcome["cut_off"]))
 
     def test_an_auctioneer_that_misses_the_award_is_the_cause(self):
-        document = market([{"operations": "1Gf", "due": "5s"}], [1], {"requests": 2, "every": "20s"})
+        document = market([{"operations": "1Gf", "due": "5s"}], [1], {"requests": 2, "every": "20s"}, close_early=False)
         document["faults"] = [{"behaviour": "pause", "agents": "auctioneer", "at": "50ms", "until": "9s"}]
         self.assertIn("too late for the award", str(self.run_document(document)["causes"]))
 
     def test_a_bid_that_cannot_win_reserves_nothing(self):
         for limit in {"within": "1s"}, {"quality_least": 0.99}:
             with self.subTest(**limit):
-                document = market([{"operations": "1Gf", **limit}, {}], [1], {"requests": 2, "every": "10ms"}, busy_retries=0)
+                document = market([{"operations": "1Gf", **limit}, {}], [1], {"requests": 2, "every": "10ms"}, busy_retries=0,
+                                  close_early=False)
                 self.assertEqual(["failed", "done"], [task["status"] for task in calls(self.run_document(document))])
 
     def test_a_cheap_slow_bidder_does_not_keep_a_task_from_a_fast_one(self):

@@ -6,7 +6,7 @@ import random
 import unittest
 
 from sizes import count, in_both_sizes, sample
-from support import OK, CliTest
+from support import CHECK_FAILED, OK, CliTest
 
 PLATFORM = """<?xml version='1.0'?>
 <!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">
@@ -158,7 +158,7 @@ class Newcomers(CliTest):
         for seed in sample((1, 2, 3), 3):
             with self.subTest(seed):
                 path = self.write("monopoly.yaml", MONOPOLY.replace("SEED", str(seed)))
-                auctions = self.run_json(path, "--no-trace")["outcome"]["auction"]["auctions"]
+                auctions = self.run_json(path, "--no-trace", "--tables")["outcome"]["auction"]["auctions"]
                 winners = [auction["tasks"][0]["winner"] for auction in auctions]
                 self.assertEqual(10, len(set(winners[:500])))
                 paid = sum(auction["tasks"][0]["paid"] for auction in auctions[500:])
@@ -300,18 +300,18 @@ checks: [auction_progress, auction_awards, auction_dominance, auction_deletion, 
 
 
 class Scores(CliTest):
-    def run_with(self, must, worth):
+    def run_with(self, must, worth, code=OK):
         path = self.write("scores.yaml", SCORES.replace("MUST", must).replace("WORTH", str(worth)))
-        return self.run_json(path)["outcome"]["auction"]
+        return self.run_json(path, code=code)["outcome"]["auction"]
 
     def test_honesty_is_best_where_what_is_new_is_worth_money(self):
         self.assertEqual(30, self.run_with("true", 80)["done"])
         self.assertEqual(30, self.run_with("false", 80)["done"])
 
     def test_who_need_not_buy_buys_nothing_at_a_loss(self):
-        for worth, least in ((5, 0), (30, 1)):
+        for worth, least, code in ((5, 0, CHECK_FAILED), (30, 1, OK)):  # a market that buys nothing has stopped serving
             with self.subTest(worth):
-                careful = self.run_with("false", worth)
+                careful = self.run_with("false", worth, code)
                 self.assertGreaterEqual(careful["kept"], 0)
                 self.assertGreater(careful["kept"], self.run_with("true", worth)["kept"])
                 self.assertIn(careful["done"], range(least, 30))

@@ -1,4 +1,4 @@
-"""In edition 4 no fixed window limits a market, and the shorter wait costs no honest bid."""
+"""No fixed window limits a market, and the shorter wait costs no honest bid."""
 
 import unittest
 
@@ -50,7 +50,9 @@ class Throughput(AllocationTest):
         document["agents"][0].update(stack=["auctioned", "hierarchy_member"], auctioned={"auctioneer": {"bidders": "bidder"}})
         document["agents"].append(group("bidder", 40, "bidder"))
         self.assertLess(latency_s(self.run_document(document)), 0.75)
-        self.assertEqual(1, len(notes(self.run_document({**document, "edition": 3}), "reserved_bidders")))
+
+        document["agents"][0]["auctioned"]["auctioneer"]["close_early"] = False
+        self.assertEqual(1, len(notes(self.run_document(document), "reserved_bidders")))
 
     def test_on_a_wan_the_run_names_the_mechanism_that_carries_the_load(self):
         (note,) = notes(self.run_document(market(rate=12, platform=WAN)), "reserved_bidders")
@@ -70,11 +72,11 @@ class StatedOptions(AllocationTest):
         paid = [self.run_document(market(rate=5, faults=faults))["outcome"]["auction"]["paid"] for faults in ([], [fault])]
         self.assertLess(*paid)
 
-    def test_a_stated_window_runs_as_in_edition_3(self):
-        expected = self.run_document(market(rate=5, edition=3))["fingerprint"]
-        for options in {"bid_window": "100ms"}, {"close_early": False}, {"adaptive_window": False}:
-            with self.subTest(options):
-                self.assertEqual(expected, self.run_document(market(options, rate=5))["fingerprint"])
+    def test_a_stated_window_does_not_close_early(self):
+        default, stated, whole = (self.run_document(market(options, rate=5))["fingerprint"]
+                                  for options in ({}, {"bid_window": "100ms"}, {"close_early": False}))
+        self.assertEqual(whole, stated)
+        self.assertNotEqual(default, stated)
 
     def test_the_stored_scenario_reproduces_a_derived_window(self):
         document = market(rate=5, platform=WAN, faults=[CRASHES])

@@ -39,14 +39,12 @@ class ByzantineMinority(AllocationTest):
                                                            faults=[{**fault, "agents": "member[3..4]"}]))
                 self.assertEqual(0, report["outcome"]["hierarchy"]["waste"]["unplaced_members"])
 
-    def test_only_edition_4_demotes_a_manager_behind_a_cut(self):
+    def test_a_manager_behind_a_cut_is_demoted_and_not_accused(self):
         cut = {"link": "partition", "between": ["member[3]", "member[5..13]"], "until": "12s"}
-
-        def fingerprint(edition, **options):
-            return self.run_document(short_hierarchy(14, {"structure": "teams", **options}, JOB, STREAM, faults=[cut],
-                                                     stop_at="20s", edition=edition))["fingerprint"]
-        self.assertEqual(fingerprint(3), fingerprint(3, demote_managers=False))
-        self.assertNotEqual(fingerprint(4), fingerprint(4, demote_managers=False))
+        for faults, role in ([], "manager 1"), ([cut], "work"):
+            report = self.run_document(short_hierarchy(14, {"structure": "teams"}, JOB, STREAM, faults=faults, stop_at="20s"))
+            roles = {each["agent"]: each["role"] for each in report["outcome"]["hierarchy"]["assignments"]}
+            self.assertEqual((role, set()), (roles["member[3]"], accused(report)))
 
     def test_a_late_worker_does_not_get_one_manager_after_another_dismissed(self):
         fault = {"behaviour": "delay", "by": "400ms", "agents": "member[3]"}

@@ -36,7 +36,7 @@ class Assessment(AllocationTest):
         for task in 0, 14, 20, 45:
             with self.subTest(task=task):
                 accident = {"behaviour": "no_show", "agents": winners[task], "from": f"{task}s", "until": f"{task}.9s"}
-                later = self.winners(150, [accident])
+                later = self.winners(400, [accident])
                 self.assertNotEqual(winners[task], later[task])
                 self.assertIn(winners[task], later[task:])
 

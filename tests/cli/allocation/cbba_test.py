@@ -123,7 +123,7 @@ class Scores(AuctionTest):
 
 class HalfLife(AuctionTest):
     def fleet(self, options, count=4, group="", tasks="12"):
-        text = f"edition: 4\nagents: [{{ group: robot, count: {count}, stack: [cbba], {group} " \
+        text = f"agents: [{{ group: robot, count: {count}, stack: [cbba], {group} " \
                f"cbba: {{ tasks: {tasks}, capacity: 12, travel: tour, {options} }} }}]"
         return self.run_json(self.write("s.yaml", text), "--no-trace", "--out", "out")
 
@@ -263,13 +263,12 @@ class Reallocation(AuctionTest):
 
     def test_a_holder_can_go_down_before_the_others_know_of_its_claim(self):
         scenario = """\
-edition: 4
 platform: { star: { latency: 1ms } }
 agents:
   - group: robot
     count: 3
     stack: [cbba]
-    cbba: { tasks: 2, capacity: 2, operations: 100Mf }
+    cbba: { tasks: 2, capacity: 2, operations: 100Mf, costs: [[50, 50], [60, 60], [10, 10]] }
     workload: { requests: 2, every: 1us, start: 0s }
 faults:
   - { link: partition, receivers: "robot[0..1]", until: 380ms }
@@ -283,7 +282,6 @@ faults:
 
     def test_an_agent_that_lost_its_state_is_not_its_own_rival(self):
         report = self.simulate("""\
-edition: 4
 seed: 160
 platform: { star: { latency: 1ms } }
 agents:

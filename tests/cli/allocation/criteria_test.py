@@ -5,7 +5,6 @@ import unittest
 from support import USAGE, CliTest
 
 MARKET = """\
-edition: 4
 agents:
   - group: buyer
     stack: [auctioneer]
@@ -107,8 +106,8 @@ class Criteria(CliTest):
                 self.assertEqual([True] if note else [], [note in each for each in notes if "criteria" in each], notes)
 
     def test_mistakes_have_a_position_and_a_remedy(self):
-        for criteria, error in (("{ cots: 1 }", r"5:46(.|\n)*did you mean `cost`"), ("{ cost: 0 }", "5:44.*no criterion has"),
-                                ("{ cost: high }", "5:52"), ("{ cost: { most: 5 } }", "missing key `weight`"),
+        for criteria, error in (("{ cots: 1 }", r"4:46(.|\n)*did you mean `cost`"), ("{ cost: 0 }", "4:44.*no criterion has"),
+                                ("{ cost: high }", "4:52"), ("{ cost: { most: 5 } }", "missing key `weight`"),
                                 ("{ cost: { of: quality, weight: 1 } }", "remove `of`"), ("cost", "such as `{ cost: 0.6")):
             with self.subTest(criteria):
                 scenario = self.write("s.yaml", MARKET % ("", f"criteria: {criteria}", ""))

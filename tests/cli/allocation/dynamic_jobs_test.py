@@ -34,7 +34,7 @@ def crash(rank, at, **restart):
 
 class JobsTest(CliTest):
     def report(self, document, code=OK):
-        return self.run_json(self.write("scenario.yaml", json.dumps(document)), "--no-trace", code=code)
+        return self.run_json(self.write("scenario.yaml", json.dumps(document)), "--no-trace", "--tables", code=code)
 
     def jobs(self, document):
         return self.report(document)["outcome"]["hierarchy"]["jobs"]
@@ -100,9 +100,9 @@ class KnownAnswers(JobsTest):
         """Of one worker with Poisson arrivals of 0.25 and 0.3125 jobs per second, and exponential work of 1 s."""
         job = {"tasks": 1, "work": "1Gf", "variation": {"distribution": "exponential"}}
         owners = [owner({**job, **more}, name, {"retry": "100h", "electors": 1}, requests=requests, every=every, arrivals="poisson")
-                  for name, more, requests, every in (("high", {"priority": 1}, 2400, "4s"), ("low", low_options, 3000, "3200ms"))]
+                  for name, more, requests, every in (("high", {"priority": 1}, 4800, "4s"), ("low", low_options, 6000, "3200ms"))]
         times = collections.defaultdict(list)
-        for each in self.jobs(scenario(2, QUIET, *owners, star={"latency": "10us"}, stop_at="4h")):
+        for each in self.jobs(scenario(2, QUIET, *owners, star={"latency": "10us"}, stop_at="8h")):
             times[each["job"] >> 32].append(each["latency_ns"] / 1e9)
         return times[0], times[1]
 

@@ -10,6 +10,7 @@ from support import CHECK_FAILED, work_counts
 
 PROMPT = ("completion", {"job_stop": {"within": "100ms"}})
 LONG_JOB = {"tasks": 60, "work": "30Gf"}
+NONE_COMPLETES = {"checks": {"completion": "pass"}}  # otherwise a run fails if all its jobs expire
 EXPONENTIAL = {"variation": {"distribution": "exponential"}}
 
 
@@ -26,7 +27,7 @@ class ContractsTest(AllocationTest):
     def test_a_crash_leaves_only_the_time_before_it_unpaid(self):
         options = {"mechanism": "first_price", "tasks": [{"operations": "20Gf"}]}
         crash = {"behaviour": "crash", "agents": "bidder[0]", "at": "1s"}
-        self.assert_unpaid(0.9, self.run_document(auction(options, [{"cost": 10}, {"cost": 20}], faults=[crash])))
+        self.assert_unpaid(1, self.run_document(auction(options, [{"cost": 10}, {"cost": 20}], faults=[crash])))
 
     def test_a_result_is_sent_again_after_its_transfer_has_failed(self):
         options = {"mechanism": "first_price", "tasks": [{"operations": "5Gf", "result": "100MB"}]}
@@ -55,7 +56,7 @@ class ContractsTest(AllocationTest):
         robots = group("robot", 3, "cbba", {"operations": "20Gf", "tasks": 2, "costs": [[1, 20], [2, 20], [20, 1]]},
                        workload={"requests": 1})
         cut = {"link": "partition", "between": ["robot[0]", "robot[1..2]"], "at": "0s", "until": "10s"}
-        report = self.run_document(scenario([robots], [], faults=[cut], stop_at="100s"))
+        report = self.run_document(scenario([robots], [], faults=[cut], stop_at="100s"), code=CHECK_FAILED)  # both sides take it
         outcome = report["outcome"]["bundles"]
         self.assertAlmostEqual(computing_s(report), outcome["busy_ns"] / 1e9, 3)
         released = [each["busy_ns"] for each in outcome["executions"] if each["end"] == "recalled"]
@@ -78,8 +79,9 @@ class JobsTest(AllocationTest):
         for structure in ("flat", "deep", "teams", "hybrid"):
             with self.subTest(structure):
                 document = hierarchy(16, LONG_JOB, {"structure": structure}, {"deadline": "2s"}, checks=PROMPT)
-                report = self.run_document({**document, "expect": {"warnings": ["untested_check"]}}, "--strict")
-                self.assertEqual(["vacuous", "holds"], [check["state"] for check in report["checks"][:2]])
+                report = self.run_document({**document, "expect": NONE_COMPLETES}, "--strict")
+                kinds = {check["name"]: check["kind"] for check in report["checks"]}
+                self.assertEqual(("vacuous", "holds"), (kinds["completion"], kinds["job_stop"]))
                 self.assertEqual(work_counts(offered=1, expired=1),
                                  report["work"]["jobs"])
                 self.assertEqual(60, report["work"]["job_tasks"]["expired"])
@@ -102,7 +104,7 @@ class JobsTest(AllocationTest):
         for fault in faults:
             with self.subTest(fault):
                 report = self.run_document(hierarchy(10, LONG_JOB, {"structure": "teams"}, {"deadline": "2s"}, faults=[fault],
-                                                     checks=("completion", "job_stop")))
+                                                     checks=("completion", "job_stop"), expect=NONE_COMPLETES))
                 self.assertLess(max(host["computing_ns"] for host in report["metrics"]["hosts"]), 5e9)
 
     def test_the_checker_fails_if_recalls_never_arrive(self):
@@ -113,7 +115,8 @@ class JobsTest(AllocationTest):
 
     def test_a_run_that_ends_before_the_bound_does_not_pass_tasks_that_still_run(self):
         loss = {"link": "loss", "kinds": ["hierarchy_recall"], "from": "5s"}
-        keys = {"owner": {"deadline": "2s"}, "faults": [loss], "checks": ["job_stop"], "stop_after_work": "5s"}
+        keys = {"owner": {"deadline": "2s"}, "faults": [loss], "checks": [{"job_stop": {"within": "10s"}}],
+                "promised_checks": False, "stop_after_work": "5s"}
         alone = self.run_document(hierarchy(4, LONG_JOB, workload={"requests": 1, "start": "5s"}, **keys), code=CHECK_FAILED)
         self.assertEqual("vacuous", alone["checks"][0]["kind"])
         second = self.run_document(hierarchy(4, LONG_JOB, workload={"requests": 2, "every": "5s"}, **keys))
@@ -123,15 +126,16 @@ class JobsTest(AllocationTest):
     def test_the_bound_starts_again_when_a_stop_can_reach_the_worker(self):
         def document(make, agents, *faults):
             outage = {"behaviour": "crash_recover", "agents": agents, "at": "1s", "lasts": "20s"}
-            return make({"tasks": 8, "work": "60Gf"}, owner={"deadline": "2s"}, faults=[outage, *faults], checks=["job_stop"],
-                        stop_at="40s", stop_early=False)
+            return make({"tasks": 8, "work": "60Gf"}, owner={"deadline": "2s"}, faults=[outage, *faults],
+                        checks=[{"job_stop": {"within": "10s"}}], stop_at="40s", stop_early=False, promised_checks=False)
 
         def flat(job, **settings):
             return hierarchy(5, job, **settings)
 
         self.run_document(document(flat, "member[0..1]"), "--strict")
-        for state in ("kept", "lost"):
-            self.run_document(document(pipeline, "member[3..4]"), f"--set=faults[0].state={state}")
+        self.run_document(document(pipeline, "member[3..4]"))
+        forgotten = self.run_document(document(pipeline, "member[3..4]"), "--set=faults[0].state=lost", code=CHECK_FAILED)
+        self.assertEqual("vacuous", forgotten["checks"][0]["state"])  # the only job is excused
         lost = {"link": "loss", "kinds": ["hierarchy_recall", "hierarchy_cancel"]}
         self.run_document(document(flat, "member[0..1]", lost), code=CHECK_FAILED)
         self.run_document(document(flat, "member[1]", {**lost, "until": "15s"}), "--set=heal_at=0s", code=CHECK_FAILED)

@@ -10,7 +10,8 @@ from support import CliTest
 
 SKILLS = ("a", "b", "c")
 ROLES = [{"skill": skill} for skill in SKILLS]
-SWITCHING = {"roles": ROLES, "switch_roles": True}
+SWITCHING = {"roles": ROLES}
+FIXED = {"roles": ROLES, "switch_roles": False}
 REGIONS = {"names": ["east", "west"], "round_trips": [["2ms", "80ms"], ["80ms", "2ms"]]}
 EDF = """
 from conclave.hierarchy import Schedule, Scheduler, scheduler
@@ -29,7 +30,7 @@ def owner(job, options=None, **workload):
 
 
 def scenario(members, options, *owners, cores=1, **sections):
-    return {"edition": 2, "seed": 1, "platform": {"star": {"hosts": members + len(owners), "cores": cores}},
+    return {"seed": 1, "platform": {"star": {"hosts": members + len(owners), "cores": cores}},
             "agents": [{"group": "member", "count": members, "stack": ["hierarchy_member"], "hierarchy_member": options},
                        *({"group": f"owner{number}", **each} for number, each in enumerate(owners))],
             "stop_at": "300s", "stop_after_work": "1s",
@@ -79,7 +80,7 @@ class AdaptationTest(CliTest):
         members, *owners = document["agents"]
         members = {**members, "hierarchy_member": {**members["hierarchy_member"], **options}}
         file = self.write("scenario.yaml", json.dumps({**document, "agents": [members, *owners]}))
-        return self.run_json(file, "--no-trace", "--cause-runs", 0)
+        return self.run_json(file, "--no-trace", "--tables", "--cause-runs", 0)
 
     def outcome(self, document, **options):
         return self.results(document, **options)["outcome"]["hierarchy"]
@@ -87,20 +88,20 @@ class AdaptationTest(CliTest):
 
 class RemainingWork(AdaptationTest):
     def test_finished_tasks_get_no_workers(self):
-        document = scenario(5, {"roles": ROLES}, owner(batch(a=60)), owner(batch(b=16), requests=1, start="14s"))
+        document = scenario(5, FIXED, owner(batch(a=60)), owner(batch(b=16), requests=1, start="14s"))
         self.assertLess(makespans(self.outcome(document))[1], 5.5)
         self.assertLess(makespans(self.outcome(document, switch_roles=True))[1], 5.2)
 
     def test_the_workers_of_a_cancelled_job_take_other_roles(self):
-        document = scenario(7, {"roles": ROLES}, owner(batch(a=100), {"cancel_after": "2s"}), owner(batch(b=20)))
+        document = scenario(7, FIXED, owner(batch(a=100), {"cancel_after": "2s"}), owner(batch(b=20)))
         self.assertLess(makespans(self.outcome(document))[0], 2 + 18 / 6 + 1.2)
 
     def test_a_crash_divides_the_roles_again(self):
-        document = scenario(9, {"roles": ROLES}, owner(stages(24, 24)), faults=crash(8, "6500ms"))
+        document = scenario(9, FIXED, owner(stages(24, 24)), faults=crash(8, "6500ms"))
         self.assertLess(makespans(self.outcome(document))[0], 7 + 21 / 7 + 1.2)
 
     def test_five_workers_share_three_roles_after_a_crash(self):
-        document = scenario(7, {"roles": ROLES}, owner(batch(a=60, b=60, c=60)), faults=crash(5, "1500ms"))
+        document = scenario(7, FIXED, owner(batch(a=60, b=60, c=60)), faults=crash(5, "1500ms"))
         self.assertLess(makespans(self.outcome(document))[0], 1.1 * (1 + 174 / 5))
 
 
@@ -132,8 +133,8 @@ class SwitchingRoles(AdaptationTest):
             switching = self.outcome(document, **SWITCHING)
             workers = members - switching["structure"]["managers"]
             splits = [split for split in itertools.product(range(1, workers), repeat=3) if sum(split) == workers]
-            settings = [{"roles": ROLES, "profiles": [{"first": 0, "count": members, "roles": held}]} for held in (3, 2, 1)]
-            settings += [{"roles": [{**role, "fewest": count, "most": count} for role, count in zip(ROLES, split)]}
+            settings = [{**FIXED, "profiles": [{"first": 0, "count": members, "roles": held}]} for held in (3, 2, 1)]
+            settings += [{**FIXED, "roles": [{**role, "fewest": count, "most": count} for role, count in zip(ROLES, split)]}
                          for split in splits]
             best = min(sum(makespans(self.outcome(document, **each))) for each in settings[:sizes.count(1, None)])
             with self.subTest(name):
@@ -152,11 +153,16 @@ class Revisions(AdaptationTest):
     @sizes.in_both_sizes
     def test_jobs_go_on_under_churn_over_lossy_tcp(self):
         members = sizes.count(200, 1000)
-        faults = [{"link": "loss", "probability": "1%"},
-                  {"behaviour": "churn", "agents": f"member[3..{members - 1}]", "up": sizes.count("15s", "60s"), "down": "4s"}]
+        loss = {"link": "loss", "probability": "1%"}
         jobs = owner({"tasks": 30, "layers": 3, "work": "200Mf"}, every="1s", requests=4, start="500ms")
-        outcome = self.outcome(scenario(members, {}, jobs, faults=faults, network={"transport": "tcp"}, stop_at="10s",
-                                        platform={"regions": {**REGIONS, "hosts": members // 2 + 1}}, checks=["role_holder"]))
+        document = scenario(members, {}, jobs, faults=[loss], network={"transport": "tcp"}, stop_at="10s",
+                            platform={"regions": REGIONS}, checks=["role_holder"])
+
+        # Only workers come and go, because the loss of a manager moves its whole team.
+        managers = [each["agent"] for each in self.outcome(document)["assignments"] if "manager" in each["role"]]
+        workers = [f"member[{rank}]" for rank in range(3, members) if f"member[{rank}]" not in managers]
+        churn = {"behaviour": "churn", "agents": workers, "up": sizes.count("15s", "60s"), "down": "4s"}
+        outcome = self.outcome({**document, "faults": [loss, churn]})
         self.assertEqual((4, 0), (outcome["job_ends"]["completed"], outcome["elections"]))
         self.assertLess(outcome["hand_over"]["bytes"] / outcome["reorganisations"], members * 44 / 2)
 
@@ -173,7 +179,8 @@ class HungMembers(AdaptationTest):
 
     def test_tasks_that_outlast_their_deadline_accuse_nobody(self):
         job = {"graph": [{"work": "100Mf", "actual_work": "5Gf"}] * 8}
-        document = scenario(13, self.TEAMS, owner(job, {"deadline": "600ms"}, every="250ms", requests=40), checks=["tree"])
+        document = scenario(13, self.TEAMS, owner(job, {"deadline": "600ms"}, every="250ms", requests=40), checks=["tree"],
+                            expect={"checks": {"completion": "pass"}})  # although every job expires
         self.assertEqual([], self.outcome(document)["accusations"])
 
     def test_only_the_hung_member_of_a_chain_is_accused(self):
@@ -205,19 +212,20 @@ class Scheduling(AdaptationTest):
                             owner(job, {"deadline": "6s"}, requests=1, start="3100ms"), python=["edf.py"])
         self.assertEqual([12, 8, 5], [round(each) for each in makespans(self.outcome(document))])
 
-    def test_a_single_computation_gives_the_same_times(self):
+    def test_a_task_with_several_cores_takes_the_time_of_its_share_of_them(self):
+        """Each of two workers runs one task of 3 s at a time. On one host, two tasks share six cores and take 4 s."""
         wide = {"tasks": 6, "work": "12Gf", "cores": 4}
         plain = scenario(3, {"all_cores": True, "speculate": False}, owner(wide), cores=6)
         pause = {"behaviour": "pause", "agents": "member[2]", "from": "1500ms", "until": "1600ms"}
-        cases = {"plain": plain, "pause": {**plain, "faults": [pause]}, "crash": {**plain, "faults": crash(2, "1500ms")},
-                 "one host": {**plain, "platform": {"star": {"hosts": 1, "cores": 6}}}}
-        for name, document in cases.items():
+        cases = {"plain": ({}, 3 * 3), "pause": ({"faults": [pause]}, 3 * 3 + 0.1),
+                 "crash": ({"faults": crash(2, "1500ms")}, 6 * 3),
+                 "one host": ({"platform": {"star": {"hosts": 1, "cores": 6}}}, 3 * 4)}
+        for name, (changes, seconds) in cases.items():
             with self.subTest(name):
-                runs = [self.results(document, single_computation=each) for each in (False, True)]
-                self.assertNotEqual(runs[0]["fingerprint"], runs[1]["fingerprint"])
-                pieces, single = (run["outcome"]["hierarchy"] for run in runs)
-                self.assertAlmostEqual(makespans(pieces)[0], makespans(single)[0], delta=1e-4)
-                self.assertAlmostEqual(pieces["busy_ns"], single["busy_ns"], delta=1e5)
+                outcome = self.outcome({**plain, **changes})
+                lost = sum(each["ended_ns"] - each["started_ns"] for each in outcome["executions"] if each["end"] != "finished")
+                self.assertAlmostEqual(seconds, makespans(outcome)[0], delta=0.003)  # an order and a result take 1 ms each
+                self.assertAlmostEqual(6 * 12e9 + 4 * lost, outcome["busy_ns"], delta=1e5)
 
 
 if __name__ == "__main__":

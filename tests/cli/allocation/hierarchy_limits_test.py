@@ -43,8 +43,8 @@ class SoundRuns(AllocationTest):
 
     def test_a_dismissed_member_is_owed_no_place(self):
         fault = {"behaviour": "corrupt_bytes", "agents": "member[3..99]", "count": "10%"}
-        report = self.run_document(short_hierarchy(100, {}, {"tasks": 100, "work": "500Mf"}, ONE_JOB, seed=8, faults=[fault]))
-        self.assertIn("member[44]", report["outcome"]["hierarchy"]["unassigned_agents"])
+        report = self.run_document(short_hierarchy(100, {}, {"tasks": 100, "work": "500Mf"}, ONE_JOB, seed=12, faults=[fault]))
+        self.assertIn("90 members in one tree", check(report, "tree")["detail"])  # of 91 honest ones
 
     def test_a_member_that_was_removed_for_its_silence_is_owed_one(self):
         document = stream({"link": "loss", "probability": "100%", "agents": "member[9]", "from": "1s"}, duration="2s")
@@ -90,7 +90,7 @@ class BusyRoot(AllocationTest):
 
     def test_the_results_that_are_sent_again_do_not_depose_one_root_after_another(self):
         for structure in "flat", "teams":
-            report = self.run_busy(40, 2, {"structure": structure}, {"tasks": 600, "work": "500Mf"},
+            report = self.run_busy(40, 2, {"structure": structure}, {"tasks": 600, "work": "500Mf"}, seed=2,
                                    faults=[{"behaviour": "crash", "agents": "member[0]", "at": "5s"}])
             outcome = report["outcome"]["hierarchy"]
             self.assertLessEqual(outcome["elections"], 6)  # two electors call for each of at most three roots

@@ -65,7 +65,7 @@ checks: [tree, { completion: { failed_most: 0 } }, capacity]
             if '"member_joined"' in line:
                 event = json.loads(line)
                 managers[event["agent"]] = event["record"]["manager"]
-        far = range(12, 24)
+        far = range(1, 24, 2)
         self.assertEqual([True], [managers[member] == 0 for member in far if managers[member] not in far])
         self.assertEqual(0, outcome["load_distribution"]["idle"])
 
@@ -83,7 +83,7 @@ agents:
 stop_at: 30s
 checks: [{ completion: { failed_most: 0 } }, { prediction: { error: 10% } }]
 """)
-        self.run_json(scenario, "--out", "run")
+        self.run_json(scenario, "--trace", "--out", "run")
         started = (self.folder / "run/trace.jsonl").read_text().count('"task_started"')
         self.assertEqual(50, started)
 

@@ -7,6 +7,7 @@ from support import CHECK_FAILED, OK, CliTest
 
 ALL_DONE = {"completion": {"failed_most": 0, "within": "300s"}}
 TWO_ROLES = [{"skill": "a"}, {"skill": "b"}]
+FIXED_ROLES = {"roles": TWO_ROLES, "switch_roles": False}
 
 
 def scenario(members, options, job, stop_at, faults=(), layers=(), **workload):
@@ -105,7 +106,7 @@ class Pipeline(WasteTest):
         waste = self.run_json(file, "--no-trace")["outcome"]["auction"]["waste"]
         self.assertGreater(waste["makespan_ns"], 30e9)
         self.assertAlmostEqual(10, waste["work_lower_bound_ns"] / 1e9, delta=0.01)
-        self.assertIn("or 10 s if all tasks were called at once", self.conclave("run", file, "--no-trace").stdout)
+        self.assertIn("or 10 s if all tasks were called at once", self.conclave("run", file, "--no-trace", "--verbose").stdout)
 
     def test_a_leader_sells_one_task_for_each_declared_core(self):
         file = self.sell({"all_cores": True, "machine": {"cores": 3, "speed": "1Gf"}}, 40)
@@ -160,7 +161,7 @@ class Roles(WasteTest):
     def test_roles_follow_a_job_that_joins_an_open_one(self):
         def job(a, b):
             return {"graph": [{"work": "1Gf", "skill": "a"}] * a + [{"work": "1Gf", "skill": "b"}] * b}
-        options = {"roles": TWO_ROLES, "profiles": [{"first": 0, "count": 9, "abilities": [90, 100, 100]}]}
+        options = {**FIXED_ROLES, "profiles": [{"first": 0, "count": 9, "abilities": [90, 100, 100]}]}
         document = scenario(9, options, job(14, 1), 70)
         document["agents"].append({"group": "later", "count": 1, "stack": ["job_owner"], "job_owner": {"job": job(1, 60)},
                                    "workload": {"requests": 1, "start": "500ms"}})
@@ -171,11 +172,11 @@ class Roles(WasteTest):
         self.assertEqual(0, outcome["waste"]["repeated_executions"])
 
     def test_roles_share_the_computing_power(self):
-        document = scenario(10, {"roles": TWO_ROLES}, {"tasks": 64, "kinds": 2, "work": "1Gf"}, 10)
+        document = scenario(10, FIXED_ROLES, {"tasks": 64, "kinds": 2, "work": "1Gf"}, 10)
         self.assert_makespan(4, self.outcome(self.hosts(document, [1] * 9 + [8])))
 
     def test_the_places_of_a_role_that_nobody_can_take_go_to_other_roles(self):
-        options = {"roles": [{"skill": "a"}, {"skill": "b", "least": 60}],
+        options = {"roles": [{"skill": "a"}, {"skill": "b", "least": 60}], "switch_roles": False,
                    "profiles": [{"first": 0, "count": 11, "abilities": [90, 90, 50]}]}
         outcome = self.outcome(scenario(11, options, {"tasks": 40, "kinds": 2, "work": "1Gf"}, 10))
         self.assertEqual((0, 20), (outcome["waste"]["unplaced_members"], outcome["waste"]["fallbacks"]))
@@ -204,7 +205,7 @@ class DirectData(WasteTest):
         job = {"graph": [{"work": "1Gf", "bytes": "100MB", "skill": "a"}, {"work": "10Gf", "skill": "b"},
                          {"work": "1Gf", "skill": "b", "after": [0, 1]}]}
         for scheduler in ("heft", "adaptive"):
-            document = scenario(3, {"scheduler": scheduler, "data": "direct", "roles": TWO_ROLES}, job, 20)
+            document = scenario(3, {"scheduler": scheduler, "data": "direct", **FIXED_ROLES}, job, 20)
             outcome = self.outcome(self.hosts(document, [1, 1, 1], bandwidth="100Mbps"))
             self.assert_makespan(11, outcome)
             self.assertAlmostEqual(11, outcome["jobs"][0]["predicted"]["makespan"] / 1e9, delta=0.1)
@@ -239,7 +240,7 @@ class Reports(WasteTest):
     def test_a_false_accusation_is_counted(self):
         """The members declare a hundred times their real speed."""
         options = {"enforce_deadlines": True, "machine": {"speed": "100Gf"}, "probation": "1s"}
-        document = {**scenario(3, options, {"tasks": 4, "work": "3Gf"}, 3), "checks": ["capacity"]}
+        document = {**scenario(3, options, {"tasks": 4, "work": "3Gf"}, 3), "checks": ["capacity"], "promised_checks": False}
         waste = self.outcome(document)["waste"]
         self.assertGreater(waste["false_accusations"], 0)
         self.assertEqual(waste["accusations"], waste["false_accusations"])

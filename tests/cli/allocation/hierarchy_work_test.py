@@ -89,7 +89,7 @@ class Recovery(HierarchyTest):
                 self.assertLess(faulty, fault_free * 1.2)
 
     def test_tree_fails_if_live_members_stay_outside(self):
-        document = scenario(9, {"heartbeat": "0s"}, owner({"tasks": 60, "work": "1Gf"}), checks=["tree"],
+        document = scenario(9, {"heartbeat": "0s"}, owner({"tasks": 60, "work": "1Gf"}), stop_at="30s",
                             faults=[{**self.PARTITION, "until": "200ms"}])
         self.assertIn("member[5] is live and has had no place", self.report(document, CHECK_FAILED)["checks"][0]["detail"])
 
@@ -141,7 +141,7 @@ class Verdicts(HierarchyTest):
 
     def test_hoarded_tasks_are_explained(self):
         hoard = {"behaviour": "hoard", "agents": "member[0]"}
-        report = self.report(scenario(4, {}, owner({"tasks": 6}), faults=[hoard], checks=[]))
+        report = self.report(scenario(4, {}, owner({"tasks": 6}), faults=[hoard], checks=[]), CHECK_FAILED)
         self.assertEqual(6, report["work"]["job_tasks"]["open"])
         self.assertIn("6 tasks were overdue, 0 of them started", " ".join(report["causes"]))
 
@@ -181,7 +181,8 @@ class Scheduling(HierarchyTest):
 
     def test_direct_data_cross_the_network_once_and_not_at_all_on_one_host(self):
         job = owner({"graph": [{"work": "1Gf", "bytes": "250MB", "skill": "a"}, {"work": "1Gf", "after": [0], "skill": "b"}]})
-        document = scenario(3, {"roles": TWO_ROLES, "data": "direct"}, job, checks=[{"prediction": {"error": "5%"}}])
+        document = scenario(3, {"roles": TWO_ROLES, "switch_roles": False, "data": "direct"}, job,
+                            checks=[{"prediction": {"error": "5%"}}])
         self.assertAlmostEqual(1 + 2 + 1, self.makespans(document)[0], delta=0.1)
         document["platform"]["star"]["cores"] = 2
         document["agents"][0]["hosts"] = ["host-1"]

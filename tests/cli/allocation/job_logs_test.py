@@ -6,7 +6,7 @@ import random
 import statistics
 import unittest
 
-from support import OK, USAGE, CliTest
+from support import CHECK_FAILED, OK, USAGE, CliTest
 
 # Submit time, run time, cores and estimate.
 JOBS = [(0, 3, 2, 60), (10, 5, 1, 5), (20, 2, 4, 1)]
@@ -182,7 +182,8 @@ class JobLogs(CliTest):
         self.assertEqual(4, self.results["work"]["job_tasks"]["completed"])
         self.assertIn("wider tasks are divided", "".join(self.results["notes"]))
         self.assertIn("after `stop_at` are not offered: 1 of 2", "".join(self.results["notes"]))
-        crashed = self.run_json("s.yaml", "--set", "faults=[{ behaviour: crash, agents: owner, at: 1ms }]", "--set", "stop_at=20h")
+        crashed = self.run_json("s.yaml", "--set", "faults=[{ behaviour: crash, agents: owner, at: 1ms }]", "--set", "stop_at=20h",
+                                code=CHECK_FAILED)
         self.assertEqual(4 + 3, crashed["work"]["job_tasks"]["offered"])
 
     def test_bad_logs(self):

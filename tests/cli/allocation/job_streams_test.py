@@ -7,7 +7,7 @@ import random
 import statistics
 import unittest
 
-from support import OK, USAGE, CliTest
+from support import CHECK_FAILED, OK, USAGE, CliTest
 
 ALL_DONE = {"completion": {"failed_most": 0, "within": "1000h"}}
 FINAL = {"job_finality": {"copies_most": 0}}
@@ -31,7 +31,7 @@ def graph(tasks):
 
 class StreamTest(CliTest):
     def report(self, document):
-        report = self.run_json(self.write("scenario.yaml", json.dumps(document)), "--no-trace", code=OK)
+        report = self.run_json(self.write("scenario.yaml", json.dumps(document)), "--no-trace", "--tables", code=OK)
         self.assertEqual(report["work"]["jobs"]["offered"], report["work"]["jobs"]["completed"])
         return report
 
@@ -156,7 +156,8 @@ class KnownAnswers(StreamTest):
 
     def test_a_small_role_gets_the_slow_hosts(self):
         job = {"graph": [{"skill": "heavy", "work": "8Gf"}] * 10 + [{"skill": "light", "work": "1Gf"}] * 20}
-        document = scenario(7, {"roles": [{"skill": "heavy"}, {"skill": "light"}], "ability_low": 100}, owner(job))
+        options = {"roles": [{"skill": "heavy"}, {"skill": "light"}], "switch_roles": False, "ability_low": 100}
+        document = scenario(7, options, owner(job))
         self.assertAlmostEqual(5, self.latencies(self.on_hosts([1, 8, 8], document))[0], delta=0.1)
 
     def test_a_worker_with_several_cores_is_idle_while_it_has_no_task(self):
@@ -232,7 +233,7 @@ class Needs(StreamTest):
         options = {"all_cores": True, "memory": "1GB", "profiles": [{"first": 1, "memory": "2GB"}]}
         for task, warns in (({"cores": 5}, True), ({"memory": "3GB"}, True), ({"cores": 4, "memory": "2GB"}, False)):
             document = scenario(3, options, owner({"graph": [task]}), star={"cores": 4}, stop_at="1s", checks=["tree"])
-            report = self.run_json(self.write("scenario.yaml", json.dumps(document)), "--no-trace")
+            report = self.run_json(self.write("scenario.yaml", json.dumps(document)), code=CHECK_FAILED if warns else OK)
             self.assertEqual(warns, "which no member can run" in " ".join(report["warnings"]), task)
 
 
@@ -265,8 +266,8 @@ class Recovery(StreamTest):
         document["agents"][0].update(stack=["auctioned", "hierarchy_member"], auctioned={"auctioneer": {"bidders": "bidder"}})
         document["agents"].append({"group": "bidder", "count": 6, "stack": ["bidder"]})
         document["platform"]["star"]["hosts"] += 6
-        document["checks"].append("auction_payments")
-        self.assertRegex(self.report(document)["checks"][-1]["detail"], "^12 payments")
+        details = {check["name"]: check["detail"] for check in self.report(document)["checks"]}
+        self.assertRegex(details["auction_payments"], "^12 payments")
 
     def test_loss_over_tcp_causes_no_suspicion(self):
         document = scenario(12, {}, owner({"tasks": 11, "work": "30Gf"}), star={"latency": "32ms"}, network={"transport": "tcp"},

@@ -56,7 +56,7 @@ class Completion(AllocationTest):
         self.write("mine.py", (PROJECT / "docs/templates/python/hierarchy/unison.py").read_text())
         owner = {"group": "owner", "stack": ["job_owner"], "workload": ONE_JOB,
                  "job_owner": {"electors": 1, "job": {"tasks": 10, "work": "10Gf"}}}
-        document = {"edition": 4, "python": ["mine.py"], "agents": [{"group": "member", "count": 2, "stack": ["unison"]}, owner]}
+        document = {"python": ["mine.py"], "agents": [{"group": "member", "count": 2, "stack": ["unison"]}, owner]}
         self.assertAlmostEqual(100, latency_s(self.run_document(document)), delta=0.1)
         crash = {"behaviour": "crash", "agents": "member[1]", "at": "15s"}
         report = self.run_document({**document, "faults": [crash]}, code=CHECK_FAILED)

@@ -4,7 +4,7 @@ import unittest
 
 from support import CliTest
 
-TEAM = """edition: 4
+TEAM = """\
 agents:
   - { group: member, count: 4, stack: [hierarchy_member] }
   - { group: owner, stack: [job_owner], workload: { requests: 1 }, job_owner: { job: JOB } }

@@ -4,8 +4,10 @@ import json
 import unittest
 
 from auction_faults_test import AuctionTest
+from support import CHECK_FAILED, OK
 
 CHECKS = ["auction_holders", "auction_progress", "auction_payments"]
+LONG_TRANSFERS = [{"completion": {"within": "500s"}}]  # the derived bound does not know the links of the contractors
 
 
 def owner(job, name="owner", start="0s"):
@@ -14,7 +16,7 @@ def owner(job, name="owner", start="0s"):
 
 
 class PipelineTest(AuctionTest):
-    def pipeline(self, owners, contractor_cores=(1,), megabits=1000, bidder=None, leader_cores=1, checks=CHECKS,
+    def pipeline(self, owners, contractor_cores=(1,), megabits=1000, bidder=None, leader_cores=1, checks=CHECKS, code=OK,
                  **auctioneer):
         """One leader below a root. The contractors' hosts have these cores, and links of `megabits`."""
         hosts = [(1, 10000)] * (2 + len(owners)) + [(cores, megabits) for cores in contractor_cores]
@@ -29,7 +31,8 @@ class PipelineTest(AuctionTest):
             "seed": 1, "platform": {"file": "hosts.xml"}, "stop_at": "10min", "checks": checks,
             "agents": [{"group": "member", "count": 2, "stack": ["auctioned", "hierarchy_member"], "hierarchy_member": member,
                         "auctioned": {"auctioneer": {"bidders": "contractor", **auctioneer}}}, *owners,
-                       {"group": "contractor", "count": len(contractor_cores), "stack": ["bidder"], "bidder": bidder or {}}]}))
+                       {"group": "contractor", "count": len(contractor_cores), "stack": ["bidder"], "bidder": bidder or {}}]}),
+            code)
 
     def makespan(self, report):
         result = report["outcome"]["auction"]
@@ -43,19 +46,19 @@ class Data(PipelineTest):
     def test_inputs_and_results_cross_the_link_of_the_contractor(self):
         for mechanism in "contract_net", "confirmed_contract_net":
             with self.subTest(mechanism):
-                report = self.pipeline([owner(self.CHAIN)], megabits=8, mechanism=mechanism)
-                self.assertAlmostEqual(100 + 70 + 30 + 2.4, self.makespan(report), delta=0.3)
+                report = self.pipeline([owner(self.CHAIN)], megabits=8, checks=LONG_TRANSFERS, mechanism=mechanism)
+                self.assertAlmostEqual(100 + 70 + 30 + 2, self.makespan(report), delta=0.3)
 
     def test_transfers_that_share_a_link_do_not_time_out(self):
         job = {"tasks": 4, "work": "1Gf", "bytes": "100MB"}
-        report = self.pipeline([owner(job)], (4,), 8, {"capacity": 4}, leader_cores=4)
+        report = self.pipeline([owner(job)], (4,), 8, {"capacity": 4}, leader_cores=4, checks=LONG_TRANSFERS)
         result = report["outcome"]["auction"]
         self.assertEqual((4, 4), (result["done"], result["contract_ends"]["fulfilled"]))
         self.assertTrue(401.1 <= result["waste"]["makespan_ns"] / 1e9 < 1.01 * 401.1)  # a call, the work, and 400 MB
 
     def test_sizes_of_the_auctioneer_replace_those_of_the_job(self):
         report = self.pipeline([owner(self.CHAIN)], megabits=8, tasks=[{"input": "1MB", "result": "2MB"}])
-        self.assertAlmostEqual(6 + 2.4, self.makespan(report), delta=0.3)
+        self.assertAlmostEqual(6 + 2, self.makespan(report), delta=0.3)
 
     def test_small_data_travel_in_the_messages_of_the_contract(self):
         for acknowledge in True, False:
@@ -72,11 +75,11 @@ class Resources(PipelineTest):
                 job = {"tasks": 3, "work": "40Gf", "cores": 4}
                 bidder = {"capacity": 3, "members": [{"cost": 1}, {"cost": 50}]}
                 report = self.pipeline([owner(job)], (2, 6), bidder=bidder, leader_cores=12, mechanism=mechanism)
-                self.assertAlmostEqual(30.4, self.makespan(report), delta=0.3)
+                self.assertAlmostEqual(30, self.makespan(report), delta=0.3)
                 self.assertEqual(0, report["outcome"]["auction"]["gap"])
 
     def test_a_task_fails_if_no_contractor_has_its_cores(self):
-        report = self.pipeline([owner({"tasks": 1, "cores": 4})], (2,), leader_cores=4, checks=["auction_progress"])
+        report = self.pipeline([owner({"tasks": 1, "cores": 4})], (2,), leader_cores=4, code=CHECK_FAILED)
         self.assert_work(report, 1, 0, 1, kind="job_tasks")
         self.assert_cause(report, "no bidder that is able to do the work")
 

@@ -29,7 +29,7 @@ def market(name, operations, requests):
 class SeveralTeamsTest(AllocationTest):
     def compare_with_alone(self, parts, family, keys):
         def results(agents):
-            return self.run_document(scenario(agents, [], random_streams="by_name"))
+            return self.run_document(scenario(agents, []))
 
         together = results([each for agents in parts.values() for each in agents])
         for name, agents in parts.items():

@@ -48,9 +48,10 @@ class Queues(StreamTest):
 
     def test_later_jobs_do_not_excuse_a_task_that_has_its_worker(self):
         owners = [owner({"graph": [{"work": "1Gf", "actual_work": "900Gf"}]}),
-                  owner({"tasks": 1, "work": "4Gf"}, "stream", requests=15, every="5s", start="3s")]
-        document = scenario(5, {"heartbeat": "1s"}, *owners, stop_at="70s", checks=["completion"])
-        self.run_json(self.write("stuck.yaml", json.dumps(document)), "--no-trace", code=CHECK_FAILED)
+                  owner({"tasks": 1, "work": "4Gf"}, "stream", requests=25, every="5s", start="3s")]
+        document = scenario(5, {"heartbeat": "1s"}, *owners, stop_at="120s", checks=["completion"])
+        report = self.run_json(self.write("stuck.yaml", json.dumps(document)), "--no-trace", code=CHECK_FAILED)
+        self.assertRegex(report["checks"][0]["detail"], r"job 1 of owner\[0\].* has not ended by")
 
 
 class HonestMembers(StreamTest):
@@ -59,7 +60,7 @@ class HonestMembers(StreamTest):
         job = {"graph": [{"work": "1Gf", "actual_work": "40Gf"}, *[{"work": "1Gf"}] * 3]}
         waste = self.outcome(scenario(9, {"enforce_deadlines": True}, owner(job)))["waste"]
         self.assertEqual((3, 0), (waste["repeated_executions"], waste["accusations"]))
-        teams = scenario(13, {"enforce_deadlines": True, "span": 3}, owner(job), edition=2)
+        teams = scenario(13, {"enforce_deadlines": True, "span": 3}, owner(job))
         self.assertEqual(5, self.outcome(teams)["waste"]["repeated_executions"])
 
     def test_workers_whose_results_are_outstanding_are_not_idle(self):
@@ -89,9 +90,9 @@ class Roles(StreamTest):
     def makespan(self, roles, speeds):
         tasks = [{"skill": f"r{role}", **task} for role, works in enumerate(roles)
                  for task in graph((work, []) for work in works)["graph"]]
-        options = {"structure": "flat", "heartbeat": "5s", "ability_low": 100,
+        options = {"structure": "flat", "heartbeat": "5s", "ability_low": 100, "switch_roles": False,
                    "roles": [{"skill": f"r{role}"} for role in range(len(roles))]}
-        document = scenario(len(speeds) + 1, options, owner({"graph": tasks}), stop_at="10min", edition=2)
+        document = scenario(len(speeds) + 1, options, owner({"graph": tasks}), stop_at="10min")
         return self.outcome(self.on_hosts([1, *speeds], document))["jobs"][0]["measured"]["makespan_ns"] / 1e9
 
     def ratio_to_best_split(self, seed):

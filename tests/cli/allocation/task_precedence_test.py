@@ -63,7 +63,7 @@ class OwnHierarchies(AllocationTest):
     def own(self, protocol, source, members, job, **sections):
         self.write("mine.py", source)
         owner = {"group": "owner", "stack": ["job_owner"], "job_owner": {"electors": 1, "job": job}, "workload": ONE_JOB}
-        return {"edition": 4, "python": ["mine.py"], "stop_at": "2s", **sections,
+        return {"python": ["mine.py"], "stop_at": "2s", **sections,
                 "agents": [{"group": "member", "count": members, "stack": [protocol]}, owner]}
 
     def template(self, edits):

@@ -23,7 +23,6 @@ class TaskWeights(CliTest):
         members = json.dumps([{"cost": cost, "quality": quality} for cost, quality in zip(COSTS, qualities)])
         own = f", criteria: {audit}" if audit else ""
         return self.write("s.yaml", f"""\
-edition: 4
 agents:
   - group: buyer
     stack: [auctioneer]
@@ -92,7 +91,7 @@ agents:
         self.assertEqual(([], ("bidder[2]", 60)), (result["warnings"], self.awards(result)[1]))
 
     def test_mistakes_have_a_position_and_a_remedy(self):
-        for audit, error in (("{ qualty: 1 }", r"5:70(.|\n)*did you mean `quality`"), ("{ cost: 0 }", "no criterion has"),
+        for audit, error in (("{ qualty: 1 }", r"4:70(.|\n)*did you mean `quality`"), ("{ cost: 0 }", "no criterion has"),
                              ("{ quality: { weight: 1, most: 5 } }", "belong in the auctioneer's `criteria`"),
                              ("{ experience: 1 }", "add it to the auctioneer's `criteria`"), ("quality", "such as `{ cost")):
             with self.subTest(audit):
@@ -112,7 +111,7 @@ agents:
                                                 "--set", f"agents.buyer.auctioneer.tasks=[{{ criteria: {{ {own} }} }}]"))
 
     def test_cbba_rejects_weights(self):
-        scenario = self.write("s.yaml", "edition: 4\nagents: [{ group: robot, count: 2, stack: [cbba], "
+        scenario = self.write("s.yaml", "agents: [{ group: robot, count: 2, stack: [cbba], "
                                         "cbba: { tasks: [{ criteria: { quality: 1 } }] } }]")
         self.assertIn("`criteria`", self.expect(USAGE, self.conclave("validate", scenario)).stderr)
 

@@ -48,7 +48,7 @@ class WaitingTasksTest(AllocationTest):
         self.assertLess(latency_s(self.run_document({**document, "platform": {"file": "uneven.xml"}})), 2.2)
 
     def test_a_lost_result_is_computed_again_in_a_team_that_has_the_role(self):
-        options = {"structure": "teams", "data": "direct", "roles": [{"skill": "a"}, {"skill": "b"}]}
+        options = {"structure": "teams", "data": "direct", "roles": [{"skill": "a"}, {"skill": "b"}], "switch_roles": False}
         job = {"tasks": 6, "layers": 3, "kinds": 2, "work": "300Mf", "bytes": "100kB"}
         document = hierarchy(7, job, options, seed=2, faults=[{"behaviour": "crash", "agents": "member[2]", "at": "371ms"}])
         document["platform"]["star"]["latency"] = "1ms"

@@ -47,7 +47,8 @@ class Workflow(CliTest):
         return self.write("scenarios/jobs/press.json", text)
 
     def test_tells_who_did_what_and_when(self):
-        outcome = self.run_json(self.scenario, "--out", "run")["outcome"]
+        fixed_roles = "--set=agents.member.hierarchy_member.switch_roles=false"
+        outcome = self.run_json(self.scenario, fixed_roles, "--out", "run")["outcome"]
         tasks = {task["name"]: task for task in outcome["hierarchy"]["jobs"][0]["tasks"]}
         took = {name: round((task["finished_ns"] - task["started_ns"]) / 1e9, 3) for name, task in tasks.items()}
         self.assertEqual({"print page-1": 1, "print page-2": 3, "bind": 0.5}, took)

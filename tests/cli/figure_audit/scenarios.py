@@ -10,7 +10,7 @@ def group(name, count, *stack, **options):
 
 
 def scenario(agents, faults=(), stop_at="30s", cores=1, **rest):
-    return {"edition": 2, "seed": 1, "platform": {"star": {"hosts": sum(each["count"] for each in agents), "cores": cores}},
+    return {"seed": 1, "platform": {"star": {"hosts": sum(each["count"] for each in agents), "cores": cores}},
             "agents": agents, "faults": list(faults), "stop_at": stop_at, **rest}
 
 

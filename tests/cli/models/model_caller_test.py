@@ -4,7 +4,7 @@ import csv
 import json
 import unittest
 
-from model_support import CALL_COST, client, failed_checks, model, outcome, provider, scenario, simulate, times
+from model_support import CALL_COST, NO_SERVICE, client, failed_checks, model, outcome, provider, scenario, simulate, times
 from sizes import in_both_sizes, sample
 from support import OK, CliTest
 
@@ -61,7 +61,7 @@ class Budgets(unittest.TestCase):
 
     def test_a_conversation_stops_before_the_turn_that_it_cannot_pay(self):
         for budget, turns in (("0.0126", 2), ("0.012599999999", 1)):
-            result = outcome(scenario(provider(), client(calls={"turns": 5, "budget": budget})))
+            result = outcome(scenario(provider(), client(calls={"turns": 5, "budget": budget})), NO_SERVICE)
             self.assertEqual(turns, result["calls"]["replied"])
 
     def test_a_refusal_releases_its_reservation(self):
@@ -76,14 +76,14 @@ class Budgets(unittest.TestCase):
 
     def test_abandoned_calls_are_billed_and_count_against_the_budget(self):
         user = client(caller={"timeout": "100ms", "retries": 9, "budget": 0.02})
-        result = outcome(scenario(provider(), user))
+        result = outcome(scenario(provider(), user), NO_SERVICE)
         self.assertEqual((0.018, 0.018, 3, 1), (result["cost"], result["abandoned_cost"], result["calls"]["timed_out"],
                                                 result["failures"]["budget"]))
 
     def test_a_free_abandoned_call_releases_its_slot(self):
         user = client(caller={"timeout": "100ms", "retries": 1})
         for abandoned, wanted in (("free", (0, 2)), ("billed", (CALL_COST, 1))):
-            result = outcome(scenario(provider(abandoned=abandoned, limits={"concurrency": 1}), user))
+            result = outcome(scenario(provider(abandoned=abandoned, limits={"concurrency": 1}), user), NO_SERVICE)
             self.assertEqual(wanted, (result["cost"], result["calls"]["admitted"]))
 
 
@@ -115,7 +115,7 @@ class Faults(unittest.TestCase):
     def test_calls_that_a_caller_has_forgotten_are_not_open(self):
         report = simulate(scenario(provider(), client(2, "5s"), faults=[restart("user", "500ms", "3s", "lost")]))
         self.assertEqual("2 calls: 1 with a reply, 0 without, 0 still open, 1 lost with their caller's state",
-                         report["checks"][-1]["detail"])
+                         next(check["detail"] for check in report["checks"] if check["name"] == "model_accounting"))
 
     def test_a_budget_that_is_forgotten_fails_the_check_with_its_cause(self):
         for group, groups in (("provider", [provider(spending_limit=0.01), client(2, "5s")]),

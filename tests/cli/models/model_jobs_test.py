@@ -56,9 +56,9 @@ class ModelJobsTest(CliTest):
         self.assertEqual(list(failing), list(failed), (failed, document.get("faults")))
         return report
 
-    def traced(self, document):
+    def traced(self, document, failing=()):
         """The report, and the emitted records by name, each with its `agent`."""
-        report = self.report(document, output=("--out", self.folder / "run"))
+        report = self.report(document, failing, output=("--trace", "--out", self.folder / "run"))
         records = collections.defaultdict(list)
         for line in (self.folder / "run/trace.jsonl").read_text().splitlines():
             if '"emitted"' in line and (event := json.loads(line)).get("event") == "emitted":
@@ -268,14 +268,15 @@ class LongWaits(ModelJobsTest):
             self.assertTrue(deadlines or result["waste"]["repeated_executions"] == 0)
 
     def test_a_dead_provider_fails_the_job_after_all_timeouts(self):
-        _, records = self.traced(scenario({"tasks": 2, "calls": CALLS}, faults=[fault("crash", "provider", at="0s")]))
+        document = scenario({"tasks": 2, "calls": CALLS}, faults=[fault("crash", "provider", at="0s")])
+        _, records = self.traced(document, ["completion"])
         self.assertEqual(2 * 3 * 3, len(records["call_sent"]))
         self.assertEqual({"a model call of its last attempt has failed"}, reasons(records))
 
     def test_a_conversation_of_a_crashed_worker_excuses_nothing(self):
         document = scenario({"tasks": 2, "calls": CALLS}, 3, faults=[fault("crash", "member[1]", at="1s")])
         completion = self.report({**document, "checks": ["completion"]}, ["completion"])["checks"][0]
-        self.assertRegex(completion["detail"], r"has not ended by 61\.5")
+        self.assertRegex(completion["detail"], r"has not ended by 81\.5")  # the bound of 60 s begins after 20 s
 
     def test_a_stuck_job_fails_while_later_jobs_keep_calling(self):
         load = {"requests": 200, "every": "1s"}
@@ -283,7 +284,7 @@ class LongWaits(ModelJobsTest):
                               (fault("claim_and_idle", "member[1]", until="1s"), {**QUIET, "window": 1})):
             document = scenario({"tasks": 1, "calls": CALLS}, 6, member, workload=load, faults=[stuck], stop_at="200s",
                                 checks=["completion"])
-            self.assertRegex(self.report(document, ["completion"])["checks"][0]["detail"], r"job 1 .*has not ended by 12\d\.")
+            self.assertRegex(self.report(document, ["completion"])["checks"][0]["detail"], r"job 1 .*has not ended by 16\d\.")
 
     def test_a_job_may_wait_behind_the_calls_of_other_jobs(self):
         provider = {"limits": {"requests": 1, "per": "100s"}, "retry_after": True}
@@ -320,7 +321,7 @@ class PausedWorkers(ModelJobsTest):
         """The second call waits for a minute, of which only the pause is no excuse."""
         for until, failing in ("5050ms", []), ("50s", ["prediction"]):
             with self.subTest(until):
-                self.report({"edition": 4, "checks": ["prediction"], "agents": [
+                self.report({"checks": ["prediction"], "agents": [
                     {"group": "provider", "stack": ["model_provider"],
                      "model_provider": {"models": [MODEL], "limits": {"requests": 1}, "retry_after": True}},
                     {"group": "member", "count": 2, "stack": ["hierarchy_member"],

@@ -4,7 +4,7 @@ import json
 import unittest
 
 import model_known_answers
-from model_support import CALL_COST, client, model, outcome, provider, scenario, simulate, times
+from model_support import CALL_COST, NO_SERVICE, client, model, outcome, provider, scenario, simulate, times
 from support import USAGE, CliTest, work_counts
 
 ONCE = {"retries": 0}
@@ -82,7 +82,7 @@ class Limits(unittest.TestCase):
     def test_a_call_that_can_never_fit_fails_at_once(self):
         for group in (provider(limits={"input_tokens": 999}), provider(model(limits={"output_tokens": 199})),
                       provider(model(context_window=1199))):
-            result = outcome(scenario(group, client(), checks=["model_accounting"]))
+            result = outcome(scenario(group, client(), checks=["model_accounting"]), NO_SERVICE)
             self.assertEqual((1, 1), (result["calls"]["sent"], result["failures"]["too_large"]))
         exact = provider(model(context_window=1200), limits={"input_tokens": 1000, "output_tokens": 200})
         self.assertEqual(1, outcome(scenario(exact, client()))["conversations"]["completed"])

@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from model_support import CALL_COST, PRICES, client, model, outcome, provider, scenario, simulate, times
+from model_support import CALL_COST, NO_SERVICE, PRICES, client, model, outcome, provider, scenario, simulate, times
 from support import USAGE, CliTest
 
 ONCE = {"retries": 0}
@@ -37,7 +37,7 @@ class Tasks(unittest.TestCase):
                          [cost[key] for key in ("min", "p50", "p90", "p99", "max")])
 
     def test_a_bill_that_comes_after_the_end_of_its_task_counts(self):
-        tasks = outcome(scenario(provider(), client(2, caller={"timeout": "100ms", **ONCE})))["tasks"]
+        tasks = outcome(scenario(provider(), client(2, caller={"timeout": "100ms", **ONCE})), NO_SERVICE)["tasks"]
         self.assertEqual((2, CALL_COST, 0), (tasks["failed"], tasks["cost"]["min"], tasks["unattributed_cost"]))
 
     def test_requesters_with_the_same_tasks_each_pay_for_their_own_votes(self):
@@ -113,7 +113,8 @@ class Cache(unittest.TestCase):
         first, hit, miss = 6750, 300 + 750 + 3000, 4500 + 3000
         for budget, turns in ((first + miss - 1, 1), (first + miss, 2), (first + hit + 5250 + 3000, 3)):
             calls = {"turns": 3, "cache_context": True, "budget": f"{budget / 1e6:.6f}"}
-            self.assertEqual(turns, outcome(scenario(provider(CACHING), client(calls=calls)))["calls"]["replied"])
+            result = outcome(scenario(provider(CACHING), client(calls=calls)), NO_SERVICE if turns < 3 else [])
+            self.assertEqual(turns, result["calls"]["replied"])
 
 
 class Routing(unittest.TestCase):
@@ -164,8 +165,8 @@ class Routing(unittest.TestCase):
 
     def test_a_long_input_has_its_own_prices_and_must_leave_room_for_max_tokens(self):
         offer = provider(model(prices={**PRICES, "long_context": {"above": 1000, "input": 6, "output": 30}}, context_window=1501))
-        costs = [outcome(scenario(offer, client(calls={"input_tokens": tokens, "max_tokens": 500})))["cost"]
-                 for tokens in (1000, 1001, 1002)]
+        costs = [outcome(scenario(offer, client(calls={"input_tokens": tokens, "max_tokens": 500})), failing)["cost"]
+                 for tokens, failing in ((1000, []), (1001, []), (1002, NO_SERVICE))]
         self.assertEqual([CALL_COST, 0.012006, 0], costs)
 
     def test_the_only_provider_is_not_avoided(self):

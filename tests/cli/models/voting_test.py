@@ -65,13 +65,14 @@ class Rules(CliTest):
     def test_missing_votes_count_against_a_majority_but_not_a_plurality(self):
         for down, options, expected in (("0..1", {}, 10), ("0..2", {}, 0), ("0..3", {"rule": "plurality"}, 10),
                                         ("0..3", {"rule": "plurality", "min_votes": 2}, 0)):
-            report = simulate(among_voters(10, 5, PERFECT, [crash(f"voter[{down}]")], deadline="5s", **options))
+            document = among_voters(10, 5, PERFECT, [crash(f"voter[{down}]")], deadline="5s", **options)
+            report = simulate(document, OK if expected else CHECK_FAILED)
             self.assertEqual((expected, 0, 10 - expected), counts(report))
             self.assertEqual(10 - expected, polls(report)["undecided"]["too_few_votes"])
             self.assertEqual(10 * (int(down[-1]) + 1), polls(report)["votes"]["missed_deadline"])
 
     def test_a_failed_conversation_abstains_at_once(self):
-        report = simulate(among_voters(10, 3, {"context_window": 10}))
+        report = simulate(among_voters(10, 3, {"context_window": 10}), CHECK_FAILED)
         self.assertEqual((30, 10), (polls(report)["votes"]["abstained"], report["work"]["polls"]["failed"]))
 
     def test_the_deadline_survives_a_restart(self):
@@ -142,9 +143,9 @@ class Consensus(CliTest):
         self.assertEqual((10, 0, 0), counts(simulate(through_consensus("pbft", 10, 3, PERFECT, faults))))
 
     def test_lost_reports_are_requested_again(self):
-        for until, expected in (({"until": "5s"}, (3, 0, 0)), ({}, (0, 0, 3))):
+        for until, expected, code in (({"until": "5s"}, (3, 0, 0), OK), ({}, (0, 0, 3), CHECK_FAILED)):
             faults = [{"link": "loss", "probability": "100%", "kinds": ["tally_report"], **until}]
-            report = simulate({**through_consensus("pbft", 3, 3, PERFECT, faults, deadline="3s"), "stop_at": "10min"})
+            report = simulate({**through_consensus("pbft", 3, 3, PERFECT, faults, deadline="3s"), "stop_at": "10min"}, code)
             self.assertEqual((expected, expected[2]), (counts(report), polls(report)["undecided"]["no_tally"]))
 
     def test_a_replica_that_restarts_from_its_disk(self):
@@ -155,8 +156,8 @@ class Consensus(CliTest):
 
 
 class Messages(CliTest):
-    def console(self, document, code):
-        result = self.expect(code, self.conclave("run", self.write("s.yaml", json.dumps(document)), "--no-trace"))
+    def console(self, document, code, *flags):
+        result = self.expect(code, self.conclave("run", self.write("s.yaml", json.dumps(document)), "--no-trace", *flags))
         self.assertLessEqual(max(map(len, result.printed.splitlines()), default=0), 120)
         return " ".join((result.stdout + result.stderr).split())
 
@@ -194,7 +195,7 @@ class Messages(CliTest):
         document = among_voters(10, 1, PERFECT, [wrong("voter", until="1250ms")])  # the first three answers
         for target, code in (({"least": "70%"}, OK), ({"least": "71%"}, CHECK_FAILED), ({"wrong_most": "30%"}, OK),
                              ({"wrong_most": "29%"}, CHECK_FAILED), ({}, CHECK_FAILED)):
-            text = self.console({**document, "checks": [{"result_accuracy": target}]}, code)
+            text = self.console({**document, "checks": [{"result_accuracy": target}]}, code, "--verbose")
             self.assertIn("7 of 10 results correct · 3 accepted wrong", text)
             self.assertIn("accuracy is an input", text)
 

@@ -40,7 +40,7 @@ def values(report, kind):
 
 class AssessedWork(CliTest):
     def result(self, agents, *faults, code=OK, **keys):
-        scenario = {"edition": 2, "seed": 1, "platform": {"star": {"hosts": 10}}, "agents": agents, "faults": faults,
+        scenario = {"seed": 1, "platform": {"star": {"hosts": 10}}, "agents": agents, "faults": faults,
                     "stop_at": "20s", **keys}
         return self.run_json(self.write("s.yaml", json.dumps(scenario)), "--no-trace", "--cause-runs", 0, code=code)
 
@@ -54,12 +54,12 @@ class AssessedWork(CliTest):
             agents = shard("west", 2, "20001ms") + others
             sound = self.result(agents, pause)
             self.assertEqual((1, []), (sound["work"]["requests"]["open"], sound["warnings"]))
-            [found] = values(self.result(agents, pause, crash("west[0..1]", "16.9s")), "incomplete_work")
+            [found] = values(self.result(agents, pause, crash("west[0..1]", "16.9s"), code=CHECK_FAILED), "incomplete_work")
             self.assertEqual((7, 17e9, named), (found["open"], found["stopped_ns"], found.get("instances")))
 
     def test_expiry_is_no_service_but_shedding_is_sound(self):
         for others, named in (([], None), (team("east", 20), ["west"])):
-            dead = self.result(team("west", 1, deadline="2s") + others, crash("west", "4.5s"), stop_at="30s")
+            dead = self.result(team("west", 1, deadline="2s") + others, crash("west", "4.5s"), stop_at="30s", code=CHECK_FAILED)
             found = values(dead, "incomplete_work")[0]
             self.assertEqual(("jobs", 5, 0, named), (found["work"], found["completed"], found["open"], found.get("instances")))
         members, owner = team("west", 4, "1Gf")

@@ -4,13 +4,13 @@ import unittest
 
 from support import CHECK_FAILED, OK, CliTest
 
-OPEN_LOOP = """edition: 4
+OPEN_LOOP = """\
 platform: { star: { latency: 1ms, bandwidth: 10Mbps } }
 agents:
   - { group: replica, count: 4, stack: [hotstuff] }
   - { group: client, stack: [consensus_client], workload: { rate: 200/s, duration: 3s, payload: 2kB } }
 """
-CLOSED_LOOP = """edition: 4
+CLOSED_LOOP = """\
 crypto: { sign: 500us, verify: 100us }
 agents:
   - { group: replica, count: 3, stack: [raft] }
@@ -20,13 +20,13 @@ agents:
     consensus_client: { closed_loop: true, outstanding: 20 }
     workload: { start: 1s, duration: 1s }
 """
-STREAM = """edition: 4
+STREAM = """\
 platform: { star: { bandwidth: 10Mbps } }
 agents:
   - { group: producer, stack: [traffic], traffic: { to: consumer }, workload: { rate: 200/s, duration: 5s, payload: 10kB } }
   - { group: consumer, stack: [traffic] }
 """
-LOSSY_TCP = """edition: 4
+LOSSY_TCP = """\
 platform: { star: { latency: 25ms, bandwidth: 100Mbps } }
 network: { transport: tcp }
 agents:

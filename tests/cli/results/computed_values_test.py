@@ -6,7 +6,6 @@ import unittest
 from support import CHECK_FAILED, OK, CliTest
 
 GROUPS = """\
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [PROTOCOL] }
   - { group: client, stack: [consensus_client], workload: { WORKLOAD } }

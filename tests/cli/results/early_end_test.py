@@ -14,7 +14,7 @@ def group(name, count, *stack, **keys):
 
 
 def scenario(*agents, **sections):
-    return {"edition": 2, "seed": 1, "platform": {"star": {"hosts": sum(each["count"] for each in agents)}}, "agents": agents,
+    return {"seed": 1, "platform": {"star": {"hosts": sum(each["count"] for each in agents)}}, "agents": agents,
             "stop_at": "2min", "over_time": {"every": "1s"}, **sections}
 
 
@@ -56,10 +56,6 @@ class EarlyEnd(CliTest):
         self.assertLess(self.ends_at(hierarchy()), 3)
         short, long = (self.report(hierarchy(stop_at=limit, over_time={"every": "10s"})) for limit in ("10s", "1h"))
         self.assertEqual((short["fingerprint"], short["metrics"]), (long["fingerprint"], long["metrics"]))
-
-    def test_edition_1_ends_early_only_on_request(self):
-        self.assertIsNone(self.ends_at(raft(edition=1)))
-        self.assertLess(self.ends_at(raft(edition=1, stop_early=True)), 4)
 
     def test_a_rate_keeps_the_period_of_its_workload(self):
         self.assertTrue(40 < self.ends_at(raft({"requests": 2, "every": "40s"})) < 43)
@@ -139,7 +135,6 @@ TICKING = """
             {expired}
 """
 WITH_WORK = """\
-edition: 2
 seed: 1
 python: [mine.py]
 platform: { star: { hosts: 1 } }

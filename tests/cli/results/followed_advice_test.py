@@ -36,7 +36,7 @@ def system(name, large):
         load["payload"] = "500kB" if large else "200B"
         server = ["exactly_once", "traffic"] if name == "delivery" else [name]
         user = {"stack": server, "traffic": {"to": "server"}} if name == "delivery" else {"stack": ["consensus_client"]}
-    return {"edition": 4, "platform": {"star": {"latency": "25ms"}},
+    return {"platform": {"star": {"latency": "25ms"}},
             "agents": [{"group": "server", "count": 4, "stack": server}, {"group": "user", "workload": load, **user}]}
 
 

@@ -26,7 +26,6 @@ class Ticker(conclave.Agent):
         self.set_timer(0, self.period)
 """
 SCENARIO = """\
-edition: 2
 seed: 1
 python: [ticker.py]
 platform: { star: { hosts: 2 } }
@@ -89,7 +88,8 @@ sqlite3.connect(HERE / "data/keys.sqlite")
 spec = importlib.util.spec_from_file_location("plugin", HERE / "plugin.py")
 spec.loader.exec_module(importlib.util.module_from_spec(spec))
 (HERE / "logs/new.txt").write_text("")""")
-        self.assertEqual([str(self.folder / "project/logs")], [each["values"]["file"] for each in self.record()["advisories"]])
+        not_copied = [each["values"]["file"] for each in self.record()["advisories"] if each["kind"] == "input_not_copied"]
+        self.assertEqual([str(self.folder / "project/logs")], not_copied)
         self.assertLessEqual({"data/keys.sqlite", "plugin.py"}, set(self.files(self.folder / "run/inputs")))
 
     def test_a_large_input_stays_where_it_is(self):

@@ -7,7 +7,6 @@ import unittest
 from support import CHECK_FAILED, OK, USAGE, CliTest
 
 SHARDS = """\
-edition: 2
 seed: 1
 platform: { star: { hosts: 9 } }
 agents:
@@ -19,7 +18,6 @@ stop_at: 20s
 checks: [agreement, total_order, progress]
 """
 TEAMS = """\
-edition: 2
 seed: 1
 platform: { star: { hosts: 19 } }
 agents:
@@ -80,7 +78,7 @@ class InstancesTest(CliTest):
 
     def scenario(self, agents, checks):
         platform = {"star": {"hosts": sum(each["count"] for each in agents)}}
-        return json.dumps(dict(edition=2, seed=1, platform=platform, agents=agents, stop_at="20s", checks=checks))
+        return json.dumps(dict(seed=1, platform=platform, agents=agents, stop_at="20s", checks=checks))
 
     def states(self, results, check):
         return {name: each["checks"][check]["state"] for name, each in results["instances"].items() if check in each["checks"]}
@@ -102,7 +100,7 @@ class Verdicts(InstancesTest):
 
     def test_a_violation_names_its_instance_and_outweighs_an_untested_one(self):
         faults = "faults=[{behaviour: crash, agents: west, at: 0s}]"
-        results = self.results(SHARDS, faults, "agents.a.workload.requests=0", code=CHECK_FAILED)
+        results = self.results(SHARDS, faults, "agents.a.workload.requests=0", "stop_at=1min", code=CHECK_FAILED)
         self.assertEqual({"east": "vacuous", "west": "violated"}, self.states(results, "progress"))
         self.assertEqual(("violated", ["west"]), (results["checks"][2]["state"], results["checks"][2]["values"]["instances"]))
 

@@ -23,7 +23,7 @@ def jobs(members, tasks, requests, **member):
 
 class KeyTest(CliTest):
     def simulate(self, agents, *faults, **sections):
-        file = self.write("s.yaml", json.dumps({"edition": 4, "agents": agents, "faults": faults, **sections}))
+        file = self.write("s.yaml", json.dumps({"agents": agents, "faults": faults, **sections}))
         ended = self.conclave("run", file, "--json", "--trace", "--out", "run", "--cause-runs=0")
         self.assertIn(ended.returncode, (OK, CHECK_FAILED), ended.stderr)
         self.events = [json.loads(line) for line in (self.folder / "run/trace.jsonl").read_text().splitlines()[1:]]

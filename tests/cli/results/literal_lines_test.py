@@ -7,7 +7,7 @@ from support import CHECK_FAILED, OK, CliTest
 
 
 def cluster(protocol, *faults, count=4, options=None, requests=3, within="5s"):
-    return {"edition": 2, "seed": 1, "platform": {"star": {"hosts": 11}}, "faults": faults, "stop_at": "10s",
+    return {"seed": 1, "platform": {"star": {"hosts": 11}}, "faults": faults, "stop_at": "10s",
             "agents": [{"group": "replica", "count": count, "stack": [protocol], protocol: options or {}},
                        {"group": "client", "count": 1, "stack": ["consensus_client"], "workload": {"requests": requests}}],
             "checks": ["agreement", {"progress": {"within": within}}]}
@@ -21,6 +21,7 @@ class Console(CliTest):
 class Lines(Console):
     def test_a_stall_is_no_failure_of_agreement(self):
         stall = cluster("pbft", {"behaviour": "crash", "agents": "replica[2..3]", "at": "0s"})
+        stall["promised_checks"] = False  # only a check that the user has added is reported as untested
         for arguments in (["--seeds", 2], []):
             text = self.summary(stall, *arguments, code=CHECK_FAILED)
             self.assertRegex(text, r"✘ progress .*issued at 0 s, never completed, due by 5 s.*\n  \? agreement +untested: no ")

@@ -13,27 +13,25 @@ def changes(**settings):
 
 
 class LongRuns(CliTest):
-    def test_one_note_suggests_edition_2_when_signing_dominates(self):
+    def test_one_note_suggests_modelled_signatures_when_signing_dominates(self):
         def notes(requests, *more):
-            return self.run_json(STEADY / "steady_consensus.yaml", "--no-trace", "--strict", "--out", "run", *more,
+            return self.run_json(STEADY / "steady_consensus.yaml", "--no-trace", "--strict", *more,
                                  *changes(agents__client__workload__requests=requests, stop_at="8s"))["notes"]
-        (note,) = notes(6500)
-        self.assertRegex(note, r"^`edition: 2` .* about \d+ times as fast: it models signatures\. ")
-        (stored,) = json.loads((self.folder / "run/verdict.json").read_text())["notes"]
-        self.assertIn("signatures: modelled", stored)
-        self.assertEqual([], notes(6500, *changes(crypto__signatures="modelled")))
-        self.assertEqual([], notes(100))
+        real = changes(crypto__signatures="ed25519")
+        (note,) = notes(6500, *real)
+        self.assertIn("signatures: modelled", note)
+        self.assertEqual([], notes(6500))
+        self.assertEqual([], notes(100, *real))
 
-    def test_an_idle_run_gets_that_note_unless_it_names_its_edition(self):
+    def test_a_run_that_idles_until_stop_at_gets_notes(self):
         idle = self.write("idle.yaml", SMALL.replace("pbft", "raft").replace("stop_at: 10s", "stop_at: 4h"))
-        (note,) = (each["text"] for each in self.run_json(idle, "--no-trace")["advisories"] if each["kind"] != "mostly_heartbeats")
-        self.assertRegex(note, r"about \d+ times as fast: it ends when all work has settled\. ")
-        named = self.run_json(idle, "--no-trace", "--set", "edition=1")
-        self.assertCountEqual(["events_after_work", "mostly_heartbeats"], [each["kind"] for each in named["advisories"]])
+        self.assertEqual([], self.run_json(idle, "--no-trace")["advisories"])
+        whole = self.run_json(idle, "--no-trace", "--set", "stop_early=false")
+        self.assertCountEqual(["events_after_work", "mostly_heartbeats"], [each["kind"] for each in whole["advisories"]])
 
     def test_a_large_trace_gets_a_note_that_is_no_part_of_the_results(self):
         def printed(requests):
-            settings = changes(agents__client__workload__requests=requests, crypto__signatures="modelled", stop_at="8s", edition=1)
+            settings = "--trace", *changes(agents__client__workload__requests=requests, stop_at="8s")
             return self.expect(OK, self.conclave("run", STEADY / "steady_consensus.yaml", "--out", "run", *settings)).stdout
         self.assertNotIn("the trace takes", printed(100))
         text = printed(7000)
@@ -49,7 +47,7 @@ class LongRuns(CliTest):
             self.assertEqual(["outcome", "over_time"], list(result)[-2:])
             return result["outcome"]["auction"]
         short, whole = outcome(), outcome("--tables")
-        listed = {"auctions": 1000, "executions": 100}
+        listed = {"auctions": 100, "executions": 100}
         self.assertEqual({key: {"listed": most, "total": len(whole[key])} for key, most in listed.items()}, short.pop("shortened"))
         self.assertGreaterEqual(len(whole["auctions"]), 1300)
         self.assertEqual({**whole, **{key: whole[key][:most] for key, most in listed.items()}}, short)

@@ -7,7 +7,6 @@ from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, USAGE, CliTest
 
 MARKET = """\
-edition: 4
 agents:
   - group: auctioneer
     stack: [auctioneer]
@@ -16,12 +15,10 @@ agents:
   - { group: bidder, count: 10, stack: [bidder] }
 """
 PEERS = """\
-edition: 4
 agents:
   - { group: peer, count: 2, stack: [at_least_once, traffic], workload: { rate: 100/s, duration: 5s, payload: 100B } }
 """
 RAFT = """\
-edition: 4
 agents:
   - { group: replica, count: 3, stack: [raft] }
   - { group: client, stack: [consensus_client], workload: { rate: 100/s, duration: 4s } }
@@ -101,7 +98,7 @@ class MainFigures(CliTest):
                 self.assertAlmostEqual(gap_s, result["performance"]["longest_gap_ns"] / 1e9, delta=0.15)
 
     def test_a_warning_does_not_list_checks_that_could_not_apply(self):
-        jobs = ("edition: 4\nfaults: [{ link: loss, kinds: [new_view] }]\nagents:\n"
+        jobs = ("faults: [{ link: loss, kinds: [new_view] }]\nagents:\n"
                 "  - { group: member, count: 4, stack: [hierarchy_member] }\n"
                 "  - { group: owner, stack: [job_owner], workload: { requests: 1 } }\n")
         said = self.said("run", self.write("s.yaml", jobs))

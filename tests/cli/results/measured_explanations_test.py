@@ -7,19 +7,19 @@ import unittest
 from consensus_protocols import PROTOCOLS
 from support import CHECK_FAILED, OK, USAGE, CliTest
 
-CLUSTER = """edition: 4
+CLUSTER = """\
 agents:
   - { group: replica, count: 4, stack: [%s] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 10s } }
 faults: [%s]
 """
 PROMPT = "checks: [{ progress: { within: 500ms } }]\n"
-HIERARCHY = """edition: 4
+HIERARCHY = """\
 agents:
   - { group: member, stack: [hierarchy_member], %s }
   - { group: owner, stack: [job_owner], job_owner: { job: { %s } }, workload: { requests: 1 } }
 """
-BURST = """edition: 4
+BURST = """\
 agents:
   - { group: buyer, stack: [auctioneer], auctioneer: { tasks: [{ operations: 10Gf }] }, workload: { requests: 10, burst: 10 } }
   - { group: bidder, count: 3, stack: [bidder] }
@@ -30,7 +30,7 @@ BACKBONE = """<?xml version='1.0'?>
   <cluster id="c" prefix="h" suffix="" radical="0-15" speed="1Gf" bw="125MBps" lat="50us" bb_bw="1MBps" bb_lat="500us"/>
 </platform>
 """
-PEERS = """edition: 4
+PEERS = """\
 platform: %s
 agents: [{ group: peer, count: 16, stack: [traffic], workload: { rate: 160/s, duration: 2s, payload: 20kB } }]
 """
@@ -199,8 +199,7 @@ class Suggestions(ExplanationTest):
         self.assertIn("`platform: {file: p.xml}`", self.error(PEERS % "p.xml"))
 
     def test_an_unread_workload_names_its_readers(self):
-        text = self.summary("edition: 4\n"
-                            "agents: [{ group: member, count: 5, stack: [hierarchy_member], workload: { requests: 1 } }]"
+        text = self.summary("agents: [{ group: member, count: 5, stack: [hierarchy_member], workload: { requests: 1 } }]"
                             "\nfaults: [{ link: loss, probability: 2% }]", code=CHECK_FAILED)
         self.assertIn("`stack: [job_owner]`", text)
         self.assertEqual(1, text.count(" tested: "))

@@ -9,16 +9,21 @@ from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 
 def consensus(protocol, workload, clients=1, **sections):
-    return {"edition": 3, **sections, "agents": [
+    return {**sections, "agents": [
         {"group": "replica", "count": 3 if protocol == "raft" else 4, "stack": [protocol]},
         {"group": "client", "count": clients, "stack": ["consensus_client"], "workload": workload}]}
 
 
-def hierarchy(every, members=None, owner=None, **sections):
-    return {"edition": 3, **sections, "agents": [
-        {"group": "member", "count": 5, "stack": ["hierarchy_member"], "hierarchy_member": members or {}},
+def hierarchy(every, owner=None, **sections):
+    return {**sections, "agents": [
+        {"group": "member", "count": 5, "stack": ["hierarchy_member"]},
         {"group": "owner", "stack": ["job_owner"], "workload": {"requests": 10, "every": every},
          "job_owner": {"job": {"tasks": 4, "work": "500Mf"}, **(owner or {})}}]}
+
+
+def with_retry(document):
+    document["agents"][1]["consensus_client"] = {"retry": "1s"}
+    return document
 
 
 def pause(begin, end):
@@ -35,9 +40,9 @@ class Traps(CliTest):
 
     def test_a_bound_that_holds_only_because_of_heal_at(self):
         workload = {"requests": 10, "every": "100ms"}
-        auction = {"edition": 3, "agents": [{"group": "buyer", "stack": ["auctioneer"], "workload": workload},
-                                            {"group": "bidder", "count": 4, "stack": ["bidder"]}]}
-        delivery = {"edition": 3, "agents": [
+        auction = {"agents": [{"group": "buyer", "stack": ["auctioneer"], "workload": workload},
+                              {"group": "bidder", "count": 4, "stack": ["bidder"]}]}
+        delivery = {"agents": [
             {"group": "peer", "count": 2, "stack": ["exactly_once", "traffic"], "workload": {**workload, "requests": 5}}]}
         for check, document in {"progress": consensus("pbft", workload), "completion": hierarchy("1s"),
                                 "auction_progress": auction, "conservation": delivery}.items():
@@ -50,7 +55,7 @@ class Traps(CliTest):
         for mode in "strict", "eventual":
             for stop_at, held, code in ("100ms", 0, CHECK_FAILED), ("3s", 8, OK):
                 with self.subTest(mode, stop_at=stop_at):
-                    document = {"edition": 3, "agents": [{"group": "member", "count": 8, "stack": ["swim"]}],
+                    document = {"agents": [{"group": "member", "count": 8, "stack": ["swim"]}],
                                 "stop_at": stop_at, "checks": [{"membership_accuracy": {"mode": mode}}]}
                     self.assertEqual(held, self.result(document, code=code)["checks"][0]["cases"]["held"])
 
@@ -72,20 +77,20 @@ class Traps(CliTest):
     def test_requests_that_wait_for_their_clients_retry(self):
         document = consensus("raft", {"requests": 20, "every": "100ms", "start": "2s"},
                              faults=[{"behaviour": "crash", "agents": "replica[leader]", "at": "3s"}])
-        note, = self.notes(document, "costly_timer", "--tables", "--out", "out")
+        note, = self.notes(with_retry(document), "costly_timer", "--tables", "--out", "out")
         with open(self.folder / "out" / "work_units.csv", newline="", encoding="utf-8") as table:
             slow = sum(int(row["ended_ns"]) - int(row["offered_ns"]) > 10**9 for row in csv.DictReader(table))
         self.assertEqual({"option": "agents.client.consensus_client.retry", "requests": slow, "waited_ns": slow * 10**9}, note)
 
     def test_a_pause_that_ends_at_a_retry_is_not_blamed_on_it(self):
         document = consensus("raft", {"requests": 8, "every": "1s", "start": "2s"}, faults=pause("2500ms", "7s"))
-        self.assertEqual([], [each for each in self.notes(document, "costly_timer") if "requests" in each])
+        self.assertEqual([], [each for each in self.notes(with_retry(document), "costly_timer") if "requests" in each])
 
     def test_a_delay_that_equals_the_retry_is_not_blamed_on_it(self):
         document = consensus("pbft", {"requests": 40, "every": "100ms"}, faults=[
             {"behaviour": "crash", "agents": "replica[3]", "at": "1s"},
             {"link": "slow", "agents": "client", "by": "500ms", "from": "500ms"}])
-        self.assertEqual([], self.notes(document, "costly_timer"))
+        self.assertEqual([], self.notes(with_retry(document), "costly_timer"))
 
     def test_no_timer_is_blamed_for_a_busy_link_or_a_lost_quorum(self):
         for name, change, code in ("catch_up", "raft.catch_up=true", OK), ("raft_failover", "count=3", CHECK_FAILED):
@@ -94,13 +99,13 @@ class Traps(CliTest):
                 self.assertNotIn("costly_timer", [each["kind"] for each in result["advisories"]])
 
     def test_a_bound_that_counts_from_heal_at_says_so(self):
-        self.write("a.yaml", json.dumps(consensus("pbft", {"requests": 3}, edition=4)))
+        self.write("a.yaml", json.dumps(consensus("pbft", {"requests": 3})))
         for settings in [], ["--set=heal_at=100ms"]:
             printed = self.expect(OK, self.conclave("run", "a.yaml", "--verbose", *settings)).stdout
             self.assertEqual(bool(settings), "the time before `heal_at` does not count" in printed)
 
     def test_a_failure_does_not_list_a_check_that_could_not_apply(self):
-        self.write("a.yaml", json.dumps(hierarchy("1s", edition=4, checks=[{"completion": {"within": "1ms"}}])))
+        self.write("a.yaml", json.dumps(hierarchy("1s", checks=[{"completion": {"within": "1ms"}}])))
         self.assertNotIn("job_stop", self.expect(CHECK_FAILED, self.conclave("run", "a.yaml")).stdout)
 
     def test_a_stall_is_no_saturation(self):
@@ -116,7 +121,7 @@ class Traps(CliTest):
         self.assertEqual(1, len(self.notes({**document, "stop_at": "60s"}, "saturated")))
 
     def test_an_overload_after_a_slow_election_is_saturation(self):
-        document = consensus("raft", {"rate": "150/s", "arrivals": "poisson", "duration": "20s"}, 4, edition=4)
+        document = consensus("raft", {"rate": "150/s", "arrivals": "poisson", "duration": "20s"}, 4)
         document["agents"][0].update(count=4, handling="20ms")  # at most 50 requests per second
         note, = self.notes(document, "saturated")
         self.assertIn("message handling", note["bottleneck"])
@@ -137,11 +142,6 @@ class Traps(CliTest):
                                      stop_at="30s")
                 causes = "\n".join(self.result(document, code=CHECK_FAILED)["causes"])
                 self.assertEqual(ends, re.findall(r"too few electors of `member` were up from 3 s until (.*), because", causes))
-
-    def test_a_single_computation_without_all_cores(self):
-        for edition, members, notes in (2, {"single_computation": True}, 1), (3, {}, 0):
-            with self.subTest(edition=edition):
-                self.assertEqual(notes, len(self.notes({**hierarchy("1s", members), "edition": edition}, "no_effect")))
 
 
 if __name__ == "__main__":

@@ -57,7 +57,8 @@ class OfferedWork(CliTest):
     def test_work_is_offered_while_the_host_is_off(self):
         for kind in FAMILIES:
             with self.subTest(kind):
-                report = self.simulate(family(kind, 20, outages=[{"host": "host-0", "at": "950ms"}]))
+                code = CHECK_FAILED if kind == "auctioned_tasks" else OK  # the auctioneer is also the market's only server
+                report = self.simulate(family(kind, 20, outages=[{"host": "host-0", "at": "950ms"}]), code)
                 self.assertEqual(20, report["work"][kind]["offered"])
                 self.assertIn("source[0] was down in a host outage from 950 ms until the end", report["causes"])
 
@@ -71,12 +72,12 @@ class OfferedWork(CliTest):
             self.assertEqual(work_counts(offered=40, completed=30, failed=10),
                              self.simulate(content)["work"]["broadcasts"])
 
-    def test_a_closed_loop_warns_only_if_it_stalls(self):
+    def test_a_closed_loop_fails_only_if_it_stalls(self):
         agents = [group("source", 1, "consensus_client", consensus_client={"closed_loop": True}), group("replica", 4, "pbft")]
         content = scenario(agents, "agreement", 1000, stop_at="500ms")
         content["agents"][0]["workload"]["every"] = "1ms"
         self.assertEqual([], self.simulate(content)["warnings"])
-        report = self.simulate({**content, "faults": [{"behaviour": "crash", "agents": "replica", "at": "200ms"}]})
+        report = self.simulate({**content, "faults": [{"behaviour": "crash", "agents": "replica", "at": "200ms"}]}, CHECK_FAILED)
         self.assertEqual(1, report["work"]["requests"]["open"])
 
     def console(self, content):

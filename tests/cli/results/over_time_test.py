@@ -32,7 +32,7 @@ class OverTime(CliTest):
         latency = requests["latency_ns"]["mean"]
         self.assertAlmostEqual(5e6, latency, delta=1e5)
         self.assertAlmostEqual(10 * latency / 1e9, requests["open"], places=6)
-        text = self.expect(OK, self.conclave("run", "steady.yaml", "--no-trace")).stdout
+        text = self.expect(OK, self.conclave("run", "steady.yaml", "--no-trace", "--verbose")).stdout
         self.assertRegex(" ".join(text.split()), r"requests: 10 completed per second, 0\.0\d+ open on average, "
                          r"\d\.\d+ ms mean latency, measured from 2 s")
 
@@ -51,7 +51,7 @@ class OverTime(CliTest):
                 self.assertEqual((length_s, finished_by_s), (requests["steps"][-1]["length_s"], requests["finished_by_s"]))
 
     def test_a_workload_until_stop_at_keeps_its_rate_in_the_last_step(self):
-        self.write("endless.yaml", "edition: 4\nstop_at: 2.5s\nover_time: { every: 1s }\nagents:\n"
+        self.write("endless.yaml", "stop_at: 2.5s\nover_time: { every: 1s }\nagents:\n"
                    "  - { group: replica, count: 4, stack: [pbft] }\n"
                    "  - { group: client, stack: [consensus_client], workload: { rate: 10/s } }\n")
         requests = self.course("endless.yaml")["requests"]

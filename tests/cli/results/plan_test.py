@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from support import CliTest
+from support import CHECK_FAILED, OK, CliTest
 
 REGIONS = {"regions": {"names": ["us", "eu", "asia"], "hosts": 5,
                        "round_trips": [["2ms", "80ms", "160ms"], ["80ms", "2ms", "220ms"], ["160ms", "220ms", "2ms"]]}}
@@ -28,9 +28,9 @@ def found(report, level, kind):
 
 
 class Plan(CliTest):
-    def result(self, agents, **keys):
-        scenario = {"edition": 2, "seed": 1, "platform": {"star": {"hosts": 7}}, "agents": agents, "stop_at": "10s", **keys}
-        return self.run_json(self.write("s.yaml", json.dumps(scenario)), "--no-trace")
+    def result(self, agents, code=OK, **keys):
+        scenario = {"seed": 1, "platform": {"star": {"hosts": 7}}, "agents": agents, "stop_at": "10s", **keys}
+        return self.run_json(self.write("s.yaml", json.dumps(scenario)), "--no-trace", code=code)
 
     def never_began(self, agents, **keys):
         return [(each["option"], each["due_ns"] / 1e9) for each in found(self.result(agents, **keys), "warning", "never_began")]
@@ -49,7 +49,8 @@ class Plan(CliTest):
         self.assertRegex(self.conclave("run", "s.yaml").stdout, r" 2 of 2 .*\n +3 requests never offered")
 
     def test_a_part_that_never_begins_is_a_warning(self):
-        self.assertEqual([("agents.client.workload", 11)], self.never_began(service({"requests": 2, "start": "11s"})))
+        late = service({"requests": 2, "start": "11s"})
+        self.assertEqual([("agents.client.workload", 11)], self.never_began(late, code=CHECK_FAILED))
         agents = service({"requests": 2}, stack=["raft"], changes=[{"at": "9s", "remove": "replica[3]"}])
         outages = [{"host": "host-3", "at": "8s"}]
         self.assertEqual([], self.never_began(agents, outages=outages))
@@ -59,7 +60,9 @@ class Plan(CliTest):
                          self.never_began(agents + [{"group": "ender", "count": 1, "stack": ["ender"]}], python=["ender.py"]))
 
     def test_a_closed_loop_reports_the_requests_that_it_did_not_reach(self):
-        report = self.result(service({"requests": 1000, "every": "1ns"}), stop_at="100ms", strict=True)
+        agents = service({"requests": 1000})
+        agents[1]["consensus_client"] = {"closed_loop": True}
+        report = self.result(agents, stop_at="100ms", strict=True)
         [note] = found(report, "note", "shortened_workload")
         self.assertEqual(1000, report["work"]["requests"]["offered"] + note["never_offered"])
 
@@ -72,7 +75,7 @@ class Plan(CliTest):
         cars = [{"group": "car", "count": 1, "stack": ["flood", "gossip_peer"], "places": {"file": "track.csv"}}]
         for begins, expected in ((0, []), (9, []), (50, [("agents.car.places", 50)])):
             self.write("track.csv", f"agent,time_s,x,y\n0,{begins},0,0\n0,60,30,40\n")
-            self.assertEqual(expected, self.never_began(cars))
+            self.assertEqual(expected, self.never_began(cars, promised_checks=False))
 
     def test_a_probable_column_of_cores_is_a_warning(self):
         for title, cell, keys, warns in (("processors_req", 3, {}, True), ("pe", 64, {}, True), ("memory", 64, {}, False),
@@ -88,24 +91,24 @@ class Plan(CliTest):
         self.assertEqual((0.25, 0.25), (report["performance"]["completed_per_s"], report["over_time"]["requests"]["done_per_s"]))
 
     def test_a_slowdown_that_outlasts_the_run_is_not_called_idle(self):
-        report = self.result(service({"requests": 2}), faults=[{"behaviour": "slow", "agents": "replica", "by": "100s"}])
+        report = self.result(service({"requests": 2}), faults=[{"behaviour": "slow", "agents": "replica", "by": "100s"}],
+                             code=CHECK_FAILED)
         self.assertIn("`behaviour: slow` of replica outlasts the run", "".join(report["warnings"]))
 
     def test_the_summary_says_where_the_groups_are(self):
         agents = service({"requests": 2})
-        self.assertEqual([{"zones": ["eu", "us"]}], found(self.result(agents, platform=REGIONS), "note", "empty_zones"))
-        self.assertIn("replica: 4 in asia · client: 1 in asia", self.conclave("run", "s.yaml").stdout)
         self.assertEqual([], self.result(agents, platform=REGIONS, placement="packed")["notes"])
-        spread = self.result(agents, platform=REGIONS, placement="spread")
+        self.assertIn("replica: 4 in asia · client: 1 in asia", self.conclave("run", "s.yaml").stdout)
+        spread = self.result(agents, platform=REGIONS)
         self.assertIn("replica: 2 in asia, 1 in eu, 1 in us · client: 1 in eu", self.conclave("run", "s.yaml").stdout)
         agents[0]["hosts"], agents[1]["hosts"] = ["asia", "eu", "us"], ["eu"]
         self.assertEqual(spread["fingerprint"], self.result(agents, platform=REGIONS)["fingerprint"])
 
     def test_racks_are_zones_and_a_star_has_none(self):
-        self.result(service({"requests": 2}), platform={"cluster": {"racks": 2, "hosts": 8}}, placement="spread")
+        self.result(service({"requests": 2}), platform={"cluster": {"racks": 2, "hosts": 8}})
         self.assertIn("replica: 2 in rack-0, 2 in rack-1", self.conclave("run", "s.yaml").stdout)
-        star = self.result(service({"requests": 2}), placement="spread")
-        self.assertEqual([{"option": "placement"}], found(star, "note", "no_effect"))
+        self.result(service({"requests": 2}))
+        self.assertNotRegex(self.conclave("run", "s.yaml").stdout, r"replica: \d in ")
 
 
 if __name__ == "__main__":

@@ -18,7 +18,7 @@ agents:
     stack: [consensus_client]
     consensus_client: { proposals: [{ name: full, facts: { rows: 9 } }, { name: empty, facts: { rows: 0 } }] }
     workload: { requests: 5, every: 100ms }
-faults: [{ behaviour: equivocate, agents: "replica[0]" }]
+faults: [{ behaviour: equivocate, agents: "replica[0]", rival_values: false }]
 """,
     "auctions.md": """
 platform: { star: { hosts: 7 } }
@@ -91,7 +91,7 @@ class Questions(CliTest):
 
     def test_a_run_answers_each_question(self) -> None:
         for page, scenario in SCENARIOS.items():
-            results = self.run_json(self.write("a.yaml", f"edition: 2\nseed: 1\nstop_at: 20s{scenario}"), "--no-trace")
+            results = self.run_json(self.write("a.yaml", f"seed: 1\nstop_at: 20s{scenario}"), "--no-trace")
             for path in sum(questions(page).values(), []):
                 with self.subTest(path):
                     self.assertTrue(any(values_at(results, re.findall(r"\w+|\[\]", path))))

@@ -202,7 +202,8 @@ class Saturation(LedgerTest):
     def test_an_overload_that_ends_in_a_crash_is_saturation(self):
         crash = {"behaviour": "crash", "agents": "sink", "at": "7s"}
         for load, saturated in ((0.5, False), (1.3, True)):
-            self.assertIs(saturated, self.timing(queue(load, round(1000 * load), stop_at="1min", faults=[crash]))["saturated"])
+            report = self.result(queue(load, round(1000 * load), stop_at="1min", faults=[crash]), code=CHECK_FAILED)
+            self.assertIs(saturated, report["work_timing"]["messages"]["saturated"])
 
     def test_few_offers_give_no_answer(self):
         self.assertIsNone(self.timing(queue(3, 5, stop_at="1h"))["saturated"])
@@ -251,7 +252,9 @@ class Liveness(LedgerTest):
                   {"group": "user", "count": 1, "stack": ["model_client"], "workload": {"requests": 3},
                    "model_client": {"calls": {"input_tokens": 100, "output_tokens": 10}}}]
         scenario = {"seed": 1, "platform": {"star": {"hosts": 2}}, "agents": agents, "stop_at": "1min"}
-        self.assertIn("3 of them with a failure", self.result({**scenario, "checks": ["model_progress"]})["checks"][0]["detail"])
+        progress = self.result({**scenario, "checks": ["model_progress"]}, code=CHECK_FAILED)["checks"][0]
+        self.assertEqual("vacuous", progress["kind"])  # no deadline was missed, but nothing was served
+        self.assertIn("3 of them with a failure", progress["detail"])
         report = self.result({**scenario, "checks": [{"model_progress": {"complete": True}}]}, code=CHECK_FAILED)
         self.assertEqual("failed", report["checks"][0]["kind"])
 

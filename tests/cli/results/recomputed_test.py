@@ -18,6 +18,7 @@ os.environ["CONCLAVE_PYTHON"] = sys.executable
 
 AUXILIARY = {"tasks", "bundles", "gossip_receipts", "suspicions"}
 UNDECLARED = {"tasks", "bundles", "suspicions", "detections", "operations"}  # no workload offers them
+LONG_LISTS = {"lists": "long"}
 JITTER = {"link": "jitter", "mean": "1ms", "distribution": "exponential"}
 SHOP = """\
 import conclave
@@ -66,10 +67,11 @@ def shown(time_ns):
 
 
 class Recomputed(CliTest):
-    def compare(self, content, *kinds):
+    def compare(self, content, *kinds, code=OK):
         """Runs the scenario and compares all that it says of its work. Returns the units by kind."""
         self.write("s.yaml", json.dumps(content))
-        self.console = self.expect(OK, self.conclave("run", "s.yaml", "--out", "out")).stdout
+        finished = self.expect(code, self.conclave("run", "s.yaml", "--trace", "--verbose", "--out", "out"))
+        self.console = finished.stdout
         self.results = {part: json.loads((self.folder / f"out/{part}.json").read_text())
                         for part in ("verdict", "outcome", "over_time", "metrics")}
         self.outcome, self.trace = self.results["outcome"], recount.Trace(self.folder / "out/trace.jsonl", content)
@@ -77,8 +79,7 @@ class Recomputed(CliTest):
         self.assertEqual(set(kinds) - AUXILIARY, set(self.results["verdict"]["work"]))
         self.assertEqual(self.trace.events["delivered"], self.results["metrics"]["messages_delivered"])
         self.assertEqual(self.trace.events["dropped"], self.results["metrics"]["messages_dropped"])
-        summary = [line for line in self.console.split("\n") if not re.match(r" +(! warning|cause|note):", line)]
-        self.assertLessEqual(max(map(len, summary)), 120, self.console)
+        self.assertLessEqual(max(map(len, finished.printed.splitlines())), 120, finished.printed)
         units = {kind: getattr(recount, kind)(self.trace) for kind in kinds}
         for kind in kinds:
             self.compare_rows(kind, units[kind])
@@ -162,7 +163,8 @@ class Recomputed(CliTest):
                   group("client", 3, "consensus_client", consensus_client={"outstanding": 4}, workload=load(500, "10ms"))]
         faults = [JITTER, crash("replica[leader]", "1001ms", "2s"), crash("client[1]", "3003ms", "3305ms", state="lost"),
                   crash("replica", "4900ms")]
-        units = self.compare(scenario(agents, "6s", faults, outages=[{"host": "host-5", "at": "4501ms"}]), "requests")["requests"]
+        content = scenario(agents, "6s", faults, outages=[{"host": "host-5", "at": "4501ms"}])
+        units = self.compare(content, "requests", code=CHECK_FAILED)["requests"]
         self.assertEqual({"completed", "failed", "open"}, {unit.state for unit in units})
         outcome = self.outcome["consensus"]
         self.assertEqual(recount.times(units), outcome["request_latency_ns"])
@@ -182,7 +184,7 @@ class Recomputed(CliTest):
             asked[record["sequence"]].append(issued[record["request_digest"]])
         slots = [time - min(asked.get(slot, [begun[slot]])) for slot, time in decided.items()]
         self.assertEqual(recount.figures(slots), outcome["round_latency_ns"])
-        self.assertEqual({"rounds": {"listed": 1000, "total": len(begun)}}, outcome["shortened"])
+        self.assertEqual({"rounds": {"listed": 100, "total": len(begun)}}, outcome["shortened"])
         self.assertIn(f"{len(decided)} of {len(begun)} slots decided", self.console)
         self.assert_swept({f"{name}(outcome.consensus.rounds[].latency_ns)": value for name, value in {
             "count": len(slots), "sum": sum(slots), "mean": statistics.mean(slots), "median": statistics.median(slots),
@@ -197,14 +199,15 @@ class Recomputed(CliTest):
         agents = [group("replica", 4, "pbft"),
                   group("client", 1, "consensus_client", consensus_client={"outstanding": 2000, "retry": "1min"},
                         workload=load(1100, "1ms"))]
-        self.compare(scenario(agents, "2s", [{"link": "loss", "senders": "client"}]), "requests")
+        content = scenario(agents, "2s", [{"link": "loss", "senders": "client"}], results=LONG_LISTS)
+        self.compare(content, "requests", code=CHECK_FAILED)
         self.assertEqual({"listed": 1000, "total": 1100}, self.outcome["consensus"]["shortened"]["requests_open"])
         self.assert_swept({"sum(outcome.consensus.requests_open[].request)": 1100 * 1101 / 2})
 
     def test_many_failures(self):
         churn = {"behaviour": "churn", "agents": "member", "up": "5ms", "down": "5ms"}
-        content = scenario([group("member", 20, "swim")], "5500ms", [churn])
-        outcome = self.run_json(self.write("s.yaml", json.dumps(content)), "--out", "out")["outcome"]
+        content = scenario([group("member", 20, "swim")], "5500ms", [churn], results=LONG_LISTS)
+        outcome = self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--out", "out")["outcome"]
         faults = recount.Trace(self.folder / "out/trace.jsonl", content).records["fault_injected"]
         times = [time for time, _, fault in faults if fault["what"] == "crashed"]
         self.assertEqual({"detections": {"listed": 10_000, "total": len(times)}}, outcome["membership"]["shortened"])
@@ -247,7 +250,7 @@ class Recomputed(CliTest):
         agents = [group("auctioneer", 1, "auctioneer", auctioneer={"bid_window": "20ms", "tasks": [{"operations": "1Mf"}]},
                         workload=load(1100, "50ms")), group("bidder", 2, "bidder")]
         paid = self.compare_auctions(scenario(agents, "58s", [crash("auctioneer", "2005ms", "2305ms", state="lost"),
-                                                              crash("bidder[1]", "50s")]))
+                                                              crash("bidder[1]", "50s")], results=LONG_LISTS))
         auctions = len(self.trace.records["auction_opened"])
         self.assertEqual({"listed": 1000, "total": auctions}, self.outcome["auction"]["shortened"]["auctions"])
         self.assert_swept({"sum(outcome.auction.auctions[].tasks[].paid)": paid, "count(outcome.auction.auctions[])": auctions})
@@ -326,7 +329,7 @@ class Recomputed(CliTest):
         expected, outcome = recount.times(units["gossip_receipts"]), self.outcome["gossip"]
         self.assertEqual([expected[key] for key in ("count", "min", "mean", "p50", "p95", "p99", "max")],
                          list(outcome["latency_ns"].values()))
-        self.assertEqual({"listed": 1000, "total": len(self.trace.records["gossip_published"])}, outcome["shortened"]["by_message"])
+        self.assertEqual({"listed": 100, "total": len(self.trace.records["gossip_published"])}, outcome["shortened"]["by_message"])
         self.assert_swept({"sum(outcome.gossip.by_message[].duplicates)": len(self.trace.records["gossip_duplicate"]),
                            "sum(outcome.gossip.by_message[].reached)": expected["count"]})
 

@@ -9,7 +9,6 @@ from sizes import only_in_full
 from support import OK, PROJECT, CliTest
 
 SALE = """\
-edition: 4
 agents:
   - { group: auctioneer, stack: [auctioneer], auctioneer: { tasks: [{ operations: 200Mf, reserve: 80 }] },
       workload: { requests: 1 } }

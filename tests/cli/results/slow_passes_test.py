@@ -4,45 +4,45 @@ import unittest
 
 from support import CliTest
 
-PERIODIC_STALL = """edition: 4
+PERIODIC_STALL = """\
 agents:
   - { group: replica, count: 4, stack: [hotstuff] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 8s } }
 faults:
   - { behaviour: crash, agents: "replica[1]", at: 2s }
 """
-CAUSAL_UNDER_LOSS = """edition: 4
+CAUSAL_UNDER_LOSS = """\
 agents:
   - { group: peer, count: 4, stack: [causal, traffic], workload: { rate: 20/s, duration: 5s } }
 faults:
   - { link: loss, probability: 10% }
 """
-SLOW_DISKS = """edition: 4
+SLOW_DISKS = """\
 agents:
   - { group: replica, count: 3, stack: [raft], raft: { first_leader: 0 }, disk: { sync: 20ms } }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 2s } }
 """
-FULL_LINK = """edition: 4
+FULL_LINK = """\
 platform: { star: { bandwidth: 1Mbps } }
 agents:
   - { group: source, stack: [traffic], traffic: { to: sink }, workload: { rate: 50/s, duration: 2s, payload: 5kB } }
   - { group: sink, stack: [traffic] }
 """
-SMALL_WINDOW = """edition: 4
+SMALL_WINDOW = """\
 platform: { star: { latency: 50ms } }
 agents:
   - { group: source, stack: [exactly_once, fifo, traffic], exactly_once: { window: 4 },
       traffic: { to: sink }, workload: { rate: 100/s, duration: 5s } }
   - { group: sink, stack: [exactly_once, fifo, traffic], exactly_once: { window: 4 } }
 """
-JITTERY_HIERARCHY = """edition: 4
+JITTERY_HIERARCHY = """\
 agents:
   - { group: member, count: 6, stack: [hierarchy_member], hierarchy_member: { timeout: 30ms } }
   - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 10, work: 100Mf } }, workload: { rate: 1/s, duration: 2s } }
 faults:
   - { link: jitter, mean: 20ms }
 """
-LOSSY_AUCTION = """edition: 4
+LOSSY_AUCTION = """\
 agents:
   - { group: seller, stack: [auctioneer], workload: { rate: 5/s, duration: 6s } }
   - { group: bidder, count: 5, stack: [bidder] }

@@ -16,7 +16,6 @@ stop_at: 5s
 checks: [role_holder, assignment_certificate, { completion: { within: 500ms } }]
 """
 SERVICE = """\
-edition: 4
 platform: { star: { latency: 1ms } }
 agents:
   - { group: replica, count: 4, stack: [pbft] }
@@ -24,7 +23,6 @@ agents:
 """
 CRASH = 'faults: [{ behaviour: crash, agents: "replica[leader]", at: 1s }]\n'
 LONG_JOB = """\
-edition: 4
 agents:
   - { group: member, count: 4, stack: [hierarchy_member], hierarchy_member: { heartbeat: 10s } }
   - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 3, work: 12590Gf } }, workload: { requests: 1 } }
@@ -37,23 +35,21 @@ class Summary(CliTest):
         result = self.expect(code, self.conclave("run", "a.yaml", "--no-trace", *arguments))
         return re.sub(r"simulated in .*", "", result.printed)
 
-    def test_edition_2_is_short_unless_verbose(self):
-        short, full = (self.printed(SMALL + "edition: 2\n", *flags) for flags in ((), ("--verbose",)))
-        self.assertEqual((1, 4, 4), (short.count("✔"), full.count("✔"), self.printed(SMALL).count("✔")))
-        self.assertRegex(short, r"✔ 4 checks pass: agreement, .*progress\n")
+    def test_the_summary_is_short_unless_verbose(self):
+        short, full = (self.printed(SMALL, *flags) for flags in ((), ("--verbose",)))
+        self.assertEqual((1, 9), (short.count("✔"), full.count("✔")))
+        self.assertRegex(short, r"✔ 9 checks pass: agreement, validity, integrity, progress, ")
         self.assertRegex(short, r"completed +throughput +mean latency.*\n    requests +3 of 3 +[\d.]+/s +[\d.]+ ms")
-        for line in (r"fingerprint +(\w{32})\n", r"results +(.*)\n", r"\n(PASS .*)\n$"):
+        for line in (r"fingerprint +(\w{32})\n", r"\n +results +(.*)\n", r"\n(PASS .*)\n$"):
             self.assertEqual(re.search(line, full)[1], re.search(line, short)[1])
 
     def test_a_failure_says_what_was_required_and_what_happened(self):
-        for edition in ("", "edition: 2\n"):
-            with self.subTest(edition):
-                self.assertRegex(" ".join(self.printed(JOB + edition, code=CHECK_FAILED).split()),
-                                 r"✘ completion job 1 of owner\[0\], offered at 0 s, took [\d.]+ s and ended [\d.]+ m?s "
-                                 r"after its deadline of 500 ms required: every task .* \(`within: 500ms`\)")
+        self.assertRegex(" ".join(self.printed(JOB, code=CHECK_FAILED).split()),
+                         r"✘ completion job 1 of owner\[0\], offered at 0 s, took [\d.]+ s and ended [\d.]+ m?s "
+                         r"after its deadline of 500 ms required: every task .* \(`within: 500ms`\)")
 
     def test_other_commands_show_the_reworded_failure(self):
-        self.write("a.yaml", JOB + "edition: 2\n")
+        self.write("a.yaml", JOB)
         self.write("s.yaml", "scenario: a.yaml\n")
         for command in ("run a.yaml --seeds 2", "shrink a.yaml", "explore a.yaml", "sweep run s.yaml", "sweep status s.yaml"):
             with self.subTest(command):
@@ -68,12 +64,12 @@ class Summary(CliTest):
             printed = self.printed(
                 "seed: 1\nplatform: { star: { hosts: 71 } }\nstop_at: 1min\nchecks: [auction_deletion]\n"
                 "agents:\n  - { group: buyer, count: 1, stack: [auctioneer], workload: { requests: 1 } }\n"
-                f"  - {{ group: bidder, count: {bidders}, stack: [bidder] }}\n")
+                f"  - {{ group: bidder, count: {bidders}, stack: [bidder] }}\n", "--verbose")
             self.assertEqual(sampled, f"a sample of the {bidders - 1} losing bidders" in " ".join(printed.split()), printed)
 
     def test_the_results_keep_their_texts_and_expect_matches_both(self):
         lenient = JOB.replace("500ms", "5s")
-        printed = self.printed(lenient)
+        printed = self.printed(lenient, "--verbose")
         details = " ".join(check["detail"] for check in self.run_json("a.yaml")["checks"])
         for shown, kept in (("1 root,", "1 roots,"), ("1 job,", "1 jobs,"), ("proven optimal", "within 0‰ of the optimum")):
             self.assertIn(shown, printed)
@@ -127,14 +123,15 @@ class Summary(CliTest):
 
     def test_a_failure_shows_three_causes(self):
         crashes = [{"behaviour": "crash", "agents": f"replica[{rank}]", "at": f"{rank + 1}ms"} for rank in range(3)]
-        lost = SMALL + f"edition: 4\nfaults: {crashes}"
+        lost = SMALL + f"faults: {crashes}"
         short, full = (self.printed(lost, "--cause-runs=0", *flags, code=CHECK_FAILED) for flags in ((), ("--verbose",)))
         self.assertEqual(3, short.count("cause: "))
         self.assertRegex(short, rf"(?s)cause: 3 of 4 .* {full.count('cause: ') - 3} more with --verbose")
 
     def test_the_reasons_for_missing_messages_begin_with_the_most_frequent(self):
         causes = self.run_json(PROJECT / "scenarios/delivery/atomic_broadcast.yaml")["causes"]
-        counts = [int(cause.split()[0]) for cause in causes[:3]]
+        counts = [int(cause.split()[0]) for cause in causes if re.match(r"\d+ messages ", cause)]
+        self.assertGreater(len(counts), 1)
         self.assertEqual(sorted(counts, reverse=True), counts)
 
     def test_only_a_stated_end_is_blamed(self):
@@ -163,7 +160,7 @@ class Summary(CliTest):
         self.assertEqual((1, True), (errors.count("error:"), "replace `behavior`" in errors))
 
     def test_a_warm_up_applies_to_the_short_figures(self):
-        report = self.run_json(self.write("a.yaml", SMALL + "edition: 2\nover_time: { every: 50ms, after: 50ms }\n"))
+        report = self.run_json(self.write("a.yaml", SMALL + "over_time: { every: 50ms, after: 50ms }\n"))
         rate = report["over_time"]["requests"]["done_per_s"]
         self.assertNotAlmostEqual(rate, report["work_timing"]["requests"]["completed_per_s"], places=1)
         self.assertRegex(self.conclave("run", "a.yaml").stdout, rf" {rate:.4g}/s .*\n +measured from 50 ms")

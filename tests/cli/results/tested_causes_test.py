@@ -20,7 +20,6 @@ JITTER = {"link": "jitter", "mean": "100us"}
 
 # It stalls at once. Without the crashes it has about 80 million events.
 STALLED = """\
-edition: 4
 platform: { star: { latency: 1ms } }
 agents:
   - { group: replica, count: 100, stack: [pbft] }
@@ -31,7 +30,6 @@ checks: [{ progress: { within: 1s } }]
 """
 
 MANY_VOTES = """\
-edition: 4
 agents:
   - { group: replica, count: 900, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { requests: 3, every: 1s } }

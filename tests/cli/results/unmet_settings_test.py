@@ -4,7 +4,7 @@ import unittest
 
 from support import OK, CliTest
 
-TEAM = """edition: 4
+TEAM = """\
 agents:
   - group: member
     count: 4
@@ -17,7 +17,7 @@ agents:
     job_owner: { job: { graph: [{ skill: build }, { skill: audit }] } }
     workload: { requests: 1 }
 """
-PEERS = """edition: 4
+PEERS = """\
 agents:
   - group: peer
     count: 4

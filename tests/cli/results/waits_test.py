@@ -46,24 +46,24 @@ class Errands(conclave.Agent):
 
 
 def cluster(protocol, *faults, count=4, replica=None, load=LOAD, **keys):
-    return {"edition": 4, "faults": list(faults), **keys, "agents": [
+    return {"faults": list(faults), **keys, "agents": [
         {"group": "replica", "count": count, "stack": [protocol], **(replica or {})},
         {"group": "client", "stack": ["consensus_client"], "workload": load}]}
 
 
 def peers(*stack, faults=(), node=None, load=LOAD, **keys):
-    return {"edition": 4, "faults": list(faults), **keys,
+    return {"faults": list(faults), **keys,
             "agents": [{"group": "node", "count": 2, "stack": [*stack, "traffic"], "workload": load, **(node or {})}]}
 
 
 def market(**auctioneer):
-    return {"edition": 4, "agents": [
+    return {"agents": [
         {"group": "node", "count": 3, "stack": ["bidder"]},
         {"group": "user", "stack": ["auctioneer"], "workload": {"requests": 5, "every": "1s"},
          "auctioneer": {"tasks": [{"operations": "100Mf", "input": "1MB"}], **auctioneer}}]}
 
 
-HIERARCHY = {"edition": 4, "agents": [
+HIERARCHY = {"agents": [
     {"group": "node", "count": 5, "stack": ["hierarchy_member"]},
     {"group": "user", "stack": ["job_owner"], "job_owner": {"job": {"tasks": 3, "work": "100Mf"}},
      "workload": {"requests": 3, "every": "1s", "start": "2s"}}]}
@@ -150,7 +150,7 @@ class Parts(WaitsTest):
 
     def test_python_names_a_timer_by_its_key_and_an_await_by_its_place(self):
         self.write("errands.py", ERRANDS)
-        waits = self.waits({"edition": 4, "python": ["errands.py"], "agents": [
+        waits = self.waits({"python": ["errands.py"], "agents": [
             {"group": "desk", "stack": ["errands"], "workload": LOAD}, {"group": "runner", "stack": ["errands"]}]})
         line = ERRANDS[:ERRANDS.index("await asyncio")].count("\n") + 1
         self.assertEqual([("errands.collect", 30 * MS), (f"errands.py:{line}", 20 * MS)],

@@ -6,8 +6,11 @@ import unittest
 from support import CHECK_FAILED, OK, SMALL, USAGE, CliTest, work_counts
 
 SAFETY_ONLY = SMALL.replace("validity, integrity, { progress: { within: 1s } }", "integrity")
-# The first of three requests completes; then there is no quorum.
-STALLS = SAFETY_ONLY + 'faults: [{ link: partition, between: ["replica[0..1]", "replica[2..3]"], from: 50ms }]\n'
+# The first of three requests completes; then there is no quorum. Without the promised checks, that is only a warning.
+STALLS = SAFETY_ONLY + """\
+faults: [{ link: partition, between: ["replica[0..1]", "replica[2..3]"], from: 50ms }]
+promised_checks: false
+"""
 # Each request needs 3 x 80 ms of the primary's uplink, and one is offered every 100 ms.
 OVERLOADED = """\
 seed: 1
@@ -67,7 +70,7 @@ class Work(CliTest):
     def test_the_unreached_rest_of_a_burst_is_one_row(self):
         self.write("s.yaml", "seed: 1\nplatform: { star: { hosts: 2 } }\nstop_at: 1s\nagents: [{ group: peer, count: 2, "
                              "handling: 100ms, stack: [traffic], workload: { requests: 10000, every: 1ns } }]\n")
-        self.assertEqual(20000, self.run_json("s.yaml", "--out", "out")["work"]["messages"]["offered"])
+        self.assertEqual(20000, self.run_json("s.yaml", "--out", "out", code=CHECK_FAILED)["work"]["messages"]["offered"])
         self.assertLess(len((self.folder / "out/work_units.csv").read_text().splitlines()), 30)
 
     def test_a_table_names_the_lists(self):

@@ -10,10 +10,10 @@ import option_scenarios as small
 from figure_audit import laws
 from support import CHECK_FAILED, OK, CliTest
 
-PBFT = {"edition": 4, "agents": [
+PBFT = {"agents": [
     {"group": "replica", "count": 4, "stack": ["pbft"]},
     {"group": "client", "stack": ["consensus_client"], "workload": {"rate": "10/s", "duration": "1s"}}]}
-ONE_MESSAGE = {"edition": 4, "platform": {"star": {"latency": "5ms"}}, "agents": [
+ONE_MESSAGE = {"platform": {"star": {"latency": "5ms"}}, "agents": [
     {"group": "sender", "stack": ["at_most_once", "traffic"], "traffic": {"to": "receiver"}, "workload": {"requests": 1}},
     {"group": "receiver", "stack": ["at_most_once", "traffic"]}]}
 FAMILIES = {"consensus": small.consensus(), "delivery": small.delivery("exactly_once fifo"), "auction": small.auction(),
@@ -38,7 +38,7 @@ class ZeroAndNull(CliTest):
     def test_each_family_obeys_the_laws_if_nothing_completes(self):
         for family, content in FAMILIES.items():
             with self.subTest(family):
-                lossy = {**content, "edition": 4, "faults": [{"link": "loss", "probability": "100%"}], "stop_at": "2s"}
+                lossy = {**content, "faults": [{"link": "loss", "probability": "100%"}], "stop_at": "2s"}
                 ended = self.conclave("run", self.file(lossy), "--json", "--no-trace", "--cause-runs=0")
                 self.assertIn(ended.returncode, (OK, CHECK_FAILED), ended.stderr)
                 results = json.loads(ended.stdout)

@@ -6,7 +6,6 @@ import unittest
 from support import CHECK_FAILED, CliTest
 
 LOOP = """\
-edition: 4
 agents:
   - { group: replica, count: 3, stack: [raft] }
   - group: client
@@ -89,10 +88,10 @@ class ClosedLoop(CliTest):
         missing = re.search(r"not offered: about (\d+)", str(self.loop("duration: 200ms", "stop_at=1100ms")["notes"]))
         self.assertAlmostEqual(8 * 100 / 4, int(missing[1]), delta=8)  # within one request per session
 
-    def test_a_stated_pace_and_an_earlier_edition_keep_their_rate(self):
-        for workload, *settings in (("requests: 5, every: 100ms",), ("requests: 5, rate: 20/s",), ("requests: 5", "edition=3")):
+    def test_a_stated_pace_keeps_its_rate(self):
+        for workload in "requests: 5, every: 100ms", "requests: 5, rate: 20/s":
             with self.subTest(workload):
-                result = self.loop(workload, *settings)
+                result = self.loop(workload)
                 self.assertAlmostEqual(20, result["performance"]["completed_per_s"])
                 self.assertIn("does not measure the peak throughput", str(result["notes"]))
 

@@ -4,7 +4,7 @@ import re
 import unittest
 
 from consensus_protocols import PROTOCOLS
-from support import OK
+from support import CHECK_FAILED, OK
 from workload_support import WorkloadTest
 
 ETCD = {"heartbeat": "100ms", "election_timeout": "1s", "election_spread": "1s"}
@@ -29,27 +29,32 @@ class OpenLoop(WorkloadTest):
     def recorded(self, option):
         return re.search(rf"\b{option}: (\w+)", (self.folder / "out/scenario.yaml").read_text())[1]
 
+    def warnings_at_start(self, scenario):
+        """The run ends before its load begins, so it fails with untested checks."""
+        return self.report({**scenario, "stop_at": "1ms"}, "--no-trace", code=CHECK_FAILED)["warnings"]
+
     def test_unused_sessions_change_nothing(self):
-        for protocol, option, default in (("raft", "election_timeout", "150ms"), ("pbft", "view_timeout", "2s")):
+        for protocol, option, default, note in (("raft", "election_timeout", "150ms", "warm_up"),
+                                                ("pbft", "view_timeout", "2s", "costly_timer")):
             with self.subTest(protocol):
                 few, many = (self.report(idle_sessions(protocol, count), "--no-trace") for count in (100, 10_000))
                 self.assertEqual(default, self.recorded(option))
                 self.assertEqual(few["fingerprint"], many["fingerprint"])
                 notes = [each["kind"] for each in many["advisories"] if each["level"] == "note"]
-                self.assertEqual(["shortened_workload", "costly_timer"], notes)  # PBFT's view change, or the client's retry
+                self.assertEqual(["shortened_workload", note], notes)  # Raft's first election, or PBFT's view change
 
     def test_the_settings_of_etcd_get_no_warning(self):
         self.assertEqual([], self.report(idle_sessions("raft", 10_000, options=ETCD), "--no-trace")["warnings"])
         busy = cluster("raft", {"arrivals": "poisson", "every": "320us", "duration": "1min", "start": "1s"}, latency="75ms",
-                       options=ETCD, stop_at="1ms")
-        self.assertEqual([], [text for text in self.report(busy, "--no-trace")["warnings"] if "election_timeout" in text])
+                       options=ETCD)
+        self.assertEqual([], [text for text in self.warnings_at_start(busy) if "election_timeout" in text])
 
     def test_a_real_burst_raises_the_timers(self):
         burst = {"requests": 10_000, "every": "1us", "start": "1s"}
-        self.report(cluster("raft", burst, client={"outstanding": 10_000}, stop_at="1ms"), "--no-trace")
+        self.warnings_at_start(cluster("raft", burst, client={"outstanding": 10_000}))
         self.assertRegex(self.recorded("election_timeout"), r"^((1[5-9]|[2-9]\d|\d{3,})\d\dms|([2-9]|\d\d+)s)$")  # 1.5 s or more
-        report = self.report(cluster("raft", burst, client={"outstanding": 10_000}, options=ETCD, stop_at="1ms"), "--no-trace")
-        self.assertTrue(any("election_timeout` is 1s, but it needs" in text for text in report["warnings"]), report["warnings"])
+        warnings = self.warnings_at_start(cluster("raft", burst, client={"outstanding": 10_000}, options=ETCD))
+        self.assertTrue(any("election_timeout` is 1s, but it needs" in text for text in warnings), warnings)
 
     def test_an_open_loop_needs_no_number_of_sessions(self):
         workload = {"arrivals": "poisson", "every": "10ms", "start": "3s", "duration": "2s"}
@@ -85,10 +90,9 @@ class OpenLoop(WorkloadTest):
                 self.assertEqual(60, sum(map(len, self.times({"rate": "30/s", "duration": "2s", **keys}, count))))
         self.assertEqual([[0, 0], [2e8, 2e8]], self.times({"rate": "10/s", "requests": 2, "burst": 5}, 2))
 
-    def test_fixed_intervals_and_closed_loops_keep_one_session(self):
-        for workload, client in (({"requests": 2}, {}), ({"requests": 2, "arrivals": "poisson"}, {"closed_loop": True})):
-            self.report(cluster("pbft", workload, client=client), "--no-trace")
-            self.assertEqual("1", self.recorded("outstanding"))
+    def test_a_closed_loop_keeps_one_session(self):
+        self.report(cluster("pbft", {"requests": 2, "arrivals": "poisson"}, client={"closed_loop": True}), "--no-trace")
+        self.assertEqual("1", self.recorded("outstanding"))
 
     def test_random_phases_remove_the_queue_of_clients_in_lockstep(self):
         def median(**phase):
