@@ -40,10 +40,10 @@ conclave_test_without_ns3()
 
 # The first runs every shipped scenario, and the others read its results (shipped.py).
 set_tests_properties("cli: shipped_scenarios" PROPERTIES FIXTURES_SETUP baseline)
-set_tests_properties("cli: resolved_scenarios" "cli: late_crash" "cli: shipped_kinds" "cli: shipped_summaries" "cli: editions"
+set_tests_properties("cli: resolved_scenarios" "cli: late_crash" "cli: shipped_kinds" "cli: shipped_summaries" "cli: shortcuts"
                      "cli: measurement_period" "cli: measurement_period, in full"
                      "cli: expectations" "cli: catalogue" "cli: resolved_scenarios, in full" "cli: late_crash, in full"
-                     "cli: editions, in full" "cli: copy_law" "cli: copy_law, in full"
+                     "cli: shortcuts, in full" "cli: copy_law" "cli: copy_law, in full"
                      "cli: shipped_kinds, in full" "cli: catalogue, in full"
                      "cli: hidden_violations" "cli: hidden_violations, in full"
                      PROPERTIES FIXTURES_REQUIRED baseline)

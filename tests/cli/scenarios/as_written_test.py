@@ -8,7 +8,7 @@ import yaml
 from support import OK, PROJECT, CliTest
 
 ALIASES = (PROJECT / "tests/fuzz/scenarios/aliases.yaml").read_text()
-JOBS = """edition: 2
+JOBS = """\
 seed: 1
 platform: { star: { hosts: 3, cores: 4 } }
 agents:
@@ -42,7 +42,7 @@ class Aliases(CliTest):
 
     def test_a_misspelt_alias_gets_the_nearest_anchor(self):
         result = self.conclave("run", self.write("scenario.yaml", ALIASES.replace("*stack", "*stak")))
-        self.assertRegex(self.expect(2, result).stderr, r"(?s)scenario.yaml:7:31: .*`&stak`.*did you mean `stack`")
+        self.assertRegex(self.expect(2, result).stderr, r"(?s)scenario.yaml:6:31: .*`&stak`.*did you mean `stack`")
 
 
 class ColumnNumbers(CliTest):
@@ -62,7 +62,7 @@ class ColumnNumbers(CliTest):
 
 
 class TypedUnits(CliTest):
-    STAFFED = """edition: 4
+    STAFFED = """\
 agents:
   - { group: member, count: 7, stack: [hierarchy_member], hierarchy_member: { staffing: fewest } }
   - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 10, work: 1Gf }, deadline: 5s }, workload: { requests: 1 } }

@@ -14,7 +14,7 @@ sys.path.insert(0, str(PROJECT / "src/python"))
 import conclave  # noqa: E402
 
 COMPUTED = PROJECT / "tests/fuzz/scenarios/computed_numbers.yaml"
-PAIR = {"edition": 4, "platform": {"star": {"bandwidth": "1000Tbps"}},
+PAIR = {"platform": {"star": {"bandwidth": "1000Tbps"}},
         "agents": [{"group": "peer", "count": 2, "stack": ["traffic"], "workload": {"requests": 2}}]}
 LATENCY = "platform.star.latency"
 

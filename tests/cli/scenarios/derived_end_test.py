@@ -30,7 +30,7 @@ def failed(result):
 
 class DerivedEnd(CliTest):
     def simulate(self, agents, *faults, code=OK, cause_runs=0, **keys):
-        file = self.write("s.yaml", json.dumps({"edition": 4, "agents": agents, "faults": faults, **keys}))
+        file = self.write("s.yaml", json.dumps({"agents": agents, "faults": faults, **keys}))
         return self.run_json(file, "--no-trace", "--out", "out", "--cause-runs", cause_runs, code=code)
 
     def progress_bound(self, *arguments, **keys):
@@ -45,7 +45,6 @@ class DerivedEnd(CliTest):
             agents = members("hierarchy_member", 5, owner)
             derived, stated = self.simulate(agents), self.simulate(agents, stop_at="1h", stop_after_work="1s")
             self.assertEqual(stated["fingerprint"], derived["fingerprint"])
-        self.assertGreater(self.simulate(agents, derived_waits="worst_case")["stopped_at_ns"], derived["stopped_at_ns"])
 
     def test_it_waits_for_the_copies_in_an_inbox(self):
         stack = ["at_least_once", "traffic"]
@@ -67,16 +66,10 @@ class DerivedEnd(CliTest):
         self.assertEqual(stated, derived)
 
     def test_it_waits_for_pending_suspicions(self):
-        for edition in 3, 4:
-            derived, late = (self.simulate(members("swim", 20), {**SPLIT, "lasts": "5s"}, code=CHECK_FAILED, edition=edition,
-                                           checks=[{"membership_accuracy": {"mode": "strict"}}], **end)["outcome"]["membership"]
-                             for end in ({}, {"stop_at": "3min"}))
-            self.assertEqual(late["false_deaths"], derived["false_deaths"])
-
-    def test_edition_3_waits_for_suspicions_only_if_they_can_change_a_verdict(self):
-        eventual, strict = (self.simulate(members("swim", 20), {**SPLIT, "lasts": "2s"}, edition=3,
-                                          checks=[{"membership_accuracy": {"mode": mode}}]) for mode in ("eventual", "strict"))
-        self.assertLess(eventual["stopped_at_ns"], strict["stopped_at_ns"])
+        derived, late = (self.simulate(members("swim", 20), {**SPLIT, "lasts": "5s"}, code=CHECK_FAILED,
+                                       checks=[{"membership_accuracy": {"mode": "strict"}}], **end)["outcome"]["membership"]
+                         for end in ({}, {"stop_at": "3min"}))
+        self.assertEqual(late["false_deaths"], derived["false_deaths"])
 
     def test_lost_votes_can_end_honest_views_if_the_quorum_needs_every_live_replica(self):
         agents = replicas("pbft", 4)
@@ -103,9 +96,9 @@ class DerivedEnd(CliTest):
     def test_only_a_receiver_that_returns_is_awaited(self):
         peers = members("exactly_once traffic", 5, workload=LOAD, traffic={"pattern": "all"})
         crash = {"behaviour": "crash", "agents": "member[1]", "at": "2s"}
-        actual, worst = self.simulate(peers, crash), self.simulate(peers, crash, derived_waits="worst_case")
-        self.assertEqual(worst["work"], actual["work"])
-        self.assertLess(5 * actual["stopped_at_ns"], worst["stopped_at_ns"])
+        derived = self.simulate(peers, crash)
+        self.assertEqual(self.simulate(peers, crash, stop_at="3min")["work"], derived["work"])
+        self.assertLess(derived["stopped_at_ns"], 20e9)  # waiting for the crashed receiver would take over 100 s
         returned = self.simulate(peers, {**crash, "behaviour": "crash_recover", "lasts": "60s"})
         self.assertEqual(0, returned["work"]["messages"]["open"])
 
@@ -165,9 +158,9 @@ class DerivedEnd(CliTest):
 
     def test_swim_is_watched_for_the_members_that_crash(self):
         faults = {"behaviour": "crash", "agents": "member[7]", "at": "5s"}, {"link": "loss", "probability": "1%"}
-        actual, worst = (self.simulate(members("swim", 20), *faults, derived_waits=waits) for waits in ("actual", "worst_case"))
-        self.assertEqual(worst["work"], actual["work"])
-        self.assertLess(4 * actual["stopped_at_ns"], worst["stopped_at_ns"])
+        derived, stated = (self.simulate(members("swim", 20), *faults, **end) for end in ({}, {"stop_at": "3min"}))
+        self.assertEqual(stated["work"], derived["work"])
+        self.assertLess(derived["stopped_at_ns"], 119e9)  # a quarter of the time if any member could fail
 
     def test_causes_are_tested_if_only_the_fault_gives_the_end(self):
         result = self.simulate(members("swim", 20), SPLIT, code=CHECK_FAILED, cause_runs=10)

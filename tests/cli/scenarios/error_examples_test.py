@@ -8,7 +8,6 @@ import unittest
 from support import OK, PROJECT, USAGE, CliTest
 
 PBFT = """\
-edition: 4
 agents:
   - { group: node, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 1s } }
@@ -23,7 +22,7 @@ GUESSES = (
     (PBFT.replace("group: client", "group: client, region: us-east-1"), [], ['hosts: ["us-east-1-*"]']),
     (PBFT + 'faults: [{ behaviour: crash, agents: "node[follower]", at: 1s }]', ["`node[leader]`", "`count: 1`"], ["count: 1,"]),
     (PBFT + 'faults: [{ behaviour: crash, agents: "node[manager]", at: 1s }]', ["`node[0..2]`", "`node[rest]`"], ["[leader]"]),
-    ("edition: 4\nagents: [{ group: peer, count: 3, stack: [reliable, causal] }]", [], ["[exactly_once, causal, traffic]"]),
+    ("agents: [{ group: peer, count: 3, stack: [reliable, causal] }]", [], ["[exactly_once, causal, traffic]"]),
     (PBFT + "faults: [{ disk: slow }]", [], ["behaviour: disk_slow", "disk: {"]),
     (PBFT + "faults: [{ clock: skew }]", [], ["behaviour: clock_step", "behaviour: clock_drift"]),
     (PBFT + "stpo_at: 5s", ["did you mean `stop_at`?"], ["stop_at: "]),

@@ -4,7 +4,7 @@ import unittest
 
 from support import CliTest
 
-PEERS = """edition: 4
+PEERS = """\
 agents: [{ group: peer, count: 2, stack: [exactly_once, fifo, traffic], workload: { requests: 2 } }]
 checks: [total_order]
 """

@@ -6,7 +6,6 @@ from allocation_support import notes
 from support import CHECK_FAILED, OK, CliTest
 
 MARKET = """
-edition: 4
 agents:
   - { group: buyer, stack: [auctioneer], workload: { requests: 4, every: 10s } }
   - { group: model, count: 2, stack: [bidder], bidder: { costs: costs.csv, qualities: qualities.csv } }

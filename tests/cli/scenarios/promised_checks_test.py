@@ -75,7 +75,7 @@ def kinds(report):
 
 class PromisesTest(CliTest):
     def simulate(self, agents, code=OK, **keys):
-        file = self.write("s.yaml", json.dumps({"edition": 4, "agents": agents, **keys}))
+        file = self.write("s.yaml", json.dumps({"agents": agents, **keys}))
         return self.run_json(file, "--no-trace", "--cause-runs=0", "--out=out", code=code)
 
     def require_reproduced(self, report):
@@ -94,15 +94,13 @@ class PromisesTest(CliTest):
 
 class ListedChecks(PromisesTest):
     def test_a_bound_keeps_the_safety_checks(self):
-        for keys in ({}, {"edition": 3, "merge_checks": True}):
-            report = self.simulate(REPLICAS, CHECK_FAILED, faults=FORK, checks=BOUND, **keys)
-            self.assertEqual("violated", states(report)["agreement"])
+        report = self.simulate(REPLICAS, CHECK_FAILED, faults=FORK, checks=BOUND)
+        self.assertEqual("violated", states(report)["agreement"])
 
     def test_a_fork_that_no_check_examines_is_a_warning(self):
-        for keys in ({"edition": 2}, {"edition": 3}, {"promised_checks": False}):
-            report = self.simulate(REPLICAS, faults=FORK, checks=BOUND, **keys)
-            self.assertEqual({"progress": "holds"}, states(report))
-            self.assertIn("conflicting decisions", "".join(report["warnings"]))
+        report = self.simulate(REPLICAS, faults=FORK, checks=BOUND, promised_checks=False)
+        self.assertEqual({"progress": "holds"}, states(report))
+        self.assertIn("conflicting decisions", "".join(report["warnings"]))
         self.assertNotIn("unchecked_violation", kinds(self.simulate(REPLICAS, CHECK_FAILED, faults=FORK)))
 
     def test_listing_all_promised_checks_changes_nothing(self):
@@ -139,7 +137,7 @@ class ListedChecks(PromisesTest):
 class Queues(PromisesTest):
     @in_both_sizes
     def test_a_queue_is_no_stall(self):
-        for keys in sample(({}, {"edition": 3}, {"checks": ["progress"]}), 3):
+        for keys in sample(({}, {"checks": ["progress"]}), 2):
             report = self.shop(keys=keys)
             self.assertGreater(report["work_timing"]["orders"]["latency_ns"]["max"], 30e9)
             self.require_reproduced(report)
@@ -196,21 +194,18 @@ class UsersProtocols(PromisesTest):
                 self.write("refuser.py", REFUSER % (serves, refuses))
                 self.simulate(agents, code, python=["refuser.py"], faults=crash, stop_at="30s")
 
-    def test_a_failure_names_its_kind_of_work_and_no_option_of_the_edition(self):
+    def test_a_failure_names_its_kind_of_work(self):
         unfinished = "        self.emit(conclave.WorkUnitStarted(kind='parcels', number=number))\n"
         self.write("refuser.py", REFUSER % ("", False) + unfinished)
         self.simulate([group("peer", "refuser", workload={"requests": 1})], CHECK_FAILED, python=["refuser.py"], stop_at="30s")
-        summary = self.conclave("run", "s.yaml").stdout
-        self.assertIn("request 1 of peer[0] in `parcels`", summary)
-        self.assertNotIn("marked_work", summary)
+        self.assertIn("request 1 of peer[0] in `parcels`", self.conclave("run", "s.yaml").stdout)
 
-    def test_the_bound_of_marked_work_follows_its_timers(self):
+    def test_the_bound_of_its_work_follows_its_timers(self):
         self.assertEqual("holds", states(self.shop(wait="30s"))["progress"])
 
-    def test_an_earlier_bound_for_requests_leaves_other_work_alone(self):
-        for edition, others, code in ((3, REPLICAS, OK), (4, REPLICAS, CHECK_FAILED), (3, [], CHECK_FAILED)):
-            report = self.shop(code, [], others, {"edition": edition, "checks": BOUND})
-            self.assertEqual("holds" if code == OK else "violated", states(report)["progress"])
+    def test_a_stated_bound_applies_to_its_work_also_beside_consensus(self):
+        for others in REPLICAS, []:
+            self.assertEqual("violated", states(self.shop(CHECK_FAILED, [], others, {"checks": BOUND}))["progress"])
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""What a scenario can leave out: assumed values, the end of the run, and the defaults of edition 3."""
+"""What a scenario can leave out: assumed values, the end of the run, the checks, and the keys that choose a model."""
 
 import json
 import os
@@ -52,21 +52,21 @@ def group(name, stack, **keys):
 
 def consensus(protocol="raft", workload=None, **keys):
     client = group("client", "consensus_client", workload=workload or {"requests": 4, "every": "500ms"})
-    return {"edition": 3, "agents": [group("node", protocol, count=4), client], **keys}
+    return {"agents": [group("node", protocol, count=4), client], **keys}
 
 
 def hierarchy(work="100Mf", **options):
     owner = group("owner", "job_owner", workload={"requests": 1}, job_owner={"job": {"tasks": 2, "work": work}})
-    return {"edition": 3, "agents": [group("staff", "hierarchy_member", count=4, hierarchy_member=options), owner]}
+    return {"agents": [group("staff", "hierarchy_member", count=4, hierarchy_member=options), owner]}
 
 
 def auction(**options):
     buyer = group("buyer", "auctioneer", workload={"requests": 2}, auctioneer=options)
-    return {"edition": 3, "agents": [group("seller", "bidder", count=3), buyer]}
+    return {"agents": [group("seller", "bidder", count=3), buyer]}
 
 
 def shop(requests=2, **options):
-    return {"edition": 3, "python": ["shop.py"], "agents": [group("shop", "shop", workload={"requests": requests}, shop=options)]}
+    return {"python": ["shop.py"], "agents": [group("shop", "shop", workload={"requests": requests}, shop=options)]}
 
 
 def crash(agents, at):
@@ -99,16 +99,15 @@ class ShortScenario(CliTest):
 
 
 class AssumedValues(ShortScenario):
-    def test_they_equal_the_written_ones_in_every_edition(self):
-        for edition in (1, 2, 3):
-            short = consensus(edition=edition, stop_at="3s", checks=["progress"])
-            assumed = advice(self.simulate(short))["assumed_values"]["options"]
-            self.assertCountEqual(
-                ["seed", "agents.client.count", "platform.star.hosts", "agents.client.consensus_client.replicas"], assumed)
-            stored = self.stored()
-            short["agents"][1] |= {"count": 1, "consensus_client": {"replicas": "node"}}
-            self.assertEqual({}, advice(self.simulate({**short, "seed": 1, "platform": {"star": {"hosts": 5}}})))
-            self.assertEqual(stored, self.stored())
+    def test_they_equal_the_written_ones(self):
+        short = consensus(stop_at="3s", checks=["progress"])
+        assumed = advice(self.simulate(short))["assumed_values"]["options"]
+        self.assertCountEqual(
+            ["seed", "agents.client.count", "platform.star.hosts", "agents.client.consensus_client.replicas"], assumed)
+        stored = self.stored()
+        short["agents"][1] |= {"count": 1, "consensus_client": {"replicas": "node"}}
+        self.assertEqual({}, advice(self.simulate({**short, "seed": 1, "platform": {"star": {"hosts": 5}}})))
+        self.assertEqual(stored, self.stored())
 
     def test_the_summary_names_them(self):
         printed = self.expect(OK, self.conclave("run", self.file(consensus(platform={"cluster": {"racks": 2}})))).stdout
@@ -118,8 +117,8 @@ class AssumedValues(ShortScenario):
 
     def test_each_family_finds_its_servers(self):
         model, calls = {"name": "m", "first_token": "1s", "per_token": "1ms"}, {"input_tokens": 9, "output_tokens": 9}
-        models = {"edition": 3, "agents": [group("llm", "model_provider", model_provider={"models": [model]}),
-                                           group("user", "model_client", workload={"requests": 2}, model_client={"calls": calls})]}
+        models = {"agents": [group("llm", "model_provider", model_provider={"models": [model]}),
+                             group("user", "model_client", workload={"requests": 2}, model_client={"calls": calls})]}
         for scenario, option in ((hierarchy(), "owner.job_owner.members"), (auction(), "buyer.auctioneer.bidders"),
                                  (models, "user.model_client.caller.provider")):
             self.assertIn(f"agents.{option}", advice(self.simulate(scenario, "--strict"))["assumed_values"]["options"])
@@ -137,8 +136,7 @@ class AssumedValues(ShortScenario):
 
 class DerivedEnd(ShortScenario):
     def test_a_run_ends_soon_after_its_work_although_a_fault_lasts(self):
-        for edition in (1, 3):
-            self.assertLess(self.seconds(consensus(edition=edition, faults=[{"link": "loss", "probability": "1%"}])), 6)
+        self.assertLess(self.seconds(consensus(faults=[{"link": "loss", "probability": "1%"}])), 6)
         self.assertAlmostEqual(9, self.seconds(consensus(stop_after_work="7s")), delta=0.01)
 
     def test_it_gives_the_figures_of_a_longer_run(self):
@@ -156,7 +154,7 @@ class DerivedEnd(ShortScenario):
 
     def test_it_waits_for_a_planned_fault_and_its_detection(self):
         self.assertGreater(self.seconds(consensus(faults=[crash("node[1]", "20s")]), "--strict"), 20)
-        swim = {"edition": 3, "agents": [group("member", "swim", count=5)]}
+        swim = {"agents": [group("member", "swim", count=5)]}
         self.assertIn("missing key `stop_at`", self.error(swim))
         report = self.simulate({**swim, "faults": [crash("member[1]", "500s")]}, "--strict")
         self.assertEqual(("pass", "holds"), states(report)["failure_detection"])
@@ -201,15 +199,15 @@ class PromisedChecks(ShortScenario):
         self.assertLess({"agreement", "coverage"}, promised)
         self.assertLess(promised, checkers)
 
-    def test_one_without_a_case_is_listed_and_fails_only_if_the_user_lists_it(self):
+    def test_one_without_a_case_is_listed_and_fails_only_if_the_user_adds_it(self):
         self.assertEqual(("pass", "vacuous"), states(self.simulate(hierarchy(), "--strict"))["job_stop"])
         self.assertNotIn("job_stop", self.conclave("run", "s.yaml").stdout)
         self.assertRegex(self.conclave("run", "s.yaml", "--verbose").stdout, "- untested: .*job_stop")
-        listed = self.simulate({**hierarchy(), "checks": ["job_stop"], "promised_checks": True}, code=CHECK_FAILED)
+        listed = self.simulate({**hierarchy(), "checks": ["job_stop"], "promised_checks": ["tree"]}, code=CHECK_FAILED)
         self.assertEqual([("fail", "vacuous"), ("pass", "holds")], [states(listed)[name] for name in ("job_stop", "tree")])
 
     def test_a_run_without_evidence_or_service_does_not_pass(self):
-        self.simulate({"edition": 3, "agents": [group("node", "pbft", count=4)], "stop_at": "1s"}, code=CHECK_FAILED)
+        self.simulate({"agents": [group("node", "pbft", count=4)], "stop_at": "1s"}, code=CHECK_FAILED)
         for at in ("0s", "5s"):
             self.simulate({**auction(), "faults": [crash("seller", at)]}, "--set=agents.buyer.workload.every=10s",
                           code=CHECK_FAILED)
@@ -223,7 +221,7 @@ class PromisedChecks(ShortScenario):
         self.simulate(consensus(workload={"requests": 20}, faults=[crash("client", "1s")]))
         peers = group("peer", "exactly_once traffic", count=2, workload={"requests": 20})
         silent = {"behaviour": "silent", "agents": "peer", "from": "1s"}
-        self.simulate({"edition": 3, "agents": [peers], "faults": [silent]}, code=CHECK_FAILED)
+        self.simulate({"agents": [peers], "faults": [silent]}, code=CHECK_FAILED)
 
     def test_bounds_follow_timers_and_temporary_faults(self):
         self.simulate(consensus("pbft"), "--set=agents.node.pbft.view_timeout=7s")
@@ -236,9 +234,9 @@ class PromisedChecks(ShortScenario):
     def test_each_group_is_held_to_its_own_layers(self):
         groups = [group(name, f"{layer} traffic", count=2, workload={"requests": 5})
                   for name, layer in (("once", "exactly_once"), ("often", "at_least_once"))]
-        scenario = {"edition": 3, "agents": groups, "faults": [{"link": "duplicate"}]}
+        scenario = {"agents": groups, "faults": [{"link": "duplicate"}]}
         self.assertEqual(("pass", "holds"), states(self.simulate(scenario))["no_duplication"])
-        self.simulate({**scenario, "checks": ["no_duplication"]}, code=CHECK_FAILED)
+        self.simulate({**scenario, "checks": ["no_duplication"], "promised_checks": False}, code=CHECK_FAILED)
 
     def test_python_components_promise_checks(self):
         self.write("shop.py", ORDERS % DECLARED)
@@ -255,37 +253,28 @@ class PromisedChecks(ShortScenario):
         self.run_json("small.yaml", "--cause-runs=0", code=CHECK_FAILED)
 
 
-class ThirdEdition(ShortScenario):
+class StatedDefaults(ShortScenario):
     def check_equal(self, scenario, *keys, code=OK):
-        third = self.simulate(scenario, code=code)
+        short = self.simulate(scenario, code=code)
         stored = self.stored()
-        settings = ("edition=2", "placement=spread", "inconclusive_checks=fail", *keys)
-        second = self.simulate(scenario, *(f"--set={each}" for each in settings), code=code)
-        self.assertEqual(stored.replace("edition: 3", "edition: 2"), self.stored())
+        stated = self.simulate(scenario, *(f"--set={each}" for each in ("promised_checks=true", *keys)), code=code)
+        self.assertEqual(stored, self.stored())
         for key in ("fingerprint", "checks", "work", "outcome", "warnings"):
-            self.assertEqual(third[key], second[key])
+            self.assertEqual(short[key], stated[key])
 
-    def test_consensus_equals_edition_2_with_keys(self):
-        self.check_equal(consensus(platform={"regions": REGIONS}), "promised_checks=true", "platform.regions.hosts=3",
+    def test_consensus_is_spread_over_regions_and_has_an_open_loop(self):
+        self.check_equal(consensus(platform={"regions": REGIONS}), "placement=spread", "platform.regions.hosts=3",
                          "agents.client.workload.arrivals=periodic")
 
-    def test_a_hierarchy_equals_edition_2_with_keys(self):
-        self.check_equal(hierarchy(), "promised_checks=true",
-                         "agents.staff.hierarchy_member={switch_roles: true, single_computation: true}")
+    def test_a_hierarchy_switches_roles(self):
+        self.check_equal(hierarchy(), "agents.staff.hierarchy_member.switch_roles=true")
 
-    def test_an_application_equals_edition_2_with_keys(self):
+    def test_an_application_must_end_and_leave_real_files_alone(self):
         self.write("idle.py", "import time\ntime.sleep(100)\n")
-        scenario = {"edition": 3, "agents": [group("app", "python_application", python_application={"run": "idle.py"})]}
+        scenario = {"agents": [group("app", "python_application", python_application={"run": "idle.py"})]}
         self.assertIn("missing key `stop_at`", self.error(scenario))
         options = "{run: idle.py, expected_final_state: exited_or_listening, outside_changes: refuse}"
-        self.check_equal({**scenario, "stop_at": "1s"}, "promised_checks=true", f"agents.app.python_application={options}",
-                         code=CHECK_FAILED)
-
-    def test_a_listed_check_needs_a_case_that_could_have_failed(self):
-        scenario = {"edition": 3, "agents": [group("peer", "fifo traffic", count=3, workload={"requests": 1})],
-                    "checks": ["fifo_order"]}
-        self.check_equal(scenario, code=CHECK_FAILED)
-        self.assertIn("untested_check", advice(self.simulate({**scenario, "inconclusive_checks": "warn"})))
+        self.check_equal({**scenario, "stop_at": "1s"}, f"agents.app.python_application={options}", code=CHECK_FAILED)
 
 
 if __name__ == "__main__":

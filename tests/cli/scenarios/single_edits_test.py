@@ -6,13 +6,11 @@ import unittest
 from support import OK, USAGE, CliTest
 
 MARKET = """\
-edition: 4
 agents:
   - { group: bidder, count: 4, stack: [bidder] }
   - { group: seller, stack: [auctioneer], workload: { requests: 3 } }
 """
 TEAM = """\
-edition: 4
 agents:
   - { group: member, count: 3, stack: [hierarchy_member] }
   - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 1 } }, workload: { requests: 1, start: 1s } }
@@ -43,8 +41,7 @@ class SingleEdits(CliTest):
     def test_the_layers_of_a_pipeline_need_no_empty_section(self):
         sections = ["agents.member.auctioned.auctioneer={bidders: contractor}", "agents.member.committed.consensus_client={}",
                     "agents.contractor.committed.consensus_client={}"]
-        for edition in "edition=2", "edition=4":
-            self.assertEqual(self.fingerprint(PIPELINE, edition, *sections), self.fingerprint(PIPELINE, edition))
+        self.assertEqual(self.fingerprint(PIPELINE, *sections), self.fingerprint(PIPELINE))
 
     def test_the_hint_for_a_task_in_seconds_gives_a_task_of_that_length(self):
         for mistake, platform in (("duration=20s", "{star: {}}"), ("work=20s", "{cluster: {speed: 2.5Gf}}"),

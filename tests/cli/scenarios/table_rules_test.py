@@ -36,10 +36,11 @@ def models(model, workload):
 
 ENDS = {"source": ["a", "a", "b"], "destination": ["b", "c", "c"]}
 TOKENS = {"input_tokens": [800, 120, 300], "output_tokens": [50, 80, 30]}
+CHEAP_AND_QUICK = {"cost_least": 1, "cost_most": 1, "margin": "5ms"}  # meets each `reserve` and `within` of the tables
 READERS = [
     Reader("tasks", "within", "within", {"name": ["dig", "haul", "lift"]}, {"agents": [
         {"group": "auctioneer", "count": 1, "stack": ["auctioneer"], "auctioneer": {"tasks": "t"}, "workload": {"requests": 3}},
-        {"group": "bidder", "count": 2, "stack": ["bidder"]}]}, "Within"),
+        {"group": "bidder", "count": 2, "stack": ["bidder"], "bidder": CHEAP_AND_QUICK}]}, "Within"),
     Reader("round trips", "rtt", "round-trip time", ENDS, {"platform": {"regions": {"file": "t"}}, "agents": PEERS}, "ping",
            records=False),
     Reader("edges", "latency", "latency", ENDS, {"platform": {"graph": {"file": "t"}}, "agents": PEERS}, "delay", records=False),

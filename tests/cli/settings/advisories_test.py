@@ -50,13 +50,13 @@ class Verdicts(Advised):
         self.assertEqual({"holds"}, {check["kind"] for check in self.report(SMALL)["checks"]})
         crash = 'faults: [{ behaviour: crash, agents: "replica[0..1]", at: 0s }]\n'
         checks = self.report(SMALL + crash, "--strict", "--set", "checks=[agreement, deadlock]", code=CHECK_FAILED)["checks"]
-        self.assertEqual([("vacuous", 0), ("warnings", 1)], [(checks[i]["kind"], checks[i]["judged"]) for i in (0, 2)])
-        self.assertEqual("incomplete_work", checks[2]["values"]["first"])
+        self.assertEqual([("vacuous", 0), ("warnings", 1)], [(checks[i]["kind"], checks[i]["judged"]) for i in (0, -1)])
+        self.assertEqual("incomplete_work", checks[-1]["values"]["first"])
 
     def test_budgets_and_limits_that_do_not_exist_are_vacuous(self):
-        report = self.report(scenario(provider(), client(), checks=["model_budgets", "model_limits"]), code=CHECK_FAILED)
-        self.assertEqual([("fail", "vacuous", 0)] * 2,
-                         [(each["verdict"], each["kind"], each["judged"]) for each in report["checks"]])
+        document = scenario(provider(), client(), checks=["model_budgets", "model_limits"], promised_checks=False)
+        self.assertEqual([("fail", "vacuous", 0)] * 2, [(each["verdict"], each["kind"], each["judged"])
+                                                        for each in self.report(document, code=CHECK_FAILED)["checks"]])
 
     def test_an_upper_bound_holds_without_cases(self):
         report = self.report(hierarchy({"tasks": 2}, checks=["supervision", "reorganisations"]), "--strict")

@@ -13,7 +13,7 @@ LARGE_REQUESTS = ["platform.star.bandwidth=10Mbps", "agents.client.workload.payl
 
 class CappedOptions(CliTest):
     def arguments(self, scenario, settings):
-        return [self.write("s.yaml", json.dumps({**scenario, "edition": 4})), *(f"--set={each}" for each in settings)]
+        return [self.write("s.yaml", json.dumps(scenario)), *(f"--set={each}" for each in settings)]
 
     def notes(self, scenario, *settings):
         ran = self.conclave("run", *self.arguments(scenario, [*settings, "stop_at=50ms"]), "--json")
@@ -29,8 +29,6 @@ class CappedOptions(CliTest):
 
     def test_the_default_of_a_window_is_named(self):
         self.assertIn("the default of `window`", self.notes(consensus(options={"pipeline": 5000})))
-        self.assertIn("the default of `entries_in_flight`",
-                      self.notes(consensus("raft", options={"entries_per_append": 50_000}), "edition=3"))
 
     def test_the_default_that_ends_a_large_timeout_step_is_named(self):
         for options, is_named in (({"timeout_step": "20s"}, True), ({"timeout_step": "1s"}, False),
@@ -56,7 +54,7 @@ class CappedOptions(CliTest):
     def test_switching_roles_is_named_beside_hysteresis(self):
         scenario = hierarchy(member={**TWO_ROLES, "hysteresis": "90%"}, job=TWO_KINDS)
         self.assertIn("`switch_roles`", self.notes(scenario))
-        self.assertNotIn("`switch_roles`", self.notes(scenario, "edition=2"))
+        self.assertNotIn("`switch_roles`", self.notes(scenario, "agents.member.hierarchy_member.switch_roles=false"))
 
     def test_a_shortest_window_raises_the_default_bid_window(self):
         self.conclave("run", *self.arguments(auction(auctioneer={"shortest_window": "2s"}), []), "--out", "run")

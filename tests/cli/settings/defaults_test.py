@@ -1,4 +1,4 @@
-"""The help, the option pages and the schema give the defaults that a run of the newest edition uses."""
+"""The help, the option pages and the schema give the defaults that a run uses."""
 
 import json
 import unittest
@@ -20,7 +20,7 @@ class Defaults(CliTest):
     def said(self, *arguments):
         return self.expect(OK, self.conclave(*arguments)).stdout
 
-    def test_all_three_give_the_newest_default(self):
+    def test_all_three_give_the_same_default(self):
         keys = json.loads(self.said("schema"))["properties"]
         keys |= keys["agents"]["items"]["properties"]
         pages = self.said("explain", "--all")
@@ -33,7 +33,6 @@ class Defaults(CliTest):
                 self.assertIn(words, self.said("explain", f"{owner}.{option}"))
                 self.assertIn(f"({words})", keys[owner]["properties"][option]["description"])
                 self.assertRegex(pages.split(f"### {owner}\n")[1].split("### ")[0], rf"\| `{option}` \|.* \| {cell} \|")
-        self.assertNotRegex(pages, r"(from|in) edition \d")
         self.assertIn("derived from the scenario; otherwise 5s", self.said("explain", "progress.within"))
         self.assertIn("derived from the scenario; otherwise 5s", self.said("explain", "catch_up.within"))
 
@@ -49,8 +48,7 @@ class Defaults(CliTest):
             names = {name for group in written.get("agents", []) for name in group.get("stack", ["a program"])}
             if "include" in written or names <= seen or not names <= components.keys():
                 continue
-            changes = ("edition=4", "stop_at=1ms", "heal_at=0s", "faults=[]", "checks=[]", "expect={}",
-                       "platform.star.latency=400ms")
+            changes = ("stop_at=1ms", "heal_at=0s", "faults=[]", "checks=[]", "expect={}", "platform.star.latency=400ms")
             if self.conclave("run", file, "--out", "out", *(f"--set={each}" for each in changes)).returncode > 1:
                 continue  # it has another platform
             seen |= names

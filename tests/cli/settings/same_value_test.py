@@ -75,7 +75,7 @@ class SameValue(CliTest):
         return None if result.returncode == USAGE else json.loads(result.stdout)["fingerprint"]
 
     def accepted_settings(self, scenario, place, option):
-        self.write("s.yaml", json.dumps({**scenario, "edition": 4}))
+        self.write("s.yaml", json.dumps(scenario))
         before = self.fingerprint("--out", "first")
         if before is None:
             return 0

@@ -153,7 +153,7 @@ class UnusedSettingsTest(CliTest):
 
     def test_a_checker_of_another_workload_is_vacuous(self):
         result = self.simulate({**programs("echo"), "checks": ["unique_ids", "echoes"]}, code=CHECK_FAILED)
-        self.assertEqual(["fail", "pass"], [check["verdict"] for check in result["checks"]])
+        self.assertEqual(["unique_ids"], [check["name"] for check in result["checks"] if check["verdict"] != "pass"])
         self.assertIn("nothing was judged", result["checks"][0]["detail"])
         self.assertEqual(["`checks.unique_ids` applies only if `maelstrom_client.workload` is `unique-ids`, "
                           "or if `python` is given"],
