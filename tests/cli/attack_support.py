@@ -9,7 +9,7 @@ MS = 1_000_000
 
 
 def consensus(protocol, *faults, count=4, clients=2, requests=5, every="200ms", **sections):
-    return {"edition": 4, "platform": {"star": {"latency": "5ms"}}, "faults": list(faults),
+    return {"platform": {"star": {"latency": "5ms"}}, "faults": list(faults),
             "agents": [{"group": "replica", "count": count, "stack": [protocol]},
                        {"group": "client", "count": clients, "stack": ["consensus_client"],
                         "workload": {"requests": requests, "every": every}}], **sections}

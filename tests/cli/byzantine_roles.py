@@ -53,7 +53,7 @@ class Role:
 
     def scenario(self, behaviour: str) -> Json:
         """The scenario without the behaviour, but with the situation that it needs."""
-        content: Json = {"edition": 4, "agents": self.groups, "faults": []}
+        content: Json = {"agents": self.groups, "faults": []}
         first, *others = self.groups
         if behaviour in ("forge_view_change", "collude"):  # colluders choose a plan for each view
             content["faults"] = [{"link": "loss", "probability": "100%", "kinds": ["pre_prepare"], "from": "1s", "until": "5s"}]

@@ -50,7 +50,7 @@ class Row:
                            "repair": False, "merge": not lossy},
                  "gossip_peer": {"messages": broadcasts, "publishers": 1, "every": "1s", "payload": f"{2000 * self.slices - 8}B"}}
         fault = {"link": "loss", "probability": "15%"} if lossy else {"behaviour": "crash", "agents": "peer[3..4]", "at": "0s"}
-        return {"edition": 4, "seed": 1, "platform": {"star": {"hosts": len(stake), "latency": "1ms"}},
+        return {"seed": 1, "platform": {"star": {"hosts": len(stake), "latency": "1ms"}},
                 "agents": [peers], "faults": [fault], "stop_at": f"{broadcasts + 1}s",
                 "promised_checks": False}  # The failures that are counted here violate `coverage`.
 

@@ -3,7 +3,7 @@
 import json
 import re
 
-from support import CliTest, OK
+from support import CHECK_FAILED, CliTest, OK
 
 COSTS = {"signatures": "modelled", "sign": "20us", "verify": "50us"}
 NANOSECONDS = {"ns": 1, "us": 10**3, "ms": 10**6, "s": 10**9, "min": 60 * 10**9, "h": 3600 * 10**9}
@@ -17,6 +17,10 @@ def scenario(protocol, n, workload, *, options=None, clients=1, client=None, sta
                         "workload": workload}],
             "stop_at": "60s", "checks": ["agreement", "validity", "total_order", "certificates", "accountability", "belief"],
             **sections}
+
+
+def failed_checks(result):
+    return [check["name"] for check in result["checks"] if check["verdict"] == "fail"]
 
 
 class ConsensusTest(CliTest):
@@ -34,6 +38,12 @@ class ConsensusTest(CliTest):
         result = self.simulate(content)
         clients = content["agents"][1]
         self.assertEqual(clients["count"] * clients["workload"]["requests"], result["consensus"]["requests_completed"])
+        return result
+
+    def stall(self, content):
+        """Runs a scenario that ends while requests wait, and requires that only `progress` fails."""
+        result = self.simulate(content, CHECK_FAILED)
+        self.assertEqual(["progress"], failed_checks(result))
         return result
 
     def recorded(self, option):

@@ -2,7 +2,7 @@
 
 import json
 
-from support import CliTest, OK
+from support import CHECK_FAILED, CliTest, OK
 
 
 def peers(count, layers, requests, every, latency="500us", bandwidth="1Gbps", payload="100B", **options):
@@ -30,6 +30,12 @@ class DeliveryTest(CliTest):
         """The report of a run."""
         path = self.write("scenario.yaml", json.dumps({"stop_at": "60s", **scenario, **sections}))
         return self.run_json(path, "--no-trace", "--threads", "1", code=code)
+
+    def stall(self, scenario, **sections):
+        """The report of a run that violates no check, and fails because nothing is delivered any more."""
+        report = self.simulate(scenario, CHECK_FAILED, **sections)
+        self.assertEqual(["vacuous"], [check["state"] for check in report["checks"] if check["verdict"] == "fail"])
+        return report
 
     def assert_some(self, part, texts):
         self.assertTrue(any(part in text for text in texts), f"`{part}` is not in {texts}")

@@ -6,8 +6,7 @@ CONCLAVE=build/conclave python3 tests/cli/voting_known_answers.py
 import dataclasses
 import math
 
-import voting_support
-from voting_support import among_voters, answers, own_samples, polls
+from voting_support import among_voters, answers, own_samples, polls, simulate
 
 STANDARD_ERRORS = 4
 TASKS = 5000
@@ -24,10 +23,6 @@ class Row:
 
     def holds(self):
         return abs(self.simulated - self.predicted) <= self.tolerance()
-
-
-def simulate(document):
-    return voting_support.simulate({"edition": 4, **document})
 
 
 def at_least(right, samples, accuracy, correlation):

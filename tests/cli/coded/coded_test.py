@@ -83,7 +83,8 @@ class KnownAnswers(CodedTest):
         """1 MB to 50 peers at 1 Gbit/s takes 400 ms in whole copies, and 16 ms in fragments of which half suffice."""
         for needed, without_headers_ns in ((1, 400e6), (25, 16e6)):
             content = peers(51, [silent("peer[1..50]")], 1_000_000, needed=needed, repair=False)
-            self.expect(OK, self.conclave("run", self.write("s.yaml", json.dumps(content)), "--out", f"run{needed}"))
+            file = self.write("s.yaml", json.dumps(content))
+            self.run_json(file, "--out", f"run{needed}", code=CHECK_FAILED)  # `coverage` has no honest peer to judge
             events = map(json.loads, (self.folder / f"run{needed}/trace.jsonl").read_text().splitlines())
             last = max(event["t"] for event in events if event.get("event") == "delivered")
             self.assertEqual(2_000_000 + without_headers_ns + 50 * 8 * (144 + 6 * 32), last)
@@ -278,7 +279,7 @@ class Protocols(CodedTest):
         self.assertEqual({0}, {each["view"] for each in outcome["consensus"]["rounds"]})
 
     def test_both_executors_agree(self):
-        content = peers(40, [{"link": "loss", "probability": "25%"}], messages=3, relays="by_stake")
+        content = peers(40, [{"link": "loss", "probability": "25%"}], messages=3, relays="by_stake", repair_attempts=64)
         self.assertEqual(*(self.simulate(content, "--set", f"executor={name}")["fingerprint"] for name in ("exact", "windowed")))
 
 

@@ -14,9 +14,9 @@ CRASH = {"behaviour": "crash", "agents": "replica[2]", "at": "0s"}
 
 
 def with_fault(protocol, fault, skip, n=4, requests=40, **sections):
-    """The timeout is 1 s, and a view takes a few ms."""
+    """The timeout is 1 s, a view takes a few ms, and each request follows the previous one."""
     return scenario(protocol, n, {"requests": requests, "every": "1us"}, options={"timeout": "1s", "skip_absent_leaders": skip},
-                    client={"ask": "all"}, faults=[fault], **{"stop_at": "200s", **sections})
+                    client={"ask": "all", "outstanding": 1}, faults=[fault], **{"stop_at": "200s", **sections})
 
 
 class AbsentLeaders(ConsensusTest):
@@ -45,7 +45,7 @@ class AbsentLeaders(ConsensusTest):
         """A leader's last block and its successor's first one together take longer than the derived timeout."""
         workload = {"arrivals": "poisson", "rate": "12.5/s", "duration": "100s", "payload": "51kB"}
         clients = {"group": "client", "count": 4, "stack": ["consensus_client"], "workload": workload}
-        content = {"edition": 2, "seed": 1, "platform": {"star": {"hosts": 8, "latency": "20ms", "bandwidth": "20Mbps"}},
+        content = {"seed": 1, "platform": {"star": {"hosts": 8, "latency": "20ms", "bandwidth": "20Mbps"}},
                    "agents": [{"group": "replica", "count": 4, "stack": ["hotstuff"], "hotstuff": {"skip_absent_leaders": True}},
                               clients],
                    "faults": [{"behaviour": "pause", "agents": "replica[3]", "at": "12s", "lasts": "4s"},

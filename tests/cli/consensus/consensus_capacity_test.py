@@ -12,8 +12,7 @@ CRASH = {"behaviour": "crash", "agents": "replica[leader]", "at": "3s"}
 
 def cluster(protocol, rate, seconds, *, count=4, clients=4, replica=None, client=None, payload="100B", **sections):
     workload = {"rate": f"{rate}/s", "arrivals": "poisson", "start": "1s", "duration": f"{seconds}s", "payload": payload}
-    return {"edition": 4,
-            "agents": [{"group": "replica", "count": count, "stack": [protocol], **(replica or {})},
+    return {"agents": [{"group": "replica", "count": count, "stack": [protocol], **(replica or {})},
                        {"group": "client", "count": clients, "stack": ["consensus_client"], "consensus_client": client or {},
                         "workload": workload}], **sections}
 
@@ -69,7 +68,7 @@ class Retries(CapacityTest):
                                promised_checks=False, **keys)
             return self.simulate(scenario)["performance"]["completed_share"]
 
-        self.assertEqual((1, 1), (completed(), completed(edition=3)))
+        self.assertEqual(1, completed())
         self.assertLess(completed(client={"retransmit": "eager"}), 0.8)
 
     def test_no_retry_timer_is_blamed_for_a_slow_leader(self):
@@ -110,7 +109,7 @@ class Overload(CapacityTest):
     def test_a_dead_receiver_does_not_dilute_utilisations(self):
         peers = {"group": "peer", "count": 4, "stack": ["exactly_once", "traffic"],
                  "workload": {"rate": "200/s", "duration": "10s", "payload": "10kB"}}
-        report = self.simulate({"edition": 4, "platform": {"star": {"bandwidth": "10Mbps"}}, "agents": [peers],
+        report = self.simulate({"platform": {"star": {"bandwidth": "10Mbps"}}, "agents": [peers],
                                 "faults": [{"behaviour": "crash", "agents": "peer[1]", "at": "9500ms"}]})
         self.assertAlmostEqual(50 * 10_000 * 8 / 10e6, max(host["sending"] for host in report["metrics"]["hosts"]), delta=0.03)
 

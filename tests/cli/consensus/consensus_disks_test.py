@@ -25,7 +25,7 @@ class DisksTest(ConsensusTest):
         """The records of one kind that a passing run emits."""
         self.runs = getattr(self, "runs", 0) + 1
         out = self.folder / f"out{self.runs}"
-        self.run_json(self.write("s.yaml", json.dumps(content)), "--threads", "1", "--out", out)
+        self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--threads", "1", "--out", out)
         records = (json.loads(line).get("record", {}) for line in (out / "trace.jsonl").read_text().splitlines())
         return [record for record in records if record.get("name") == name]
 

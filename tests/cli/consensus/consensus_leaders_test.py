@@ -12,7 +12,7 @@ FEW = {"requests": 6, "every": "200ms", "start": "100ms"}
 
 class TracedTest(ConsensusTest):
     def emitted(self, content, name):
-        self.run_json(self.write("s.yaml", json.dumps(content)), "--out", self.folder / "traced")
+        self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--out", self.folder / "traced")
         lines = (self.folder / "traced/trace.jsonl").read_text().splitlines()
         return [json.loads(line) for line in lines if '"emitted"' in line and f'"record":{{"name":"{name}"' in line]
 
@@ -83,7 +83,9 @@ class LeaderSync(TracedTest):
 
 class CometTimers(TracedTest):
     def blocks(self, options, **more):
-        return scenario("tendermint", 4, {"requests": 6, "every": "1us"}, options=options, client={"retry": "1min"}, **more)
+        """Each request follows the previous one, so it gets a block of its own."""
+        return scenario("tendermint", 4, {"requests": 6, "every": "1us"}, options=options,
+                        client={"outstanding": 1, "retry": "1min"}, **more)
 
     def test_a_dead_proposer_costs_the_timeouts_of_the_proposal_and_the_precommits(self):
         content = self.blocks({"timeout_propose": "3s", "timeout_prevote": "7s", "timeout_precommit": "1200ms"},
@@ -109,7 +111,7 @@ class CometTimers(TracedTest):
                 restart = {"behaviour": "crash_recover", "agents": "replica", "at": "500ms", "until": "600ms", "state": state}
                 content = self.blocks({"timeout_commit": "1s"}, faults=[restart])
                 content["agents"][0]["disk"] = {"sync": "1ms"}
-                content["agents"][1]["consensus_client"] = {}
+                del content["agents"][1]["consensus_client"]["retry"]
                 self.complete(content)
 
     def test_default_clients_wait_for_the_pause(self):

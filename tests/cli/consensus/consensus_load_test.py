@@ -78,7 +78,7 @@ class Load(ConsensusTest):
 
 class Costs(ConsensusTest):
     def test_each_turn_of_a_crashed_leader_costs_one_timeout_of_simplex(self):
-        result = self.complete(scenario("simplex", 4, {"requests": 12, "every": "1us"}, faults=[CRASH]))
+        result = self.complete(scenario("simplex", 4, {"requests": 12, "every": "1us"}, client={"outstanding": 1}, faults=[CRASH]))
         timeout = timers(result)["timeout"]
         # Three views in four order one request each, and the three live replicas time out in the fourth.
         self.assertEqual((10**9, 4, 12), (timeout["value_ns"], timeout["stalls"], timeout["expiries"]))
@@ -92,12 +92,12 @@ class Costs(ConsensusTest):
         content = scenario("pbft", 4, {"requests": 10, "every": "1s"}, star={"latency": "50ms"}, options={"resend": "80ms"},
                            client={"retry": "200ms"})
         self.assertEqual([], self.blamed(content))
-        loss = {"link": "loss", "probability": "20%"}
+        loss = {"link": "loss", "probability": "20%", "senders": "replica", "receivers": "replica"}
         self.assertEqual(["resend"], self.blamed(scenario("pbft", 4, {"requests": 20, "every": "1s"}, faults=[loss],
                                                           options={"view_timeout": "1min"})))
 
     def test_the_wait_for_a_view_change_is_not_blamed_on_retransmission(self):
-        equivocate = {"behaviour": "equivocate", "agents": "replica[0]", "from": "10s"}
+        equivocate = {"behaviour": "equivocate", "agents": "replica[0]", "from": "10s", "rival_values": False}
         content = scenario("pbft", 4, {"requests": 300, "every": "100ms"}, client={"outstanding": 50}, faults=[equivocate], seed=7)
         self.assertGreaterEqual(timers(self.complete(content))["resend"]["stalls"], 3)
         self.assertEqual([], self.blamed(content))

@@ -13,8 +13,7 @@ LOSS = {"link": "loss", "probability": "2%"}
 
 
 def group(protocol, n, workload, *, clients=1, replica=None, client=None, **sections):
-    return {"edition": 4,
-            "agents": [{"group": "replica", "count": n, "stack": [protocol], **(replica or {})},
+    return {"agents": [{"group": "replica", "count": n, "stack": [protocol], **(replica or {})},
                        {"group": "client", "count": clients, "stack": ["consensus_client"], "consensus_client": client or {},
                         "workload": workload}], **sections}
 
@@ -136,9 +135,9 @@ class ClosedLoopOverTcp(ConsensusTest):
                      network={"transport": "tcp"}) | sections
 
     def test_no_leader_is_replaced_during_slow_start(self):
-        for protocol, first_view in ("tendermint", 0), ("raft", 1):
-            with self.subTest(protocol):
-                self.assertEqual(first_view, self.simulate(self.loop(protocol, 40))["consensus"]["highest_view"])
+        self.assertEqual(0, self.simulate(self.loop("tendermint", 40))["consensus"]["highest_view"])
+        raft = self.simulate(self.loop("raft", 40))["consensus"]
+        self.assertEqual(raft["rounds"][0]["view"], raft["highest_view"])  # The first election can take several terms.
         self.assertNotIn("simplex_nullify", self.simulate(self.loop("simplex", 40))["sent"])
 
     def test_a_timeout_that_covers_slow_start_stays(self):

@@ -14,7 +14,7 @@ def loaded(protocol, load, seconds, *faults, latency="500us", payload=200_000, *
     """Four replicas whose leader's link of 100 Mbit/s is used to this share."""
     every = round(4 * 3 * payload * 8 / 100 / load)
     workload = {"arrivals": "poisson", "every": f"{every}us", "duration": f"{seconds}s", "payload": f"{payload}B"}
-    return scenario(protocol, 4, workload, clients=4, star={"latency": latency, "bandwidth": "100Mbps"}, edition=2,
+    return scenario(protocol, 4, workload, clients=4, star={"latency": latency, "bandwidth": "100Mbps"},
                     faults=list(faults), stop_at=f"{seconds + 60}s", checks=["agreement", "total_order", "integrity"], **more)
 
 
@@ -84,7 +84,8 @@ class Stalls(OutageTest):
 
     def test_the_longest_of_successive_timeouts_is_named_with_its_own_time(self):
         options = {"timeout": "2s", "timeout_precommit": "1s"}
-        content = scenario("tendermint", 4, {"requests": 12, "every": "1us"}, options=options, faults=[crash(1, 0)])
+        content = scenario("tendermint", 4, {"requests": 12, "every": "1us"}, options=options, client={"outstanding": 1},
+                           faults=[crash(1, 0)])
 
         def blamed():
             note, = (each["values"] for each in self.drain(content)["advisories"] if each["kind"] == "costly_timer")
@@ -149,7 +150,7 @@ class MysticetiClients(OutageTest):
     def filling(self, share, seconds, *faults):
         """Four clients whose requests fill this share of each replica's downlink, which carries 12 per second."""
         workload = {"arrivals": "poisson", "every": f"{int(4000 / 12 / share)}ms", "duration": f"{seconds}s", "payload": "104166B"}
-        return self.drain(scenario("mysticeti", 4, workload, clients=4, star={"latency": "5ms", "bandwidth": "10Mbps"}, edition=2,
+        return self.drain(scenario("mysticeti", 4, workload, clients=4, star={"latency": "5ms", "bandwidth": "10Mbps"},
                                    seed=3, faults=list(faults), stop_at=f"{seconds + 200}s", checks=["agreement"]))
 
     def test_rolling_restarts_leave_no_backlog(self):
@@ -170,7 +171,7 @@ class MysticetiReturns(ConsensusTest):
         workload = {"arrivals": "poisson", "every": "200ms", "duration": "200s", "payload": "62500B"}
         group = {"group": "replica", "count": 4, "stack": ["mysticeti"], "mysticeti": {"state": state}, "workload": workload,
                  **group}
-        content = scenario("mysticeti", 4, {}, star={"latency": "5ms", "bandwidth": "10Mbps"}, agents=[group], edition=2,
+        content = scenario("mysticeti", 4, {}, star={"latency": "5ms", "bandwidth": "10Mbps"}, agents=[group],
                            faults=list(faults), stop_at="500s", checks=["agreement", "total_order", "integrity", "certificates"])
         result = self.run_json(self.write("s.yaml", json.dumps(content)), "--tables", "--out", self.folder / "run")
         self.assertEqual(0, result["work"]["transactions"]["open"])

@@ -13,24 +13,29 @@ class Raft(ConsensusTest):
     @staticmethod
     def dead_follower(options):
         """The follower of rank 0 crashes while the leader's link is 16% busy."""
-        return scenario("raft", 3, {"requests": 3000, "every": "20ms", "payload": "200kB", "start": "1s"}, options=options,
-                        faults=[{"behaviour": "crash", "agents": "replica[0]", "at": "2s"}], stop_at="70s", seed=1)
+        return scenario("raft", 3, {"requests": 3000, "every": "20ms", "payload": "200kB", "start": "1s"},
+                        options={"first_leader": 1, **options}, stop_at="70s",
+                        faults=[{"behaviour": "crash", "agents": "replica[0]", "at": "2s"}])
 
     def test_a_dead_follower_costs_no_more_than_a_live_one(self):
         self.assertLess(self.complete(self.dead_follower({}))["bytes"], 3 * 3000 * 0.201 * MB)
 
     def test_a_silent_follower_gets_empty_probes_even_if_the_link_could_carry_its_entries(self):
         content = scenario("raft", 3, {"requests": 60, "every": "10ms", "payload": "100B", "start": "1s"}, seed=1,
-                           faults=[{"behaviour": "crash", "agents": "replica[2]", "at": "0s"}])
+                           faults=[{"behaviour": "crash", "agents": "replica[2]", "at": "0s"}], stop_early=False)
         self.assertLess(self.complete(content)["bytes"], 1 * MB)  # 60 entries with each of 1,200 heartbeats are 14 MB
 
     def test_eager_retransmission_to_a_dead_follower_starves_the_live_one(self):
-        result = self.simulate(self.dead_follower({**EAGER, "batch_bytes": "1GB"}))
+        """The leader repeats a follower's entries once `entries_in_flight` of them are unanswered."""
+        limits = {"batch_bytes": "1GB", "entries_in_flight": 256}
+        self.complete(self.dead_follower(limits))
+        result = self.stall(self.dead_follower(limits | EAGER))
         self.assertLess(result["consensus"]["requests_completed"], 1500)
 
     def test_a_follower_catches_up_without_deposing_the_leader(self):
-        content = scenario("raft", 3, {"requests": 600, "every": "50ms", "payload": "1MB", "start": "1s"}, seed=1, stop_at="40s",
-                           options={"pre_vote": True, "state": "1GB"}, outages=[{"host": "host-0", "at": "2s", "until": "20s"}])
+        content = scenario("raft", 3, {"requests": 600, "every": "50ms", "payload": "1MB", "start": "1s"}, stop_at="40s",
+                           options={"first_leader": 1, "pre_vote": True, "state": "1GB"},
+                           outages=[{"host": "host-0", "at": "2s", "until": "20s"}])
         result = self.complete(content)
         self.assertEqual(1, result["consensus"]["highest_view"])
         self.assertEqual({1}, {each["confidence"] for each in result["consensus"]["rounds"]})

@@ -52,7 +52,7 @@ class Thresholds(StakeTest):
     def test_the_crash_of_34_percent_halts_the_chain_and_that_of_33_does_not(self):
         for protocol in STAKED:
             with self.subTest(protocol):
-                halted = self.simulate(staked(protocol, [34, 22, 22, 22], faults=[crash("replica[0]")], checks=[], stop_at="10s"))
+                halted = self.stall(staked(protocol, [34, 22, 22, 22], faults=[crash("replica[0]")], checks=[], stop_at="10s"))
                 self.assertEqual(0, halted["consensus"]["rounds_decided"])
                 self.assertIn("members of `replica` with a stake of 34 of 100 (34.0%) were down", json.dumps(halted))
                 self.assertEqual({"total": 100, "quorum": 67, "witness": 34, "tolerated": 33, "faulty": 34},
@@ -63,7 +63,7 @@ class Thresholds(StakeTest):
     def test_exactly_two_thirds_are_no_quorum(self):
         for protocol in STAKED:
             content = staked(protocol, [33, 22, 22, 22], faults=[crash("replica[0]")], checks=[], stop_at="10s")
-            self.assertEqual(0, self.simulate(content)["consensus"]["rounds_decided"])
+            self.assertEqual(0, self.stall(content)["consensus"]["rounds_decided"])
 
     def test_70_percent_go_on_alone(self):
         for protocol in STAKED:
@@ -77,7 +77,7 @@ class Thresholds(StakeTest):
             with self.subTest(protocol):
                 keys = {"faults": faults, "clients": 2, "checks": ["agreement", "certificates", "forensics"]}
                 checks = self.simulate(staked(protocol, [34, 33, 33], **keys), CHECK_FAILED)["checks"]
-                self.assertEqual(["fail", "pass", "pass"], [check["verdict"] for check in checks])
+                self.assertEqual(["fail", "pass", "pass"], [check["verdict"] for check in checks[:3]])
                 self.assertIn("proven guilty: replica[0], with a stake of 34 of 100", checks[2]["detail"])
                 self.complete(staked(protocol, [32, 34, 34], **keys))
 
@@ -86,7 +86,8 @@ class Thresholds(StakeTest):
             lost = {"link": "loss", "probability": "100%", "senders": "replica[rest]", "receivers": ["client", heard],
                     "kinds": ["reply"]}
             content = staked("tendermint", [34, 11, 11, 11, 33], 1, faults=[lost], checks=["agreement"], stop_at="5s")
-            self.assertEqual(completed, self.simulate(content)["consensus"]["requests_completed"])
+            result = self.simulate(content) if completed else self.stall(content)
+            self.assertEqual(completed, result["consensus"]["requests_completed"])
 
     def test_a_snapshot_from_one_heavy_peer_is_enough(self):
         faults = [{"behaviour": "crash_recover", "agents": "replica[3]", "at": "100ms", "until": "10s"},
@@ -111,7 +112,7 @@ class Leaders(StakeTest):
         self.assertEqual(priority_order(powers, 100), proposers(self.complete(staked("tendermint", powers, 100))))
 
     def test_the_proposer_of_round_1_also_proposes_the_next_height(self):
-        result = self.complete(staked("tendermint", [30, 25, 25, 20], 2, faults=[crash("replica[0]")]))
+        result = self.complete(staked("tendermint", [30, 25, 25, 20], 2, client={"outstanding": 1}, faults=[crash("replica[0]")]))
         self.assertEqual([(1, 1), (1, 0)], list(zip(proposers(result), (each["view"] for each in result["consensus"]["rounds"]))))
 
     def test_hotstuff_leaders_are_in_proportion(self):
@@ -333,7 +334,7 @@ class OneReplicaPerRequest(ConsensusTest):
         content["agents"][0]["hosts"] = [f"a-{host}" for host in range(5)] + ["b-0", "b-1"]
         content["agents"][1]["hosts"] = ["b-2"]
         out = self.folder / ask
-        result = self.run_json(self.write("s.yaml", json.dumps(content)), "--out", out)
+        result = self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--out", out)
         self.assertEqual(requests, result["outcome"]["consensus"]["requests_completed"])
         events = map(json.loads, (out / "trace.jsonl").read_text().splitlines()[1:])
         return [event["agent"] for event in events if event.get("event") == "delivered" and event.get("from") == 7]

@@ -5,7 +5,7 @@ import re
 import unittest
 
 from consensus_protocols import PROTOCOLS, for_each
-from consensus_support import COSTS, ConsensusTest, scenario
+from consensus_support import COSTS, NANOSECONDS, ConsensusTest, scenario
 from sizes import in_both_sizes, sample
 from support import PROJECT, USAGE
 
@@ -31,7 +31,8 @@ class Derived(ConsensusTest):
         for protocol, defaults in DEFAULTS.items():
             with self.subTest(protocol):
                 result = self.complete(scenario(protocol, 16, FEW, crypto=COSTS, stop_at="5s"))
-                self.assertEqual({**defaults, "retry": 1}, {option: self.recorded(option) for option in [*defaults, "retry"]})
+                self.assertEqual(defaults, {option: self.recorded(option) for option in defaults})
+                self.assertEqual(0.038 if protocol == "raft" else 1, self.recorded("retry"))  # a quarter of 150 ms
                 self.assertEqual([], result["warnings"])
 
     @in_both_sizes
@@ -62,11 +63,12 @@ class Derived(ConsensusTest):
         self.assertLessEqual(result["consensus"]["highest_view"], 5)
 
     def test_the_election_spread_grows_with_a_derived_election_timeout(self):
+        """With one session, the first election has the same timers as later ones."""
         workload = {"requests": 2, "every": "40s", "payload": "500kB"}
         for seed in range(1, 6):
             with self.subTest(seed=seed):
                 result = self.complete(scenario("raft", 4, workload, star={"latency": "50ms", "bandwidth": "2Mbps"}, seed=seed,
-                                                stop_at="200s"))
+                                                client={"outstanding": 1}, stop_at="200s"))
                 self.assertEqual(1, result["consensus"]["highest_view"])
                 self.assertGreaterEqual(self.recorded("election_spread"), self.recorded("election_timeout"))
 
@@ -78,13 +80,13 @@ class Given(ConsensusTest):
                 content = scenario(protocol, 4, {"requests": 1}, options={"timeout": "100s"}, stop_at="400s",
                                    faults=[{"behaviour": "silent", "agents": f"replica[{leader}]"}])
                 self.complete(content)
-                early = self.simulate({**content, "stop_at": "99s" if protocol == "hotstuff" else "199s", "checks": []})
+                early = self.stall({**content, "stop_at": "99s" if protocol == "hotstuff" else "199s", "checks": []})
                 self.assertEqual(0, early["consensus"]["requests_completed"])
 
     def test_a_single_wait_that_dominates_the_latency_is_named(self):
         for duration, notes in ("6s", 1), ("60s", 0):
             with self.subTest(duration):
-                document = {"edition": 3, "faults": [{"behaviour": "crash", "agents": "replica[0]", "at": "1s"}], "agents": [
+                document = {"faults": [{"behaviour": "crash", "agents": "replica[0]", "at": "1s"}], "agents": [
                     {"group": "replica", "count": 4, "stack": ["pbft"]},
                     {"group": "client", "stack": ["consensus_client"], "workload": {"rate": "20/s", "duration": duration}}]}
                 advisories = self.run_json(self.write("crash.yaml", json.dumps(document)), "--no-trace")["advisories"]
@@ -108,7 +110,7 @@ class Given(ConsensusTest):
             with self.subTest(protocol, option=option):
                 content = scenario(protocol, 4, FEW, options={option: "60ms", **others}, star={"latency": "300ms"}, stop_at="1s",
                                    checks=[])
-                warnings = option_warnings(self.simulate(content))
+                warnings = option_warnings(self.stall(content))
                 self.assertEqual(0.06, self.recorded(option))
                 self.assertEqual(1, len(warnings), warnings)
                 self.assertIn(f"{protocol}.{option}", warnings[0])
@@ -130,14 +132,17 @@ class Given(ConsensusTest):
                                     options={option: value, **others}, **sections)
 
                 with self.subTest(protocol, option=option, n=n):
-                    warning, = option_warnings(self.simulate(content("100us", stop_at="1ms", checks=[])))
-                    needed = re.search(r"needs at least ([0-9.]+[a-z]+)", warning).group(1)
+                    warnings = option_warnings(self.stall(content("100us", stop_at="1ms", checks=[])))
+                    # This limit is too short both for a proposal and for the derived `timeout_precommit`.
+                    self.assertEqual(2 if (protocol, option) == ("tendermint", "timeout_max") else 1, len(warnings), warnings)
+                    named = [re.search(r"needs at least ([0-9.]+)([a-z]+)", warning).groups() for warning in warnings]
+                    needed = "".join(max(named, key=lambda value: float(value[0]) * NANOSECONDS[value[1]]))
                     self.assertEqual([], self.complete(content(needed))["warnings"])
 
     def test_an_election_timeout_below_the_round_trip_is_named_whatever_the_spread(self):
         content = scenario("raft", 7, FEW, options={"election_timeout": "150ms"}, star={"latency": "150ms"}, stop_at="1s",
                            checks=[])
-        warning, = option_warnings(self.simulate(content))
+        warning, = option_warnings(self.stall(content))
         self.assertIn("raft.election_timeout` is 150ms, but it needs at least 610ms", warning)
 
 

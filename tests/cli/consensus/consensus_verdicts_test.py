@@ -4,16 +4,16 @@ import json
 import unittest
 
 from consensus_protocols import BYZANTINE, ROTATING
-from consensus_support import ConsensusTest, scenario
+from consensus_support import ConsensusTest, failed_checks, scenario
 from support import CHECK_FAILED, USAGE, work_counts
 
 PROGRESS = {"progress": {"within": "1s"}}
 
 
 def overloaded(every="100ms", **client):
-    """A request takes 250 ms."""
-    return scenario("pbft", 4, {"requests": 100, "every": every}, star={"latency": "25ms"}, client=client, stop_at="12s",
-                    checks=[PROGRESS], over_time={"every": "1s"})
+    """A request takes 250 ms, and the client has one session."""
+    return scenario("pbft", 4, {"requests": 100, "every": every}, star={"latency": "25ms"}, client={"outstanding": 1, **client},
+                    stop_at="12s", checks=[PROGRESS], over_time={"every": "1s"})
 
 
 def crash(agents, at, **more):
@@ -24,7 +24,7 @@ class Omissions(ConsensusTest):
     def test_safety_checks_cover_a_leader_of_raft_that_omits(self):
         # Followers get no news of commits, so only the leader executes the request.
         omit = {"behaviour": "omit", "agents": "replica[0]", "from": "1001500us", "sends": "100%", "kinds": ["append_entries"]}
-        content = scenario("raft", 3, {"requests": 1, "start": "1s"}, faults=[omit], stop_at="1100ms")
+        content = scenario("raft", 3, {"requests": 1, "start": "1s"}, options={"first_leader": 0}, faults=[omit], stop_at="1100ms")
         details = {check["name"]: check["detail"] for check in self.complete(content)["checks"]}
         self.assertEqual("1 requests in one order, 1 executions", details["total_order"])
 
@@ -76,7 +76,7 @@ class BenignFaults(ConsensusTest):
 
     def test_a_later_crash_of_the_client_hides_no_stall(self):
         result = self.run_with(code=CHECK_FAILED, faults=[crash("replica[2..3]", "1s"), crash("client", "29s")])
-        self.assertEqual(["fail", "fail"], [check["verdict"] for check in result["checks"]])
+        self.assertEqual(["progress", "deadlock"], failed_checks(result))
         self.assertIn("2 of 4 `replica` were down at 1 s, and pbft tolerates 1", result["causes"][0])
 
     def test_replicas_that_return_with_their_state_are_within_the_fault_model(self):
@@ -127,7 +127,7 @@ class OptionsFollowTheProtocol(ConsensusTest):
 
     def test_a_layer_of_total_order_cannot_carry_requests(self):
         for replica, client in ("atomic_broadcast, pbft", "consensus_client"), ("pbft", "sequencer, consensus_client"):
-            file = self.write("s.yaml", f"edition: 4\nagents:\n  - {{ group: replica, count: 4, stack: [{replica}] }}\n"
+            file = self.write("s.yaml", f"agents:\n  - {{ group: replica, count: 4, stack: [{replica}] }}\n"
                                         f"  - {{ group: client, stack: [{client}], workload: {{ requests: 5 }} }}\n")
             self.assertIn("`client` cannot send requests to `replica`", self.expect(USAGE, self.conclave("run", file)).stderr)
 
@@ -139,7 +139,7 @@ class OptionsFollowTheProtocol(ConsensusTest):
     def test_backoff_is_no_deadlock(self):
         content = scenario("pbft", 13, {"requests": 1}, faults=[crash("replica[0..3]", "0s")], checks=["deadlock"])
         self.complete(content)
-        self.simulate({**content, "stop_at": "30s"})  # ends within the timeout of 16 s
+        self.stall({**content, "stop_at": "30s"})  # ends within the timeout of 16 s
 
 
 class BelowDeliveryLayers(ConsensusTest):
@@ -166,7 +166,7 @@ class BelowDeliveryLayers(ConsensusTest):
             with self.subTest(protocol):
                 content = scenario(protocol, 4, {"requests": 3}, clients=2, checks=["agreement", "forensics"], stop_at="10s",
                                    faults=[{"behaviour": "two_faced", "agents": "replica[0..1]"}])
-                agreement, forensics = self.simulate(self.layered(content), CHECK_FAILED)["checks"]
+                agreement, forensics = self.simulate(self.layered(content), CHECK_FAILED)["checks"][:2]
                 self.assertEqual(("fail", "pass"), (agreement["verdict"], forensics["verdict"]))
                 self.assertIn("proven guilty: replica[0], replica[1]", forensics["detail"])
 

@@ -12,7 +12,7 @@ OWN = (PROJECT / "docs/templates/python/consensus/unison.py").read_text()
 
 
 def scenario(protocol, liars, replicas=4, every="1s", layers=(), **fault):
-    return {"edition": 4, "faults": [{"behaviour": "equivocate", "agents": f"replica[0..{liars - 1}]", **fault}], "agents": [
+    return {"faults": [{"behaviour": "equivocate", "agents": f"replica[0..{liars - 1}]", **fault}], "agents": [
         {"group": "replica", "count": replicas, "stack": [*layers, protocol]},
         {"group": "client", "stack": [*layers, "consensus_client"], "workload": {"requests": 10, "every": every}}]}
 
@@ -60,12 +60,12 @@ class Equivocation(CliTest):
     def test_a_leader_without_a_valid_rival_gets_a_note(self):
         for protocol in ROTATING_PROPOSER:
             with self.subTest(protocol):
-                self.assert_passes(scenario(protocol, 1) | {"edition": 3}, with_rivals=False)
+                self.assert_passes(scenario(protocol, 1, rival_values=False), with_rivals=False)
         self.assert_passes(scenario("pbft", 1, fields=["digest"]), with_rivals=False)
         self.assert_passes(scenario("pbft", 1, kinds=["commit"]), with_rivals=False)
 
     def test_a_rival_that_comes_after_the_certificate_gets_a_note(self):
-        content = scenario("simplex", 2, behaviour="two_faced") | {"edition": 3}
+        content = scenario("simplex", 2, behaviour="two_faced")
         content["agents"][1] |= {"count": 2, "workload": {"rate": "60/s", "duration": "4s"}}
         self.assert_passes(content, with_rivals=False)
 
@@ -74,8 +74,7 @@ class Equivocation(CliTest):
         content["agents"][1]["count"] = 2
         self.assert_passes(content, with_rivals=False)
 
-    def test_the_option_works_in_any_edition_and_is_stored(self):
-        self.assert_forks(scenario("tendermint", 2, rival_values=True) | {"edition": 3})
+    def test_the_resolved_scenario_repeats_the_attack(self):
         first = self.simulate(scenario("tendermint", 1))
         self.assertEqual(first["fingerprint"], self.run_json("run/scenario.yaml", "--no-trace")["fingerprint"])
 
@@ -83,7 +82,6 @@ class Equivocation(CliTest):
 class VotesForTwoHeights(CliTest):
     def test_hotstuff_claims_no_proof_from_votes_with_one_digest(self):
         result = self.run_json(self.write("s.yaml", """\
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [hotstuff] }
   - { group: client, stack: [consensus_client], workload: { requests: 5 } }

@@ -14,8 +14,8 @@ class Forgery(CliTest):
         """The agents with an invalid signature. `accountability` fails the run if an honest one is accused of anything."""
         replicas = {"group": "replica", "count": 4, "stack": [*layers, protocol], **layers,
                     **({"overlay": {"random_regular": {"degree": 2}}} if layers else {})}
-        client = {"group": "client", "count": 1, "stack": ["consensus_client"], "workload": {"requests": 12}}
-        content = {"edition": 2, "seed": seed, "platform": {"star": {"hosts": 5}}, "agents": [replicas, client], "faults": faults,
+        client = {"group": "client", "count": 2, "stack": ["consensus_client"], "workload": {"requests": 12}}
+        content = {"seed": seed, "platform": {"star": {"hosts": 6}}, "agents": [replicas, client], "faults": faults,
                    "stop_at": "5s", "checks": ["accountability"]}
         outcome = self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--out", "run")["outcome"]["consensus"]
         return {each["agent"] for each in outcome["byzantine_detected"] if each["type"] == "invalid signature"}

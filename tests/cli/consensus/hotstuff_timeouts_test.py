@@ -6,7 +6,7 @@ from consensus_support import ConsensusTest
 
 
 def without_first_leader(replicas, *faults, requests=1, **sections):
-    return {"edition": 4, "platform": {"star": {"latency": "10ms"}},
+    return {"platform": {"star": {"latency": "10ms"}},
             "agents": [{"group": "replica", "count": replicas, "stack": ["hotstuff"], "hotstuff": {"timeout": "1s"}},
                        {"group": "client", "count": 1, "stack": ["consensus_client"], "workload": {"requests": requests}}],
             "faults": [{"behaviour": "crash", "agents": "replica[0]", "at": "0s"}, *faults], **sections}

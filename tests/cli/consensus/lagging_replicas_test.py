@@ -10,8 +10,7 @@ CUT_OFF = {"link": "partition", "agents": "replica[3]", "from": "7950ms", "until
 
 
 def hundred_requests(protocol, *faults, replica=None, **sections):
-    return {"edition": 4,
-            "agents": [{"group": "replica", "count": 4, "stack": [protocol], **(replica or {})},
+    return {"agents": [{"group": "replica", "count": 4, "stack": [protocol], **(replica or {})},
                        {"group": "client", "stack": ["consensus_client"], "workload": {"rate": "10/s", "duration": "10s"}}],
             "faults": list(faults), **sections}
 

@@ -17,7 +17,7 @@ TCP = {"network": {"transport": "tcp"}}
 def scenario(protocol: str, *faults: Document, clients: int = 1, latency: str = "20ms", options: Any = None,
              **workload: Any) -> Document:
     client = {} if "rate" in workload else {"closed_loop": True, "outstanding": 40}
-    return {"edition": 4, "platform": {"star": {"latency": latency}}, "faults": list(faults), "over_time": {"every": "1s"},
+    return {"platform": {"star": {"latency": latency}}, "faults": list(faults), "over_time": {"every": "1s"},
             "agents": [{"group": "replica", "count": 4, "stack": [protocol], protocol: options or {}},
                        {"group": "client", "count": clients, "stack": ["consensus_client"], "consensus_client": client,
                         "workload": {"duration": "30s", "payload": "4kB", **workload}}]}

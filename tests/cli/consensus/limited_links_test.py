@@ -12,7 +12,7 @@ CAPACITY_PER_S = 4e6 / (3 * 8 * 4000)
 
 def scenario(protocol, *faults, sessions=60, clients=1, latency="2ms", options=None, **workload):
     client = {} if "rate" in workload else {"closed_loop": True, "outstanding": sessions}
-    return {"edition": 4, "platform": {"star": {"latency": latency}},
+    return {"platform": {"star": {"latency": latency}},
             "agents": [{"group": "replica", "count": 4, "stack": [protocol], protocol: options or {}},
                        {"group": "client", "count": clients, "stack": ["consensus_client"], "consensus_client": client,
                         "workload": {"duration": "15s", "payload": "4kB", **workload}}],

@@ -7,7 +7,7 @@ import unittest
 
 from consensus_support import ConsensusTest, scenario
 from sizes import in_both_sizes, sample
-from support import PROGRAM, PROJECT, USAGE
+from support import CHECK_FAILED, PROGRAM, PROJECT, USAGE
 
 sys.path.insert(0, str(PROJECT / "analysis"))
 import mysticeti_latency  # noqa: E402
@@ -34,7 +34,7 @@ def generating(n, workload, options=None, **sections):
 class MysticetiTest(ConsensusTest):
     def traced(self, content):
         """The emitted records by name, each with its `t` and `agent`."""
-        self.result = self.run_json(self.write("s.yaml", json.dumps(content)), "--out", self.folder / "traced")
+        self.result = self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--out", self.folder / "traced")
         records = collections.defaultdict(list)
         for line in (self.folder / "traced/trace.jsonl").read_text().splitlines():
             if '"emitted"' in line:
@@ -120,7 +120,7 @@ class Faults(MysticetiTest):
 
     def test_blocks_with_invented_parents_do_not_keep_their_receivers_behind(self):
         workload = {"arrivals": "poisson", "every": "200ms", "duration": "60s", "payload": "4166B"}
-        content = generating(7, workload, star={"latency": "40ms", "bandwidth": "10Mbps"}, edition=2, seed=3, stop_at="75s",
+        content = generating(7, workload, star={"latency": "40ms", "bandwidth": "10Mbps"}, seed=3, stop_at="75s",
                              faults=[{"behaviour": "equivocate", "agents": "replica[6]"}])
         content["agents"][0]["disk"] = {"sync": "3ms"}
         result = self.simulate(content)
@@ -139,7 +139,7 @@ class Faults(MysticetiTest):
         content = mysticeti(4, {"requests": 5}, clients=2, client={"ask": "all"}, stop_at="10s",
                             faults=[{"behaviour": "two_faced", "agents": "replica[0..1]"}])
         content["checks"] = ["forensics"]
-        self.assertIn("proven guilty: replica[0], replica[1]", self.simulate(content)["checks"][0]["detail"])
+        self.assertIn("proven guilty: replica[0], replica[1]", self.simulate(content, CHECK_FAILED)["checks"][0]["detail"])
 
     def test_a_validator_catches_up_from_blocks_or_from_a_snapshot(self):
         for state in ("kept", "lost"):
@@ -157,7 +157,8 @@ class Faults(MysticetiTest):
                                 faults=[{"behaviour": "crash", "agents": crashed, "at": "0s"}])
             content["agents"][0]["stake"] = [70, 10, 10, 10]
             content["checks"] = ["certificates"] if completed else []
-            self.assertEqual(completed, self.simulate(content)["consensus"]["requests_completed"])
+            result = self.simulate(content) if completed else self.stall(content)
+            self.assertEqual(completed, result["consensus"]["requests_completed"])
 
 
 class CatchingUp(MysticetiTest):
@@ -193,7 +194,7 @@ class CatchingUp(MysticetiTest):
     def test_a_fault_on_the_blocks_of_leaders_also_strikes_fetched_ones(self):
         content = generating(7, {"requests": 4, "every": "500ms"}, faults=[{"link": "loss", "when": {"role": "proposal"}}],
                              stop_at="5s")
-        self.assertEqual(0, self.simulate({**content, "checks": []})["work"]["transactions"]["completed"])
+        self.assertEqual(0, self.stall({**content, "checks": []})["work"]["transactions"]["completed"])
 
 
 class Transactions(MysticetiTest):

@@ -69,7 +69,7 @@ class RepeatedViewChanges(ConsensusTest):
     def faulty_primaries(self, behaviour: str, *faults: dict, bandwidth: str = "1Gbps", **options: object) -> dict:
         """The first 8 of 31 replicas are faulty, and they lead in a row."""
         return self.complete({
-            "edition": 4, "platform": {"star": {"latency": "10ms", "bandwidth": bandwidth}},
+            "platform": {"star": {"latency": "10ms", "bandwidth": bandwidth}},
             "agents": [{"group": "replica", "count": 31, "stack": ["pbft"], "pbft": options},
                        {"group": "client", "count": 1, "stack": ["consensus_client"],
                         "workload": {"requests": 5, "every": "500ms"}}],
@@ -92,7 +92,7 @@ class RepeatedViewChanges(ConsensusTest):
 
     def test_heavy_loss_gets_more_attempts_in_a_longer_view(self) -> None:
         for seed in range(1, 5):
-            self.complete({"edition": 4, "seed": seed,
+            self.complete({"seed": seed,
                            "agents": [{"group": "replica", "count": 10, "stack": ["pbft"]},
                                       {"group": "client", "count": 1, "stack": ["consensus_client"], "workload": {"requests": 3}}],
                            "faults": [{"behaviour": "crash", "agents": "replica[0..2]", "at": "0s"},

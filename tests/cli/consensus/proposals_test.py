@@ -11,7 +11,6 @@ from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 Json = dict[str, Any]
 JUDGING = with_option("context")
 BOARD = """
-edition: 4
 agents:
   - group: board
     count: 4
@@ -26,7 +25,6 @@ agents:
     workload: { requests: 2 }
 """
 SIZES = """
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft], pbft: { context: { payload_max: { bytes: 1kB } } } }
   - { group: small, stack: [consensus_client], workload: { requests: 3, payload: 100B } }
@@ -179,7 +177,7 @@ class Conditions(BoardTest):
 
     def test_a_fact_that_no_proposal_has_is_an_error(self) -> None:
         error = self.error(text=BOARD.replace("region: [", "regoin: ["))
-        self.assertIn("s.yaml:7:59: error: no proposal has the fact `regoin`", error)
+        self.assertIn("s.yaml:6:59: error: no proposal has the fact `regoin`", error)
         self.assertIn("did you mean `region`?", error)
 
     def test_a_condition_that_cannot_be_meant_is_an_error(self) -> None:

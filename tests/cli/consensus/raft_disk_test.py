@@ -4,7 +4,7 @@ import collections
 import json
 import unittest
 
-from consensus_support import ConsensusTest, scenario
+from consensus_support import ConsensusTest, failed_checks, scenario
 from support import CHECK_FAILED, OK, PROJECT
 
 PERIODIC_FSYNC = PROJECT / "scenarios/raft/periodic_fsync.yaml"
@@ -21,7 +21,7 @@ def with_disk(sync, n=3, workload=None, **more):
 class RaftDiskTest(ConsensusTest):
     def emitted(self, content):
         """The events of a run that passes, by the name of their record."""
-        self.run_json(self.write("s.yaml", json.dumps(content)), "--out", self.folder / "traced")
+        self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--out", self.folder / "traced")
         events = collections.defaultdict(list)
         for line in (self.folder / "traced/trace.jsonl").read_text().splitlines():
             if '"emitted"' in line:
@@ -62,7 +62,7 @@ class LargeState(RaftDiskTest):
 
     def large_state(self, faults):
         content = with_disk("1ms", 3, {"requests": 400, "every": "20ms", "start": "1s"}, faults=faults, stop_at="12s",
-                            options={"state": "200MB", "history": 20, "check_quorum": True},
+                            options={"state": "200MB", "history": 20, "check_quorum": True, "first_leader": 0},
                             star={"latency": "500us", "bandwidth": "10Gbps"})
         content["agents"][0]["disk"]["bandwidth"] = "800Mbps"
         return content
@@ -99,11 +99,12 @@ class Recovery(RaftDiskTest):
                 self.assertLess(max(event["record"]["records"] for event in events["disk_recovered"]), 20)
 
     def test_an_acknowledgement_before_the_sync_loses_a_write(self):
-        for fsync, failed in (("periodic", ["agreement", "durability"]), ("never", ["agreement", "durability"]), ("always", [])):
+        lost = ["agreement", "durability", "total_order"]
+        for fsync, failed in (("periodic", lost), ("never", lost), ("always", [])):
             with self.subTest(fsync):
                 setting = f"--set=agents.replica.raft.fsync={fsync}"
                 result = self.run_json(PERIODIC_FSYNC, setting, "--no-trace", code=CHECK_FAILED if failed else OK)
-                self.assertEqual(failed, [check["name"] for check in result["checks"] if check["verdict"] == "fail"])
+                self.assertEqual(failed, sorted(failed_checks(result)))
                 self.assertEqual(bool(failed), "which is unsafe" in " ".join(result["warnings"]))
 
     def test_a_periodic_sync_saves_older_writes(self):

@@ -114,8 +114,9 @@ class StaleReads(ConsensusTest):
     def test_the_explanation_shows_the_write_and_the_read(self):
         self.conclave("report", SHIPPED / "lease_slow_clock.yaml", "-o", self.folder / "why.svg")
         story = re.sub("<[^>]*>", " ", (self.folder / "why.svg").read_text())
-        self.assertRegex(story, r"(?s)writer\[0\].*completes request 3.*reader\[0\].*issues request 43.*"
-                                r"replica\[0\].*answers read 43 of reader\[0\].*lease")
+        read, write = re.search(r"that request (\d+) gave .* after request (\d+) of writer", story).groups()
+        self.assertRegex(story, rf"(?s)writer\[0\].*completes request {write}\b.*reader\[0\].*issues request {read}\b.*"
+                                rf"replica\[0\].*answers read {read} of reader\[0\].*lease")
 
 
 class Ticks(ConsensusTest):

@@ -62,7 +62,7 @@ class Loader(ConsensusTest):
 
 class JointConsensus(ConsensusTest):
     def trace(self, content):
-        self.run_json(self.write("s.yaml", json.dumps(content)), "--out", self.folder / "traced")
+        self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--out", self.folder / "traced")
         self.events = [json.loads(line) for line in (self.folder / "traced/trace.jsonl").read_text().splitlines()[1:]]
 
     def records(self, name, agent):

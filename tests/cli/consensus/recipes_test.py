@@ -14,7 +14,6 @@ designs:
   slow: { platform.star: { latency: 400ms, bandwidth: 1Mbps }, agents.replica.count: 10, agents.replica.handling: 5ms }
   loaded: { agents.client.workload: { rate: 500/s, duration: 60s, payload: 100kB }, stop_at: 100ms }
 scenario:
-  edition: 4
   platform: { star: { latency: 1ms, bandwidth: 100Mbps } }
   stop_at: 8s
   agents:
@@ -23,7 +22,6 @@ scenario:
       count: 4
 """
 RETURNING_REPLICA = """\
-edition: 4
 faults: [{{ behaviour: crash, agents: "replica[2]", at: 1s, lasts: {lasts} }}]
 agents:
   - {{ group: client, stack: [consensus_client], workload: {workload} }}

@@ -8,7 +8,6 @@ from consensus_protocols import with_option
 from support import CHECK_FAILED, OK, CliTest
 
 BOARD = """
-edition: 4
 agents:
   - { group: board, count: 4, stack: [pbft], pbft: { context: { facts: { size: 1 } }, reply: 2kB, checkpoint: 64 } }
   - group: planner

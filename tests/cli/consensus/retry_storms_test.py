@@ -9,7 +9,7 @@ NARROW_LEADER = {"link": "bandwidth", "agents": "replica[0]", "limit": "10Mbps"}
 
 def closed_loop(protocol, *faults, sessions=30, clients=1, payload="1kB", duration="10s", **client):
     replicas = {"count": 3, "raft": {"first_leader": 0}} if protocol == "raft" else {"count": 4}
-    return {"edition": 4, "platform": {"star": {"latency": "2ms"}},
+    return {"platform": {"star": {"latency": "2ms"}},
             "agents": [{"group": "replica", "stack": [protocol], **replicas},
                        {"group": "client", "count": clients, "stack": ["consensus_client"],
                         "consensus_client": {"closed_loop": True, "outstanding": sessions, **client},
@@ -38,8 +38,7 @@ class Storms(ConsensusTest):
         self.assertGreater(throughput(result), 250)
 
     def test_a_storm_does_not_prevent_the_first_election(self):
-        content = {"edition": 4,
-                   "agents": [{"group": "replica", "count": 3, "stack": ["raft"]},
+        content = {"agents": [{"group": "replica", "count": 3, "stack": ["raft"]},
                               {"group": "client", "stack": ["consensus_client"], "workload": {"duration": "15s"},
                                "consensus_client": {"closed_loop": True, "outstanding": 10}}],
                    "faults": [{"behaviour": "slow", "agents": "replica", "by": "10ms"}]}

@@ -24,7 +24,7 @@ def crash(agents):
 class SimplexTest(ConsensusTest):
     def times(self, content, *names):
         """For each of these events, its times by view."""
-        self.run_json(self.write("s.yaml", json.dumps(content)), "--threads", "1", "--out", self.folder / "traced")
+        self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--threads", "1", "--out", self.folder / "traced")
         times = {name: {} for name in names}
         for line in (self.folder / "traced/trace.jsonl").read_text().splitlines():
             event = json.loads(line)
@@ -68,7 +68,7 @@ class Progress(SimplexTest):
         content = simplex(4, {"requests": 10}, options={"timeout": "2ms"}, star=IDEAL)
         self.complete(content)
         content["agents"][0]["simplex"]["timeout_max"] = "2ms"
-        stuck = self.simulate({**content, "stop_at": "1s", "checks": ["nullification"]})
+        stuck = self.stall({**content, "stop_at": "1s", "checks": ["nullification"]})
         self.assertEqual(0, stuck["consensus"]["requests_completed"])
 
     def test_a_block_without_a_finalization_is_decided_with_its_child(self):
@@ -78,7 +78,8 @@ class Progress(SimplexTest):
         self.assertLess(consensus["request_latency_ns"]["max"], 600 * MS)
 
     def test_an_invalid_proposal_is_nullified_at_once(self):
-        lie = {"behaviour": "equivocate", "agents": "replica[0]", "kinds": ["simplex_proposal"], "share": "100%"}
+        lie = {"behaviour": "equivocate", "agents": "replica[0]", "kinds": ["simplex_proposal"], "share": "100%",
+               "rival_values": False}
         latency = self.complete(simplex(4, {"requests": 1}, star=IDEAL, faults=[lie]))["consensus"]["request_latency_ns"]["max"]
         self.assertAlmostEqual(7 * DELTA, latency, delta=ROUNDING)
 
@@ -131,8 +132,9 @@ class Stake(SimplexTest):
     def test_a_quorum_is_more_than_two_thirds_of_the_stake(self):
         for weights, completed in (([34, 33, 11, 11, 11], 3), ([33, 33, 12, 11, 11], 0)):
             with self.subTest(weights=weights):
-                content = self.weighted(weights, 3, faults=[crash("replica[2..4]")], stop_at="20s")
-                self.assertEqual(completed, self.simulate({**content, "checks": []})["consensus"]["requests_completed"])
+                content = self.weighted(weights, 3, faults=[crash("replica[2..4]")], stop_at="20s") | {"checks": []}
+                result = self.simulate(content) if completed else self.stall(content)
+                self.assertEqual(completed, result["consensus"]["requests_completed"])
 
     def test_replicas_lead_in_proportion_to_their_stake(self):
         rounds = self.complete(self.weighted([50, 30, 20, 0], 100))["consensus"]["rounds"]
@@ -147,7 +149,7 @@ class Forensics(SimplexTest):
                           faults=[{"behaviour": "two_faced", "agents": "replica[0..1]"},
                                   {"link": "partition", "between": ["replica[2]", "replica[3]"]}])
         result = self.simulate({**content, "checks": ["agreement", "nullification", "forensics"]}, code=CHECK_FAILED)
-        agreement, nullification, forensics = result["checks"]
+        agreement, nullification, forensics = result["checks"][:3]
         self.assertEqual(["fail", "fail", "pass"], [check["verdict"] for check in (agreement, nullification, forensics)])
         self.assertIn("nullification of the finalized view 1", nullification["detail"])
         self.assertTrue(forensics["detail"].endswith("proven guilty: replica[0], replica[1]"), forensics["detail"])

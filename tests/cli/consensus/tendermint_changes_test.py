@@ -33,8 +33,7 @@ class KnownAnswers(StakeTest):
 
     def test_the_quorum_is_67_up_to_height_4_and_101_from_height_5(self):
         for down in (["replica[4]"], ["replica[2]", "replica[4]"]):  # they leave 100 and 70
-            result = self.simulate(changing(5, GROWING, faults=[crash(down)], checks=[], stop_at="2s",
-                                            options={"timeout": "10ms"}))
+            result = self.stall(changing(5, GROWING, faults=[crash(down)], checks=[], stop_at="2s", options={"timeout": "10ms"}))
             self.assertEqual(4, result["consensus"]["rounds_decided"])
 
     def test_priorities_carry_over_a_removal(self):
@@ -55,7 +54,7 @@ class Changes(StakeTest):
 
     def test_changes_need_no_requests_and_happen_one_at_a_time(self):
         plan = {"members": "replica[0..3]", "changes": [{"at": "40s", "add": f"replica[{rank}]"} for rank in (4, 5)]}
-        result = self.complete(changing(6, plan, 1, edition=2))
+        result = self.complete(changing(6, plan, 1))
         self.assertEqual([2, 4], [change["slot"] for change in result["consensus"]["changes"]])
         self.assertEqual(5, result["consensus"]["rounds_decided"])
 
@@ -75,7 +74,7 @@ class Changes(StakeTest):
 
     def test_a_fault_finds_the_latest_proposer(self):
         faults = [{"behaviour": "pause", "agents": "replica[2]", "at": "90ms", "lasts": "50ms"}, crash("replica[leader]", "650ms")]
-        result = self.simulate(changing(5, GROWING, faults=faults, options={"timeout": "10ms"}, checks=[], stop_at="3s"))
+        result = self.stall(changing(5, GROWING, faults=faults, options={"timeout": "10ms"}, checks=[], stop_at="3s"))
         self.assertIn("50 of 150 (33.3%) in configuration 1 were down", json.dumps(result))
 
     def test_first_leader_is_rejected(self):

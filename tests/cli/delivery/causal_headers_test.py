@@ -5,7 +5,6 @@ import unittest
 from support import CliTest
 
 SCENARIO = """\
-edition: 4
 agents:
   - { group: peer, count: 40, stack: [exactly_once, causal, traffic], workload: { rate: 100/s, duration: 12s } }
 """

@@ -31,14 +31,18 @@ class DeadLetterTest(DeliveryTest):
         result = report["outcome"]["delivery"]
         expected = {"skip": (5, 1), "hold": (5 - later, 1), "give_up": (5 - later, 1 + later)}[policy]
         self.assertEqual(expected, (result["delivered"], result["given_up"]), (layer, policy))
-        order, conservation = (check["detail"] for check in report["checks"])
+        order, conservation = (check["detail"] for check in report["checks"][:2])
         self.assertRegex(order, rf"; {'[1-9]' if policy == 'skip' else 'none'} delivered past .*`after_dead_letter: {policy}`")
         self.assertEqual(policy == "hold", f"{later} held behind a dead letter" in conservation, conservation)
+
+    def simulate_policy(self, layer, policy, every="100ms", **sections):
+        delivers = policy == "skip" or ORDERS[layer][2] < 5
+        return (self.simulate if delivers else self.stall)(ordered(layer, policy, every), **sections)
 
     def test_later_messages_are_delivered_held_or_given_up(self):
         for layer in ORDERS:
             for policy in ("skip", "hold", "give_up"):
-                self.assert_policy(self.simulate(ordered(layer, policy)), layer, policy)
+                self.assert_policy(self.simulate_policy(layer, policy), layer, policy)
 
     def test_skipping_is_the_default(self):
         for layer in ORDERS:
@@ -50,7 +54,7 @@ class DeadLetterTest(DeliveryTest):
         wipe = {"behaviour": "crash_recover", "agents": "consumer", "at": "1500ms", "lasts": "10ms", "state": "lost"}
         for layer in ORDERS:
             for policy in ("hold", "give_up"):
-                self.assert_policy(self.simulate(ordered(layer, policy, "1s"), faults=[lose(1), wipe]), layer, policy)
+                self.assert_policy(self.simulate_policy(layer, policy, "1s", faults=[lose(1), wipe]), layer, policy)
 
     def test_a_gap_outlasts_a_power_failure_of_durable_layers(self):
         """The producer's next process numbers its messages from 1 again, and these follow the dead letter too."""

@@ -5,7 +5,7 @@ import unittest
 from sizes import count, in_both_sizes
 from support import CHECK_FAILED, OK, CliTest
 
-GIVING_UP = """edition: 4
+GIVING_UP = """\
 agents:
   - group: producer
     stack: [exactly_once, fifo, traffic]
@@ -16,12 +16,12 @@ agents:
   - { group: consumer, stack: [exactly_once, fifo, traffic] }
 faults: [{ link: loss, probability: 15% }]
 """
-GROUP = """edition: 4
+GROUP = """\
 agents:
   - { group: peer, count: 3, stack: [causal, traffic], traffic: { pattern: all }, workload: { every: 200ms, duration: 60s } }
 faults: [{ link: loss, probability: 5% }]
 """
-LIVE = """edition: 4
+LIVE = """\
 agents:
   - { group: producer, stack: [at_most_once, traffic], traffic: { to: consumer }, workload: { every: 1s, duration: 60s } }
   - { group: consumer, stack: [at_most_once, traffic] }

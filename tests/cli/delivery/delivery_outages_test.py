@@ -4,15 +4,15 @@ import json
 import re
 import unittest
 
-from support import CliTest
+from support import CHECK_FAILED, OK, CliTest
 
 PAYLOAD = 437_500  # 70% of each link
 
 
 class Outages(CliTest):
-    def simulate(self, platform, agents, **sections):
-        content = {"edition": 2, "seed": 1, "platform": platform, "agents": agents, **sections}
-        return self.run_json(self.write("s.yaml", json.dumps(content)), "--no-trace")
+    def simulate(self, platform, agents, code=OK, **sections):
+        content = {"seed": 1, "platform": platform, "agents": agents, **sections}
+        return self.run_json(self.write("s.yaml", json.dumps(content)), "--no-trace", code=code)
 
     def test_atomic_broadcast_sends_few_bundles_twice(self):
         group = {"group": "node", "count": 3, "stack": ["exactly_once", "fifo", "atomic_broadcast", "traffic"],
@@ -37,17 +37,17 @@ class Outages(CliTest):
                                stop_at="200s", checks=["common_order"])
         self.assertEqual(0, result["work"]["messages"]["open"])
 
-    def losing_states(self, lasts, gap, **options):
+    def losing_states(self, lasts, gap, code=OK, **options):
         group = {"group": "node", "count": 3, "stack": ["exactly_once", "fifo", "atomic_broadcast", "traffic"],
                  "traffic": {"pattern": "all"}, "atomic_broadcast": options,
                  "workload": {"arrivals": "poisson", "every": "200ms", "duration": "60s", "payload": "60kB"}}
         faults = [{"behaviour": "crash_recover", "agents": f"node[{i}]", "at": f"{2 + i * (lasts + gap)}s", "lasts": f"{lasts}s",
                    "state": "lost"} for i in range(3)]
-        return self.simulate({"star": {"hosts": 3, "latency": "5ms", "bandwidth": "10Mbps"}}, [group], faults=faults,
+        return self.simulate({"star": {"hosts": 3, "latency": "5ms", "bandwidth": "10Mbps"}}, [group], code, faults=faults,
                              stop_at="100s", checks=["common_order"])
 
     def test_a_majority_without_state_is_a_cause_only_if_the_group_stops(self):
-        stopped, recovered = (self.losing_states(6, gap)["causes"] for gap in (0, 10))
+        stopped, recovered = self.losing_states(6, 0, CHECK_FAILED)["causes"], self.losing_states(6, 10)["causes"]
         self.assertIn("3 of 3 `node` restarted without state", stopped[0])
         self.assertNotIn("majority", " ".join(recovered))
         self.assertNotIn("`history`", " ".join(stopped + recovered))

@@ -24,12 +24,13 @@ class Deadlines(DeliveryTest):
     def test_a_crash_after_the_deadline_excuses_nothing(self):
         def faults(at):
             return [{"link": "loss", "probability": "50%"}, {"behaviour": "crash", "agents": "consumer", "at": at}]
-        self.simulate(pair([], 20, "10ms"), faults=faults("500ms"), checks=WITHIN_1S)
-        self.simulate(pair([], 20, "10ms"), CHECK_FAILED, faults=faults("5s"), checks=WITHIN_1S)
+        self.stall(pair([], 20, "10ms"), faults=faults("500ms"), checks=WITHIN_1S)
+        report = self.simulate(pair([], 20, "10ms"), CHECK_FAILED, faults=faults("5s"), checks=WITHIN_1S)
+        self.assertEqual("violated", report["checks"][0]["state"])
 
     def test_a_run_shorter_than_within_says_so(self):
         for share, code in (("100%", CHECK_FAILED), ("50%", 0)):
-            report = self.simulate(pair([], 100, "10ms"), code, stop_at="5s", checks=["conservation"],
+            report = self.simulate(pair([], 100, "10ms"), code, stop_at="5s", checks=[{"conservation": {"within": "10s"}}],
                                    faults=[{"link": "slow", "by": "7s", "probability": share}])
             self.assertIn("the run ended before `within` (10s)", report["checks"][0]["detail"])
             self.assert_some("of 100 messages completed", report["warnings"])
@@ -81,7 +82,7 @@ class Results(DeliveryTest):
 
     def test_given_up_messages_name_the_option(self):
         scenario = pair(ONCE, 10, "100ms", exactly_once={"deadline": "1s"})
-        report = self.simulate(scenario, outages=[{"host": "host-1", "at": "450ms"}])
+        report = self.stall(scenario, outages=[{"host": "host-1", "at": "450ms"}])
         self.assertEqual(work_counts(offered=10, completed=5, failed=5), report["work"]["messages"])
         self.assert_some("5 messages never arrived: they expired (`deadline`)", report["causes"])
 
@@ -92,8 +93,7 @@ class Results(DeliveryTest):
     def test_carried_heartbeats_are_no_open_work(self):
         crash = "faults[+]={behaviour: crash, agents: 'member[6]', at: 9s}"
         report = self.run_json(PROJECT / "scenarios/pipeline/pipeline.yaml", "--no-trace", "--set", crash,
-                               "--set", "checks=[no_duplication]", "--set", "crypto.signatures=modelled",
-                               "--set", "stop_after_work=1h")
+                               "--set", "checks=[no_duplication]", "--set", "stop_after_work=1h")
         self.assertLess(report["outcome"]["delivery"]["delivered"], report["outcome"]["delivery"]["sent"])
         self.assertEqual(report["work"]["messages"]["offered"], report["work"]["messages"]["completed"])
 

@@ -16,7 +16,7 @@ def durable(layers=("exactly_once",), requests=1, every="100ms", syncs=("2ms", "
     scenario = pair(layers, requests, every, traffic=traffic or {})
     for group, sync, options in zip(scenario["agents"], syncs, ({}, receiver)):
         group.update({"disk": {"sync": sync}, layers[0]: {"durable": True, **options}})
-    return {**scenario, "edition": 2, "stop_at": "60s", "checks": CHECKS}
+    return {**scenario, "stop_at": "60s", "checks": CHECKS}
 
 
 def stop(agents, at, behaviour="power_failure", **options):
@@ -51,12 +51,16 @@ class DurableDeliveryTest(DeliveryTest):
         path = self.write("log.yaml", json.dumps({**scenario, "faults": faults}))
         self.expect(OK, self.conclave("run", path, "--out", "log", "--trace"))
         trace = (self.folder / "log/trace.jsonl").read_text()
-        records = [json.loads(line).get("record") or {} for line in trace.splitlines() if '"disk_' in line]
-        recovered = [record["records"] for record in records if record.get("name") == "disk_recovered"]
-        snapshots = [record["bytes"] for record in records if record.get("what") == "snapshot"]
+        events = [json.loads(line) for line in trace.splitlines() if '"record":{"name":"disk_' in line]
+        recovered = [event["record"]["records"] for event in events if event["record"]["name"] == "disk_recovered"]
         self.assertEqual(2, len(recovered))
         self.assertLess(max(recovered), 100)
-        self.assertLess(max(snapshots), 5000)
+
+        # A snapshot also holds the messages that wait at that moment, so the smallest ones show what stays.
+        for agent in (0, 1):
+            sizes = [event["record"]["bytes"] for event in events
+                     if (event["agent"], event["record"].get("what")) == (agent, "snapshot")]
+            self.assertLessEqual(min(sizes[-10:]), min(sizes[:10]))
 
     def test_every_kind_of_restart_from_disk_resumes_the_outbox(self):
         unreachable = {"link": "partition", "agents": "consumer", "until": "1s"}
@@ -72,12 +76,13 @@ class DurableDeliveryTest(DeliveryTest):
             scenario = durable()
             scenario["agents"][0]["exactly_once"].update(options, jitter="none")
             faults = [{"link": "loss", "probability": "100%"}, stop("producer", "250ms", "process_kill")]
-            result = self.simulate(scenario, faults=faults, stop_at="450ms", checks=[])["outcome"]["delivery"]
+            result = self.stall(scenario, faults=faults, stop_at="450ms")["outcome"]["delivery"]
             self.assertEqual(1, result[key])
 
     def test_only_a_synced_message_is_accepted(self):
         for fault, accepted in ((stop("producer", "1ms"), 0), (stop("producer", "1ms", "process_kill"), 1)):
-            result = self.simulate(durable(), faults=[fault], checks=[])["outcome"]["delivery"]
+            report = self.simulate(durable(), faults=[fault]) if accepted else self.stall(durable(), faults=[fault])
+            result = report["outcome"]["delivery"]
             self.assertEqual({"accepted": accepted, "not_accepted": 1 - accepted, "lost": 0, "repeated": 0}, result["durable"])
             self.assertEqual(accepted, result["delivered"])
 
@@ -109,7 +114,7 @@ class DurableDeliveryTest(DeliveryTest):
                     self.assertEqual((lost, repeated), (result["durable"]["lost"], result["durable"]["repeated"]))
                     self.assertEqual((2 - lost, repeated), (result["delivered"], result["duplicates"]))
                     self.assertEqual(["no_duplication"] * repeated + ["conservation"] * lost, failed(report))
-                    for check in report["checks"]:
+                    for check in report["checks"][:len(CHECKS)]:
                         self.assertIn(f"across restarts, `consumer` delivers {guarantee}", check["detail"])
 
     def test_a_verdict_promises_nothing_for_an_end_that_is_not_durable(self):
@@ -120,7 +125,7 @@ class DurableDeliveryTest(DeliveryTest):
             scenario = durable()
             if volatile is not None:
                 del scenario["agents"][volatile]["disk"], scenario["agents"][volatile]["exactly_once"]
-            for check in self.simulate(scenario)["checks"]:
+            for check in self.simulate(scenario)["checks"][:len(CHECKS)]:
                 self.assertEqual(clauses, check["detail"][check["detail"].index(";"):])
 
     def test_an_option_at_the_wrong_end_is_reported(self):

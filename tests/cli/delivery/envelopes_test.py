@@ -3,12 +3,11 @@
 import json
 import unittest
 
-from support import CliTest
+from support import CHECK_FAILED, OK, CliTest
 
 SCENARIO = """\
 seed: 1
 platform: { star: { hosts: 5, latency: 500us } }
-crypto: { signatures: modelled }
 agents:
   - { group: replica, count: 4, stack: [LAYERS, pbft] }
   - { group: client, count: 1, stack: [LAYERS, consensus_client], workload: { requests: 1 } }
@@ -21,9 +20,9 @@ def innermost(body):
 
 
 class Envelopes(CliTest):
-    def run_with(self, layers, fault, executor="exact"):
+    def run_with(self, layers, fault, executor="exact", code=OK):
         self.write("s.yaml", SCENARIO.replace("LAYERS", layers))
-        report = self.run_json("s.yaml", "--out", "out", "--set", f"faults[+]={fault}", "--set", f"executor={executor}")
+        report = self.run_json("s.yaml", "--out", "out", f"--set=faults[+]={fault}", f"--set=executor={executor}", code=code)
         return report, [json.loads(line) for line in (self.folder / "out/trace.jsonl").read_text().splitlines()[1:]]
 
     def dropped_kinds(self, events):
@@ -34,7 +33,7 @@ class Envelopes(CliTest):
         for layers in ("at_most_once", "exactly_once, fifo"):
             for selection in ("kinds: [commit]", "when: {phase: commit}"):
                 with self.subTest(layers=layers, selection=selection):
-                    _, events = self.run_with(layers, f"{{link: loss, {selection}}}")
+                    _, events = self.run_with(layers, f"{{link: loss, {selection}}}", code=CHECK_FAILED)
                     self.assertEqual({"commit"}, self.dropped_kinds(events))
 
     def test_both_executors_agree(self):
@@ -45,7 +44,7 @@ class Envelopes(CliTest):
         self.assertEqual(exact["fingerprint"], windowed["fingerprint"])
 
     def test_the_envelope_itself_can_still_be_named(self):
-        _, events = self.run_with("exactly_once", "{link: loss, kinds: [delivery_envelope]}")
+        _, events = self.run_with("exactly_once", "{link: loss, kinds: [delivery_envelope]}", code=CHECK_FAILED)
         self.assertEqual({"request"}, self.dropped_kinds(events))
 
     def test_behaviours_select_inside_envelopes(self):

@@ -9,7 +9,6 @@ from support import CliTest
 
 SECOND = 1e9
 FULL_BUFFER = """\
-edition: 4
 agents:
   - group: peer
     count: 4
@@ -20,7 +19,6 @@ agents:
 faults: [{ link: partition, between: ["peer[0]", "peer[2]"], from: 2s, until: 6s }]
 """
 PAUSE = """\
-edition: 4
 platform: { star: { latency: 5ms } }
 agents:
   - group: producer
@@ -55,7 +53,7 @@ class Counting(CopiesTest):
             group[layers[1]] = {"buffer": draw.choice([1, 4, 1000])}
         faults = [{"link": "loss", "probability": f"{draw.choice([5, 20])}%"},
                   {"link": "reorder", "spread": f"{draw.choice([1, 20])}ms"}]
-        return {"edition": 4, "seed": draw.randrange(1000), "agents": [group], "faults": faults}
+        return {"seed": draw.randrange(1000), "agents": [group], "faults": faults}
 
     @in_both_sizes
     def test_envelopes_equal_messages_plus_retransmissions(self):
@@ -78,7 +76,6 @@ class Counting(CopiesTest):
 
     def test_a_buffered_message_that_its_receiver_has_forgotten_is_retransmitted(self):
         outcome, kinds = self.simulate("""\
-edition: 4
 agents:
   - { group: producer, stack: [exactly_once, fifo, traffic], traffic: { to: consumer },
       workload: { requests: 5, every: 100us, arrivals: periodic, phase: zero } }

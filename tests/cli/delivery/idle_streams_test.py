@@ -5,7 +5,6 @@ import unittest
 from support import CliTest
 
 PEERS = """\
-edition: 4
 executor: %s
 stop_at: 8s
 platform: { star: { latency: 2ms } }
@@ -19,8 +18,8 @@ faults:
   - { behaviour: crash_recover, agents: "peer[3]", at: 2s, lasts: 200ms, state: lost }
 checks: [no_duplication, fifo_order, delivery_integrity, conservation]
 """
-# Release 0.9.0, which kept every stream, has this fingerprint.
-WITH_EVERY_STREAM_KEPT = "51d38caaf47997a677211a5c712196a4"
+# Freeing streams must not change it. To record it again, first switch off `ReliableLayer::free_if_idle`.
+WITH_EVERY_STREAM_KEPT = "702381726477957d7048ccfcc770373f"
 
 
 class IdleStreams(CliTest):

@@ -129,7 +129,6 @@ class Swallower(conclave.Layer):
 
 # A transmission takes 10 ms, and a retransmission follows after 500 ms.
 SCENARIO = """\
-edition: 4
 python: [post.py]
 platform: {{ star: {{ latency: 5ms }} }}
 messages: [{rules}]
@@ -173,7 +172,6 @@ for line in sys.stdin:
         send(message["src"], {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"], **answer})
 '''
 PROGRAM = """\
-edition: 4
 messages: [%s]
 agents:
   - { group: n, count: 3, stack: [exactly_once, fifo], program: [./node.py], speaks: maelstrom }
@@ -257,7 +255,6 @@ class GuaranteeTest(RulesTest):
         for layers in ("exactly_once, sequencer", "exactly_once, fifo, atomic_broadcast"):
             with self.subTest(layers):
                 result = self.run_json(self.write("total.yaml", f"""\
-edition: 4
 messages: [{{ when: {{ fields: {{ key: 0 }} }}, delivery: best_effort }}]
 agents:
   - group: peer
@@ -355,7 +352,6 @@ class Loop(conclave.Agent):
         print(f"{self.id} got {step.number}")
 """)
         scenario = self.write("loop.yaml", """
-edition: 4
 python: [loop.py]
 messages: [{ kinds: [step], id: number, after: needs }]
 agents:
@@ -405,14 +401,13 @@ class ProtocolTest(RulesTest):
 """}
         for rule, agents in stacks.items():
             with self.subTest(rule):
-                file = self.write("beats.yaml", f"edition: 4\nmessages: [{rule}]\nagents:\n{agents}stop_at: 1h\n")
+                file = self.write("beats.yaml", f"messages: [{rule}]\nagents:\n{agents}stop_at: 1h\n")
                 beats = self.run_json(file, "--strict")["outcome"]["delivery"]["rules"][0]
                 self.assertEqual(beats["sent"], beats["transmissions"])
                 self.assertIn(beats["messages"], range(1, 2000))
 
     def test_a_byzantine_replica_sends_through_the_rules(self):
         file = self.write("lies.yaml", """\
-edition: 4
 messages: [{ when: { role: proposal }, conversation: view }]
 agents:
   - { group: replica, count: 4, stack: [exactly_once, fifo, pbft] }
@@ -481,7 +476,6 @@ class Count:
     number: int
 ''')
         file = self.write("count.yaml", """\
-edition: 4
 python: [count.py]
 messages: [{ kinds: [count], delivery: best_effort }]
 stop_at: 10s
@@ -498,7 +492,7 @@ agents:
 class DiagnosticsTest(RulesTest):
     def test_an_unknown_kind_or_field_is_an_error_with_the_near_name(self):
         for rule, expected in {
-            "{ kinds: [leter] }": r"4:22: error: unknown kind of message `leter`(?s:.*)did you mean `letter`",
+            "{ kinds: [leter] }": r"3:22: error: unknown kind of message `leter`(?s:.*)did you mean `letter`",
             "{ kinds: [letter], conversation: thraed }": r"`letter` has no field `thraed`(?s:.*)did you mean `thread`",
             "{ kinds: [letter, step], conversation: job }": r"`letter` has no field `job`",
             "{ kinds: [letter], when: { fields: { qoss: 0 } } }": r"`letter` has no field `qoss`(?s:.*)did you mean `qos`",

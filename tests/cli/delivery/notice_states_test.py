@@ -51,7 +51,6 @@ class AsCopied(conclave.Layer):
 
 # The receiver comes back without state, and has no room for the declarations of all that was given up meanwhile.
 SCENARIO = """\
-edition: 4
 python: [layers.py]
 platform: { star: { latency: 5ms } }
 agents:
@@ -59,7 +58,7 @@ agents:
     stack: [exactly_once, BETWEEN, ORDER, inner, traffic]
     exactly_once: { attempts: 3, window: 4, buffer: 8 }
     traffic: { to: receiver, burst: 3, keys: 2 }
-    workload: { requests: 9, every: 2500ms }
+    workload: { requests: 12, every: 2500ms }
   - { group: receiver, stack: [exactly_once, ORDER, traffic], ORDER: { buffer: 2 } }
 faults: [{ behaviour: crash_recover, agents: receiver, at: 3s, lasts: 16s, state: lost }]
 stop_at: 60s

@@ -4,7 +4,7 @@ import itertools
 import json
 import unittest
 
-from support import CliTest
+from support import CHECK_FAILED, OK, CliTest
 
 
 def pipe(latency, bandwidth, workload, *, layer="exactly_once", options=None, producers=1, burst=1, consumer=None, **more):
@@ -25,10 +25,10 @@ def pipe(latency, bandwidth, workload, *, layer="exactly_once", options=None, pr
 
 
 class DeliveryTest(CliTest):
-    def simulate(self, scenario):
+    def simulate(self, scenario, code=OK):
         """Returns the delivery outcome, with `worst` in seconds, and the warnings and bytes of the run."""
         self.write("scenario.yaml", json.dumps(scenario))
-        self.report = self.run_json("scenario.yaml", "--no-trace", "--threads", "1")
+        self.report = self.run_json("scenario.yaml", "--no-trace", "--threads", "1", code=code)
         outcome = self.report["outcome"]["delivery"]
         worst_ns = outcome["latency_ns"]["worst"]
         return {**outcome, "worst": worst_ns and worst_ns / 1e9, "bytes": self.report["metrics"]["bytes_sent"],
@@ -64,7 +64,7 @@ class RetransmissionTest(DeliveryTest):
         for payload, most in (("100kB", 50), ("100B", 50 + 32)):
             with self.subTest(payload):
                 scenario = pipe("500us", "100Mbps", (500, "20ms", payload), outages=[{"host": "host-1", "at": "1s"}])
-                self.assertLess(self.simulate(scenario)["retransmissions"], most)
+                self.assertLess(self.simulate(scenario, CHECK_FAILED)["retransmissions"], most)
 
     def test_a_thousand_senders_wait_for_their_collector(self):
         scenario = pipe("5ms", "1Gbps", (20, "1s", "200B"), producers=1000, consumer={"handling": "500us"})
@@ -169,8 +169,8 @@ class ScheduleTest(DeliveryTest):
             with self.subTest(options, transport=transport, payload=payload):
                 result = self.simulate(pipe("10ms", "1Gbps", (1, "1s", payload), layer="at_least_once", faults=[partition],
                                             options={**options, "jitter": "none"}, network={"transport": transport},
-                                            checks=[{"conservation": {"within": "30s"}}]))
-                self.assertEqual(1, result["given_up"])
+                                            checks=[{"conservation": {"within": "30s"}}]), CHECK_FAILED)
+                self.assertEqual((1, 0), (result["given_up"], self.report["checks"][0]["cases"]["violated"]))
                 self.assertAlmostEqual(given_up_at, self.report["sim_time_s"], delta=0.01)
 
     def test_a_connection_in_slow_start_gets_no_second_copy(self):

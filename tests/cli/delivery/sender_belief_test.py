@@ -12,7 +12,7 @@ class SenderBelief(CliTest):
     def result(self, code, *layers, **sections):
         peers = {"group": "peer", "count": 3, "stack": ["exactly_once", *layers, "traffic"], "exactly_once": {"confirm": True},
                  "workload": {"requests": 20, "every": "10ms"}}
-        scenario = {"edition": 4, "agents": [peers], "checks": [{"sender_belief": {"faulty": True}}], **sections}
+        scenario = {"agents": [peers], "checks": [{"sender_belief": {"faulty": True}}], **sections}
         return self.run_json(self.write("s.yaml", json.dumps(scenario)), "--cause-runs=0", code=code)
 
     def test_a_false_confirmation_fails(self):

@@ -8,7 +8,6 @@ from support import CHECK_FAILED, CliTest, OK
 
 ORDERS = ("fifo", "per_key", "dag", "causal", "conversations", "sequencer", "atomic_broadcast")
 RESTART = """\
-edition: 4
 agents:
   - group: peer
     count: 3
@@ -18,7 +17,6 @@ agents:
 faults: [{ behaviour: crash_recover, agents: "peer[2]", at: 1050ms, until: 1250ms, state: lost }]
 """
 LONG_RESTART = """\
-edition: 4
 agents:
   - group: peer
     count: 4
@@ -28,7 +26,6 @@ agents:
 faults: [{ behaviour: crash_recover, agents: "peer[2]", at: 1550ms, lasts: 500ms, state: lost }]
 """
 LOST_ANNOUNCEMENT = """\
-edition: 4
 platform: { star: { latency: 5ms } }
 agents:
   - group: producer
@@ -42,7 +39,6 @@ faults:
   - { link: partition, agents: consumer, from: 1900ms, until: 2900ms }
 """
 CRASHED_SENDER = """\
-edition: 4
 agents:
   - { group: peer, count: 3, stack: [exactly_once, causal, traffic], traffic: { pattern: all },
       workload: { every: 100ms, duration: 1s } }
@@ -51,7 +47,6 @@ faults:
   - { behaviour: crash, agents: "peer[0]", at: 550ms }
 """
 PARTITION = """\
-edition: 4
 agents:
   - { group: producer, stack: [at_most_once, traffic], traffic: { to: consumer }, workload: { every: 100ms, duration: 10s } }
   - { group: consumer, stack: [at_most_once, traffic] }
@@ -59,7 +54,6 @@ faults: [{ link: partition, agents: consumer, from: 2s, until: 3s }]
 checks: [delivery_recovery]
 """
 SHORT_AND_LONG_STREAM = """\
-edition: 4
 agents:
   - { group: short, stack: [at_most_once, traffic], traffic: { to: consumer }, workload: { every: 500ms, duration: 4s } }
   - { group: long, stack: [at_most_once, traffic], traffic: { to: consumer }, workload: { every: 500ms, duration: 10s } }

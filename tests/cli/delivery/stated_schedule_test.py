@@ -1,4 +1,4 @@
-"""Edition 4 follows a stated retry schedule exactly, and earlier editions name the defaults that altered it."""
+"""A stated retry schedule is followed exactly, or a note names the defaults that altered it."""
 
 import collections
 import itertools
@@ -29,11 +29,11 @@ def random_schedule(draw):
 
 
 class StatedSchedule(CliTest):
-    def simulate(self, options, faults, edition=4, layers=("at_least_once",), workload=None, trace="--no-trace", **keys):
+    def simulate(self, options, faults, layers=("at_least_once",), workload=None, trace="--no-trace", **keys):
         stack = [*layers, "traffic"]
         sender = {"group": "sender", "stack": stack, layers[0]: options, "traffic": {"to": "endpoint"},
                   "workload": workload or {"rate": "1/s", "duration": "140s"}}
-        scenario = {"edition": edition, "agents": [sender, {"group": "endpoint", "stack": stack}], "faults": faults, **keys}
+        scenario = {"agents": [sender, {"group": "endpoint", "stack": stack}], "faults": faults, **keys}
         ran = self.conclave("run", self.write("s.yaml", json.dumps(scenario)), "--json", "--out", "run", trace)
         self.assertIn(ran.returncode, (OK, CHECK_FAILED), ran.stderr)
         self.report = json.loads(ran.stdout)
@@ -80,35 +80,37 @@ class StatedSchedule(CliTest):
 
     def test_a_gap_in_an_order_does_not_advance_an_attempt(self):
         cut = [{"link": "partition", "agents": "endpoint", "from": "2900ms", "until": "3100ms"}]
-        arguments = {"options": {**FULL_SCHEDULE, "timeout": "5s"}, "faults": cut, "layers": ["exactly_once", "fifo"]}
-        self.simulate(**arguments, trace="--trace")
+        self.simulate({**FULL_SCHEDULE, "timeout": "5s"}, cut, layers=["exactly_once", "fifo"], trace="--trace")
         self.assertEqual({3: [8000]}, self.retries_ms())
-        self.simulate(**arguments, edition=3)
-        self.assertEqual(["exact_schedule"], self.named_defaults())
 
-    def test_earlier_editions_name_the_default_that_altered_the_schedule(self):
+    def test_no_default_alters_the_schedule(self):
         plain = {"timeout": "1s", "jitter": "none", "congestion_control": False}
         for default, options, losses in (("congestion_control", FULL_SCHEDULE, 100 - 13),
                                          ("cap", {**plain, "factor": 2, "attempts": 8}, 0),
                                          ("jitter", {"timeout": "2s", "attempts": 4, "pace": False}, 100 - 14),
                                          ("attempts", {**plain, "timeout": "500ms", "factor": 1, "deadline": "2min"}, 0)):
             with self.subTest(default):
-                self.assertNotEqual(losses, self.lost(options, outage(100), edition=3))
-                self.assertEqual([default], self.named_defaults())
-                self.assertEqual((0, []), (self.lost(options, [], edition=3), self.named_defaults()))
                 self.assertEqual((losses, []), (self.lost(options, outage(100)), self.named_defaults()))
                 self.assertEqual(self.report["fingerprint"], self.run_json("run/scenario.yaml")["fingerprint"])
 
+    def test_congestion_control_is_named_if_a_stated_window_in_bytes_keeps_it(self):
+        options = {**FULL_SCHEDULE, "window_bytes": "1MB"}
+        self.assertNotEqual(100 - 13, self.lost(options, outage(100)))
+        self.assertEqual(["congestion_control"], self.named_defaults())
+        self.assertEqual((0, []), (self.lost(options, []), self.named_defaults()))
+
     def test_a_stated_congestion_control_applies_and_a_timeout_alone_keeps_it(self):
+        def retransmissions(options):
+            return self.simulate(options, outage(60))["outcome"]["delivery"]["retransmissions"]
+
         for options in {**FULL_SCHEDULE, "congestion_control": True}, {"timeout": "1s"}:
-            counts = [self.simulate(options, outage(60), edition)["outcome"]["delivery"]["retransmissions"] for edition in (3, 4)]
-            self.assertEqual((counts[0], []), (counts[1], self.named_defaults()))
+            uncontrolled = retransmissions({**options, "congestion_control": False})
+            self.assertLess(retransmissions(options), uncontrolled / 2)
+            self.assertEqual([], self.named_defaults())
 
     def test_no_default_window_delays_attempts(self):
         workload = {"rate": "100/s", "start": "29s", "duration": "22s"}
         self.assertEqual(100 * (20 - 13), self.lost(FULL_SCHEDULE, outage(20), workload=workload))
-        self.simulate({**FULL_SCHEDULE, "pace": False}, outage(20), edition=3, workload=workload)
-        self.assertIn("window", self.named_defaults())
 
     def test_only_a_stated_window_limits_an_idle_link(self):
         wan = {"platform": {"star": {"latency": "50ms"}}, "workload": {"rate": "20000/s", "requests": 3000}}

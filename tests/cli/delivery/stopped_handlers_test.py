@@ -55,7 +55,7 @@ class StoppedHandlers(PythonTest):
         groups = [{"group": name, "count": 1, "stack": ["exactly_once", *layers, "witness", name], "disk": {"sync": "1ms"},
                    "exactly_once": {"durable": True, "record": record}} for name in ("mine", *WORKERS)]
         self.define(agents.replace("ORDERS", str(orders)), scenario=json.dumps({
-            "edition": 2, "seed": 1, "python": ["mine.py"], "platform": {"star": {"hosts": 4}}, "agents": groups,
+            "seed": 1, "python": ["mine.py"], "platform": {"star": {"hosts": 4}}, "agents": groups,
             "stop_at": "60s", "checks": ["no_duplication", "conservation"], **more}))
         report = self.simulate("--trace", code=CHECK_FAILED if failures else OK)
         self.assertEqual(failures, [check["name"] for check in report["checks"] if check["verdict"] == "fail"])

@@ -6,7 +6,6 @@ import unittest
 from support import CliTest
 
 OUTAGE = """\
-edition: 4
 platform: { star: { latency: 10ms } }
 agents:
   - { group: broker, stack: [exactly_once, fifo, traffic], exactly_once: { %s }, traffic: { to: subscriber },

@@ -28,7 +28,7 @@ def kinds(result):
 
 class ShortScenario(CliTest):
     def simulate(self, agents, *faults, code=OK, **keys):
-        file = self.write("s.yaml", json.dumps({"edition": 4, "agents": agents, "faults": faults, **keys}))
+        file = self.write("s.yaml", json.dumps({"agents": agents, "faults": faults, **keys}))
         return self.run_json(file, "--no-trace", "--out", "out", "--cause-runs", 0, code=code)
 
     def causes(self, *arguments, **keys):
@@ -52,7 +52,7 @@ class SkippedEvents(ShortScenario):
         self.simulate(agents, {"behaviour": "delay", "agents": "peer", "by": "4ms"}, strict=True)
 
     def test_causal_order_trusts_its_members(self):
-        agents = peers("exactly_once causal traffic", 8, traffic={"pattern": "random"})
+        agents = peers("exactly_once causal traffic", 8, traffic={"pattern": "random"}, workload={**LOAD, "rate": "100/s"})
         self.assertIn("`causal` assumes honest members", self.causes(agents, {"behaviour": "corrupt_bytes", "agents": "peer[0]"}))
 
     def test_uncounted_work_is_not_said_to_wait(self):
@@ -67,7 +67,7 @@ class CutOffPeer(ShortScenario):
                       self.causes(served("pbft", clients=2), {**CUT, "agents": "user[1]"}))
 
     def test_is_excused_like_a_crashed_one(self):
-        for keys in {}, {"stop_at": "1h"}, {"edition": 3}, {"checks": ["conservation"]}, {"network": {"transport": "tcp"}}:
+        for keys in {}, {"stop_at": "1h"}, {"checks": ["conservation"]}, {"network": {"transport": "tcp"}}:
             for fault in CRASH, CUT, TOTAL_LOSS:
                 with self.subTest(keys=keys, fault=fault):
                     result = self.simulate(peers("exactly_once traffic"), fault, **keys)

@@ -108,7 +108,7 @@ class Attacks(AttackTest):
     def test_the_instances_of_an_origin_broadcast_different_values(self):
         for behaviour in ("twins", "two_faced"):
             with self.subTest(behaviour):
-                run = self.simulate({"edition": 4, "faults": [fault(behaviour, 0, 1)], "agents": [
+                run = self.simulate({"faults": [fault(behaviour, 0, 1)], "agents": [
                     {"group": "replica", "count": 4, "stack": ["bracha"], "workload": {"requests": 1}}]})
                 values = {each["record"]["digest"] for each in run.records("broadcast_delivered")
                           if each["agent"] > 1 and each["record"]["origin"] == 0}
@@ -186,14 +186,14 @@ class Attacks(AttackTest):
         for behaviour in ("withdraw_bids", "snipe"):
             for mechanism, is_idle in (("bertsekas", True), ("second_price", False)):
                 with self.subTest(behaviour=behaviour, mechanism=mechanism):
-                    run = self.simulate({"edition": 4, "faults": [{"behaviour": behaviour, "agents": "bidder[0]"}], "agents": [
+                    run = self.simulate({"faults": [{"behaviour": behaviour, "agents": "bidder[0]"}], "agents": [
                         {"group": "auctioneer", "stack": ["auctioneer"], "auctioneer": {"mechanism": mechanism},
                          "workload": {"requests": 1}},
                         {"group": "bidder", "count": 4, "stack": ["bidder"]}]}, trace=False)
                     self.assertEqual(is_idle, bool(run.advisories("idle_behaviour")))
 
     def test_twins_outside_consensus_reach_each_other(self):
-        run = self.simulate({"edition": 4, "faults": [fault("twins", 0, 1)], "agents": [
+        run = self.simulate({"faults": [fault("twins", 0, 1)], "agents": [
             {"group": "replica", "count": 4, "stack": ["exactly_once", "fifo", "traffic"], "traffic": {"pattern": "all"},
              "workload": {"requests": 3, "every": "100ms"}}]})
         faces = {body["face"] for _, to, body in run.copies(0) if to == 1}
@@ -274,7 +274,7 @@ class Copy(conclave.Behaviour):
 class OwnCode(AttackTest):
     def simulate_own(self, attack):
         self.write("own.py", OWN_PROTOCOL)
-        return self.simulate({"edition": 4, "python": ["own.py"], "faults": [attack], "stop_at": "1s",
+        return self.simulate({"python": ["own.py"], "faults": [attack], "stop_at": "1s",
                               "agents": [{"group": "replica", "count": 3, "stack": ["gossiper"]}]})
 
     def test_a_withheld_vote_does_not_leave_in_a_list(self):

@@ -73,7 +73,7 @@ agents:
     count: 1
     stack: [auctioneer]
     auctioneer: {{ mechanism: {protocol}, bidders: replica, tasks: [{{ name: leg, operations: 50Mf, reserve: 60 }}] }}
-    workload: {{ requests: 10, every: 1s }}
+    workload: {{ requests: 40, every: 250ms }}
   - {{ group: replica, count: 7, stack: [bidder] }}
 faults:
   - {example}

@@ -46,7 +46,7 @@ def client(name, replicas, workload, **options):
 
 
 def scenario(agents, checks, faults=(), **sections):
-    return {"edition": 2, "seed": 2, "platform": {"star": {"hosts": 80, "latency": "1ms"}}, "agents": agents, "checks": checks,
+    return {"seed": 2, "platform": {"star": {"hosts": 80, "latency": "1ms"}}, "agents": agents, "checks": checks,
             "faults": faults, "stop_at": "5s", **sections}
 
 
@@ -147,7 +147,9 @@ class BystanderTest(PythonTest):
     def scripted(self, script, checks, count=4):
         """A scenario whose agents emit these events, one per millisecond."""
         self.write("scripted.py", SCRIPTED.format(script=script))
-        return scenario([group("actor", count, "scripted")], list(checks), python=["scripted.py"])
+        # The derived bound of `sender_belief` would outlast the run.
+        listed = [{name: {"within": "0s"}} if name == "sender_belief" else name for name in checks]
+        return scenario([group("actor", count, "scripted")], listed, python=["scripted.py"])
 
     def checks(self, document):
         result = self.conclave("run", self.write("s.yaml", json.dumps(document)), "--json", "--no-trace", "--cause-runs=0")

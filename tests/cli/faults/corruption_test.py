@@ -60,7 +60,7 @@ class Corruption(CliTest):
         for name, groups, agent in roles:
             with self.subTest(name, agent=agent):
                 # With half of its messages intact, the agent reaches the later steps of its protocol.
-                content = {"edition": 4, "agents": groups, "stop_at": "4s", "platform": {"star": {"latency": "10ms"}},
+                content = {"agents": groups, "stop_at": "4s", "platform": {"star": {"latency": "10ms"}},
                            "faults": [{"behaviour": "corrupt_bytes", "agents": agent, "probability": "50%"}]}
                 report = self.run_to_verdict(content, f"--seeds={count(2, 200)}", "--jobs=1")
                 self.assertEqual(0, report["without_result"])
@@ -87,20 +87,20 @@ class Corruption(CliTest):
         groups = [group("member", 20, "hierarchy_member", hierarchy_member={"structure": "hybrid"}),
                   group("owner", 1, "job_owner", job_owner={"job": {"tasks": 6, "layers": 3}}, workload={"requests": 6})]
         fault = {"behaviour": "corrupt_bytes", "agents": "member[3..19]", "kinds": ["hierarchy_charter"]}
-        self.run_to_verdict({"edition": 4, "agents": groups, "stop_at": "1s", "faults": [fault]}, "--seeds=10", "--jobs=1")
+        self.run_to_verdict({"agents": groups, "stop_at": "1s", "faults": [fault]}, "--seeds=10", "--jobs=1")
 
     def test_the_root_is_not_blamed_for_a_corrupted_job_number(self) -> None:
         groups = [group("member", 4, "hierarchy_member"),
                   group("owner", 2, "job_owner", job_owner={"job": {"tasks": 1, "work": "1Mf"}}, workload={"requests": 100})]
         fault = {"behaviour": "corrupt_bytes", "agents": "owner[1]", "probability": "50%"}
-        report = self.run_to_verdict({"edition": 4, "agents": groups, "stop_at": "12s", "faults": [fault]}, "--cause-runs=0")
+        report = self.run_to_verdict({"agents": groups, "stop_at": "12s", "faults": [fault]}, "--cause-runs=0")
         self.assertNotIn("nobody has submitted", str(report["checks"]))
         self.assertRegex(str(report["notes"]), r"the root ended \d+ jobs? whose number names the wrong owner")
 
     def test_a_later_leader_of_raft_does_not_answer_a_corrupted_client(self) -> None:
         groups = [group("replica", 5, "raft", raft={"first_leader": 0}),
                   group("client", 1, "consensus_client", workload={"rate": "10/s", "duration": "20s"})]
-        self.run_to_verdict({"edition": 4, "seed": 34, "platform": {"star": {"latency": "30ms"}}, "agents": groups,
+        self.run_to_verdict({"seed": 34, "platform": {"star": {"latency": "30ms"}}, "agents": groups,
                              "faults": [{"behaviour": "corrupt_bytes", "agents": "replica[0]", "from": "3s"}]}, "--cause-runs=0")
 
 

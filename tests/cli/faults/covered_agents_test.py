@@ -64,7 +64,7 @@ def violated(report):
 class ScopeTest(CliTest):
     def scenario(self, agents, *faults, more=""):
         listed = ", ".join(f"{{ {fault} }}" for fault in faults)
-        return self.write("case.yaml", f"edition: 4\nagents:\n{agents}faults: [{listed}]\n{more}\n")
+        return self.write("case.yaml", f"agents:\n{agents}faults: [{listed}]\n{more}\n")
 
     def passes(self, *parts, **more):
         return self.run_json(self.scenario(*parts, **more), "--strict")

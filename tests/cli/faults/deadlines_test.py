@@ -46,7 +46,7 @@ class Deadlines(CliTest):
     def simulate(self, checker, agents, **settings):
         # A model client reports its open calls as failed when it restarts.
         options = {"within": "15s", **({"complete": True} if checker == "model_progress" else {})}
-        content = {"edition": 2, "seed": 1, "platform": {"star": {"hosts": 8, "latency": "1ms"}}, "agents": agents,
+        content = {"seed": 1, "platform": {"star": {"hosts": 8, "latency": "1ms"}}, "agents": agents,
                    "stop_at": "30s", "checks": [{checker: options}], **settings}
         result = self.conclave("run", self.write("scenario.yaml", json.dumps(content)), "--json", "--no-trace", "--cause-runs=0")
         self.assertIn(result.returncode, (OK, CHECK_FAILED), result.stderr)
@@ -57,6 +57,8 @@ class Deadlines(CliTest):
         for number, checker in enumerate(CHECKERS):
             with_neighbour = sample(SITUATIONS, len(SITUATIONS), number + 2)
             for name, (settings, state, counts) in SITUATIONS.items():
+                if (checker, name) == ("auction_progress", "a crashed owner"):
+                    state = "vacuous"  # An auctioneer is no mere client, so the service stops with it.
                 with self.subTest(checker=checker, situation=name):
                     alone = self.simulate(checker, instance(checker), **settings)["checks"][0]
                     self.assertEqual((state, counts), (alone["state"], {key: alone["cases"][key] for key in counts}), alone)

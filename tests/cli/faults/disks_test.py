@@ -23,8 +23,8 @@ class DiskTest(CliTest):
         super().setUp()
         self.write("s.yaml", RAFT)
 
-    def result(self, *changes, threads=1):
-        return self.run_json("s.yaml", "--threads", threads, *(word for change in changes for word in ("--set", change)))
+    def result(self, *changes, threads=1, code=OK):
+        return self.run_json("s.yaml", "--threads", threads, *(f"--set={change}" for change in changes), code=code)
 
     def emitted(self, result, name):
         """Time, agent and fields of each record of that kind."""
@@ -110,12 +110,13 @@ class Metrics(DiskTest):
         self.assertRegex(console, r"bottleneck: replica\[\d\] disk, 9\d% utilised")
         self.assertRegex(console, r"cause: replica\[\d\]'s disk was saturated")
         console = self.expect(OK, self.conclave(*loaded, "--set", "agents.replica.handling=4ms",
+                                                "--set", "agents.client.consensus_client={outstanding: 1}",
                                                 "--set", "agents.replica.disk.sync=3ms")).stdout
         self.assertRegex(console, r"cause: \S+ message handling was the bottleneck")
         self.assertNotIn(" disk, ", console)
 
     def test_an_endless_stall_is_named_as_the_cause_of_open_work(self):
-        result = self.result("faults=[{behaviour: disk_stall, agents: replica, at: 1500ms}]")
+        result = self.result("faults=[{behaviour: disk_stall, agents: replica, at: 1500ms}]", code=CHECK_FAILED)
         self.assertGreater(result["work"]["requests"]["open"], 0)
         self.assertRegex(" ".join(result["causes"]),
                          r"^the disks of replica\[0\], replica\[1\] and replica\[2\] blocked their syncs for up to 2\.4\d* s")
@@ -128,6 +129,7 @@ class Metrics(DiskTest):
 
     def test_idle_time_does_not_hide_a_slow_disk(self):
         result = self.run_json("s.yaml", "--set", "agents.replica.disk.sync=100ms", "--set", "stop_at=60s",
+                               "--set", "agents.client.consensus_client={outstanding: 1}",
                                "--set", "checks=[{progress: {within: 500ms}}]", code=CHECK_FAILED)
         self.assertGreater(result["metrics"]["disk"]["utilisation"], 0.9)
         self.assertRegex(result["causes"][0], "waited for disks$")
@@ -209,9 +211,10 @@ class Search(DiskTest):
         return json.loads(self.expect(code, self.conclave("explore", scenario, "--json", "--set", "heal_at=1s", *arguments)).stdout)
 
     def test_an_acknowledgement_before_the_sync_is_found_and_reproduced(self):
-        unsafe = ("--set", "agents.replica.raft.fsync=periodic", "--set", "checks=[durability]")
+        unsafe = ("--set", "agents.replica.raft.fsync=periodic", "--set", "checks=[durability]", "--set", "promised_checks=false")
         self.assertIn("behaviour: power_failure", " ".join(self.explore(CHECK_FAILED, *unsafe)["found"]["faults"]))
-        found = self.explore(CHECK_FAILED, *unsafe, "--method", "single", "-o", "found.yaml")["found"]
+        # Shrinking ties a fault to the steps of at most two agents.
+        found = self.explore(CHECK_FAILED, *unsafe, "--set=agents.replica.count=2", "--method=single", "-o", "found.yaml")["found"]
         self.assertEqual(1, found["deviations"])
         for fault in found["faults"]:  # one for each agent that it needs
             self.assertRegex(fault, "behaviour: power_failure.*after:")

@@ -58,7 +58,7 @@ def has_tick(check):
 
 
 def scenario(check, *groups, **more):
-    return {"edition": 2, "seed": 1, "platform": {"star": {"hosts": 10}}, "agents": list(groups), "stop_at": "60s",
+    return {"seed": 1, "platform": {"star": {"hosts": 10}}, "agents": list(groups), "stop_at": "60s",
             "checks": [check], **more}
 
 
@@ -95,7 +95,7 @@ class Catalogue(EvidenceTest):
 
     def ticks(self, content, *settings):
         checks = self.simulate(content, *(f"--set={setting}" for setting in settings))["checks"]
-        return [check["name"] for check in checks if has_tick(check)]
+        return [check["name"] for check in checks if has_tick(check) and check["name"] in content["checks"]]
 
     def history_checkers(self):
         return {each["name"] for each in self.checkers() if each["family"] == "maelstrom"} - UPPER_BOUNDS
@@ -147,15 +147,12 @@ class Comparisons(EvidenceTest):
                 self.assertEqual((True, pairs), (has_tick(check), check["cases"]["held"]))
                 self.assertFalse(has_tick(self.check(name, self.messages(name, 1))))
 
-    def test_released_editions_warn_and_keep_the_exit_code(self):
-        for edition in (1, 2):
-            report = self.simulate({**self.messages("fifo_order", 1), "edition": edition})
-            self.assertEqual(("pass", "vacuous", ["untested_check"]),
-                             (report["verdict"], report["checks"][0]["state"], self.warnings(report)))
-        console = self.expect(OK, self.conclave("run", "scenario.yaml")).stdout
+    def test_a_check_without_cases_fails_the_run_and_gets_no_tick(self):
+        report = self.simulate(self.messages("fifo_order", 1))
+        self.assertEqual(("fail", "vacuous"), (report["verdict"], report["checks"][0]["state"]))
+        console = self.expect(CHECK_FAILED, self.conclave("run", "scenario.yaml", "--verbose")).stdout
         self.assertRegex(console, r"\? fifo_order +untested")
-        self.assertNotIn("✔", console)
-        self.expect(CHECK_FAILED, self.conclave("run", "scenario.yaml", "--strict"))
+        self.assertNotIn("✔ fifo_order", console)
 
     def test_an_older_list_of_warnings_is_still_met(self):
         report = self.simulate({**self.messages("fifo_order", 1), "expect": {"warnings": []}})
@@ -220,7 +217,8 @@ class RepeatedRestarts(EvidenceTest):
                               between=("60s", "90s"))
 
     def test_tree(self):
-        self.require_deadline("tree", list(map(yaml.safe_load, SYSTEMS["team"])), self.CRASH, between=("9s", "15s"))
+        self.require_deadline({"tree": {"orphaned": "2s"}}, list(map(yaml.safe_load, SYSTEMS["team"])), self.CRASH,
+                              between=("9s", "15s"))
 
 
 class Restarts(EvidenceTest):
@@ -250,7 +248,8 @@ class Restarts(EvidenceTest):
     def test_complete_excuses_only_an_end_that_is_gone_or_has_lost_its_state(self):
         impatient = {**DURABLE, "exactly_once": {"durable": True, "deadline": "500ms"}}
         restart, crash = kill("consumer", "1s", "1s"), {"behaviour": "crash", "agents": "consumer", "at": "1s"}
-        for consumer, fault, kind in ((DURABLE, restart, "failed"), ({}, restart, "holds"), (DURABLE, crash, "holds")):
+        # The crash violates nothing, but it stops the service.
+        for consumer, fault, kind in ((DURABLE, restart, "failed"), ({}, restart, "holds"), (DURABLE, crash, "vacuous")):
             report = self.stream({"conservation": {"complete": True}}, impatient, consumer, [fault], layers=["exactly_once"])
             self.assertEqual(kind, report["checks"][0]["kind"], (consumer, fault))
 

@@ -73,7 +73,9 @@ class ExcuseTest(CliTest):
         listed = "".join(f"  - {{ {fault} }}\n" for fault in faults)
         head, _, tail = text.partition("stop_at:")
         self.write("mine.yaml", head + ("faults:\n" if listed and "faults:" not in head else "") + listed + "stop_at:" + tail)
-        result = self.conclave("run", "mine.yaml", "--json", "--out", "run", *([] if trace else ["--no-trace"]))
+        # Any fault postpones an early end, which would make two traces differ.
+        arguments = ["--trace", "--set=stop_early=false"] if trace else ["--no-trace"]
+        result = self.conclave("run", "mine.yaml", "--json", "--out", "run", *arguments)
         self.assertIn(result.returncode, (0, 1), result.stderr)
         return json.loads(result.stdout)
 

@@ -88,7 +88,7 @@ class Periods(FaultModelTest):
 
     def test_the_context_is_ignored_only_in_its_period(self):
         text = PBFT.replace("[pbft]", "[pbft], pbft: {{ context: {{ payload_max: {{ bytes: 1B }} }} }}")
-        text = text.replace("requests: 30", "requests: 1, payload: 2B").replace("[agreement, integrity]", "[]")
+        text = text.replace("requests: 30", "requests: 2, payload: 2B").replace("every: 100ms", "every: 1s")
 
         def proposals(period):
             self.simulate(f'faults: [{{ behaviour: ignore_context, agents: "replica[0]", {period} }}]', text=text)
@@ -205,7 +205,8 @@ class SlowDisk(FaultModelTest):
 
     def test_a_quorum_waits_only_if_it_needs_a_slow_disk(self):
         def last_completion(agents):
-            self.simulate(f'faults: [{{ behaviour: disk_slow, agents: "{agents}", by: 60ms }}]', disk=DISK)
+            self.simulate(f'faults: [{{ behaviour: disk_slow, agents: "{agents}", by: 60ms }}]',
+                          "--set=agents.replica.raft.first_leader=2", disk=DISK)
             return self.records("request_completed")[-1]["t"]
         self.assertLess(last_completion("replica[1]") + 50 * MS, last_completion("replica[0..1]"))
 

@@ -39,7 +39,7 @@ def check(report, name):
 
 class ExcuseTest(CliTest):
     def simulate(self, agents, *faults, code=OK, **sections):
-        file = self.write("s.yaml", json.dumps({"edition": 4, "agents": agents, "faults": faults, **sections}))
+        file = self.write("s.yaml", json.dumps({"agents": agents, "faults": faults, **sections}))
         return self.run_json(file, "--no-trace", "--cause-runs=0", code=code)
 
     def assert_violates(self, name, agents, *faults, **sections):

@@ -7,7 +7,6 @@ import unittest
 from support import OK, USAGE, CliTest
 
 GROUPS = """\
-edition: 4
 agents:
   - { group: node, count: 4, stack: [PROTOCOL] }
   - { group: client, stack: [consensus_client], workload: { rate: 5/s, duration: 3s } }

@@ -95,7 +95,7 @@ class Way(NamedTuple):
         groups = system.groups("", self.divided)
         if system is CONSENSUS:
             groups[-1]["count"] = 2  # a fork needs two different requests
-        return {"edition": 4, "agents": groups + (system.groups("other_") if self.beside_healthy else []),
+        return {"agents": groups + (system.groups("other_") if self.beside_healthy else []),
                 "faults": [{**fault, "agents": servers.get(fault["agents"], fault["agents"])} for fault in faults],
                 **({"checks": [system.check]} if self.listed else {}),
                 **({"stop_at": "2h" if system is MODELS else "3min"} if self.late_end else {})}
@@ -138,7 +138,7 @@ class SpentBudget(CliTest):
                   {"group": "user", "stack": [user], user: options, "workload": STREAM},
                   *([{"group": "worker", "stack": [worker], worker: self.CALLER}] if worker else [])]
         with self.subTest(user, fault=fault):
-            file = self.write("s.yaml", json.dumps({"edition": 4, "agents": groups, "faults": [fault]}))
+            file = self.write("s.yaml", json.dumps({"agents": groups, "faults": [fault]}))
             result = json.loads(self.expect(code, self.conclave("run", file, "--json", "--no-trace", "--cause-runs=0")).stdout)
             self.assertTrue(0 < result["performance"]["completed_share"] < 0.5)
 

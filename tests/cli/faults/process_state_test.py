@@ -28,7 +28,6 @@ SERVICE = """
             self.send(sender, Call(self.answered))
 """
 SCENARIO = """\
-edition: 2
 seed: 1
 python: [mine.py]
 platform: { star: { hosts: 3, latency: 1us } }

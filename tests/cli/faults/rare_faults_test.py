@@ -4,7 +4,7 @@ import unittest
 
 from support import CHECK_FAILED, USAGE, CliTest
 
-RAFT = """edition: 4
+RAFT = """\
 agents:
   - { group: replica, count: 3, stack: [raft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, start: 1s, duration: 5s } }

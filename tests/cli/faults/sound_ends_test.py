@@ -80,7 +80,7 @@ class Ends(ExcuseTest):
             agents = [{"group": "broker", "stack": stack, "traffic": {"to": "consumer", "keys": 100},
                        "workload": {"rate": "100/s", "duration": "60s", "payload": "1kB"}},
                       {"group": "consumer", "count": 2, "stack": stack}]
-            file = self.write("s.yaml", json.dumps({"edition": 4, "agents": agents, "faults": [fault], "stop_at": "61s"}))
+            file = self.write("s.yaml", json.dumps({"agents": agents, "faults": [fault], "stop_at": "61s"}))
             return self.expect(code, self.conclave("run", file, "--no-trace", "--cause-runs=0")).stdout
 
         self.assertNotIn("never resumed", summary({"behaviour": "slow", "agents": "consumer[1]", "by": "10s"}, OK))

@@ -5,7 +5,6 @@ import unittest
 from support import CHECK_FAILED, CliTest, OK
 
 JOBS = """\
-edition: 4
 network: { transport: tcp }
 agents:
   - { group: member, count: 7, stack: [hierarchy_member] }
@@ -13,7 +12,6 @@ agents:
 faults: [{ link: partition, agents: owner, at: 3s, lasts: 2min }]
 """
 SPLIT = """\
-edition: 4
 platform: { star: { latency: 5ms } }
 agents:
   - { group: replica, count: 4, stack: [pbft] }
@@ -23,7 +21,6 @@ faults:
   - { link: partition, between: ["replica[0..1]", "replica[2..3]"], at: 3s, lasts: 30s }
 """
 TCP_OUTAGE = """\
-edition: 4
 seed: 34
 platform: { star: { latency: 5ms } }
 network: { transport: tcp }
@@ -36,7 +33,6 @@ faults:
   - { link: loss, probability: 5% }
 """
 FULL_LOG = """\
-edition: 4
 platform: { star: { latency: 5ms, bandwidth: 1Mbps } }
 agents:
   - { group: replica, count: 13, stack: [pbft] }
@@ -45,7 +41,6 @@ faults:
   - { behaviour: crash, agents: "replica[0]", at: 24s }
 """
 STARVED_OWNER = """\
-edition: 4
 stop_at: 150s
 agents:
   - { group: member, count: 4, stack: [hierarchy_member] }
@@ -58,7 +53,6 @@ faults:
   - { link: partition, between: ["owner[1]", member], at: 3s }
 """
 STARVED_CLIENT = """\
-edition: 4
 stop_at: 100s
 platform: { star: { latency: 20ms } }
 network: { transport: tcp }

@@ -165,7 +165,7 @@ class StoppedWorkTest(PythonTest):
             for option, arrived in (({}, 100), ({"queued": "lost"}, left)):
                 with self.subTest(network=network, option=option):
                     self.prepare(groups, [{**crash("a", "5500ms"), **option}], network=network, python=[])
-                    report = self.simulate()
+                    report = self.simulate(code=OK if arrived else CHECK_FAILED)
                     metrics = report["metrics"]
                     self.assertEqual((arrived, 100 - arrived), (metrics["messages_delivered"], metrics["messages_dropped"]))
                     self.assertEqual(not option, any("`queued: lost`" in note for note in report["notes"]))
@@ -208,7 +208,8 @@ class StoppedWorkTest(PythonTest):
             kind = [{}, {"state": "lost"}, {"behaviour": "pause"}][seed // 4]
             fault, used = {**RESTART, "at": f"{at}.4s", "lasts": f"{lasts}s", **kind}, []
             for end in (at + 1, at + lasts):
-                self.timed_notes([*systems[seed % 4], clock], [fault], stop_at=f"{end}s", python=[] if seed % 4 else ["mine.py"])
+                self.timed_notes([*systems[seed % 4], clock], [fault], stop_at=f"{end}s", python=[] if seed % 4 else ["mine.py"],
+                                 promised_checks=False)  # The run ends before its work can.
                 used.append(sum(self.computing().values()))
             self.assertGreater(used[0], 1, seed)
             self.assertAlmostEqual(*used, 3, seed)

@@ -5,7 +5,7 @@ import unittest
 
 from support import CHECK_FAILED, OK, USAGE, CliTest
 
-PBFT = """edition: 4
+PBFT = """\
 agents:
   - { group: replica, count: 4, stack: [pbft], disk: { sync: 1ms } }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 1s } }
