@@ -41,6 +41,8 @@ REPLACES = {"until": ["lasts"], "lasts": ["until"], "at": ["from"], "from": ["at
             "after": ["at"]}
 # Derived bounds and early ends follow the timers, which would count as an effect of each.
 COMMON = {"promised_checks": False, "stop_early": False, "results": {"lists": "long"}}
+# Options that may show their effect outside the default mode. `switch_roles` leaves a redesign little to gain, as a note says.
+ANY_MODE = {"hierarchy_member.hysteresis"}
 RESULTS = ("checks", "metrics", "outcome", "work", "work_timing")
 # The results that repeat an option, or that are a hash or a sum of options.
 REPEATED_INPUTS = {
@@ -218,7 +220,7 @@ class EveryOptionTest(CliTest):
                     continue
                 places = places or [place for each in scenarios or OF_FAMILY[component["family"]]
                                     if (place := placed(component, each))]
-                if problem := self.problem_of(component, path, option, conditional, places):
+                if problem := self.problem_of(component, path, option, conditional or whole in ANY_MODE, places):
                     problems[whole] = problem
         self.assertEqual([], [f"{option} {problem}" for option, problem in problems.items()])
         self.assertEqual(set(), set(NOT_SHOWN) - paths)
