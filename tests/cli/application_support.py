@@ -19,7 +19,7 @@ class ApplicationTest(CliTest):
         self.environment = {}
 
     def scenario(self, *groups, more="", stop_at="10s"):
-        self.write("run.yaml", "edition: 2\nseed: 1\nplatform: { star: { hosts: 4 } }\nagents:\n" + "".join(groups)
+        self.write("run.yaml", "seed: 1\nplatform: { star: { hosts: 4 } }\nagents:\n" + "".join(groups)
                    + f"stop_at: {stop_at}\n" + textwrap.dedent(more))
 
     def application(self, code, run="main.py", options="", count=1, more=""):

@@ -67,7 +67,7 @@ class KnownAnswers:
     def simulate(self, layer, options=None, faults=(), **group):
         plan = {"messages": self.messages, "every": "3s", "payload": "1B"}
         content = scenario(peers(N, layer, options, gossip_peer=plan, **group), faults=list(faults),
-                           stop_at=f"{3 * self.messages + 60}s", edition=4)
+                           stop_at=f"{3 * self.messages + 60}s")
         with tempfile.TemporaryDirectory() as folder:
             pathlib.Path(folder, "a.yaml").write_text(json.dumps(content), encoding="utf-8")
             output = subprocess.run([self.program, "run", "a.yaml", "--json", "--no-trace", "--threads", "1"], cwd=folder,

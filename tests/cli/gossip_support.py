@@ -13,5 +13,5 @@ def peers(count, layer, options=None, name="peer", **more):
 def scenario(*groups, latency="1ms", **more):
     """Each agent has a host of its own. A message takes twice the `latency`."""
     hosts = sum(group["count"] for group in groups)
-    return {"seed": 1, "platform": {"star": {"hosts": hosts, "latency": latency}}, "crypto": {"signatures": "modelled"},
-            "agents": list(groups), "stop_at": "60s", **more}
+    return {"seed": 1, "platform": {"star": {"hosts": hosts, "latency": latency}}, "agents": list(groups), "stop_at": "60s",
+            **more}

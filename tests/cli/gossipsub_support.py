@@ -16,7 +16,7 @@ def peers(count, overlay=None, options=None, publishing=None, stop_at="10s", **m
     if overlay:
         group["overlay"] = overlay
     return {"seed": 1, "platform": {"star": {"hosts": count, "latency": "10ms", "bandwidth": "100Mbps"}},
-            "crypto": {"signatures": "modelled"}, "agents": [group], "stop_at": stop_at, **more}
+            "agents": [group], "stop_at": stop_at, **more}
 
 
 class Trace:
@@ -58,11 +58,11 @@ class GossipSubTest(CliTest):
     def run_scenario(self, scenario, *arguments, code=OK):
         return self.run_json(self.write("scenario.yaml", json.dumps(scenario)), "--out", "run", *arguments, code=code)
 
-    def result(self, scenario, *arguments):
-        return self.run_scenario(scenario, "--no-trace", *arguments)
+    def result(self, scenario, *arguments, code=OK):
+        return self.run_scenario(scenario, "--no-trace", *arguments, code=code)
 
-    def traced(self, scenario):
-        return self.run_scenario(scenario), Trace(self.folder / "run/trace.jsonl")
+    def traced(self, scenario, code=OK):
+        return self.run_scenario(scenario, "--trace", code=code), Trace(self.folder / "run/trace.jsonl")
 
     def edge_list(self, edges):
         """An overlay in which the first agent of each pair dials the second."""

@@ -8,8 +8,7 @@ import dataclasses
 import math
 import statistics
 
-import membership_support
-from membership_support import crash, outcome, restart, simulate
+from membership_support import crash, outcome, restart, scenario, simulate
 
 STANDARD_ERRORS = 4
 # Probing alone: nobody is declared dead, and every probe takes one period.
@@ -26,10 +25,6 @@ class Row:
     def holds(self):
         return self.simulated <= self.predicted if self.tolerance is None else \
             abs(self.simulated - self.predicted) <= self.tolerance
-
-
-def scenario(*arguments, **options):
-    return {"edition": 4, "results": {"trace": "always"}, **membership_support.scenario(*arguments, **options)}
 
 
 def first_detection(stagger, runs):

@@ -26,7 +26,7 @@ def simulate(document, *arguments, containing=None):
     """The report of a run. With `containing`, its `events` are the lines of the trace that contain this text."""
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "scenario.yaml").write_text(json.dumps(document), encoding="utf-8")
-        command = [PROGRAM, "run", "scenario.yaml", "--json", "--out", "run", *arguments] + ["--no-trace"] * (not containing)
+        command = [PROGRAM, "run", "scenario.yaml", "--json", "--out", "run", *arguments, "--trace" if containing else "--no-trace"]
         finished = subprocess.run(command, cwd=folder, capture_output=True, text=True, timeout=TIME_LIMIT_S)
         assert finished.returncode in (0, 1), finished.stderr
         report = json.loads(finished.stdout)

@@ -24,7 +24,7 @@ def advisories(report, kind):
 
 class ScaleTest(CliTest):
     def save(self, scenario):
-        return self.write("scenario.yaml", json.dumps({"edition": 2, "seed": 1, **scenario}))
+        return self.write("scenario.yaml", json.dumps({"seed": 1, **scenario}))
 
     def simulate(self, scenario, *flags, code=OK, **sections):
         """The report of a run, whose folder is `run`."""

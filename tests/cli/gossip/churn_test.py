@@ -35,13 +35,14 @@ agents:
   - {{ group: peer, count: {count}, stack: [flood, gossip_peer], overlay: {{ k_out: {{ k: 3 }} }} }}
 faults: [{{ behaviour: churn, agents: peer, {options} }}]
 stop_at: 20s
+promised_checks: false  # the peers are idle
 """
 
 
 class Churn(PythonTest):
     def churn(self, options, *arguments, count=1, more=""):
         self.write("mine.yaml", PEERS.format(count=max(count, 4), options=options) + more)
-        return self.simulate(*arguments)
+        return self.simulate("--trace", *arguments)
 
     def changes(self):
         """By agent: the times of its departures and returns, which must alternate."""
@@ -95,7 +96,7 @@ class Churn(PythonTest):
             with self.subTest(protocol):
                 result = self.run_json(self.write("s.yaml"), "--set", f"agents.replica.stack=[{protocol}]", "--set", fault,
                                        "--set", "agents.client.workload.requests=20", "--set", "stop_at=60s",
-                                       "--set", "checks=[agreement, validity, integrity]", "--out", "run")
+                                       "--set", "checks=[agreement, validity, integrity]", "--out", "run", "--trace")
                 self.assertEqual(20, result["work"]["requests"]["completed"])
                 self.assertEqual(4, len(self.changes()))
                 with open(self.folder / "run/trace.jsonl") as trace:

@@ -16,8 +16,8 @@ class GossipTest(CliTest):
     def simulate(self, content, code=OK):
         return self.run_json(self.write("a.yaml", json.dumps(content, indent=1)), "--no-trace", code=code)
 
-    def gossip(self, content):
-        return self.simulate(content)["outcome"]["gossip"]
+    def gossip(self, content, code=OK):
+        return self.simulate(content, code)["outcome"]["gossip"]
 
     def detail(self, content, code):
         return self.simulate(content, code=code)["checks"][0]["detail"]
@@ -79,7 +79,7 @@ class Carrying(GossipTest):
                   "workload": {"requests": 1}}
         for selection in ({"kinds": ["commit"]}, {"when": {"phase": "commit"}}):
             found = self.gossip(scenario(carrying("flood", "pbft", 4), client, stop_at="100ms",
-                                         faults=[{"link": "loss", **selection}]))
+                                         faults=[{"link": "loss", **selection}]), CHECK_FAILED)
             self.assertEqual({("pre_prepare", 3), ("prepare", 3), ("commit", 0)},
                              {(one["kind"], one["reached"]) for one in found["by_message"]})
 
@@ -108,7 +108,7 @@ class Carrying(GossipTest):
 
     def test_a_full_buffer_is_reported(self):
         result = self.simulate(scenario(peers(10, "push", {"buffer": 2}, gossip_peer={"messages": 5, "publishers": 1,
-                                                                                      "every": "0s"})))
+                                                                                      "every": "0s"})), CHECK_FAILED)
         self.assertEqual((3, 2), (result["outcome"]["gossip"]["evicted"], result["outcome"]["gossip"]["complete"]))
         self.assertIn("(`buffer`)", " ".join(result["causes"]))
 
@@ -211,7 +211,8 @@ class Byzantine(GossipTest):
     def test_they_still_publish(self):
         for layer in ("flood", "pull"):
             faults = [{"behaviour": "no_forward", "agents": "peer[0]"}]
-            self.assertEqual(9, self.gossip(scenario(peers(10, layer, gossip_peer=ONE), faults=faults))["receipts"])
+            content = scenario(peers(10, layer, gossip_peer=ONE), faults=faults, promised_checks=False)  # no honest origin
+            self.assertEqual(9, self.gossip(content)["receipts"])
 
 
 class DerivedTimers(GossipTest):
@@ -246,7 +247,8 @@ class Checker(GossipTest):
 
     def test_a_crash_after_the_bound_excuses_nobody(self):
         loss = {"link": "loss", "receivers": "peer[5]"}
-        detail = self.detail(self.ring(loss, {"behaviour": "crash", "agents": "peer[5]", "at": "11s"}), CHECK_FAILED)
+        crash = {"behaviour": "crash", "agents": "peer[5]", "at": "11s"}
+        detail = self.detail(self.ring(loss, crash, check={"within": "10s"}), CHECK_FAILED)
         self.assertIn("peer[5] never received it, although peer[4], peer[6] had it", detail)
         self.assertIn("loss dropped 2 messages to it", detail)
 
@@ -323,7 +325,7 @@ class Checker(GossipTest):
     def test_a_run_that_shows_nothing_does_not_pass(self):
         self.assertIn("too late to judge", self.detail(self.ring(stop_at="30ms"), CHECK_FAILED))
         crash = {"behaviour": "crash_recover", "agents": "peer[0]", "at": "1ms", "until": "20s"}
-        self.assertIn("lost with their origin", self.detail(self.ring(crash, layer="push"), CHECK_FAILED))
+        self.assertIn("lost with their origin", self.detail(self.ring(crash, check={"within": "10s"}, layer="push"), CHECK_FAILED))
 
 
 if __name__ == "__main__":

@@ -19,7 +19,7 @@ def replicas(protocol, network, overlay, count=16, payload="1kB", layers=("gossi
     client = {"group": "client", "count": 1, "stack": ["consensus_client"],
               "workload": {"requests": 3, "every": "1s", "payload": payload}}
     return {"seed": 1, "platform": {"star": {"hosts": count + 1, **network}},
-            "crypto": {"signatures": "modelled", "sign": "20us", "verify": "50us"},
+            "crypto": {"sign": "20us", "verify": "50us"},
             "agents": [{**group, "overlay": overlay} if overlay else group, client], "stop_at": "2min",
             "checks": ["agreement", "validity", "integrity", "total_order", "certificates", "accountability"], **more}
 
@@ -59,7 +59,7 @@ class Consensus(GossipSubTest):
 
     def test_the_timers_of_replicas_and_clients_allow_for_the_hops(self):
         def timers_ms(scenario):
-            self.result({**scenario, "stop_at": "1ms", "checks": []})
+            self.result({**scenario, "stop_at": "1ms", "checks": [], "promised_checks": False})
             text = (self.folder / "run/scenario.yaml").read_text()
             found = (re.search(rf"\b{name}: (\d+)(ms|s)\b", text) for name in ("timeout", "retry", "heartbeat"))
             return [int(match[1]) * (1000 if match[2] == "s" else 1) for match in found if match]

@@ -7,26 +7,31 @@ from gossipsub_support import DIALS_10, MS, S, GossipSubTest, peers, reachable
 EVERYONE = list(range(60))
 
 
+def idle_peers(count, overlay, options=None, stop_at="10s"):
+    """Nobody publishes, so there is nothing to check, and only idle traffic to observe."""
+    return peers(count, overlay, options, {"messages": 0}, stop_at, promised_checks=False, stop_early=False)
+
+
 class Formation(GossipSubTest):
     def test_the_mesh_is_symmetric_and_has_its_outbound_links(self):
         # Only peer[0..19] are dialled by the others, so they must prune.
         edges = [(i, (i + step) % 20) for i in range(20) for step in (1, 2, 3, 4, 5, 6)]
         edges += [(i, (3 * i + step) % 20) for i in range(20, 40) for step in range(12)]
-        _, trace = self.traced(peers(40, self.edge_list(edges), publishing={"messages": 0}))
+        _, trace = self.traced(idle_peers(40, self.edge_list(edges)))
         meshes = trace.meshes()
         self.assert_healthy(meshes, list(range(40)))
         for agent, mesh in meshes.items():
             self.assertGreaterEqual(sum((agent, peer) in edges for peer in mesh), 2, agent)
 
     def test_heartbeats_have_different_phases(self):
-        _, trace = self.traced(peers(60, DIALS_10, publishing={"messages": 0}, stop_at="1s"))
+        _, trace = self.traced(idle_peers(60, DIALS_10, stop_at="1s"))
         tenths = {event["t"] // (100 * MS) for event in trace.events("emitted", "gossipsub_mesh")}
         self.assertEqual(set(range(10)), tenths)
 
     def test_an_oversized_mesh_is_pruned_to_d_and_stays_so_during_the_backoff(self):
         # The hub has dialled its 20 neighbours, so it accepts all their GRAFTs, and they have no other choice.
         star = self.edge_list((0, i) for i in range(1, 21))
-        _, trace = self.traced(peers(21, star, {"prune_backoff": "10s"}, {"messages": 0}, "14s"))
+        _, trace = self.traced(idle_peers(21, star, {"prune_backoff": "10s"}, "14s"))
         sizes = [len(event["record"]["peers"]) for event in trace.events("emitted", "gossipsub_mesh") if event["agent"] == 0]
         self.assertLessEqual(max(sizes), 12)
         pruned = {receiver: left for left, _, _, receiver in trace.deliveries("gossipsub_prune") if left < 9 * S}
@@ -38,15 +43,15 @@ class Formation(GossipSubTest):
 
     def test_a_full_mesh_rejects_peers_that_dialled_in(self):
         star = self.edge_list((i, 0) for i in range(1, 21))
-        _, trace = self.traced(peers(21, star, publishing={"messages": 0}))
+        _, trace = self.traced(idle_peers(21, star))
         self.assertEqual(12, len(trace.meshes()[0]))
         self.assertEqual(8, len(trace.deliveries("gossipsub_prune")))
 
     def test_links_that_carry_messages_need_few_probes(self):
-        def grafts(messages):
-            scenario = peers(60, DIALS_10, publishing={"messages": messages, "publishers": 60, "every": "500ms"}, stop_at="30s")
+        def grafts(scenario):
             return self.result(scenario)["metrics"]["messages_by_kind"]["gossipsub_graft"]
-        self.assertLess(grafts(60), grafts(0) / 2)
+        busy = peers(60, DIALS_10, publishing={"messages": 60, "publishers": 60, "every": "500ms"}, stop_at="30s")
+        self.assertLess(grafts(busy), grafts(idle_peers(60, DIALS_10, stop_at="30s")) / 2)
 
 
 class Healing(GossipSubTest):

@@ -7,7 +7,7 @@ import unittest
 
 from gossipsub_support import DIALS_10, MS, S, GossipSubTest, peers
 from sizes import in_both_sizes, sample
-from support import PROJECT, USAGE
+from support import CHECK_FAILED, OK, PROJECT, USAGE
 
 NO_MESH = {"d": 0, "d_lazy": 100, "flood_publish": False}
 
@@ -24,7 +24,9 @@ class KnownAnswers(GossipSubTest):
         self.assertTrue(degree / 2 - 1 <= duplicates <= degree - 2 + 2 / 200, (degree, duplicates))
 
     def test_a_peer_outside_the_mesh_gets_an_ihave_with_probability_0_578(self):
-        _, trace = self.traced(peers(110, publishing={"start": "3s"}, options={"keep_alive": "1min"}, stop_at="9s"))
+        # The last advertisements are idle traffic, because all peers already have the message.
+        _, trace = self.traced(peers(110, publishing={"start": "3s"}, options={"keep_alive": "1min"}, stop_at="9s",
+                                     stop_early=False))
         meshes = trace.meshes()
         told = collections.Counter((sender, receiver) for _, _, sender, receiver in trace.deliveries("gossip_ihave"))
         self.assertEqual([], [pair for pair in told if pair[1] in meshes[pair[0]]])
@@ -59,7 +61,7 @@ class Forwarding(GossipSubTest):
                     self.assertEqual(count - 1, result["outcome"]["gossip"]["receipts"])
 
     def test_a_single_peer_sends_nothing(self):
-        self.assertEqual(0, self.result(peers(1))["metrics"]["messages_sent"])
+        self.assertEqual(0, self.result(peers(1, promised_checks=False))["metrics"]["messages_sent"])
 
     def test_only_flood_publishing_reaches_all_neighbours_in_one_hop(self):
         for payload in ("100B", "10kB"):
@@ -99,7 +101,7 @@ class Forwarding(GossipSubTest):
     def test_a_reliable_layer_outside_repairs_each_hop(self):
         scenario = peers(20, self.edge_list((i, i + 1) for i in range(19)), publishing={"messages": 5, "payload": "20kB"},
                          stop_at="40s", faults=[{"link": "loss", "probability": "20%"}])
-        self.assertLess(self.result(scenario)["outcome"]["gossip"]["complete"], 5)
+        self.assertLess(self.result(scenario, code=CHECK_FAILED)["outcome"]["gossip"]["complete"], 5)
         scenario["agents"][0]["stack"].insert(0, "exactly_once")
         self.assertEqual(5, self.result(scenario)["outcome"]["gossip"]["complete"])
 
@@ -136,22 +138,22 @@ class LazyGossip(GossipSubTest):
         self.assertEqual(6, retried)
 
     def test_requests_end_if_no_advertiser_serves(self):
-        _, trace = self.traced(self.two_levels({}, "peer[1..7]"))
+        _, trace = self.traced(self.two_levels({}, "peer[1..7]"), CHECK_FAILED)
         asked = collections.Counter(receiver for _, _, _, receiver in trace.deliveries("gossip_iwant"))
         self.assertEqual({advertiser: 3 for advertiser in range(1, 8)}, asked)
 
     def test_a_message_is_served_only_while_it_is_cached(self):
-        for heartbeats, receipts in ((5, 0), (8, 1)):
+        for heartbeats, receipts, code in ((5, 0, CHECK_FAILED), (8, 1, OK)):
             scenario = peers(2, None, {**NO_MESH, "mcache_len": heartbeats},
                              faults=[{"link": "loss", "probability": "100%", "kinds": ["gossip_iwant"], "until": "5s"}])
             scenario["agents"][0]["gossipsub"]["iwant_timeout"] = "5s"
-            self.assertEqual(receipts, self.result(scenario)["outcome"]["gossip"]["receipts"])
+            self.assertEqual(receipts, self.result(scenario, code=code)["outcome"]["gossip"]["receipts"])
 
     def test_a_peer_gets_three_answers_at_most(self):
         # The advertisements of later heartbeats start new requests.
         options = {**NO_MESH, "iwant_timeout": "100ms"}
         scenario = peers(2, None, options, faults=[{"link": "loss", "probability": "100%", "kinds": ["gossip_envelope"]}])
-        kinds = self.result(scenario)["metrics"]["messages_by_kind"]
+        kinds = self.result(scenario, code=CHECK_FAILED)["metrics"]["messages_by_kind"]
         self.assertEqual((9, 3), (kinds["gossip_iwant"], kinds["gossip_envelope"]))
 
 
@@ -206,7 +208,8 @@ class Queues(GossipSubTest):
         return peers(2, None, {"mcache_gossip": 0, **options}, {"messages": messages, "every": "1ns", "payload": payload}, "4s")
 
     def assert_receipts(self, scenario, receipts, limit):
-        result, trace = self.traced(scenario)
+        """The run ends before the deadline of the dropped messages, so `coverage` cannot judge them."""
+        result, trace = self.traced({**scenario, "promised_checks": False})
         outcome = result["outcome"]["gossip"]
         self.assertEqual((receipts, {limit: 1}), (outcome["receipts"], outcome["limits_reached"]))
         self.assertEqual([limit] * (scenario["agents"][0]["gossip_peer"]["messages"] - receipts),
@@ -228,7 +231,7 @@ class Queues(GossipSubTest):
         # The link of peer[1] carries half of the messages. At 80 ms each, the buffer and 32 more copies take 3.7 s.
         scenario = peers(2, None, {"mcache_gossip": 0}, {"messages": 1000, "every": "40ms", "payload": "20kB"}, "90s",
                          network={"transport": "tcp"}, faults=[{"link": "bandwidth", "agents": "peer[1]", "limit": "2Mbps"}])
-        bounded = self.result(scenario)["outcome"]["gossip"]
+        bounded = self.result(scenario, code=CHECK_FAILED)["outcome"]["gossip"]
         unbounded = self.result(scenario, "--set", "agents.peer.gossipsub.outbound_queue=1000")["outcome"]["gossip"]
         self.assertIn("outbound_queue", bounded["limits_reached"])
         self.assertAlmostEqual(550, bounded["receipts"], delta=80)
@@ -237,12 +240,14 @@ class Queues(GossipSubTest):
         self.assertGreater(unbounded["latency_ns"]["worst"], 35 * S)
 
     def test_under_tcp_a_busy_subscriber_fills_the_queue_of_its_publisher(self):
+        # With IHAVE, a dropped copy can enter the queue again seconds later, and its latency then includes that time.
         agents = [{"group": "publisher", "count": 1, "stack": ["gossipsub", "gossip_peer"], "overlay": {"k_out": {"k": 1}},
+                   "gossipsub": {"mcache_gossip": 0},
                    "workload": {"every": "20ms", "duration": "10s", "start": "3s", "payload": "200kB"}},
                   {"group": "subscriber", "count": 1, "stack": ["gossipsub", "gossip_peer"], "overlay": {"join": "publisher"},
                    "handling": "100ms"}]
         outcome = self.result({"seed": 1, "platform": {"star": {"hosts": 2, "latency": "1ms"}}, "network": {"transport": "tcp"},
-                               "crypto": {"signatures": "modelled"}, "agents": agents, "stop_at": "60s"})["outcome"]["gossip"]
+                               "agents": agents, "stop_at": "60s"}, code=CHECK_FAILED)["outcome"]["gossip"]
         self.assertIn("outbound_queue", outcome["limits_reached"])
         self.assertLess(outcome["latency_ns"]["worst"], 6 * S)  # 32 copies, the buffers and control messages, at 100 ms each
 
@@ -253,8 +258,7 @@ class Queues(GossipSubTest):
                   member | {"group": "fast", "count": 4},
                   member | {"group": "slow", "count": 1, "access_link": {"download": "5Mbps"}}]
         outcome = self.result({"seed": 1, "platform": {"star": {"hosts": 6, "latency": "5ms", "bandwidth": "1Gbps"}},
-                               "network": {"transport": "tcp"}, "crypto": {"signatures": "modelled"}, "agents": agents,
-                               "stop_at": "10s"})["outcome"]["gossip"]
+                               "network": {"transport": "tcp"}, "agents": agents, "stop_at": "10s"})["outcome"]["gossip"]
         self.assertGreaterEqual(outcome["receipts"], 4 * 200)
 
     def test_a_full_validation_queue_drops_copies(self):
@@ -266,8 +270,8 @@ class Queues(GossipSubTest):
 
 
 class Limits(GossipSubTest):
-    def reached(self, scenario):
-        return self.result(scenario)["outcome"]["gossip"]["limits_reached"]
+    def reached(self, scenario, code=OK):
+        return self.result(scenario, code=code)["outcome"]["gossip"]["limits_reached"]
 
     def test_an_ordinary_run_reaches_none(self):
         self.assertEqual({}, self.reached(peers(30, DIALS_10)))
@@ -281,12 +285,13 @@ class Limits(GossipSubTest):
 
     def test_a_peer_that_gets_no_copies_has_too_many_advertisers(self):
         loss = {"link": "loss", "receivers": "peer[5]", "kinds": ["gossip_envelope"]}
-        self.assertIn("advertisers", self.reached(peers(150, options={"gossip_factor": "100%"}, faults=[loss], stop_at="3s")))
+        scenario = peers(150, options={"gossip_factor": "100%"}, faults=[loss], stop_at="3s")
+        self.assertIn("advertisers", self.reached(scenario, CHECK_FAILED))
 
 
 class Options(GossipSubTest):
     def resolved(self, scenario, *names):
-        self.result({**scenario, "stop_at": "1ms"})
+        self.result({**scenario, "stop_at": "1ms", "promised_checks": False})
         text = (self.folder / "run/scenario.yaml").read_text()
         return [re.search(rf"\b{name}: (\w+)", text)[1] for name in names]
 

@@ -133,7 +133,7 @@ class Recovery(unittest.TestCase):
 
 class Profiles(CliTest):
     def resolved(self, *options, **arguments):
-        report = simulate(scenario(20, 1, **arguments))
+        report = simulate(scenario(20, 300, **arguments))
         return [re.search(rf"^ +{option}: (.*)$", report["resolved"], re.M).group(1) for option in options], report["warnings"]
 
     def test_the_profile_follows_the_round_trip(self):
@@ -210,7 +210,9 @@ class Checks(unittest.TestCase):
                                         ("the run ended before the deadline", [crash(3, 5)], {"suspicion_timeout": "1000s"}),
                                         ("1 failure ended before the deadline", [restart(3, 5, 6)], {})):
             with self.subTest(reason):
-                detection, accuracy = simulate(scenario(5, 200, faults, ["failure_detection", STRICT], **options))["checks"]
+                document = scenario(5, 200, faults, ["failure_detection", STRICT], **options)
+                self.assertEqual("vacuous", simulate(document)["checks"][0]["state"])
+                detection, accuracy = simulate({**document, "promised_checks": False})["checks"]  # only a promise needs no case
                 self.assertEqual(("fail", 0), (detection["verdict"], detection["judged"]))
                 self.assertIn(reason, detection["detail"])
                 self.assertRegex(accuracy["detail"], "none listed as dead while up$")
@@ -232,8 +234,15 @@ class Checks(unittest.TestCase):
                 deaf = scenario(100, 90, faults, ["failure_detection"], gossip_fanout=0, transmissions=1)
                 self.assertIn("the deadline was 80.000 s, 79 s after that", simulate(deaf)["checks"][0]["detail"])
 
-    def test_a_partition_extends_the_default_deadline_with_a_warning(self):
+    def test_the_default_deadline_counts_from_the_end_of_a_partition(self):
         report = simulate(scenario(10, 700, [{**PARTITION, "until": "500s"}], ["membership_accuracy"]))
+        self.assertEqual(("pass", []), (report["verdict"], report["warnings"]))
+        self.assertIn("was extended to count from `heal_at`, at 500.000 s", report["checks"][0]["detail"])
+
+    def test_a_permanent_partition_extends_the_default_deadline_with_a_warning(self):
+        """The members of one side are wrongly listed as dead until they crash."""
+        cut = {key: value for key, value in PARTITION.items() if key != "until"}
+        report = simulate(scenario(10, 700, [cut, crash("0..3", 500)], ["membership_accuracy"]))
         self.assertEqual("pass", report["verdict"])
         for text in (report["checks"][0]["detail"], *report["warnings"][:1]):
             self.assertIn("was extended to count from a message that a partition", text)

@@ -50,7 +50,7 @@ class Overlays(CliTest):
         self.assertEqual(second, self.graph(name, "--seed", 7, "--set", "agents.peer.overlay.seed=2"))
 
     def test_the_recorded_scenario_reproduces_the_run_from_another_folder(self):
-        self.write("edges.csv", "0,1\n1,2\n")
+        self.write("edges.csv", "".join(f"{member},{member + 1}\n" for member in range(62)))
         for overlay in ("{ small_world: { degree: 4, rewire: 1/3 } }", "{ file: edges.csv }"):
             first = self.run_json(self.scenario(overlay, more=RELAYS.format("peer")), "--seed", 5, "--out", "first")
             again = self.run_json("first/scenario.yaml", "--out", "again")
@@ -95,7 +95,7 @@ class Overlays(CliTest):
         self.write("edges.csv", "0,4\n1,2\n2,3\n")
         self.assertIn("the overlay of `peer` is disconnected: it has 3 components, and the largest holds 3 of 6 members; "
                       "for example, there is no path from peer[1] to peer[0]",
-                      self.run_json(self.scenario("{ file: edges.csv }", count=6))["warnings"])
+                      self.run_json(self.scenario("{ file: edges.csv }", count=6), code=CHECK_FAILED)["warnings"])
 
     def test_errors_have_their_position(self):
         self.write("edges.csv", "from,to\n0,1\n1,peer[61]\n")

@@ -86,7 +86,7 @@ class AccessLinks(CliTest):
             self.write("s.yaml", f"seed: 1\nplatform: {{ star: {{ hosts: 17, {links} }} }}\nagents:\n"
                                  "  - { group: replica, count: 16, stack: [pbft] }\n"
                                  "  - { group: client, count: 1, stack: [consensus_client],\n"
-                                 "      workload: { requests: 1, payload: 100kB } }\nstop_at: 1ms\n")
+                                 "      workload: { requests: 1, payload: 100kB } }\nstop_at: 1ms\npromised_checks: false\n")
             self.run_json("s.yaml", "--out", "run", "--no-trace")
             recorded = (self.folder / "run/scenario.yaml").read_text()
             units = {"ns": 1, "us": 1e3, "ms": 1e6, "s": 1e9, "min": 60e9}
@@ -155,7 +155,7 @@ class GroupLinks(CliTest):
     def test_a_fast_group_can_overload_the_link_between_regions(self):
         platform = ("regions: { names: [a, b], round_trips: [[2ms, 80ms], [80ms, 2ms]], hosts: 2, bandwidth: 1Mbps, "
                     "core_bandwidth: 10Mbps }")
-        result = self.run_json(self.scenario(platform, "bandwidth: 10Mbps"), "--out", "run")
+        result = self.run_json(self.scenario(platform, "bandwidth: 10Mbps"), "--set", "placement=packed", "--out", "run")
         self.assertEqual(["a~b_UP"], [link["link"] for link in result["metrics"]["links"]])
 
     def test_a_setting_that_group_links_replace_gets_a_note(self):

@@ -45,7 +45,7 @@ class DerivedTimers(CliTest):
     def test_the_warning_counts_the_handling_of_a_slow_receiver_once(self):
         for timeout, own, retransmissions in ("3900ms", "0s", 3), ("4100ms", "0s", 0), ("4100ms", "4s", 0):
             with self.subTest(timeout=timeout, own=own):
-                self.write("slow.yaml", json.dumps({"edition": 4, "agents": [
+                self.write("slow.yaml", json.dumps({"agents": [
                     {"group": "server", "stack": ["at_least_once", "traffic"], "at_least_once": {"timeout": timeout, "factor": 1},
                      "traffic": {"to": "consumer"}, "handling": own, "workload": {"requests": 3, "every": "60s", "start": "10s"}},
                     {"group": "consumer", "stack": ["at_least_once", "traffic"], "handling": "4s"}]}))

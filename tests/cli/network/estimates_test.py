@@ -9,15 +9,13 @@ import unittest
 from support import OK, PROGRAM, SMALL, CliTest, clean_environment, end
 
 LARGE_GROUP = """\
-edition: 4
 platform: {{ star: {{ latency: 5ms }} }}
 agents:
   - {{ group: large, count: 100000, stack: [{}] }}
 stop_at: 1s
 """
-FLOWS = SMALL.replace("hosts: 5", "hosts: 301").replace("requests: 3", "requests: 1") + "crypto: { signatures: modelled }\n"
+FLOWS = SMALL.replace("hosts: 5", "hosts: 301").replace("requests: 3", "requests: 1")
 LARGE_RESULTS = """\
-edition: 4
 platform: { regions: { names: [a, b, c], round_trips: [[2ms, 40ms, 90ms], [40ms, 2ms, 60ms], [90ms, 60ms, 2ms]] } }
 agents:
   - { group: member, count: 1500, stack: [hierarchy_member] }

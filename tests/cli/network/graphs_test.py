@@ -206,7 +206,7 @@ class RoundTripRows(CliTest):
                       "b,a,1,12,99,1\nc,b,1,20,99,1\n"):
             self.write("rtt.csv", table)
             self.write("x.yaml", "seed: 1\nplatform: { regions: { file: rtt.csv } }\nstop_at: 1s\n"
-                                 "agents: [{ group: a, count: 3, stack: [traffic] }]\n")
+                                 "agents: [{ group: a, count: 3, stack: [traffic], workload: { requests: 1 } }]\n")
             warnings = self.run_json("x.yaml", "--out", "out")["warnings"]
             resolved.append((self.folder / "out/scenario.yaml").read_text())
         self.assertEqual(resolved[0], resolved[1])

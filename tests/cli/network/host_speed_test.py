@@ -4,7 +4,7 @@ import unittest
 
 from support import USAGE, CliTest
 
-MARKET = """edition: 4
+MARKET = """\
 agents:
   - group: buyer
     stack: [auctioneer]
@@ -16,7 +16,7 @@ agents:
     host_speed: [2Gf, 250Mf, 500Mf]
     bidder: { members: [{ cost: 20 }, { cost: 10 }, { cost: 30 }] }
 """
-TEAM = """edition: 4
+TEAM = """\
 agents:
   - { group: member, count: 4, stack: [hierarchy_member], host_speed: 500Mf }
   - { group: owner, stack: [job_owner], job_owner: { job: { graph: [{ work: 1Gf }] } }, workload: { requests: 1 } }
@@ -69,7 +69,7 @@ class HostSpeed(CliTest):
                               (MARKET.replace("2Gf", "0f"), "`0f` is out of range"),
                               (MARKET.replace("host_speed", "speed"), "unknown key `speed`(?s:.*)`host_speed")):
             result = self.expect(USAGE, self.conclave("validate", self.write("s.yaml", text)))
-            self.assertRegex(result.stderr, rf"s\.yaml:10:\d+: error: {message}")
+            self.assertRegex(result.stderr, rf"s\.yaml:9:\d+: error: {message}")
 
 
 if __name__ == "__main__":

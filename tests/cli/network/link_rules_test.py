@@ -293,7 +293,7 @@ class PlatformFiles(LinkRules):
     def test_a_repeating_profile_asks_for_stop_at(self):
         self.write("rate.txt", "0 1000000\n1 500000\nLOOPAFTER 1\n")
         self.write_zone(2, link("cable", more='bandwidth_file="rate.txt"'), route(0, 1, "cable"))
-        self.write("s.yaml", f"edition: 4\nplatform: {FILE}\nagents: [{sender()}, {RECEIVER}]")
+        self.write("s.yaml", f"platform: {FILE}\nagents: [{sender()}, {RECEIVER}]")
         self.assertIn("give the scenario a `stop_at`", " ".join(self.expect(USAGE, self.conclave("run", "s.yaml")).stderr.split()))
         self.assert_longest(1, self.simulate(sender(), RECEIVER, platform=FILE, stop_at="10s"))
 

@@ -83,10 +83,10 @@ class MovementTest(CliTest):
             sections["network"] = {**sections.get("network", {}), "range": radio}
         return self.write("s.yaml", json.dumps({
             "seed": 1, "platform": {"star": {"hosts": sum(each["count"] for each in groups)}},
-            "crypto": {"signatures": "modelled"}, "agents": groups, "stop_at": "100s", **sections}))
+            "agents": groups, "stop_at": "100s", **sections}))
 
-    def simulate(self, *groups, code=0, **sections):
-        return self.run_json(self.scenario(*groups, **sections), "--out", "out", code=code)
+    def simulate(self, *groups, code=0, traced=False, **sections):
+        return self.run_json(self.scenario(*groups, **sections), "--out", "out", *["--trace"] * traced, code=code)
 
     def movement(self):
         return json.loads((self.folder / "out/movement.json").read_text())
@@ -111,7 +111,7 @@ class MovementTest(CliTest):
         degrees = []
         for seed in range(12):
             peers = group("gossip_peer", 100, {"area": [1, 1]}, layers=["flood"], keys={"overlay": {"within": 0.2}})
-            outcome = self.simulate(peers, radio={"within": 0.2}, seed=seed)["outcome"]
+            outcome = self.simulate(peers, radio={"within": 0.2}, seed=seed, promised_checks=False)["outcome"]
             degrees.append(outcome["movement"]["degree"])
             self.assertEqual(degrees[-1], outcome["overlay"]["a"]["degree"]["mean"])
         self.assertAlmostEqual(10.41, statistics.mean(degrees), delta=0.55)  # 3 standard errors
@@ -146,7 +146,8 @@ class MovementTest(CliTest):
 
     def test_exactly_the_agents_in_range_hear_a_broadcast(self):
         for places, how in (({**WAYPOINTS, "pause": "2s"}, "broadcast"), ({"area": [400, 400], "speed": 20}, "wander")):
-            result = self.simulate(group("beacon", 60, places, how=how, every=0.25), radio={"within": 60}, stop_at="15s")
+            result = self.simulate(group("beacon", 60, places, how=how, every=0.25), radio={"within": 60}, stop_at="15s",
+                                   traced=True)
             tracks, expected = self.tracks(), set()
             for beat in range(60):
                 now = [place_at(track, (beat + 0.5) * 25e7) for track in tracks]
@@ -205,11 +206,11 @@ class MovementTest(CliTest):
     def test_stop_early_waits_for_open_legs(self):
         self.write("t.csv", "time_s,x,y\n0,0,0\n50,100,0\n")
         client = group("consensus_client", 1, {"file": "t.csv"}, keys={"workload": {"requests": 1}})
-        self.simulate(group("raft", 3, None, "replica"), client, stop_early=True)
+        self.simulate(group("raft", 3, None, "replica"), client)
         self.assertTrue(50e9 < self.events("delivered")[-1]["t"] < 70e9)
 
     def test_a_courier_is_an_m_g_1_queue(self):
-        self.simulate(group("courier", 1, {"at": [[0.5, 0.5]], "speed": 1}), stop_at="20000s")
+        self.simulate(group("courier", 1, {"at": [[0.5, 0.5]], "speed": 1}), stop_at="20000s", traced=True)
         self.assertAlmostEqual(1.802, statistics.mean(event["record"]["after"] for event in self.events("after")), delta=0.2)
 
     def test_coverage_excuses_the_range_but_not_loss_and_shrinking_keeps_the_range(self):

@@ -9,7 +9,6 @@ from sizes import count, in_both_sizes
 from support import OK, CliTest
 
 RAFT = """\
-edition: 4
 platform:
   regions: { names: [america, asia, europe], round_trips: [[30ms, 200ms, 120ms], [200ms, 80ms, 240ms], [120ms, 240ms, 20ms]] }
 agents:
@@ -29,21 +28,21 @@ class Placement(CliTest):
     def hosts_in_summary(self, platform, groups, **keys):
         """Each group is its count and its `hosts`."""
         agents = [{"group": f"g{i}", "count": size, "hosts": hosts, "stack": ["traffic"]} for i, (size, hosts) in enumerate(groups)]
-        scenario = {"edition": 4, "platform": platform, "agents": agents, "stop_at": "1s", "promised_checks": False, **keys}
+        scenario = {"platform": platform, "agents": agents, "stop_at": "1s", "promised_checks": False, **keys}
         summary = self.expect(OK, self.conclave("run", self.write("s.yaml", json.dumps(scenario)))).stdout
         return re.search(r"agents on (\d+ hosts( \(.*\))?)", summary)[1]
 
     def test_a_client_in_the_region_of_the_leader_is_a_round_trip_away(self):
-        for setting in "edition=3", "edition=4", "platform.regions.hosts=10", "agents.client.hosts=['asia-*']":
+        self.assertEqual(80 + 200, self.latency_ms())
+        for setting in "platform.regions.hosts=10", "agents.client.hosts=['asia-*']":
             with self.subTest(setting):
                 self.assertEqual(80 + 200, self.latency_ms(setting))
 
     def test_a_region_has_a_host_for_each_of_its_agents(self):
         self.assertEqual(2 * 80, self.latency_ms("agents.replica.hosts=[asia]"))
 
-    def test_stated_sharing_remains_and_so_does_the_placement_of_edition_2(self):
+    def test_stated_sharing_remains(self):
         self.assertEqual(200, self.latency_ms("agents.client.hosts=[asia-0]"))
-        self.assertEqual(200, self.latency_ms("edition=2", "placement=spread", "platform.regions.hosts=10"))
 
     def test_the_summary_counts_the_hosts_in_use(self):
         self.assertEqual("3 hosts", self.hosts_in_summary({"star": {"hosts": 9}}, [(3, [])]))

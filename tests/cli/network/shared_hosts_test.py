@@ -8,7 +8,7 @@ from consensus_support import COSTS, ConsensusTest
 
 class SharedHosts(ConsensusTest):
     def compare(self, protocol: str, hosts: int, **sections: object) -> None:
-        content = {"edition": 4, "platform": {"star": {"hosts": hosts, "latency": "1ms"}}, "crypto": COSTS,
+        content = {"platform": {"star": {"hosts": hosts, "latency": "1ms"}}, "crypto": COSTS,
                    "agents": [{"group": "replica", "count": 10, "stack": [protocol]},
                               {"group": "client", "stack": ["consensus_client"], "workload": {"requests": 20, "every": "1ms"}}],
                    **sections}

@@ -39,7 +39,7 @@ def limit(options):
 
 class SlowLinks(CliTest):
     def simulate(self, *groups, code=OK, **sections):
-        lines = ["edition: 4", f"agents: [{', '.join(groups)}]", *(f"{key}: {value}" for key, value in sections.items())]
+        lines = [f"agents: [{', '.join(groups)}]", *(f"{key}: {value}" for key, value in sections.items())]
         return self.run_json(self.write("s.yaml", "\n".join(lines)), "--no-trace", "--cause-runs", 0, code=code)
 
     def assert_near(self, expected, actual):

@@ -30,6 +30,15 @@ def sink(name="sink", count=1):
     return {"group": name, "count": count, "stack": ["traffic"]}
 
 
+def in_region(name, group):
+    return {**group, "hosts": [name]}
+
+
+def pairs(**workload):
+    """Eight sources in the region `a` each send 1.5 MB to a sink of their own in `b`."""
+    return [in_region("a", source(1_500_000, count=8, pattern="pair", **workload)), in_region("b", sink(count=8))]
+
+
 def wire_ms(payload, mbit):
     return (payload + math.ceil(payload / SEGMENT) * HEADERS) * 8 / mbit / 1e3
 
@@ -146,9 +155,8 @@ class Linux(TcpTest):
 
 class Sharing(TcpTest):
     def test_senders_share_the_link_between_regions(self):
-        agents = [source(1_500_000, count=8, pattern="pair"), sink(count=8)]
         for queue in "fifo", "fair":
-            result = self.run_scenario(regions(50), agents, {"queue": queue})
+            result = self.run_scenario(regions(50), pairs(), {"queue": queue})
             # The link idles only in the first round trip, whose 80 segments take 19 ms of its 60.
             self.assert_latency(result["metrics"], "max", 30 + 8 * wire_ms(1_500_000, 50) + (60 - 19) + (60 - 38), 0.02)
             self.assertEqual([], result["warnings"])
@@ -163,7 +171,8 @@ class Sharing(TcpTest):
                 if within[0] == "30ms":
                     times[0][1] = times[1][0] = "10ms"
                 platform = {"regions": {"names": ["a", "b", "c"], "round_trips": times, "hosts": hosts, "bandwidth": "10Gbps"}}
-                agents = [sink("far", hosts), source(30_000, count=hosts, pattern="pair"), sink(count=hosts)]
+                agents = [in_region("a", sink("far", hosts)), in_region("b", source(30_000, count=hosts, pattern="pair")),
+                          in_region("c", sink(count=hosts))]
                 with self.subTest(within=within, hosts=hosts):
                     result = self.run_scenario(platform, agents, executor="exact")
                     self.assert_latency(result["metrics"], "max", 10 + 5)  # 21 segments need two windows
@@ -343,7 +352,8 @@ class Faults(TcpTest):
         self.assertNotIn("retransmission", notes("network.transport=tcp", "heal_at=1s"))
 
     def test_a_stall_is_named_as_the_cause_of_open_work(self):
-        result = self.run_scenario(star(2, 100, 1000), [source(100), sink()], faults=[partition("0s", "5s")], stop_at="8s")
+        result = self.run_scenario(star(2, 100, 1000), [source(100), sink()], faults=[partition("0s", "5s")], stop_at="8s",
+                                   code=CHECK_FAILED)
         self.assertRegex(" ".join(result["causes"]), r"1 message was still in the send buffer of a TCP connection.*timeout")
 
 
@@ -380,7 +390,7 @@ class RandomTraffic(CliTest):
             with self.subTest(seed=seed):
                 scenario = random_scenario(seed)
                 self.write("s.yaml", json.dumps(scenario))
-                exact = self.run_json("s.yaml", "--set", "executor=exact", "--out", "exact")
+                exact = self.run_json("s.yaml", "--set", "executor=exact", "--trace", "--out", "exact")
                 for threads in 1, 3:
                     windowed = self.run_json("s.yaml", "--set", "executor=windowed", "--threads", threads, "--no-trace")
                     self.assertEqual(exact["fingerprint"], windowed["fingerprint"])
@@ -406,8 +416,7 @@ class Protocols(TcpTest):
             agents = [{"group": "replica", "count": 40, "stack": ["pbft"], "handling": "5us"},
                       {"group": "client", "count": 1, "stack": ["consensus_client"],
                        "workload": {"requests": 6, "every": "3ms", "payload": f"{payload}B"}}]
-            self.scenario(star(41, 4, 100), agents, crypto={"signatures": "modelled"}, stop_at="20s",
-                          checks=["agreement", {"progress": {"within": "5s"}}])
+            self.scenario(star(41, 4, 100), agents, stop_at="20s", checks=["agreement", {"progress": {"within": "5s"}}])
             exact, windowed = (self.run_json("s.yaml", "--no-trace", "--set", f"executor={name}") for name in ("exact", "windowed"))
             self.assertEqual(exact["fingerprint"], windowed["fingerprint"])
 
@@ -417,8 +426,7 @@ class Protocols(TcpTest):
                 agents = [{"group": "replica", "count": n, "stack": [protocol], "handling": "5us"},
                           {"group": "client", "count": 1, "stack": ["consensus_client"],
                            "workload": {"requests": 3, "burst": 20, "every": "100ms", "start": "2s", "payload": "32B"}}]
-                plain, faulty = (self.run_scenario(star(n + 1, 100, 100), agents, crypto={"signatures": "modelled"},
-                                                   stop_at="6s", faults=faults)
+                plain, faulty = (self.run_scenario(star(n + 1, 100, 100), agents, stop_at="6s", faults=faults)
                                  for faults in ([], [{"link": "loss", "from": "5999999999ns"}]))
                 self.assertEqual(plain["fingerprint"], faulty["fingerprint"])
                 self.assertEqual(plain["metrics"], {**faulty["metrics"], "faults": []})
@@ -470,8 +478,6 @@ class Excuses(TcpTest):
 
 
 class Advice(TcpTest):
-    PAIRS = [source(1_500_000, count=8, pattern="pair"), sink(count=8)]
-
     def test_flows_have_no_transport(self):
         for flows in {"model": "flow"}, {"flow_above": "1MB"}:
             self.scenario(star(2, 1, 100), [source(1), sink()], flows)
@@ -479,15 +485,14 @@ class Advice(TcpTest):
 
     def test_an_overloaded_link_between_regions_is_a_warning_without_tcp(self):
         plain = {"transport": "none"}
-        self.assertRegex(self.run_scenario(regions(50), self.PAIRS, plain)["warnings"][0], r"`a~b_UP` was overloaded 8\.\d times")
-        self.run_scenario(regions(50), self.PAIRS, plain, code=CHECK_FAILED, strict=True)
-        self.assertEqual([], self.run_scenario(regions(800), self.PAIRS, plain)["warnings"])
-        alone = [source(1_500_000, burst=5), sink(count=15)]  # one sender does queue there
+        self.assertRegex(self.run_scenario(regions(50), pairs(), plain)["warnings"][0], r"`a~b_UP` was overloaded 8\.\d times")
+        self.run_scenario(regions(50), pairs(), plain, code=CHECK_FAILED, strict=True)
+        self.assertEqual([], self.run_scenario(regions(800), pairs(), plain)["warnings"])
+        alone = [in_region("a", source(1_500_000, burst=5)), sink(count=15)]  # one sender does queue there
         self.assertEqual([], self.run_scenario(regions(50), alone, plain)["warnings"])
 
     def test_a_short_overload_in_a_long_run_is_a_warning(self):
-        agents = [source(1_500_000, count=8, pattern="pair", requests=2, every="1000s"), sink(count=8)]
-        warnings = self.run_scenario(regions(50), agents, {"transport": "none"})["warnings"]
+        warnings = self.run_scenario(regions(50), pairs(requests=2, every="1000s"), {"transport": "none"})["warnings"]
         self.assertRegex(warnings[0], r"`a~b_UP`.* queue of up to 1\.[67]\d* s")  # 1.92 s of work arrive within 0.24 s
 
     def test_large_messages_on_long_paths_get_a_note_without_tcp(self):

@@ -30,7 +30,7 @@ class FinalReads(CliTest):
         agents = [{"group": "n", "count": 5, "program": [str(node), workload], "speaks": "maelstrom"},
                   {"group": "c", "count": clients, "stack": ["maelstrom_client"],
                    "maelstrom_client": {"workload": workload, "rate": 20, "time_limit": "2s", "calm": "1s"}}]
-        file = self.write("s.yaml", json.dumps({"edition": 4, "agents": agents, "faults": faults}))
+        file = self.write("s.yaml", json.dumps({"agents": agents, "faults": faults}))
         return self.run_json(file, *["--strict"] * strict, "--no-trace", "--cause-runs=0", code=code)
 
     def test_each_node_is_read_without_a_warning(self):

@@ -188,10 +188,9 @@ def answer():
 class Liars(MaelstromTest):
     """Behaviours see and change the JSON of a program that knows nothing of it."""
 
-    def run_liar(self, workload, behaviour):
+    def run_liar(self, workload, behaviour, *options):
         checker = {"broadcast": "set_full", "pn-counter": "counter"}[workload]
         self.write("liar.yaml", f"""
-seed: 1
 platform: {{ star: {{ hosts: 4 }} }}
 agents:
   - {{ group: n, count: 3, program: [{NODE}, {workload}], speaks: maelstrom }}
@@ -200,7 +199,7 @@ faults: [{{ agents: "n[0]", {behaviour} }}]
 stop_at: 20s
 checks: [programs, {checker}]
 """)
-        report = json.loads(self.conclave("run", "liar.yaml", "--json", "--no-trace").stdout)
+        report = json.loads(self.conclave("run", "liar.yaml", "--json", "--no-trace", *options).stdout)
         self.assertEqual([warning for warning in report["warnings"] if "operations completed" not in warning], [])
         return self.verdicts(report)
 
@@ -215,7 +214,8 @@ checks: [programs, {checker}]
     def test_withholds_and_shows_later(self):
         held = "behaviour: withhold, when: { phase: tell }"
         self.assertEqual(self.run_liar("broadcast", held)["set_full"][0], "fail")
-        verdict, story = self.run_liar("broadcast", held + ", shown: { phase: read_ok }")["set_full"]
+        # With this seed, a read follows the last broadcast of n[0], so nothing is held until the final reads.
+        verdict, story = self.run_liar("broadcast", held + ", shown: { phase: read_ok }", "--seed", 2)["set_full"]
         self.assertEqual(verdict, "pass", story)
         self.assertNotIn("0 ns worst", story)
 

@@ -18,7 +18,7 @@ class Reader(conclave.Agent):
     def on_start(self):
         assert sum(map(int, AMOUNTS)) == 130
 """
-SCENARIO = "{ edition: 4, python: [reader.py], agents: [{ group: node, stack: [reader] }], stop_at: 1s }"
+SCENARIO = "{ python: [reader.py], agents: [{ group: node, stack: [reader] }], stop_at: 1s }"
 
 
 class ForkedFiles(CliTest):

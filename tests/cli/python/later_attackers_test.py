@@ -102,7 +102,6 @@ class Declared(Total):
     pass
 """
 SCENARIO = """
-edition: 4
 python: [ticks.py]
 stop_at: 2s
 agents: [{ group: node, count: 4, stack: [counter], workload: { requests: 12, every: 100ms } }]

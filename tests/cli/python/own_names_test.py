@@ -50,7 +50,7 @@ BASES = {"protocol": "Agent", "layer": "Layer", "behaviour": "Behaviour", "check
 class OwnNames(CliTest):
     def scenario(self, code, agents, name="mine"):
         self.write("mine.py", "import conclave, conclave.consensus\n" + code.replace("NAME", name))
-        return self.write("s.yaml", "edition: 4\npython: [mine.py]\nstop_at: 5s\nagents:\n" + agents.replace("NAME", name))
+        return self.write("s.yaml", "python: [mine.py]\nstop_at: 5s\nagents:\n" + agents.replace("NAME", name))
 
     def namesakes(self, *kinds):
         """Code that takes the name of every built-in component of these kinds."""

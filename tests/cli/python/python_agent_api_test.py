@@ -261,7 +261,6 @@ agents:
   - {{ group: replica, count: 40, stack: [pbft], handling: 200us }}
   - {{ group: client, count: 1, stack: [consensus_client], workload: {{ requests: 100, every: 10ms }} }}
   - {{ group: peer, count: 3, stack: [mine] }}
-crypto: {{ signatures: modelled }}
 checks: [agreement, deadlock]
 expect: {{ verdict: pass, values: {{}} }}
 """)

@@ -103,7 +103,7 @@ class PrivateFiles(FilesTest):
         self.write("outside/b", "")
         for mode, kind, named, left in (("refuse", "refused_operation", "abdefg", "ab"),
                                         ("report", "shared_file", "abcdefg", "cdefg")):
-            self.application(code, options=f"arguments: ['{outside}']" + ", outside_changes: refuse" * (mode == "refuse"))
+            self.application(code, options=f"arguments: ['{outside}']" + ", outside_changes: report" * (mode == "report"))
             notes = json.loads(self.command("run", "run.yaml", "--json", "--strict"))["advisories"]
             self.assertEqual([str(outside / name) for name in named],
                              sorted(each["text"].split("`")[1] for each in notes if each["kind"] == kind))
@@ -147,7 +147,7 @@ class PrivateFiles(FilesTest):
                 os.renames("2", "new/2")
                 open("3", "w").write("new")
             socket.socket(type=socket.SOCK_DGRAM).sendto(b"", ("node-1", 1))
-            """, options="folder: data", count=2)
+            """, options="folder: data, outside_changes: report", count=2)
         self.command("explore", "run.yaml", "--schedules", 4, "--jobs", 1)
         copies = log.read_text().split()
         self.assertLess(len(set(copies)), len(copies) / 2)

@@ -25,7 +25,7 @@ class OutputsTest(ApplicationTest):
     def run_program(self, program, options="", code=OK):
         """Returns the text of each warning and note by its kind."""
         self.write("app/main.py", PRELUDE + textwrap.dedent(program))
-        self.write("app/s.yaml", "edition: 4\nstop_at: 1s\nagents: [{ group: app, stack: [python_application], "
+        self.write("app/s.yaml", "stop_at: 1s\nagents: [{ group: app, stack: [python_application], "
                                  f"python_application: {{ run: main.py, {options} }} }}]\n")
         done = self.expect(code, self.conclave("run", "app/s.yaml", "--strict", "--json", "--out=out"))
         return {each["kind"]: each["text"] for each in json.loads(done.stdout)["advisories"]} if code != USAGE else {}

@@ -78,21 +78,10 @@ class FinalStates(VerdictTest):
         for command in ("run", "explore"):
             self.assertIn("needs the package greenlet", self.expect(USAGE, self.conclave(command, "run.yaml")).stderr)
 
-    def test_only_a_server_may_still_run_if_it_must_exit_or_listen(self):
-        state = "expected_final_state: exited_or_listening"
-        self.scenario(group("a", "ends.py", state), group("b", "serves.py", state), group("c", "waits.py", state))
+    def test_by_default_only_a_server_may_still_run(self):
+        self.scenario(group("a", "ends.py"), group("b", "serves.py"), group("c", "waits.py"))
         self.judge(CHECK_FAILED)
         self.assertRegex(self.failures["application_states"], r"^c\[0\] is still running.*waits.py:3.*: running` allows")
-
-    def test_an_unfinished_client_warns_unless_something_has_worked(self):
-        self.write("own.py", "import conclave\n@conclave.protocol('own')\nclass Own(conclave.Agent):\n    async def main(self): 0")
-        checked = "python: [own.py]\nchecks: [main_returns: { group: b }]"
-        for other, more, level in ((group("b", "serves.py"), "", "warning"), (group("b", "ends.py"), "", "note"),
-                                   ("  - { group: b, count: 1, stack: [own] }\n", checked, "note")):
-            self.scenario(group("a", "waits.py"), other, more=more)
-            self.assertEqual({"unfinished_application": level}, self.judge())
-            advisory, = self.report["advisories"]
-            self.assertRegex(advisory["text"], r"a\[0\].*time.sleep\(\) at .*waits.py:3")
 
     @only_in_full
     def test_the_example_fails_with_a_wrong_port_a_wrong_table_or_a_dead_server(self):

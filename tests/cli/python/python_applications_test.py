@@ -23,6 +23,7 @@ COUNTER = """
     database.execute("INSERT INTO starts VALUES ('never committed')")
     time.sleep(100)
     """
+RUNNING = "expected_final_state: running"
 
 
 class Memory(ApplicationTest):
@@ -37,7 +38,8 @@ class Memory(ApplicationTest):
         }
         for fault, expected in restarts.items():
             with self.subTest(fault):
-                self.application(COUNTER, count=2, more=f"faults: [{fault[:-1]}, agents: 'node[0]', at: 2s, lasts: 1s }}]")
+                self.application(COUNTER, options=RUNNING, count=2,
+                                 more=f"faults: [{fault[:-1]}, agents: 'node[0]', at: 2s, lasts: 1s }}]")
                 self.assertEqual({"node[0]": ["1 00", expected], "node[1]": ["1 00"]}, self.output())
         self.assertEqual([], [name for name in self.files() if name.endswith(".db") and "/outputs/" not in name])
 
@@ -46,11 +48,12 @@ class Memory(ApplicationTest):
         for seconds, faults, code in ((4.5, "", OK), (20, "", CHECK_FAILED), (4.5, restart, CHECK_FAILED)):
             with self.subTest(seconds=seconds, faults=faults):
                 self.application(f"import sys, time\ntime.sleep({seconds})\nsys.exit()", more="checks: [main_returns]\n" + faults)
-                self.run_json("run.yaml", "--no-trace", "--cause-runs=0", code=code)
+                checks = self.run_json("run.yaml", "--no-trace", "--cause-runs=0", code=code)["checks"]
+                self.assertEqual(("main_returns", "pass" if code == OK else "fail"), (checks[0]["name"], checks[0]["verdict"]))
 
     def test_a_kill_after_lost_state_keeps_the_new_folder(self):
         self.write("memory.py", "starts = 0\n")
-        self.application(COUNTER, more="""
+        self.application(COUNTER, options=RUNNING, more="""
             faults:
               - { behaviour: process_kill, agents: node, at: 1s, lasts: 1s }
               - { behaviour: crash_recover, agents: node, at: 3s, lasts: 1s, state: lost }
@@ -208,7 +211,7 @@ class Ends(ApplicationTest):
                             action()
                         except BaseException:
                             pass
-            """, more="faults: [{ behaviour: process_kill, agents: node, at: 1s, lasts: 1s }]")
+            """, options=RUNNING, more="faults: [{ behaviour: process_kill, agents: node, at: 1s, lasts: 1s }]")
         self.assertEqual({"node[0]": ["['a.db', 'buffered', 'lock', 'mapped'] '' old (0,)"]}, self.output())
 
     def test_an_exit_waits_for_threads_and_closes_the_sockets(self):
@@ -239,7 +242,7 @@ class Ends(ApplicationTest):
     def test_no_folder_is_left(self):
         self.environment["TMPDIR"] = str(self.folder / "temporary")
         os.mkdir(self.environment["TMPDIR"])
-        self.application("import time; open('a', 'w'); print('up'); time.sleep(100)")
+        self.application("import time; open('a', 'w'); print('up'); time.sleep(100)", options=RUNNING)
         self.output("--twice")
         self.assertEqual([], os.listdir(self.environment["TMPDIR"]))
 

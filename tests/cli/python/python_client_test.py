@@ -27,7 +27,6 @@ class Submitter(Client):
         await self.submit("east")
 """
 SCENARIO = """\
-edition: 2
 seed: 1
 python: [writer.py]
 platform: { star: { hosts: 9 } }
@@ -60,7 +59,8 @@ class Submit(CliTest):
     def test_progress_blames_the_group_that_does_not_answer(self):
         results = self.results("faults=[{behaviour: crash, agents: west, at: 2500ms}]", code=CHECK_FAILED)
         self.assertEqual([4, 2], self.completed(results))
-        self.assertEqual((["west"], 2), tuple(results["checks"][4]["values"][key] for key in ("instances", "count")))
+        blamed = ["west", "other groups"]  # the writer's own units wait for `west` too
+        self.assertEqual((blamed, 2), tuple(results["checks"][4]["values"][key] for key in ("instances", "count")))
 
     def test_a_client_that_has_lost_its_state_is_served_again(self):
         restart = "faults=[{behaviour: crash_recover, agents: writer, at: 2001ms, until: 2500ms, state: lost}]"
@@ -78,19 +78,20 @@ class Submit(CliTest):
         for setting in sample(settings, 4, 1):
             with self.subTest(setting):
                 self.assertEqual(
-                    figures(setting, "agents.writer.stack=[consensus_client]", "agents.writer.consensus_client={replicas: east}"),
+                    figures(setting, "agents.writer.stack=[consensus_client]",
+                            "agents.writer.consensus_client={replicas: east, outstanding: 1}"),
                     figures(setting, "agents.writer.stack=[submitter]", "agents.writer.submitter.consensus_client.outstanding=1"))
 
     def test_progress_includes_the_wait_for_a_session(self):
         results = self.results("agents.writer.workload={requests: 100, start: 1s, every: 10us}",
                                "checks=[{progress: {within: 50ms}}]", "stop_at=3s",
                                "agents.writer.writer.consensus_client.outstanding=1", code=CHECK_FAILED)
-        self.assertEqual(["east", "west"], results["checks"][0]["values"]["instances"])
+        self.assertEqual(["east", "west", "other groups"], results["checks"][0]["values"]["instances"])
 
     def test_one_group_is_one_instance(self):
         scenario = SCENARIO.replace("  - { group: west, count: 4, stack: [raft] }\n", "")
         results = self.results("agents.writer.writer.shards=[east]", scenario=scenario)
-        self.assertEqual((4, False), (results["checks"][4]["judged"], "instances" in results))
+        self.assertEqual((4 + 4, False), (results["checks"][4]["judged"], "instances" in results))  # requests and writes
 
     def test_the_options_of_the_built_in_client_apply(self):
         def worst(retry):

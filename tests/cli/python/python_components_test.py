@@ -60,7 +60,7 @@ class Messages(PythonTest):
 
     def test_corrupted_bytes_are_dropped_or_fail_verification(self):
         self.define(EVERYTHING.replace("REPEATS", "400"), 'faults: [{ behaviour: corrupt_bytes, agents: "peer[0]", bits: 2 }]')
-        notes = self.notes("--set", "crypto.signatures=modelled")
+        notes = self.notes()
         self.assertGreater(notes.count("invalid"), 100)
         self.assertLessEqual(set(notes), {"invalid", RECEIVED})
 
@@ -243,7 +243,6 @@ AUCTION = """\
 seed: 3
 python: [mine.py]
 platform: { star: { hosts: 7 } }
-crypto: { signatures: modelled }
 agents:
   - { group: buyer, count: 1, stack: [auctioneer], auctioneer: { mechanism: second_price }, workload: { requests: 10, every: 1s } }
   - { group: bidder, count: 3, stack: [bidder] }

@@ -277,7 +277,8 @@ class Waiting(PythonTest):
         silent = "    @conclave.on(Noted)\n    async def answer(self, sender, question):\n        await asyncio.Event().wait()\n"
         for waiting in ("self.ask(0, Noted(''))", "asyncio.gather(self.spawn(self.ask(0, Noted(''))))"):
             self.define(in_main(f"if self.id: await {waiting}") + "\n" + silent, "faults: [{ link: slow, by: 1ms }]")
-            warning, _, _ = self.simulate("--strict", code=CHECK_FAILED)["advisories"]
+            warning, _, _ = (each for each in self.simulate("--strict", code=CHECK_FAILED)["advisories"]
+                             if each["kind"] != "no_promises")
             self.assertEqual(("warning", "stuck_main"), (warning["level"], warning["kind"]))
             self.assertRegex(warning["text"], r"main\(\) cannot return: .* 2 tasks wait, the first of peer\[1\], in Agent.ask")
         for fault in ("link: loss", *(f'behaviour: {each}, agents: "peer[0]"' for each in ("crash, at: 1s", "isolate"))):

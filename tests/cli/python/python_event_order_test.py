@@ -12,14 +12,14 @@ import unittest
 from python_support import PythonTest
 from support import PROGRAM, TIME_LIMIT_S
 
-# By seed, from an implementation of the loop in Python. They are the same for Python 3.10 to 3.14.
-RECORDED = {1: "dbb758c182cfc277ab91672d37520e3a", 2: "44775b7c9aff0967e0cf879244a6d0cc"}
+# By seed. They are the same for Python 3.10 to 3.14.
+RECORDED = {1: "c9f8cdce7967dde750b37acf0ffe3de2", 2: "8c1ca3ee4cf8a29c626b83f18d306aa4"}
 
 
 def scenario(seed, **options):
     load = {"requests": 12, "every": "40ms"}
     return {"seed": seed, "stop_at": "5s", "python": [str(pathlib.Path(__file__).resolve().with_name("random_asyncio.py"))],
-            "platform": {"star": {"hosts": 8, "latency": "1ms"}}, "crypto": {"signatures": "modelled"},
+            "platform": {"star": {"hosts": 8, "latency": "1ms"}},
             "agents": [{"group": name, "count": count, "stack": [name], name: options, "workload": load}
                        for name, count in (("awaiting", 5), ("blocking", 3))],
             "faults": [{"link": "loss", "probability": "3%"}, {"link": "duplicate", "probability": "5%"},

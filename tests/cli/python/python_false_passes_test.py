@@ -36,7 +36,7 @@ class FalsePasses(PythonTest):
         self.define(FAILING + in_main("self.note(1)") + checker, more)
 
     def kinds(self):
-        return [each["kind"] for each in self.simulate()["advisories"]]
+        return [each["kind"] for each in self.simulate()["advisories"] if each["kind"] != "no_promises"]
 
     def test_an_exception_that_nobody_takes_fails_the_run(self):
         for body in ("task = asyncio.create_task(later()); await asyncio.sleep(1); task.cancel()",

@@ -75,7 +75,7 @@ class ManyRuns(PythonTest):
 
     def test_a_missing_interpreter_fails_only_the_scenarios_with_python(self):
         self.define(QUIET, PASSES)
-        self.write("plain.yaml", "edition: 4\nplatform: { star: { latency: 1ms } }\nagents:\n"
+        self.write("plain.yaml", "platform: { star: { latency: 1ms } }\nagents:\n"
                                  "  - { group: replica, count: 4, stack: [pbft] }\n"
                                  "  - { group: client, stack: [consensus_client], workload: { requests: 2 } }\n" + PASSES)
         tested = self.expect(CHECK_FAILED, self.conclave("test", "mine.yaml", "plain.yaml",

@@ -247,7 +247,7 @@ class Mistakes(ModelsTest):
                  "input_tokens=1": "the call has no `output_tokens`", "inputs=[5]": "expected a Reply"}
         attempt = "try:\n    await self.call({})\nexcept (TypeError, ValueError) as error:\n    self.note(error)\n"
         self.main("".join(map(attempt.format, cases)), {"calls": {}}, checks=[])
-        notes = self.notes()
+        notes = self.notes("--set", "promised_checks=false")  # no call is sent
         self.assertEqual(len(cases), len(notes))
         for expected, note in zip(cases.values(), notes):
             self.assertIn(expected, note)

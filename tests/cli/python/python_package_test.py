@@ -124,14 +124,12 @@ class Projects(PythonTest):
             return subprocess.run([sys.executable, "-c", tests], cwd=self.folder / "my_delivery", capture_output=True, text=True,
                                   env={**os.environ, "PYTHONPATH": str(PROJECT / "src/python")})
         self.write("my_delivery/scenarios/no_quorum.yaml", """\
-edition: 4
 agents: [{ group: replica, count: 4, stack: [pbft] }, { group: client, stack: [consensus_client], workload: { requests: 1 } }]
 faults: [{ behaviour: silent, agents: "replica[2..3]" }]
 expect: { verdict: fail, because: there is no quorum, checks: { progress: fail } }
 """)
         self.expect(OK, run_tests())
         self.write("my_delivery/scenarios/any_name.yaml", """\
-edition: 4
 agents: [{ group: peer, count: 2, stack: [fifo, traffic], workload: { requests: 2 } }]
 checks: [conservation]
 explore: { schedules: 30, lossy: true }

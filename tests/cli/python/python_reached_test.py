@@ -112,7 +112,7 @@ class Reached(PythonTest):
                     pass
             """))
         self.assertEqual(["this run never reached Mine.on_request(), the counter `retry`, the counter `never`"],
-                         self.simulate("--strict")["notes"])
+                         [note for note in self.simulate("--strict")["notes"] if "no promises" not in note])
         search = ("explore", "mine.yaml", "--jobs=1", "--strict", "--state=state")
         console = self.expect(OK, self.conclave(*search, "--schedules=30")).stdout
         self.assertRegex(console, r"reached, by executions: never in 0, retry in [1-9]")

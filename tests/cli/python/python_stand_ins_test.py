@@ -77,7 +77,7 @@ class Programs(ApplicationTest, PythonTest):
 class Faults(ApplicationTest):
     """What the loopback interface cannot show. The expected times follow from tcp(7)."""
 
-    def client_sees(self, faults, options="KEEPIDLE=5, KEEPINTVL=2, KEEPCNT=3", request=b"", stop_at="5min"):
+    def client_sees(self, faults, options="KEEPIDLE=5, KEEPINTVL=2, KEEPCNT=3", request=b"", stop_at="5min", state="exited"):
         self.write("server.py", "import socket\nserver = socket.create_server(('', 7))\nkept = list(iter(server.accept, None))\n")
         self.write("client.py", f"""if True:
             import socket, time
@@ -92,7 +92,8 @@ class Faults(ApplicationTest):
             except OSError as error:
                 print(type(error).__name__, round(time.monotonic()))
             """)
-        self.scenario(group("server", "server.py"), group("client", "client.py"), more=f"faults: [{faults}]", stop_at=stop_at)
+        self.scenario(group("server", "server.py"), group("client", "client.py", f"expected_final_state: {state}"),
+                      more=f"faults: [{faults}]", stop_at=stop_at)
         return self.output().get("client[0]", ["nothing"])[0]
 
     def test_a_keepalive_finds_a_peer_that_is_gone(self):
@@ -106,17 +107,17 @@ class Faults(ApplicationTest):
 
     def test_a_keepalive_survives_a_pause_and_two_lost_probes(self):
         self.assertEqual("nothing", self.client_sees("{link: loss, from: 4s, until: 8s}, "
-                                                     "{behaviour: pause, agents: server, from: 20s, until: 2min}"))
+                                                     "{behaviour: pause, agents: server, from: 20s, until: 2min}", state="running"))
 
     def test_a_keepalive_beyond_the_run_changes_nothing(self):
         results = []
         for options in (None, ""):
-            self.client_sees("", options)
+            self.client_sees("", options, state="running")
             results.append((self.advice, self.run_json("run.yaml", "--no-trace")["fingerprint"]))
         self.assertEqual(*results)
 
     def test_a_long_connect_has_a_note(self):
-        self.client_sees("{behaviour: crash, agents: server, at: 0s}")
+        self.client_sees("{behaviour: crash, agents: server, at: 0s}", state="running")
         self.assertIn("connect()", self.advice["unsimulated_behaviour"])
 
     def test_a_kill_resets_a_socket_with_unread_data(self):

@@ -83,7 +83,7 @@ class TeamTest(PythonTest):
         self.define(textwrap.dedent(TEAM) + textwrap.dedent(code)
                     + '\n@conclave.protocol("specialist")\nclass Specialist(Base, ModelAgent):\n' + indented(specialist)
                     + '\n@conclave.protocol("lead")\nclass Lead(Base, ModelAgent):\n' + lead, scenario=json.dumps(scenario))
-        self.result = self.simulate()
+        self.result = self.simulate("--trace")
         self.kinds = {each["kind"] for each in self.result["advisories"]}
         return self.result["outcome"]["models"]
 

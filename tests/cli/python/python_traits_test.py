@@ -25,7 +25,8 @@ class TraitsTest(PythonTest):
             self.assertEqual(warnings, sum("has no effect" in each for each in found), found)
 
     def test_an_option_of_another_mode(self):
-        self.define(protocol("", 'fast: bool = conclave.option(False)\n    gear: int = conclave.option(1, only_if="fast is true")'))
+        self.define(protocol("traits=conclave.Traits(promises=[])",
+                             'fast: bool = conclave.option(False)\n    gear: int = conclave.option(1, only_if="fast is true")'))
         self.assertEqual(["`agents.peer.mine.gear` has no effect: it applies only if `fast` is `true`"],
                          self.simulate("--set", "agents.peer.mine.gear=2")["notes"])
         self.assertEqual([], self.simulate("--set", "agents.peer.mine={gear: 2, fast: true}")["notes"])

@@ -12,7 +12,7 @@ from support import OK
 
 NOTE = "was tested up to Python"
 # Of seed 1 of python_event_order_test.py without its blocking agents, which need greenlet.
-RECORDED = "948351bc35980d14b5d5ee58ce02974c"
+RECORDED = "bfd6782e46f21f6e95f0866990c1ed02"
 
 
 def newer_interpreter(test):

@@ -44,7 +44,7 @@ GRANTING = """
         self.broadcast(Grant())
         await self.granted.wait()
 """
-SCENARIO = """edition: 4
+SCENARIO = """\
 python: [lock.py]
 agents: [{ group: node, count: 2, stack: [lock], workload: { requests: 1 } }]
 stop_at: 10s

@@ -18,18 +18,20 @@ def hierarchy(*faults, checks=("tree", "capacity"), **options):
 
 class ByzantineRoot(ScaleTest):
     def failure(self, scenario):
-        (check,) = self.simulate(scenario, code=CHECK_FAILED)["checks"]
+        """The listed check, which must fail."""
+        check = self.simulate(scenario, code=CHECK_FAILED)["checks"][0]
+        self.assertEqual("fail", check["verdict"])
         return check
 
     def test_the_places_and_roles_of_the_other_members_are_judged(self):
         checks = self.simulate(hierarchy())["checks"]
-        self.assertEqual([("tree", 11), ("capacity", 11)], [(check["name"], check["judged"]) for check in checks])
+        self.assertEqual([("tree", 11), ("capacity", 11)], [(check["name"], check["judged"]) for check in checks[:2]])
 
     def test_a_root_that_nobody_follows_leaves_nothing_to_judge(self):
         for name in "tree", "capacity":
             with self.subTest(name):
                 alone = hierarchy({"behaviour": "crash", "agents": "member[1..11]", "at": "0s"}, checks=[name])
-                self.assertEqual("vacuous", self.failure(alone)["state"])
+                self.assertEqual("vacuous", self.failure(alone | {"promised_checks": False})["state"])
 
     def test_a_member_without_a_place_is_found(self):
         unheard = {"link": "loss", "probability": "100%", "senders": "member[7]"}

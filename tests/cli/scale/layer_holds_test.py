@@ -49,7 +49,7 @@ class DerivedTimers(ScaleTest):
         groups = [{"group": "node", "count": 5, "stack": [*layers, protocol], **options}]
         if protocol == "auctioneer":
             groups.append({"group": "bidder", "count": 2, "stack": [*layers, "bidder"], **options})
-        self.simulate({"platform": star(7, "50ms"), "agents": groups, "stop_at": "1ms"},
+        self.simulate({"platform": star(7, "50ms"), "agents": groups, "stop_at": "1ms", "promised_checks": False},
                       **({"python": python} if python else {}))
         recorded = yaml.load((self.folder / "run/scenario.yaml").read_text(), yaml.BaseLoader)["agents"][0]
         component, _, name = option.rpartition(".")

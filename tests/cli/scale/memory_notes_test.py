@@ -38,9 +38,8 @@ class Hoard(conclave.Agent):
     def on_message(self, sender, message):
         pass
 '''
-HOARDERS = "edition: 4\npython: [hoard.py]\nagents: [{ group: node, count: 70, stack: [hoard] }]\nstop_at: 2s\n"
+HOARDERS = "python: [hoard.py]\nagents: [{ group: node, count: 70, stack: [hoard] }]\nstop_at: 2s\n"
 JITTER = """\
-edition: 4
 network: { transport: tcp }
 agents:
   - { group: replica, count: 5000, stack: [pbft] }

@@ -1,5 +1,6 @@
 """Large runs keep nothing for pairs of agents that never meet, and their results list no more than the manual says."""
 
+import json
 import os
 import subprocess
 import unittest
@@ -7,7 +8,7 @@ import unittest
 from sizes import only_in_full
 from support import CHECK_FAILED, OK, PROGRAM, CliTest, clean_environment
 
-HEAD = "edition: 4\nplatform: { star: { latency: 5ms } }\nagents:\n"
+HEAD = "platform: { star: { latency: 5ms } }\nagents:\n"
 UNSOLD = HEAD + """\
   - { group: bidder, count: 80, stack: [bidder] }
   - { group: buyer, stack: [auctioneer], workload: { requests: 1 } }
@@ -36,11 +37,35 @@ checks: [causal_order]
 """
 
 
+def causal_cases(trace, agents):
+    """With full clocks, counts the receipts that depend on one that came in order, and those that were overtaken."""
+    clocks = [[0] * agents for _ in range(agents)]
+    in_order = [[] for _ in range(agents)]
+    stamps = {}
+    held = violated = 0
+    for event in map(json.loads, trace.read_text().splitlines()[1:]):
+        agent, record = event.get("agent"), event.get("record", {})
+        if record.get("name") == "message_submitted":
+            clocks[agent][agent] = record["number"]
+            stamps[agent, record["number"]] = list(clocks[agent])
+        elif record.get("name") == "message_received":
+            author, number = record["message"]["author"], record["message"]["number"]
+            stamp = stamps[author, number]
+            if clocks[agent][author] >= number:
+                violated += 1
+            else:
+                held += any(stamp[other] >= earlier for other, earlier in in_order[agent])
+                in_order[agent].append((author, number))
+            clocks[agent] = list(map(max, clocks[agent], stamp))
+    return held, violated
+
+
 class SparseClocks(CliTest):
     def test_find_the_violations_that_full_clocks_find(self):
-        checks = self.run_json(self.write("overtaking.yaml", OVERTAKING), "--cause-runs=0", code=CHECK_FAILED)["checks"]
+        file = self.write("overtaking.yaml", OVERTAKING)
+        checks = self.run_json(file, "--cause-runs=0", "--trace", "--out", "run", code=CHECK_FAILED)["checks"]
         (cases,) = (check["cases"] for check in checks if check["name"] == "causal_order")
-        self.assertEqual((942, 19), (cases["held"], cases["violated"]))  # as counted by release 0.8.0
+        self.assertEqual(causal_cases(self.folder / "run/trace.jsonl", 300), (cases["held"], cases["violated"]))
 
 
 class ListedBids(CliTest):

@@ -14,7 +14,7 @@ GROUPS = {"auction": "bidder", "coded": "replica", "consensus": "replica", "deli
 
 
 def consensus(protocol, replicas, faults=(), **options):
-    return {"edition": 4, "faults": list(faults), "agents": [
+    return {"faults": list(faults), "agents": [
         {"group": "replica", "count": replicas, "stack": [protocol], protocol: options},
         {"group": "client", "stack": ["consensus_client"], "workload": {"rate": "20/s", "duration": "10s"}}]}
 
@@ -24,11 +24,11 @@ def silent(ranks):
 
 
 def robots(agents, **group):
-    return {"edition": 4, "agents": [{"group": "robot", "count": agents, "stack": ["cbba"], "cbba": {"tasks": 100}, **group}]}
+    return {"agents": [{"group": "robot", "count": agents, "stack": ["cbba"], "cbba": {"tasks": 100}, **group}]}
 
 
 def peers(count, order, crashed="5%"):
-    return {"edition": 4, "faults": [{"behaviour": "crash", "agents": "peer", "count": crashed, "at": "100ms"}], "agents": [
+    return {"faults": [{"behaviour": "crash", "agents": "peer", "count": crashed, "at": "100ms"}], "agents": [
         {"group": "peer", "count": count, "stack": ["exactly_once", order, "traffic"], "traffic": {"pattern": "random"},
          "workload": {"requests": 20, "every": "250ms"}}]}
 
