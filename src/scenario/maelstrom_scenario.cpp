@@ -154,9 +154,6 @@ std::string checks(const MaelstromTest& test) {
                                ? fmt::format("{{ operations: {{ available: {:.6g}% }} }}", test.available * 100)
                                : std::string("operations");
   std::string checker = kCheckers.find(test.workload)->second;
-
-  // Without operations, Maelstrom's other checkers have nothing to report.
-  if (test.rate == 0 && checker != "set_full" && checker != "counter" && checker != "transactions") return "[programs]";
   if (checker == "transactions")
     checker = fmt::format("{{ transactions: {{ isolation: {} }} }}",
                           join_text(test.consistency, " } }, { transactions: { isolation: "));
