@@ -1,4 +1,3 @@
-edition: 4
 seeds: 20   #! 1: unknown key `seeds` => a scenario has one `seed`; for several, give `--seeds 20`
 platform: { regions: [us-east-1, eu-west-1] }   #! 22: found a list, expected a map of options
 agents:

@@ -1,5 +1,4 @@
 # A file is emptied and then written again.
-edition: 2
 seed: 1
 platform: { star: { hosts: 2 } }
 agents:

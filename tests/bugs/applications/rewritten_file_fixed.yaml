@@ -1,5 +1,4 @@
 # A new file is renamed over the old one.
-edition: 2
 seed: 1
 platform: { star: { hosts: 2 } }
 agents:

@@ -1,5 +1,4 @@
 # The client takes one recv() for the whole reply.
-edition: 2
 seed: 1
 platform: { star: { hosts: 2 } }
 agents:

@@ -1,5 +1,4 @@
 # The client reads up to the end of the line.
-edition: 2
 seed: 1
 platform: { star: { hosts: 2 } }
 agents:

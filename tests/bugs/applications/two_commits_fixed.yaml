@@ -1,5 +1,4 @@
 # An order and its invoice are one transaction.
-edition: 2
 seed: 1
 platform: { star: { hosts: 2 } }
 agents:

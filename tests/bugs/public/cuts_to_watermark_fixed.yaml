@@ -1,4 +1,3 @@
-edition: 4
 python: [in_sync_log.py]
 platform: { star: { latency: 5ms } }
 agents:

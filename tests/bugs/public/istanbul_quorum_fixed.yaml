@@ -1,4 +1,3 @@
-edition: 2
 seed: 1
 python: [istanbul_quorum.py]
 platform: { star: { hosts: 5 } }

@@ -1,4 +1,3 @@
-edition: 4
 python: [reused_context.py]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,4 +1,3 @@
-edition: 4
 python: [qbft.py]
 agents:
   - { group: node, count: 4, stack: [qbft] }

@@ -1,4 +1,3 @@
-edition: 4
 title: tasks arrive faster than the only bidder does them
 agents:
   - { group: auctioneer, stack: [auctioneer], auctioneer: { tasks: [{ operations: 200Mf }] }, workload: { requests: 3, every: 100ms } }

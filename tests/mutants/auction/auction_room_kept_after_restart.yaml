@@ -1,4 +1,3 @@
-edition: 4
 title: the only bidder restarts during its first task
 agents:
   - { group: auctioneer, stack: [auctioneer], auctioneer: { tasks: [{ operations: 200Mf }] }, workload: { requests: 2, every: 30s } }

@@ -1,4 +1,3 @@
-edition: 4
 title: each of two bidders is good at one kind of task, in lots and in single auctions
 agents:
   - group: auctioneer

@@ -1,4 +1,3 @@
-edition: 4
 title: one kind of task is bought by price, and the other by quality
 agents:
   - group: auctioneer

@@ -1,5 +1,4 @@
 # The primary refuses a valid proposal. The client asks the other replicas, which replace the primary and decide it.
-edition: 4
 title: a primary refuses a valid proposal
 agents:
   - { group: replica, count: 4, stack: [pbft], pbft: { context: { facts: { region: eu } } } }

@@ -1,5 +1,4 @@
 # The leader crashes after it has sent the joint stage, and before it has committed it.
-edition: 2
 seed: 1
 platform: { star: { hosts: 6, latency: 1ms } }
 agents:

@@ -1,5 +1,4 @@
 # Only the leader holds the joint stage. Its successor overwrites that entry, and cannot reach the newcomers for a while.
-edition: 2
 seed: 1
 platform: { star: { hosts: 6, latency: 1ms } }
 agents:

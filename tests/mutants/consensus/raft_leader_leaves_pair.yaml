@@ -1,5 +1,4 @@
 # The leader of two members removes itself.
-edition: 2
 seed: 1
 platform: { star: { hosts: 3, latency: 1ms } }
 agents:

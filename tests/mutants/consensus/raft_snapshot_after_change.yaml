@@ -1,5 +1,4 @@
 # Replica 2 misses the whole change, and learns of it from a snapshot.
-edition: 2
 seed: 1
 platform: { star: { hosts: 6, latency: 1ms } }
 agents:

@@ -1,5 +1,4 @@
 # No faults: `explore` starts from here. The history is short, so a replica that falls behind needs a snapshot.
-edition: 2
 seed: 1
 platform: { star: { hosts: 6, latency: 500us } }
 agents:

@@ -1,5 +1,4 @@
 # The first message is given up, and some of the others depend on it.
-edition: 2
 seed: 1
 platform: { star: { hosts: 2 } }
 agents:

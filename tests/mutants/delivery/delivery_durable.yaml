@@ -1,5 +1,4 @@
 # Durable layers without any fault, from which a search starts.
-edition: 2
 seed: 1
 platform: { star: { hosts: 2, latency: 500us } }
 agents:

@@ -1,5 +1,4 @@
 # A durable layer without an order, which would also discard duplicates.
-edition: 2
 seed: 1
 platform: { star: { hosts: 2, latency: 500us } }
 agents:

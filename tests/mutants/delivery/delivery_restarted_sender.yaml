@@ -1,5 +1,4 @@
 # The sender numbers from 1 again after its restart. Nothing is retransmitted, but the links lose nothing either.
-edition: 4
 platform: { star: { latency: 5ms } }
 agents:
   - { group: sender, stack: [at_most_once, traffic], traffic: { to: receiver }, workload: { requests: 20, every: 20ms } }

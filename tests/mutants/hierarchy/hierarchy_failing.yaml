@@ -1,4 +1,3 @@
-edition: 4
 title: a task fails just before a second one ends, and long before a third
 platform: { star: { latency: 20ms } }
 agents:

@@ -1,4 +1,3 @@
-edition: 4
 title: a task follows a short task and a long one
 agents:
   - { group: member, count: 4, stack: [hierarchy_member], hierarchy_member: { scheduler: earliest_finish } }

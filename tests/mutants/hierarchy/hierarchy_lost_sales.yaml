@@ -1,4 +1,3 @@
-edition: 4
 title: the contractors of four waiting jobs crash, so the sales of their tasks fail once
 agents:
   - group: member

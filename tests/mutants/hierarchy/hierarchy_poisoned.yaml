@@ -1,4 +1,3 @@
-edition: 4
 title: one task crashes each worker that starts it
 agents:
   - { group: member, count: 6, stack: [hierarchy_member], hierarchy_member: { worker_loss_limit: 2, electors: 1 } }

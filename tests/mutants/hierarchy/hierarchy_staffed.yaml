@@ -1,4 +1,3 @@
-edition: 4
 title: spares replace two of three workers in time
 agents:
   - { group: member, count: 9, stack: [hierarchy_member], hierarchy_member: { staffing: fewest, electors: 1 } }

@@ -1,4 +1,3 @@
-edition: 2
 seed: 1
 platform: { star: { hosts: 2 } }
 agents:
