@@ -41,7 +41,8 @@ checks: [agreement, validity, integrity, { progress: { within: 1s } }]
 """
 
 # Goes on for as long as anybody could wait.
-ENDLESS = SMALL.replace("requests: 3, every: 100ms", "requests: 1000000000, every: 10ms").replace(
+ENDLESS = SMALL.replace("workload: { requests: 3, every: 100ms }",
+                        "consensus_client: { outstanding: 1 }, workload: { requests: 1000000000, every: 10ms }").replace(
     "stop_at: 10s", "stop_at: 2000h")
 
 

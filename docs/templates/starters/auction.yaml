@@ -7,7 +7,7 @@ agents:
     auctioneer:
       mechanism: contract_net   # `conclave list mechanisms` has the others
       tasks: [{ operations: 200Mf, reserve: 80 }]   # it pays at most the reserve
-    workload: { rate: 2/s, duration: 20s }
+    workload: { rate: 2/s, duration: 60s }
   - { group: bidder, count: 10, stack: [bidder], bidder: { cost_least: 10, cost_most: 50 } }
 faults:
   - { behaviour: overclaim, agents: "bidder[0]", quality: 1 }   # promises more than it delivers

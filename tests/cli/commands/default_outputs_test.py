@@ -60,7 +60,7 @@ class Defaults(OutputTest):
         self.assertNotIn("trace_omitted", self.run_json(program, "--set", "agents.c.maelstrom_client.rate=400", "--out", "out"))
         self.assertGreater((self.folder / "out/trace.jsonl").read_text().count("\n"), 20_001)
         (self.folder / "out/trace.jsonl").unlink()
-        self.assertIn("it has external programs", self.expect(USAGE, self.conclave("diff", "out", "out")).stderr)
+        self.assertIn("it has external programs", self.expect(USAGE, self.conclave("report", "out", "out")).stderr)
 
     def test_lists_are_short_and_totals_complete(self):
         short, whole, long = (self.run_text(LONG, *more)["outcome"]["consensus"]
@@ -127,7 +127,7 @@ faults:
         fingerprint = self.run_text(LONG)["fingerprint"]
         resolved = self.folder / "out/scenario.yaml"
         resolved.write_text(resolved.read_text().replace("500us", "501us"))
-        for command in (("report", "out", "s.yaml"), ("diff", "out", "s.yaml"), ("trace", "export", "out", "--format", "shiviz")):
+        for command in (("report", "out", "s.yaml"), ("trace", "export", "out", "--format", "shiviz")):
             self.assertIn(f"and the run had {fingerprint}", self.expect(USAGE, self.conclave(*command)).stderr)
         self.assertFalse((self.folder / "report.html").exists())
         self.assertIn(f"and the run had {fingerprint}", self.expect(OK, self.conclave("report", "out")).stderr)

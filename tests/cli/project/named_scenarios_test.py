@@ -1,4 +1,4 @@
-"""The reading path, the help and `explain` lead only to scenarios of edition 4, whose copies behave as the guide says."""
+"""The reading path, the help and `explain` name only scenarios that exist."""
 
 import re
 import sys
@@ -28,27 +28,26 @@ class NamedScenarios(CliTest):
         for name in re.findall(r"^  ([a-z]+)  ", commands, re.MULTILINE):
             yield from self.help_texts(*command, name)
 
-    def assert_edition_4(self, files):
+    def assert_exist(self, files):
         self.assertIn(PROJECT / "scenarios/gallery/pbft.yaml", files)
-        self.assertEqual([], sorted(str(file) for file in files
-                                    if not file.is_file() or "edition: 4" not in file.read_text().splitlines()))
+        self.assertEqual([], sorted(str(file) for file in files if not file.is_file()))
 
     def test_the_reading_path(self):
         files = set()
         for page in (*reading_path(PROJECT), *(PROJECT / f"docs/{name}.md" for name in ("gallery", "exploring", "performance"))):
             text = page.read_text(encoding="utf-8")
             files |= {*named_scenarios(text), *(file for file in linked_files(page, text) if file.suffix == ".yaml")}
-        self.assert_edition_4(files)
+        self.assert_exist(files)
 
     def test_the_help(self):
         texts = list(self.help_texts())
         self.assertTrue(any("Usage: conclave sweep run" in text for text in texts))
-        self.assert_edition_4(set(named_scenarios("".join(texts) + self.said("manual"))))
+        self.assert_exist(set(named_scenarios("".join(texts) + self.said("manual"))))
 
     def test_explain(self):
         """It takes its complete inputs from the starters."""
         inputs = "".join(file.read_text() for file in PROJECT.glob("docs/templates/starters/*.yaml"))
-        self.assert_edition_4(set(named_scenarios(self.said("explain", "--all") + self.said("explain", "figures") + inputs)))
+        self.assert_exist(set(named_scenarios(self.said("explain", "--all") + self.said("explain", "figures") + inputs)))
 
     def test_the_measured_scenarios_are_valid_in_any_folder(self):
         self.said("validate", *(self.write(file.name, file.read_text()) for file in named_scenarios("docs/examples/thousands/")))

@@ -43,20 +43,11 @@ class Examples(PythonTest):
         self.write(example, (PROJECT / example).read_text().replace(" fifo,", ""))
         self.assertIn("fifo_order", self.failed(example, *smaller, "checks=[fifo_order]", "stop_at=6s"))
 
-    def test_what_users_copy_has_the_edition_of_the_readme(self):
-        edition = re.search(r"^edition: (\d+)", README, re.MULTILINE)[1]
-        for pattern in ("analysis/studies/*.yaml", "docs/templates/**/*.yaml", "docs/examples/*.py", "docs/tutorial*.md",
-                        "docs/examples/four_families.yaml", "docs/examples/payments/shop.yaml", "scenarios/gallery/*.yaml"):
-            files = list(PROJECT.glob(pattern))
-            self.assertTrue(files, pattern)
-            for file in files:
-                self.assertEqual({edition}, set(re.findall(r'edition"?: (\d+)', file.read_text())), file)
-        for file in PROJECT.glob("analysis/sweeps/*.yaml"):
-            # A sweep of a shipped scenario sets the edition. Any other has that of a scenario in this folder.
-            has_local_base = re.search(r"^scenario: \w+\.scenario\.yaml$", file.read_text(), re.MULTILINE)
-            self.assertEqual(set() if has_local_base else {edition}, set(re.findall(r"edition: (\d+)", file.read_text())), file)
-        for page in PROJECT.glob("docs/*.md"):
-            self.assertLessEqual(set(re.findall(r'edition(?:"?: |=)(\d+)', page.read_text())), {edition}, page)
+    def test_no_example_states_an_edition(self):
+        files = [file for pattern in ("analysis/**/*.yaml", "docs/**/*.yaml", "docs/**/*.py", "docs/*.md", "scenarios/**/*.yaml")
+                 for file in PROJECT.glob(pattern)]
+        self.assertIn(PROJECT / "docs/examples/four_families.yaml", files)
+        self.assertEqual([], [file for file in files if re.search(r'edition(?:"?: |=)\d', file.read_text())])
 
 
 if __name__ == "__main__":

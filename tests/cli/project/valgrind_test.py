@@ -16,7 +16,6 @@ class Valgrind(CliTest):
 
     def test_the_default_tool_finds_no_error_in_a_run_with_faults(self):
         scenario = self.write("a.yaml", """\
-edition: 4
 agents:
   - { group: replica, count: 7, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { requests: 10 } }

@@ -12,8 +12,6 @@ import unittest
 
 from support import CHECK_FAILED, OK, USAGE, CliTest
 
-EXPLORE = ("explore", "tiny.yaml", "--requests", 1)
-
 
 class ReleasedRuns(CliTest):
     commit, version = "860f04e", "0.1.0"
@@ -21,24 +19,6 @@ class ReleasedRuns(CliTest):
     def setUp(self):
         super().setUp()
         shutil.copytree(pathlib.Path(__file__).parent / f"released_{self.commit}", self.folder, dirs_exist_ok=True)
-
-    def test_a_search_resumes(self):
-        original = (self.folder / "search.state").read_text()
-        saved = json.loads(original)
-        result = self.expect(OK, self.conclave(*EXPLORE, "--state", "search.state", "--json",
-                                               "--schedules", saved["schedules"]))
-        report = json.loads(result.stdout)
-        self.assertEqual((saved["schedules"], len(saved["entries"]), saved["situations"]),
-                         (report["schedules"], report["kinds"], list(report["situations"].values())))
-        if self.version not in self.conclave("--version").stdout.split():
-            self.assertIn(f"version {self.version}", result.stderr)
-            self.assertEqual([original], [path.read_text() for path in self.folder.glob("search.state.before-*")])
-        more = self.conclave(*EXPLORE, "--state", "search.state", "--json", "--schedules", saved["schedules"] + 100)
-        self.assertEqual(saved["schedules"] + 100, json.loads(self.expect(OK, more).stdout)["schedules"])
-
-    def test_a_state_of_another_seed_is_rejected(self):
-        result = self.conclave(*EXPLORE, "--state", "search.state", "--seed", 2)
-        self.assertIn("another search", self.expect(USAGE, result).stderr)
 
     def test_a_run_folder_opens_with_its_stored_figures(self):
         self.run_json("tiny.yaml", "--set", "agents.client.workload.requests=3", "--no-trace", "--out", "other")

@@ -136,10 +136,10 @@ class RemovedKeys(CliTest):
 import conclave
 
 
-@conclave.protocol
-class Node(conclave.Protocol):
-    derive_limits: bool = True
-    adapt_batches: bool = True
+@conclave.protocol("node")
+class Node(conclave.Agent):
+    derive_limits: bool = conclave.option(True, "an option of its own")
+    adapt_batches: bool = conclave.option(True, "another one")
 
     def on_start(self):
         print("derive_limits is", self.derive_limits)

@@ -88,7 +88,7 @@ class Recording {
 
  private:
   static Scenario load() {
-    const Loaded loaded = load_scenario_text(R"(edition: 4
+    const Loaded loaded = load_scenario_text(R"(
 platform: { star: { latency: 1ms } }
 agents:
   - { group: replica, count: 7, stack: [pbft], disk: { sync: 1ms }, clock: { offset: 1ms } }
