@@ -272,7 +272,7 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
   report.provenance.command = repeat_command(command, test);
   report.provenance.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
   fmt::print("{}", command.json ? json_line(report_value(report)) + "\n"
-                                : report_text(report, run.placement(), colour_allowed(stdout)));
+                                : report_text(report, run.placement(), colour_allowed(stdout), true));
   if (report.result.end.interrupted) return kExitInterrupted;
   if (second) print_determinism(report, *second, command.json);
   return report.passed() ? kExitOk : kExitCheckFailed;

@@ -10,7 +10,7 @@ import pathlib
 import shutil
 import unittest
 
-from support import CHECK_FAILED, OK, USAGE, CliTest
+from support import CHECK_FAILED, OK, CliTest
 
 
 class ReleasedRuns(CliTest):

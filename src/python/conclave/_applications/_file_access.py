@@ -122,7 +122,7 @@ class FileAccess:
             remark(kind, f"refused: an application would have {action}, which is outside its folder")
         else:
             remark(kind, f"an application has {action}, which is outside its folder, so all agents share it, and no fault or new "
-                   "run resets it: use a path that is relative to the working directory, or set `outside_changes: refuse`")
+                   "run resets it: use a path that is relative to the working directory, or remove `outside_changes: report`")
 
         if self._refuses:
             raise PermissionError(errno.EACCES, "outside the application's folder, and `outside_changes` is `refuse`", path)
