@@ -22,8 +22,8 @@ PACKAGES := g++ ccache cmake ninja-build pkg-config libsimgrid-dev libboost-dev 
 # What only analysis/ needs on top.
 ANALYSIS := python3-pandas python3-matplotlib zstd
 
-# What `make test` needs on top. mold links the test programs. python3-clang compares the installed headers with a release.
-BASE_TESTS := mold git jq zstd python3-pandas python3-pytest python3-clang
+# What `make test` needs on top. mold links the test programs.
+BASE_TESTS := mold git jq zstd python3-pandas python3-pytest
 
 # The tests that `make test` leaves out, because they need further packages. Each suite is a label of ctest.
 SUITES := python browser external
@@ -154,10 +154,9 @@ fetched: build ## build a project that fetches Conclave with git, with ASan and 
 	@tests/installed/fetched_test.sh $(BUILD)/conclave .
 
 variants: TARGET := --target conclave_installable
-variants: build ## build every copy that `conclave new variant` makes or made, and compare it with its original; RELEASES and PATHS select
+variants: build ## build every copy that `conclave new variant` makes, and compare it with its original (PATHS="gossip auction/bidder.cpp": these only)
 	@cmake --install $(BUILD) --prefix $(BUILD)/variants_prefix >/dev/null
-	@JOBS=$(JOBS) /usr/bin/python3 -B tests/installed/every_variant.py $(BUILD)/variants_prefix $(BUILD)/variants \
-	  $(if $(RELEASES),--releases $(RELEASES)) $(if $(PATHS),--paths $(PATHS))
+	@JOBS=$(JOBS) /usr/bin/python3 -B tests/installed/every_variant.py $(BUILD)/variants_prefix $(BUILD)/variants $(if $(PATHS),--paths $(PATHS))
 
 container: ## build on Debian 13 by the recipe for containers, and run the scenarios there (root only): 15 minutes
 	$(call install,debootstrap git)

@@ -84,17 +84,6 @@ def included_by(sources):
     return found
 
 
-def without_frozen_headers(files):
-    """The code of a frozen header cannot change, because users' copies hold it."""
-    source = TESTS.parent / "src"
-    rows = [line.split() for line in (source / "cmake/copied_headers.txt").read_text().splitlines() if not line.startswith("#")]
-    released = [source / row[0] for row in rows if row[3:] == ["frozen"]]
-
-    # A header that has moved since its release has kept its name.
-    frozen = {now for path in released for now in ([path] if path.exists() else source.rglob(path.name))}
-    return [file for file in files if file not in frozen]
-
-
 class Tidy:
     def __init__(self, build, files):
         self.folder = build / "together"
@@ -110,7 +99,7 @@ class Tidy:
         # The rule on plain statements applies to the given files of src/.
         self.planted = self.folder / "src/planted.cpp"
         self.checked_files = self.folder / "checked_files.txt"
-        checked = [self.planted, *without_frozen_headers(file for file in files if TESTS not in file.parents)]
+        checked = [self.planted, *(file for file in files if TESTS not in file.parents)]
         self.checked_files.write_text("".join(f"{file}\n" for file in checked))
 
     def finds_planted_faults(self):

@@ -21,17 +21,6 @@ using AuctionName = std::pair<AgentId, std::uint64_t>;
 /// A task likewise.
 using TaskName = std::pair<AgentId, std::uint64_t>;
 
-/// True if the agent can follow all rounds of bidding in this period, which the guarantees of rounds assume.
-/// Kept for checkers written against earlier releases: it also excuses a planned `slow` that never triggers.
-inline bool bids_in_every_round(const Roster& roster, const FaultTimeline& faults, AgentId agent, TimeWindow period) {
-  const auto planned = roster.planned_faults(agent);
-  const auto slows = [&](const PlannedFault& one) {
-    return benign_fault(one.behaviour) == BenignFault::slowness && one.window.overlaps(period);
-  };
-  return !AgentExcuses(roster).for_work(agent, {kStartOfRun, period.until}) && !faults.was_down(agent, period) &&
-         std::none_of(planned.begin(), planned.end(), slows);
-}
-
 struct AuctionBook {
   struct Award {
     EventPlace said;

@@ -1,4 +1,3 @@
-include(${CMAKE_CURRENT_LIST_DIR}/ConclaveCopies.cmake)
 include(${CMAKE_CURRENT_LIST_DIR}/load_order.cmake)
 
 # conclave_program(NAME SOURCE…): `conclave` with components of your own. It has every command, and everything in the

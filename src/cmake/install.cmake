@@ -49,18 +49,12 @@ install(TARGETS conclave_library conclave_main ARCHIVE DESTINATION lib)
 install(FILES THIRD_PARTY_NOTICES.md DESTINATION share/doc/conclave-dev)
 foreach(header ${PUBLIC_HEADERS})
   get_filename_component(folder ${header} DIRECTORY)
-  string(REGEX REPLACE "^compat/" "" folder ${folder})  # these headers keep their released paths
   install(FILES src/${header} DESTINATION include/conclave/${folder})
-endforeach()
-foreach(header ${CONCLAVE_FORWARDED_PATHS})
-  get_filename_component(folder ${header} DIRECTORY)
-  install(FILES ${CONCLAVE_FORWARDING}/${header} DESTINATION include/conclave/${folder})
 endforeach()
 install(FILES ${HEADERS_FIT}.hpp DESTINATION include/conclave/core)
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES src/cmake/ConclaveConfig.cmake src/cmake/ConclaveProgram.cmake src/cmake/apply_mutation.cmake src/cmake/mutant_test.py
-        src/cmake/ConclaveCopies.cmake src/cmake/copied_headers.txt src/cmake/load_order.cmake
-        ${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake
+        src/cmake/load_order.cmake ${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake
         DESTINATION lib/cmake/Conclave)
 
 # `import conclave` and `import conclave_results`: where Python looks for modules below the prefix, which is known when

@@ -3,16 +3,8 @@
 #   Conclave::Library    everything except the command line, for programs that have their own `main`
 #   Conclave::Conclave   the same with the command line and `main`; conclave_program() links it
 
-# The installed headers that are not generated, by their paths below src/.
-set(INSTALLED_PATHS ${CONCLAVE_PUBLIC_PATHS})
-list(REMOVE_ITEM INSTALLED_PATHS ${CONCLAVE_FORWARDED_PATHS})
-set(PUBLIC_HEADERS "")
-foreach(header ${INSTALLED_PATHS})
-  if(NOT EXISTS ${PROJECT_SOURCE_DIR}/src/${header})
-    set(header compat/${header})
-  endif()
-  list(APPEND PUBLIC_HEADERS ${header})
-endforeach()
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/public_headers.txt)
+file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/public_headers.txt PUBLIC_HEADERS)
 # The private parts of installed classes. They are installed too, but any release may change them.
 file(GLOB_RECURSE DETAIL_HEADERS RELATIVE ${PROJECT_SOURCE_DIR}/src CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/protocols/*.hpp
      ${PROJECT_SOURCE_DIR}/src/checkers/*.hpp)
@@ -42,7 +34,7 @@ function(conclave_linkable_target target alias)
   list(TRANSFORM ARGN REPLACE ".+" "$<TARGET_FILE:\\0>" OUTPUT_VARIABLE archives)
   target_compile_features(${target} INTERFACE cxx_std_20)
   target_compile_options(${target} INTERFACE -ffp-contract=off)
-  target_include_directories(${target} INTERFACE ${CONCLAVE_INCLUDE_FOLDERS})
+  target_include_directories(${target} INTERFACE ${PROJECT_SOURCE_DIR}/src)
   target_link_libraries(${target} INTERFACE
     -Wl,--whole-archive ${archives} -Wl,--no-whole-archive
     PkgConfig::SIMGRID PkgConfig::SODIUM PkgConfig::XXHASH PkgConfig::ZSTD PkgConfig::ZLIB PkgConfig::DUKTAPE

@@ -13,15 +13,6 @@ struct ClockBounds {
   std::uint64_t drift_ppm = 0;  ///< the drift is less than 10^6 ppm
 };
 
-/// An interface for estimates that were written against earlier releases. NetworkEstimate has these functions itself.
-class DeclaredClocks {
- public:
-  virtual ~DeclaredClocks() = default;
-  virtual ClockBounds clock_bounds(AgentId id) const = 0;
-  /// True if the run has neither a `clock` nor a clock fault.
-  virtual bool perfect_clocks() const = 0;
-};
-
 class ClockTolerance {
  public:
   /// Borrows the estimate.

@@ -77,15 +77,6 @@ class OfferedLoad {
   virtual std::span<const RecordedTokens> tokens(std::uint32_t rank) const;
 };
 
-/// An interface for estimates that were written against earlier releases. NetworkEstimate has these functions itself.
-class OfferSchedules {
- public:
-  virtual ~OfferSchedules() = default;
-  virtual OfferSchedule offers(AgentId id) const = 0;
-  /// Returns the load of the agent's group, or null if it has no requests.
-  virtual const OfferedLoad* load(AgentId /*id*/) const { return nullptr; }
-};
-
 /// Returns an agent's schedule. It has no requests if the agent has no workload, or if the estimate is not the
 /// engine's.
 inline OfferSchedule offer_schedule(const NetworkEstimate& estimate, AgentId id) {

@@ -98,13 +98,6 @@ class Roster {
   /// When the agent stops being cooperative; kNever if it does not, as far as is known by now.
   Time excused_since(AgentId id) const { return whole().standings_.since(id, Standing::excused); }
 
-  // These three names of earlier releases forward to core/faults/agent_excuses.hpp, which new code asks instead.
-  bool excuses(AgentId id, TimeWindow open) const { return standings().excuses(id, open); }
-  bool excuses_as_attacker(AgentId id, TimeWindow open) const {
-    return standings().excuses_as(Standing::withholding, id, open);
-  }
-  bool excuses_for_good(AgentId id) const;
-
   const Standings& standings() const { return whole().standings_; }
   /// Requires a valid id.
   FaultClass fault_class(AgentId id) const { return whole().faulty_[index(id)]; }

@@ -68,8 +68,6 @@ class FaultTimeline {
 
   const Roster& roster() const { return *roster_; }
   bool down(AgentId id, Time at) const { return was_down(id, {at, at + Duration{1}}); }
-  /// A name of earlier releases for an agent that is not down, and for which AgentExcuses::for_event() finds nothing.
-  bool owes_liveness(AgentId id, Time at) const { return !roster_->excuses(id, {at, at}) && !down(id, at); }
   /// The agent is not down, and still has its first Standing. Outcomes select agents by that.
   bool live(AgentId id, Time at) const { return roster_->cooperative_at(id, at) && !down(id, at); }
   /// True if the agent is down at `end` through a fault that outlasts a run which ends then. An absence whose time

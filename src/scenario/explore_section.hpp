@@ -34,7 +34,7 @@ inline constexpr auto kSearchGenerators =
                                      "link_fault",    "disk_fault",       "twin_at_message",
                                      "views",         "later_views",      "isolated_leaders",
                                      "fork",          "twin_partitions",  "concealment",
-                                     "stalled_view",  "hidden_step",      "forgery",
+                                     "hidden_step",      "forgery",
                                      "collusion",     "clock_skew",       "permanent_crash",
                                      "long_outage",   "consistent_split", "kill_at_write",
                                      "segmentation",  "repetition"});

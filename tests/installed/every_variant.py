@@ -1,8 +1,7 @@
-"""Builds every copy that `new variant` makes, today and in earlier releases, and compares it with its original.
+"""Builds every copy that `new variant` makes, and compares it with its original.
 
-No copy may change the fingerprint of its original, and each must pass the scenarios of its original's searches. A current
-copy must also pass these searches, and get the verdicts of its original, also with a restart. A copy of 0.10.0 must give the
-figures of the current copy. The copies of earlier releases lack later corrections, so their figures are not compared.
+No copy may change the fingerprint of its original. Each must pass its original's searches and their scenarios, and get the
+verdicts of its original, also with a restart.
 """
 
 import argparse
@@ -10,28 +9,49 @@ import json
 import os
 import pathlib
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
 
 import yaml
 
-from released_copies import RELEASES, SOURCE, Release, build, copy, write_if_changed
 from variants import QUICK_BUILD
 
-CURRENT = "current"
-SAME_FIGURES = (CURRENT, "0.10.0")
+SOURCE = pathlib.Path(__file__).resolve().parents[2]
+REFUSED = 2
 JOBS = os.environ.get("JOBS", "1")
 SCHEDULES = 300  # The copies are not optimised, and there are many.
 LOSS = "--set=faults=[{ link: loss, probability: 20% }]"
 # For the originals without a search scenario.
 OTHER_SCENARIOS = {"gossip": "scenarios/gallery/pull.yaml", "coded": "docs/templates/starters/coded.yaml",
                    "gossipsub": "scenarios/gossipsub/tendermint.yaml"}
-# Release 0.8.0 accepted these paths, but gave no working copy of them. Its copy of `auction` never compiled, and later releases
-# refuse the others.
-UNUSABLE_IN_0_8 = re.compile(r"auction$|hierarchy(?!/schedulers)|models|maelstrom|consensus$|delivery$|.*/(atomic_broadcast|"
-                             r"auctioneer|causal|hotstuff|mysticeti|options|pbft|raft|swim|tendermint|traffic)\.cpp")
+
+
+def write_if_changed(file, text):
+    """An unchanged file keeps its time, so that a second build in the same folder does not compile it again."""
+    if not file.exists() or file.read_text() != text:
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(text)
+
+
+def configure(project, prefix):
+    linker = ["-DCMAKE_EXE_LINKER_FLAGS=-fuse-ld=mold"] if shutil.which("mold") else []
+    return subprocess.run(["cmake", "-B", "build", "-G", "Ninja", f"-DCMAKE_PREFIX_PATH={prefix}", *linker], cwd=project,
+                          text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+
+
+def build(project, prefix, target, jobs=1):
+    configured = configure(project, prefix)
+    assert configured.returncode == 0, configured.stdout
+    subprocess.run(["ninja", "-C", "build", "-k0", "-j", str(jobs), target], cwd=project, check=True)
+    return project / "build" / target
+
+
+def copy(program, project, name, original):
+    """The original's name of each copied component; empty if the copy is refused."""
+    done = subprocess.run([program, "new", "variant", name, "--of", original], cwd=project, text=True, capture_output=True)
+    assert done.returncode == (0 if (project / "variants" / name).exists() else REFUSED), done.stderr
+    return dict(re.findall(r"`(\w+)`, a copy of `(\w+)`", done.stdout))
 
 
 def renamed(text, names):
@@ -100,90 +120,59 @@ def scenarios_of(original, names):
     return [re.sub(r'#.*|"[^"\n]*"|\w+', lambda word: to_copy.get(word[0], word[0]), file.read_text()) for file in files]
 
 
+def make_copies(program, project, paths):
+    """Creates the project, and yields the name, the original and the components of each copy."""
+    protocols = SOURCE / "src/protocols"
+    subprocess.run([program, "new", "protocol", project.name], cwd=project.parent, check=True, stdout=subprocess.DEVNULL)
+    for original in [protocols / path for path in paths] or registering_paths(protocols):
+        name = "v_" + original.name.replace(".cpp", "_file")
+        if names := copy(program, project, name, original):
+            yield name, original, names
+
+
+def prepare(program, project, paths):
+    """Returns the copies. Files that an earlier run has left in the project are rewritten only if they differ."""
+    with tempfile.TemporaryDirectory() as scratch:
+        fresh = pathlib.Path(scratch, "study")
+        copies = list(make_copies(program, fresh, paths))
+        with open(fresh / "CMakeLists.txt", "a") as cmake:
+            cmake.write(QUICK_BUILD)
+        files = {project / file.relative_to(fresh): file.read_text() for file in fresh.rglob("*") if file.is_file()}
+
+    for file in [*project.glob("variants/**/*.?pp"), *project.glob("scenarios/**/*.yaml")]:
+        if file not in files:
+            file.unlink()
+    for file, text in files.items():
+        write_if_changed(file, text)
+    return copies
+
+
 class Comparison:
-    def __init__(self, folder, prefix):
-        self.folder, self.prefix = folder, prefix
-        self.built = set()
+    def __init__(self, program, project):
+        self.program, self.project = program, project
         self.fingerprints = {}  # of the installed program, by scenario
-        self.figures = {}  # of the first copy that has run a scenario
 
-    def is_new(self, variant):
-        """Whether no other release has made the same copy, apart from comments and the declaration of its original."""
-        code = tuple((file.relative_to(variant), re.sub(r"//.*|\s", "", file.read_text()))
-                     for file in sorted(variant.rglob("*.?pp")) if file.name not in ("originals.cpp", "variants.hpp"))
-        is_new = code not in self.built
-        self.built.add(code)
-        return is_new
-
-    def make_copies(self, release, project, paths):
-        """Creates the project, and yields the name, the original and the components of each copy that must be built."""
-        if release == CURRENT:
-            program, protocols = self.prefix / "bin/conclave", SOURCE / "src/protocols"
-            subprocess.run([program, "new", "protocol", project.name], cwd=project.parent, check=True, stdout=subprocess.DEVNULL)
-        else:
-            released = Release(release, self.folder, self.prefix)
-            program, protocols = released.program, released.protocols
-            released.create_project(project)
-        for original in [protocols / path for path in paths] or registering_paths(protocols):
-            if release == "0.8.0" and UNUSABLE_IN_0_8.match(str(original.relative_to(protocols))):
-                continue
-            name = "v_" + original.name.replace(".cpp", "_file")
-            if names := copy(program, project, name, original):
-                if self.is_new(project / "variants" / name):
-                    yield name, original, names
-                else:
-                    shutil.rmtree(project / "variants" / name)
-
-    def prepare(self, release, paths):
-        """Returns the project and its copies. Files that an earlier run has left there are rewritten only if they differ."""
-        project = self.folder / release
-        with tempfile.TemporaryDirectory() as scratch:
-            fresh = pathlib.Path(scratch, "study")
-            copies = list(self.make_copies(release, fresh, paths))
-            with open(fresh / "CMakeLists.txt", "a") as cmake:
-                cmake.write(QUICK_BUILD)
-            files = {project / file.relative_to(fresh): file.read_text() for file in fresh.rglob("*") if file.is_file()}
-        for file in [*project.glob("variants/**/*.?pp"), *project.glob("scenarios/**/*.yaml")]:
-            if file not in files:
-                file.unlink()
-        for file, text in files.items():
-            write_if_changed(file, text)
-        return project, copies
-
-    def run_differences(self, release, project, scenario, names):
-        if release == "0.8.0":  # Its copies do not declare their originals, so an auctioneer finds them only by this name.
-            scenario = re.sub(r"\bseller\b", "bidder", scenario)
+    def run_differences(self, scenario, names):
         shipped = renamed(scenario, names)
         assert scenario != shipped, names
-        expected, found = (outcome("build/study_conclave", project, each) for each in (shipped, scenario))
-        if release == "0.8.0" and "unknown choice `per_key`" in found:
-            return  # That release renamed this choice of `conversations` along with the layer of the same name.
+        expected, found = (outcome("build/study_conclave", self.project, each) for each in (shipped, scenario))
         if failures := [each for each in (expected, found) if isinstance(each, str)]:
             yield from failures
             return
-        if shipped not in self.fingerprints:
-            self.fingerprints[shipped] = fingerprint_with_loss(self.prefix / "bin/conclave", project, shipped)
-        if fingerprint_with_loss("build/study_conclave", project, shipped) != self.fingerprints[shipped]:
-            yield f"with {LOSS}, the original's fingerprint is not that of the installed program"
-        if release in SAME_FIGURES:
-            figures = found.get("performance"), found["sim_time_s"], found["metrics"]["messages_sent"]
-            if judgement(found) != judgement(expected):
-                yield f"expected {judgement(expected)}\nfound {judgement(found)}"
-            if figures != self.figures.setdefault(scenario, figures):
-                yield f"expected {self.figures[scenario]}\nfound {figures}"
 
-    def differences(self, release, project, copies):
-        try:
-            build(project, self.prefix, "study_conclave", JOBS)
-        except subprocess.CalledProcessError:
-            yield f"{release}: the copies do not build"
-            return
+        if shipped not in self.fingerprints:
+            self.fingerprints[shipped] = fingerprint_with_loss(self.program, self.project, shipped)
+        if fingerprint_with_loss("build/study_conclave", self.project, shipped) != self.fingerprints[shipped]:
+            yield f"with {LOSS}, the original's fingerprint is not that of the installed program"
+        if judgement(found) != judgement(expected):
+            yield f"expected {judgement(expected)}\nfound {judgement(found)}"
+
+    def differences(self, copies):
         for name, original, names in copies:
-            if release == CURRENT:
-                yield from search_differences(project, name, original, names)
+            yield from search_differences(self.project, name, original, names)
             for scenario in scenarios_of(original, names):
-                for difference in self.run_differences(release, project, scenario, names):
-                    yield f"{release}, {original}:\n{scenario}{difference}"
+                for difference in self.run_differences(scenario, names):
+                    yield f"{original}:\n{scenario}{difference}"
 
 
 def registering_paths(protocols):
@@ -192,23 +181,21 @@ def registering_paths(protocols):
     return sorted({path for file in sources for path in (file, *file.parents) if protocols in path.parents})
 
 
-def main(folder, options):
-    comparison, built, failed = Comparison(folder, options.prefix.resolve()), 0, 0
-    for release in options.releases:
-        project, copies = comparison.prepare(release, options.paths)
-        found = list(comparison.differences(release, project, copies)) if copies else []
-        print(*found, f"{release}: {len(copies)} copies, {len(found)} differences", sep="\n\n", flush=True)
-        built, failed = built + len(copies), failed + len(found)
-    assert built, "every copy was refused"
-    return failed > 0
+def main(project, prefix, paths):
+    program = prefix / "bin/conclave"
+    copies = prepare(program, project, paths)
+    assert copies, "every copy was refused"
+    build(project, prefix, "study_conclave", JOBS)
+
+    found = list(Comparison(program, project).differences(copies))
+    print(*found, f"{len(copies)} copies, {len(found)} differences", sep="\n\n")
+    return bool(found)
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("prefix", type=pathlib.Path, help="an installed Conclave")
-    parser.add_argument("folder", type=pathlib.Path, help="holds the projects, so that a further run builds only what has changed")
-    parser.add_argument("--releases", nargs="+", choices=[CURRENT, *RELEASES], default=[CURRENT, *RELEASES],
-                        help="a copy that several of them make is built only for the first")
+    parser.add_argument("folder", type=pathlib.Path, help="holds the project, so that a further run builds only what has changed")
     parser.add_argument("--paths", nargs="+", default=[], help="below src/protocols; by default all folders and source files")
     arguments = parser.parse_args()
-    sys.exit(main(arguments.folder.resolve(), arguments))
+    sys.exit(main(arguments.folder.resolve(), arguments.prefix.resolve(), arguments.paths))

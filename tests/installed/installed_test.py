@@ -53,8 +53,8 @@ SWEEP = """scenario: parts.yaml
 parameters: [{ grid: { "faults[0].probability": [10%, 90%] } }]
 metrics: { read: outcome.letters.read }
 """
-# The calls in a project of release 0.10.0.
-EARLIER_PROJECT = """cmake_minimum_required(VERSION 3.24)
+# A project that builds its mutants by default.
+PLAIN_PROJECT = """cmake_minimum_required(VERSION 3.24)
 project(mine LANGUAGES CXX)
 find_package(Conclave REQUIRED)
 conclave_program(mine_conclave mine.cpp)
@@ -137,10 +137,6 @@ class Installed(Prefix):
     def test_has_the_manual(self):
         for page in ("README.md", "CHANGELOG.md", "docs/tutorial.md", "docs/pictures/fork.svg", "platforms/README.md"):
             self.assertEqual(pathlib.Path(SOURCE, page).read_bytes(), (self.prefix / "share/doc/conclave" / page).read_bytes())
-
-    def test_keeps_every_released_header(self):
-        released = pathlib.Path(SOURCE, "tests/installed/released_headers.txt").read_text().split()
-        self.assertEqual([], [name for name in released if not (self.prefix / "include/conclave" / name).is_file()])
 
     def test_offers_the_api_to_a_program_with_its_own_main(self):
         project = self.home / "api"
@@ -279,9 +275,9 @@ class Begun(Prefix):
     def test_hierarchy(self):
         self.check_family("hierarchy")
 
-    def test_the_default_build_of_an_earlier_project_makes_its_mutants(self):
+    def test_the_default_build_of_a_plain_project_makes_its_mutants(self):
         project = self.begin("auction")
-        (project / "CMakeLists.txt").write_text(EARLIER_PROJECT)
+        (project / "CMakeLists.txt").write_text(PLAIN_PROJECT)
         build(project, self.prefix)
         call("build/mine_conclave_lowest_price_wins", "run", "scenarios/mine.yaml", "--cause-runs=0", cwd=project, code=1)
         self.assertIn("Total Tests: 1", call("ctest", "--test-dir", "build", "--show-only", cwd=project))

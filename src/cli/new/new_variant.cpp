@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <charconv>
 #include <set>
-#include <sstream>
 #include <utility>
 #include <vector>
 
@@ -25,7 +24,6 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr std::string_view kShippedSearches = "docs/templates/searches";
-constexpr std::string_view kMovedFileList = "cmake/moved_files.txt";
 constexpr std::string_view kVariantPattern = "variants/*.cpp";
 constexpr std::string_view kExpectedOriginal =
     "expected a folder or a .cpp file in Conclave's sources, such as conclave/src/protocols/consensus/tendermint";
@@ -36,33 +34,6 @@ fs::path source_root_above(const fs::path& original) {
   for (fs::path folder = original.parent_path(); folder.has_relative_path(); folder = folder.parent_path())
     if (fs::exists(folder / kPublicHeaderList, unreadable)) return folder;
   return {};
-}
-
-/// Where the table of moved files puts a file, or the files of a folder. All paths are below `src`.
-std::set<fs::path> new_places(const std::string& table, const std::string& former) {
-  std::set<fs::path> places;
-  std::istringstream lines(table);
-  for (std::string line; std::getline(lines, line);) {
-    std::istringstream row(line.substr(0, line.find('#')));
-    std::string before, after;
-    if (!(row >> before >> after) || !(before + '/').starts_with(former + '/')) continue;
-    const std::string_view inside = std::string_view(before).substr(former.size());
-    places.insert(after.ends_with(inside) ? after.substr(0, after.size() - inside.size()) : after);
-  }
-  return places;
-}
-
-/// The path itself, unless it is that of an earlier release and has moved to one other place.
-fs::path after_moves(const fs::path& original) {
-  if (original.empty() || fs::exists(original)) return original;
-  fs::path former = fs::weakly_canonical(fs::absolute(original));
-  if (!former.has_filename()) former = former.parent_path();
-
-  const fs::path root = source_root_above(former);
-  if (root.empty() || !fs::exists(root / kMovedFileList)) return original;
-  const std::set<fs::path> places =
-      new_places(*read_input(root / kMovedFileList).text, former.lexically_relative(root));
-  return places.size() == 1 ? root / *places.begin() : original;
 }
 
 void require_original(const fs::path& original) {
@@ -210,8 +181,7 @@ void print_variant_steps() {
 
 }  // namespace
 
-void create_variant(const std::string& name, const fs::path& path) {
-  const fs::path original = after_moves(path);
+void create_variant(const std::string& name, const fs::path& original) {
   require_original(original);
   const fs::path source = fs::canonical(original), root = source_root_above(source);
   if (root.empty())

@@ -16,34 +16,6 @@ namespace {
 constexpr std::string_view kSupportFolder = "support";
 constexpr std::string_view kQuotedInclude = "#include \"";
 
-/// These headers hold records and registries that a component shares with the library, so a renamed version would not
-/// work. They are public, but the sources of 0.9.0 and 0.10.0 do not list them. The paths are those of these releases.
-constexpr std::string_view kUnlistedInterfaces[] = {
-    "core/agent_track.hpp",
-    "core/geography.hpp",
-    "core/implied_options.hpp",
-    "core/keyed_list.hpp",
-    "core/layer_holds.hpp",
-    "core/layer_warning_source.hpp",
-    "core/variants.hpp",
-    "protocols/auction/work_withdrawn.hpp",
-    "protocols/delivery/ordered/dag_envelope.hpp",
-    "words/auction/bidding_shortened.hpp",
-    "words/auction/bundle_stream.hpp",
-    "words/auction/planned_abilities.hpp",
-    "words/auction/task_plan.hpp",
-    "words/auction/task_queued.hpp",
-    "words/coded/code.hpp",
-    "words/coded/events.hpp",
-    "words/coded/messages.hpp",
-    "words/consensus/dag_events.hpp",
-    "words/consensus/nullification.hpp",
-    "words/delivery/handler_events.hpp",
-    "words/delivery/policy_events.hpp",
-    "words/execution_note.hpp",
-    "words/models/events.hpp",
-};
-
 /// The path in a line such as `#include "path"`; empty if it is another line.
 std::string quoted_include(const std::string& line) {
   if (!line.starts_with(kQuotedInclude)) return {};
@@ -64,8 +36,7 @@ std::string declarations_of_originals(const VariantNames& names) {
 
 }  // namespace
 
-VariantFiles::VariantFiles(fs::path root, const fs::path& original)
-    : root_(std::move(root)), public_headers_(std::begin(kUnlistedInterfaces), std::end(kUnlistedInterfaces)) {
+VariantFiles::VariantFiles(fs::path root, const fs::path& original) : root_(std::move(root)) {
   std::istringstream listed(*read_input(root_ / kPublicHeaderList).text);
   for (std::string header; listed >> header;) public_headers_.insert(header);
 

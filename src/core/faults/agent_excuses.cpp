@@ -20,18 +20,4 @@ AgentExcuse AgentExcuses::find(AgentId id, TimeWindow period) const {
   return found;
 }
 
-// The remaining functions keep the names of earlier releases working.
-
-bool Standings::excuses_as(Standing least, AgentId id, TimeWindow open) const {
-  return static_cast<bool>(AgentExcuses(*this, least).for_work(id, open));
-}
-
-Time Standings::excused_for_good_since(AgentId id) const {
-  return AgentExcuses(*this, Standing::excused).for_event(id, kNever).period.from;
-}
-
-bool Roster::excuses_for_good(AgentId id) const {
-  return index(id) >= size() || AgentExcuses(*this).for_event(id).is_permanent;
-}
-
 }  // namespace conclave

@@ -57,11 +57,6 @@ class Standings {
   /// True if the agent's stack repeats the work that lost messages have held up.
   bool retries(AgentId id) const { return index(id) < retries_.size() && retries_[index(id)]; }
 
-  // These three names of earlier releases forward to core/faults/agent_excuses.hpp, which new code asks instead.
-  bool excuses(AgentId id, TimeWindow open) const { return excuses_as(Standing::excused, id, open); }
-  bool excuses_as(Standing least, AgentId id, TimeWindow open) const;
-  Time excused_for_good_since(AgentId id) const;
-
  private:
   friend class AgentExcuses;
 

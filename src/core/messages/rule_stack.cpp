@@ -2,7 +2,6 @@
 
 #include "core/assert.hpp"
 #include "core/component_names.hpp"
-#include "core/variants.hpp"
 
 namespace conclave {
 
@@ -58,13 +57,12 @@ void RuleStack::add_outer_layer(const std::string& layer) {
   is_reliable_ = is_reliable_ || role == StackRole::reliability;
   has_order_ = has_order_ || role == StackRole::order || role == StackRole::total_order;
 
-  // A copy that an earlier release has made keeps at least the order of its original.
   const RuleSupport* support = declared_rule_support().find(LayerKind::kName, layer);
   only_orders_ = only_orders_ && support && role == StackRole::order;
-  if (!support) unaware_layers_.push_back(layer);
-  if (!support && original_of(layer) != layer)
-    support = declared_rule_support().find(LayerKind::kName, LayerCatalog::built_in_name(original_of(layer)));
-  if (!support) return;
+  if (!support) {
+    unaware_layers_.push_back(layer);
+    return;
+  }
 
   support_ = {.strict = support_.strict || support->strict,
               .causal = support_.causal || support->causal,

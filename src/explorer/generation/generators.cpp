@@ -74,7 +74,6 @@ const std::vector<Generator>& generator_table() {
       {"fork", draw_fork, {{by_view, 18}, {varied_or_by_view, 12}}},
       {"twin_partitions", draw_twin_partitions, {{twins, 100}}},
       {"concealment", draw_concealment, {{timed_byzantine, 17}}},
-      {"stalled_view", nullptr, {}},  // only a released value of --without-generator
       {"hidden_step", with_hidden_step, {{walk_start, 65}, {walk, 65}, {walk_held, 65}}},
       {"forgery", with_forgery, {{walk_start, 11}, {walk, 54}, {walk_held, 186}}},
       {"collusion", with_collusion, {{walk_start, 20}}},

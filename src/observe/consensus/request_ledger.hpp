@@ -13,9 +13,9 @@
 #include <set>
 #include <utility>
 
+#include "core/offers.hpp"
 #include "core/checker.hpp"
 #include "observe/fault_timeline.hpp"
-#include "observe/offer_schedule.hpp"
 
 namespace conclave {
 

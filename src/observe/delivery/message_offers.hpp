@@ -6,6 +6,9 @@
 #include <utility>
 #include <vector>
 
+#include "words/delivery/events.hpp"
+#include "observe/fault_timeline.hpp"
+#include "core/faults/fault_events.hpp"
 #include "core/containers/packed_table.hpp"
 #include "observe/delivery/traffic_offers.hpp"
 #include "observe/offer_log.hpp"

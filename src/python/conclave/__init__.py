@@ -5,7 +5,6 @@ Files that a scenario lists under `python:` use this package to define component
 """
 
 import importlib
-import sys
 from typing import TYPE_CHECKING, Any
 
 from ._components._agent import Agent, InvalidSignature, protocol
@@ -41,12 +40,6 @@ __all__ = [
     "RemoteCall", "RemoteError", "RemoteFailure", "RemoteResult", "HttpRequest", "HttpResponse", "assert_tests_pass",
 ]
 
-# Names that version 0.5.0 did not export. `from conclave import *` leaves out those that the importing module already has,
-# such as `collections.Counter`. So `__all__` depends on the importer, and __getattr__ supplies it.
-_ADDED_LATER = ("Counter", "Expectation", "HttpRequest", "HttpResponse", "RemoteCall", "RemoteError", "RemoteFailure",
-                "RemoteResult", "assert_tests_pass")
-_EXPORTED: list[str] = globals().pop("__all__")
-
 # Imported at their first use, so that a simulation does not pay for them.
 _DEFERRED = {
     "._commands": ("assert_tests_pass", "explore", "run", "sweep"),
@@ -60,13 +53,10 @@ _OF_CONCLAVE_RESULTS = ("load_run", "load_sweep", "mean_ci", "number", "series",
 
 def __dir__() -> list[str]:
     """Includes the deferred names, for completion in notebooks."""
-    return sorted({*globals(), *_EXPORTED, "__all__", *_FAMILIES, *_OF_CONCLAVE_RESULTS})
+    return sorted({*globals(), *__all__, *_FAMILIES, *_OF_CONCLAVE_RESULTS})
 
 
 def __getattr__(name: str) -> Any:
-    if name == "__all__":
-        taken = sys._getframe(1).f_locals
-        return [each for each in _EXPORTED if each not in _ADDED_LATER or each not in taken]
     for module, names in _DEFERRED.items():
         if name in names:
             return getattr(importlib.import_module(module, __name__), name)

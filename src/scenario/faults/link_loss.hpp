@@ -13,10 +13,8 @@ inline bool is_permanent(const LinkFault& fault) {
   return fault.from == kStartOfRun && fault.until == kNever;
 }
 
-/// Users' rules for earlier releases may state it only by a trait, so that counts too.
 inline bool loses_messages(const LinkFault& fault, const Roster& roster) {
-  return fault.rule.make({roster, Stream(0, "check")})->loses() ||
-         traits_of(LinkKind::kName, fault.rule.name).fault.loses_messages;
+  return fault.rule.make({roster, Stream(0, "check")})->loses();
 }
 
 /// The share of all packets on its links that a built-in fault loses independently. A cut counts as 0.

@@ -73,20 +73,15 @@ std::optional<Submission> read_submission(const fs::path& database) {
 void write_submission(const fs::path& database, const Submission& submission) {
   SubmissionJson record{{"parts", submission.parts},
                         {"journals", submission.journals},
-                        {"arrays", SubmissionJson::array()},  // this key and the next are for earlier versions
-                        {"merge", ""},
                         {"jobs", SubmissionJson::array()},
                         {"options", submission.options},
                         {"max_running", submission.max_running}};
-  for (const SubmittedJob& job : submission.jobs) {
-    if (job.merge) record["merge"] = job.id;
-    if (!job.merge) record["arrays"].push_back(job.id);
+  for (const SubmittedJob& job : submission.jobs)
     record["jobs"].push_back({{"id", job.id},
                               {"cluster", job.cluster},
                               {"campaign", job.campaign},
                               {"merge", job.merge},
                               {"offset", job.offset}});
-  }
 
   Output out(submission_file(database));
   out.write(json_line(record) + "\n");

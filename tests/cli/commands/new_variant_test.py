@@ -82,22 +82,6 @@ class NewVariant(CliTest):
                           "support/words/size.hpp": "[[nodiscard]] int mine_size_of(int items);\n",
                           "support/words/measures.cpp": "int mine_size_of(int items) {\n  return items;\n}\n"}, copied)
 
-    def test_a_path_that_has_moved_leads_to_its_new_place(self):
-        self.write_sources()
-        protocols = "conclave/src/protocols"
-        self.assertIn("cannot find", self.expect(USAGE, self.conclave("new", "variant", "mine", "--of", f"{protocols}/old")).stderr)
-        self.write("conclave/src/cmake/moved_files.txt", "# protocols/noted.cpp protocols/relay/node/node.cpp\n\n"
-                                                         "protocols/relay/node.cpp protocols/relay/node/node.cpp\n"
-                                                         "protocols/old/node.cpp protocols/relay/node/node.cpp  # with its folder\n"
-                                                         "protocols/split/node.cpp protocols/relay/node/node.cpp\n"
-                                                         "protocols/split/part.cpp protocols/detail/part.cpp\n")
-        for number, path in enumerate(("relay/node.cpp", "old", "old/", "old/node.cpp")):
-            shown = self.expect(OK, self.conclave("new", "variant", f"v{number}", "--of", f"{protocols}/{path}")).stdout
-            self.assertIn("a copy of `node`", shown)
-        for path in ("noted.cpp", "ol", "split"):
-            shown = self.expect(USAGE, self.conclave("new", "variant", "mine", "--of", f"{protocols}/{path}")).stderr
-            self.assertIn(f"cannot find {protocols}/{path}", shown)
-
     def test_the_searches_of_the_original_share_one_budget(self):
         self.write("scenarios/ferry/raft_reads.yaml", "# edited")
         shown = self.expect(OK, self.conclave("new", "variant", "ferry", "--of", CONSENSUS / "raft")).stdout

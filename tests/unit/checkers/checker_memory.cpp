@@ -4,7 +4,6 @@
 
 #include <string>
 
-#include "checkers/crashed.hpp"
 #include "core/catalog.hpp"
 #include "core/faults/fault_events.hpp"
 #include "words/consensus/events.hpp"
@@ -103,17 +102,4 @@ TEST_CASE("what crashed replicas execute must have been asked for") {
   stage.execute(3, 1, kOther);
   stage.forget();
   CHECK_FALSE(stage.verdict().holds);
-}
-
-TEST_CASE("the released helper Crashed replays what an agent did if it only crashed") {
-  for (const std::string behaviour : {"crash", "omit"}) {
-    Crashed crashed;
-    FaultInjected fault;
-    fault.behaviour = behaviour;
-    crashed.keep({.agent = agent(3), .kind = EventKind::emitted, .record = share(Decided{.sequence = 1})});
-    crashed.keep({.agent = agent(3), .kind = EventKind::emitted, .record = share(std::move(fault))});
-    int replayed = 0;
-    crashed.release([&](const Event&) { replayed++; });
-    CHECK(replayed == (behaviour == "crash" ? 1 : 0));
-  }
 }

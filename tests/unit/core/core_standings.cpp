@@ -1,5 +1,6 @@
 #include <doctest/doctest.h>
 
+#include "core/faults/agent_excuses.hpp"
 #include "core/faults/standings.hpp"
 #include "core/roster.hpp"
 
@@ -7,6 +8,14 @@ namespace conclave {
 namespace {
 
 constexpr Time kFirstAttack{std::chrono::seconds(1)}, kSecondAttack{std::chrono::seconds(2)};
+
+bool excuses_work(const Standings& standings, AgentId id, TimeWindow open) {
+  return static_cast<bool>(AgentExcuses(standings, Standing::excused).for_work(id, open));
+}
+
+Time excused_for_good_since(const Standings& standings, AgentId id) {
+  return AgentExcuses(standings, Standing::excused).for_event(id, kNever).period.from;
+}
 
 TEST_CASE("standings: a standing begins at its time, includes the milder ones and never improves") {
   Standings standings;
@@ -26,34 +35,34 @@ TEST_CASE("standings: a loss excuses only the work that was open then, and an at
   Standings standings;
   standings.plan(agent(0), Standing::excused, kFirstAttack);
   standings.extend_excuse(agent(0), kFirstAttack);
-  CHECK(standings.excuses(agent(0), {kStartOfRun, kFirstAttack}));
-  CHECK_FALSE(standings.excuses(agent(0), {kStartOfRun, kFirstAttack - Duration(1)}));
-  CHECK_FALSE(standings.excuses(agent(0), {kSecondAttack, kNever}));
+  CHECK(excuses_work(standings, agent(0), {kStartOfRun, kFirstAttack}));
+  CHECK_FALSE(excuses_work(standings, agent(0), {kStartOfRun, kFirstAttack - Duration(1)}));
+  CHECK_FALSE(excuses_work(standings, agent(0), {kSecondAttack, kNever}));
   standings.plan(agent(0), Standing::withholding, kSecondAttack);
-  CHECK(standings.excuses(agent(0), {kSecondAttack, kNever}));
+  CHECK(excuses_work(standings, agent(0), {kSecondAttack, kNever}));
 }
 
 TEST_CASE("standings: an attack that ends excuses only its own period, unless it is Byzantine") {
   const TimeWindow between{kFirstAttack, kSecondAttack - Duration(1)};
   Standings standings;
   standings.plan_period(agent(0), Standing::withholding, {kStartOfRun, kFirstAttack});
-  CHECK(standings.excuses(agent(0), {kFirstAttack - Duration(1), kNever}));
+  CHECK(excuses_work(standings, agent(0), {kFirstAttack - Duration(1), kNever}));
   CHECK(standings.at(agent(0), kSecondAttack) == Standing::withholding);
-  CHECK(standings.excused_for_good_since(agent(0)) == kNever);
+  CHECK(excused_for_good_since(standings, agent(0)) == kNever);
 
   standings.plan_period(agent(0), Standing::withholding, {kSecondAttack, kNever});
-  CHECK_FALSE(standings.excuses(agent(0), between));
-  CHECK(standings.excused_for_good_since(agent(0)) == kSecondAttack);
+  CHECK_FALSE(excuses_work(standings, agent(0), between));
+  CHECK(excused_for_good_since(standings, agent(0)) == kSecondAttack);
 
   standings.plan_period(agent(0), Standing::excused, between);
-  CHECK(standings.excuses(agent(0), between));
-  CHECK_FALSE(standings.excuses_as(Standing::withholding, agent(0), between));
+  CHECK(excuses_work(standings, agent(0), between));
+  CHECK_FALSE(AgentExcuses(standings, Standing::withholding).for_work(agent(0), between));
 
   standings.plan_period(agent(0), Standing::withholding, {kFirstAttack, kSecondAttack});
-  CHECK(standings.excused_for_good_since(agent(0)) == kStartOfRun);
+  CHECK(excused_for_good_since(standings, agent(0)) == kStartOfRun);
 
   standings.plan_period(agent(1), Standing::byzantine, {kStartOfRun, kFirstAttack});
-  CHECK(standings.excuses(agent(1), between));
+  CHECK(excuses_work(standings, agent(1), between));
 }
 
 TEST_CASE("standings: a roster and its parts take an agent for Byzantine once its time has come") {

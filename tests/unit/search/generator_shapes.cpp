@@ -289,10 +289,8 @@ bool can_select_message(const Deviation& deviation) {
 
 TEST_CASE("every generator promises some shape") {
   const std::vector<Promise> promises = all_promises();
-  for (const std::string_view name : kSearchGenerators) {
-    if (name == "stalled_view") continue;  // It is only a released value of --without-generator.
+  for (const std::string_view name : kSearchGenerators)
     CHECK_MESSAGE(std::ranges::count(promises, name, &Promise::generator) > 0, std::string(name));
-  }
 }
 
 TEST_CASE("each generator draws the shapes that it promises") {

@@ -53,7 +53,7 @@ TEST_CASE("tidy: installed headers include only installed headers") {
   };
   REQUIRE(installed("core/protocol.hpp"));
   for (const Source& file : tree()) {
-    const std::string_view folder = file.path.starts_with("src/compat/") ? "src/compat/" : "src/";
+    const std::string_view folder = "src/";
     if (!file.path.starts_with(folder) || !installed(file.path.substr(folder.size()))) continue;
     for (const std::string& line : lines_of(file.text)) {
       const std::size_t quote = line.find('"');

@@ -32,7 +32,6 @@ const std::map<std::string, std::set<std::string>> kArrows{
     {"checkers", {"core", "words", "observe", "observe/FAMILY"}},
     {"outcomes", {"core", "words", "observe", "observe/FAMILY"}},
     {"trace", {"core"}},
-    {"compat", {"core"}},
     {"import", {"core"}},
     {"scenario", {"core", "host", "import"}},
     {"engine", {"core", "host", "observe", "links", "scenario", "trace"}},
@@ -299,7 +298,6 @@ std::vector<std::string> dead_headers(const std::vector<Source>& files) {
   std::vector<std::string> dead;
   for (const Source& header : files) {
     if (!header.path.starts_with("src/") || !header.path.ends_with(".hpp")) continue;
-    if (header.path.starts_with("src/compat/")) continue;  // only users' code includes these
     const std::string include = "#include \"" + header.path.substr(4) + "\"";
     const auto names_it = [&](const Source& file) { return file.text.find(include) != std::string::npos; };
     if (std::none_of(files.begin(), files.end(), names_it)) dead.push_back(header.path);
