@@ -127,15 +127,15 @@ wheel: TARGET := --target conclave_installable
 wheel: build ## a Python wheel with the program and its libraries, in build/ (SIMGRID=system: do not build SimGrid)
 	$(if $(filter source system,$(SIMGRID)),,$(error SIMGRID is `$(SIMGRID)`: expected `source` or `system`))
 	$(call install,$(WHEEL_TOOLS))
-	$(if $(filter source,$(SIMGRID)),@src/wheel/simgrid.sh $(BUILD)/simgrid $(JOBS))
-	@/usr/bin/python3 -B src/wheel/build_wheel.py $(BUILD) $(if $(filter source,$(SIMGRID)),--simgrid $(BUILD)/simgrid)
+	$(if $(filter source,$(SIMGRID)),@src/packaging/wheel/simgrid.sh $(BUILD)/simgrid $(JOBS))
+	@/usr/bin/python3 -B src/packaging/wheel/build_wheel.py $(BUILD) $(if $(filter source,$(SIMGRID)),--simgrid $(BUILD)/simgrid)
 
 PYTHONS ?= 3.10 3.14
 interpreters: TARGET := --target conclave
 interpreters: build ## the Python tutorial, SciPy, NetworkX and openai on other interpreters (PYTHONS="3.10 3.14"); needs micromamba
 	@tests/installed/interpreters_test.sh $(BUILD)/conclave $(BUILD)/interpreters $(PYTHONS)
 
-FRAMEWORKS = tests/frameworks/run.sh $(BUILD)/conclave $(BUILD)/frameworks
+FRAMEWORKS = tests/cli/frameworks/run.sh $(BUILD)/conclave $(BUILD)/frameworks
 frameworks: TARGET := --target conclave
 frameworks: build ## programs for openai, anthropic, LangGraph, the Agents SDK and LiteLLM against the gateway; needs micromamba
 	@$(FRAMEWORKS)
@@ -179,7 +179,7 @@ python-packages: base-packages
 
 browser-packages: base-packages
 	$(call install,$(BROWSER))
-	-@[ -d src/report/web/node_modules ] || $(MAKE) --no-print-directory page-tools
+	-@[ -d src/tools/report/web/node_modules ] || $(MAKE) --no-print-directory page-tools
 
 external-packages: base-packages
 	$(call install,$(SITE_TOOLS) valgrind)
@@ -220,22 +220,22 @@ test-slow: slow-packages build ## only the mutants, the slow tests, and the gene
 	@$(CTEST) -L slow $(if $(value EXCEPT),-E '$(value EXCEPT)') $(if $(SHARD),-I $(subst /,$(COMMA)$(COMMA),$(SHARD)))
 
 test-all: slow-packages build ## all tests and `make frameworks`; prints the slowest build steps and tests
-	@status=0; ($(CTEST)) || status=$$?; $(FRAMEWORKS) || status=$$?; /usr/bin/python3 tests/times/slowest.py $(BUILD); exit $$status
+	@status=0; ($(CTEST)) || status=$$?; $(FRAMEWORKS) || status=$$?; /usr/bin/python3 tests/project/times/slowest.py $(BUILD); exit $$status
 
-test-times: ## record the times of the last test runs in tests/times/seconds.txt, by which tests are ordered
-	@/usr/bin/python3 tests/times/slowest.py $(BUILD) --record
+test-times: ## record the times of the last test runs in tests/project/times/seconds.txt, by which tests are ordered
+	@/usr/bin/python3 tests/project/times/slowest.py $(BUILD) --record
 
 bench: TARGET := --target conclave_bench conclave_unison_consensus
 bench: build ## measure speed and memory (ROWS=realistic/ selects rows by title); writes build/bench.json
 	$(call install,python3-simpy3 valgrind)
 	@$(BUILD)/tests/conclave_bench --json $(BUILD)/bench.json $(ROWS)
 ifeq ($(ROWS),)
-	@/usr/bin/python3 tests/bench/python/compare.py $(BUILD)/conclave $(BUILD)/tests/installed/conclave_unison_consensus
+	@/usr/bin/python3 tests/performance/bench/python/compare.py $(BUILD)/conclave $(BUILD)/tests/installed/conclave_unison_consensus
 endif
 
 scaling: TARGET := --target conclave
 scaling: build ## list the components whose time or memory grows faster than their events (CASES=delivery/ selects cases)
-	@/usr/bin/python3 -B tests/scaling/scaling.py $(BUILD)/conclave $(CASES)
+	@/usr/bin/python3 -B tests/performance/scaling/scaling.py $(BUILD)/conclave $(CASES)
 
 peer: ## the rows of the benchmark that compare with ns-3, which this installs (libns3-dev)
 	$(call install,libns3-dev python3-simpy3)
@@ -247,28 +247,28 @@ SUSTAINED ?= 350
 DEGRADED ?= 120
 envelope: TARGET := --target conclave
 envelope: build ## generated scenarios at default options (SCENARIOS=10000), laws under sustained load (SUSTAINED=350) and lasting faults (DEGRADED=120)
-	@/usr/bin/python3 tests/envelope/envelope.py $(BUILD)/conclave --count $(SCENARIOS) --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/sustained.py $(BUILD)/conclave --count $(SUSTAINED) --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/degraded.py $(BUILD)/conclave --count $(DEGRADED) --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/outages.py $(BUILD)/conclave --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/recovery.py $(BUILD)/conclave --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/offered.py $(BUILD)/conclave --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/capacity.py $(BUILD)/conclave --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/defaults.py $(BUILD)/conclave --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/beyond.py $(BUILD)/conclave --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/replacement.py $(BUILD)/conclave --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/zones.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/envelope.py $(BUILD)/conclave --count $(SCENARIOS) --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/sustained.py $(BUILD)/conclave --count $(SUSTAINED) --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/degraded.py $(BUILD)/conclave --count $(DEGRADED) --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/outages.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/recovery.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/offered.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/capacity.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/defaults.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/beyond.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/replacement.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/zones.py $(BUILD)/conclave --jobs $(JOBS)
 	@for system in raft auction hierarchy; do \
-	  /usr/bin/python3 tests/envelope/zones.py $(BUILD)/conclave --family $$system --size 1000 --outage 30 --count 6 --jobs $(JOBS) || exit 1; done
-	@/usr/bin/python3 tests/envelope/links.py $(BUILD)/conclave
-	@/usr/bin/python3 tests/envelope/late_protocols.py $(BUILD)/conclave --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/predictions.py $(BUILD)/conclave
-	@/usr/bin/python3 tests/envelope/uneven.py $(BUILD)/conclave
-	@/usr/bin/python3 tests/envelope/past.py $(BUILD)/conclave --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/stops.py $(BUILD)/conclave --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/ends.py $(BUILD)/conclave --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/verdicts.py $(BUILD)/conclave --jobs $(JOBS)
-	@/usr/bin/python3 tests/envelope/estimates.py $(BUILD)/conclave --jobs $(JOBS)
+	  /usr/bin/python3 tests/campaigns/envelope/zones.py $(BUILD)/conclave --family $$system --size 1000 --outage 30 --count 6 --jobs $(JOBS) || exit 1; done
+	@/usr/bin/python3 tests/campaigns/envelope/links.py $(BUILD)/conclave
+	@/usr/bin/python3 tests/campaigns/envelope/late_protocols.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/predictions.py $(BUILD)/conclave
+	@/usr/bin/python3 tests/campaigns/envelope/uneven.py $(BUILD)/conclave
+	@/usr/bin/python3 tests/campaigns/envelope/past.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/stops.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/ends.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/verdicts.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/estimates.py $(BUILD)/conclave --jobs $(JOBS)
 
 MESSAGES ?= 1000000
 closed-forms: TARGET := --target conclave
@@ -277,7 +277,7 @@ closed-forms: build ## delivery against closed forms (MESSAGES=1000000 of each);
 
 big: TARGET := --target conclave
 big: build ## one decision among a hundred thousand replicas, and ten million messages on bad links (10 minutes, 6 GB)
-	@for scenario in tests/big/*.yaml; do $(BUILD)/conclave run $$scenario --no-trace || exit 1; done
+	@for scenario in tests/performance/big/*.yaml; do $(BUILD)/conclave run $$scenario --no-trace || exit 1; done
 
 SEEDS ?= 10000
 FIRST ?= 1
@@ -294,7 +294,7 @@ explore: build ## search each shipped component for bugs, for about a CPU minute
 bugs: MUTANTS := ON
 bugs: build ## the benchmark of `explore`: known bugs beside `swarm`; rewrites docs/validation/bug-tables.md (hours; ARGS=--help)
 	@/usr/bin/python3 analysis/search_times.py --build $(BUILD) --write docs/validation/bug-tables.md $(ARGS)
-	@/usr/bin/python3 -B tests/docs/pages.py $(BUILD)/conclave --update docs/validation.md
+	@/usr/bin/python3 -B tests/project/docs/pages.py $(BUILD)/conclave --update docs/validation.md
 
 RUNS ?= 20000
 chaos: TARGET := --target conclave_unit
@@ -315,22 +315,22 @@ elections: build ## Raft's split votes and election times beside those of Ongaro
 check: CMAKE_FLAGS += $(STRICT)
 check: large-units lint test-all ## lint and run all tests
 
-# Names can clash between folders that an edit has separated (src/cmake/unity.cmake).
+# Names can clash between folders that an edit has separated (src/packaging/cmake/unity.cmake).
 large-units:
 	@rm -f $(BUILD)/unedited_sources
 
 # Files that are new since the first release; moved and copied ones are not.
 RELEASED := fdddf99
 NEWEST_RELEASE := dea95180
-NEW := /usr/bin/python3 tests/new_files.py $(if $(CHANGED),--changed-since $(NEWEST_RELEASE)) $(RELEASED)
+NEW := /usr/bin/python3 tests/project/lint/new_files.py $(if $(CHANGED),--changed-since $(NEWEST_RELEASE)) $(RELEASED)
 lint: tools ## clang-format, clang-tidy, flake8 and mypy on files that are new since the first release (CHANGED=1: and changed since the newest)
 	@git cat-file -e '$(RELEASED)^{commit}' || { echo "lint: this clone does not go back to $(RELEASED), so new files cannot be identified: git fetch --unshallow"; exit 1; }
 	@$(NEW) '*.cpp' '*.hpp' | xargs -r clang-format --dry-run --Werror
 	@cmake -S . -B build-tidy -G Ninja -DCMAKE_CXX_COMPILER=clang++ -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON -DCONCLAVE_TOGETHER=OFF -DBUILD_TESTING=ON >/dev/null
-	@/usr/bin/python3 tests/tidy.py build-tidy $(JOBS) $$($(NEW) 'src/*.cpp' 'src/*.hpp' 'tests/*.cpp' 'tests/*.hpp')
+	@/usr/bin/python3 tests/project/lint/tidy.py build-tidy $(JOBS) $$($(NEW) 'src/*.cpp' 'src/*.hpp' 'tests/*.cpp' 'tests/*.hpp')
 	@$(NEW) '*.py' | xargs -r flake8 --max-line-length 132
 	@$(NEW) 'analysis/*.py' | xargs -r mypy --strict --ignore-missing-imports
-	@mypy --strict src/wheel
+	@mypy --strict src/packaging/wheel
 	@mypy --strict --ignore-missing-imports src/python/conclave $$($(NEW) 'scenarios/*.py')
 	@for file in $$($(NEW) 'docs/templates/*.py'); do mypy --strict --ignore-missing-imports $$file || exit 1; done
 
@@ -347,48 +347,48 @@ sanitize: races ## the tests under the address and undefined-behaviour sanitizer
 
 sanitize-engine: TARGET := --target conclave_sanitized
 sanitize-engine: build ## the shipped scenarios, with only the engine's folders under the address and undefined-behaviour sanitizers
-	@tests/sanitized/run.sh $(BUILD)/tests/sanitized/conclave_sanitized
+	@tests/campaigns/sanitized/run.sh $(BUILD)/tests/campaigns/sanitized/conclave_sanitized
 
 races: ## the windowed executor on several threads, under ThreadSanitizer
 	@$(MAKE) --no-print-directory build BUILD=build-races TYPE=None TARGET="--target conclave" \
 	  CMAKE_FLAGS="-DCONCLAVE_SANITIZE_THREADS=ON -DCMAKE_CXX_FLAGS=-g1 -DBUILD_TESTING=OFF"
-	@/usr/bin/python3 -B tests/races/races.py build-races/conclave
+	@/usr/bin/python3 -B tests/campaigns/races/races.py build-races/conclave
 
 fuzz: tools ## fuzz the message decoders, the scenario loader and the table and workflow readers (SECONDS=60 for each)
 	@$(MAKE) --no-print-directory build BUILD=build-fuzz TYPE=RelWithDebInfo TARGET="--target conclave_fuzz_messages conclave_fuzz_scenarios conclave_fuzz_imports conclave_fuzz_seeds" \
 	  CMAKE_FLAGS="-DCMAKE_CXX_COMPILER=clang++ -DCONCLAVE_FUZZ=ON -DBUILD_TESTING=OFF"
 	@mkdir -p build-fuzz/messages build-fuzz/scenarios build-fuzz/imports
-	@build-fuzz/tests/fuzz/conclave_fuzz_seeds build-fuzz/seeds
-	@cd build-fuzz && nice tests/fuzz/conclave_fuzz_messages -max_total_time=$(FUZZ_SECONDS) -max_len=4096 -print_final_stats=1 \
-	  messages seeds $(addprefix ../,$(wildcard tests/fuzz/messages))
-	@cd build-fuzz && nice tests/fuzz/conclave_fuzz_scenarios -max_total_time=$(FUZZ_SECONDS) -max_len=8192 -print_final_stats=1 \
-	  scenarios $(addprefix ../,scenarios tests/bad_input $(wildcard tests/fuzz/scenarios))
-	@cd build-fuzz && nice tests/fuzz/conclave_fuzz_imports -max_total_time=$(FUZZ_SECONDS) -max_len=4096 -print_final_stats=1 \
-	  -dict=../tests/fuzz/imports.dict imports ../tests/fuzz/imports
+	@build-fuzz/tests/campaigns/fuzz/conclave_fuzz_seeds build-fuzz/seeds
+	@cd build-fuzz && nice tests/campaigns/fuzz/conclave_fuzz_messages -max_total_time=$(FUZZ_SECONDS) -max_len=4096 -print_final_stats=1 \
+	  messages seeds $(addprefix ../,$(wildcard tests/campaigns/fuzz/messages))
+	@cd build-fuzz && nice tests/campaigns/fuzz/conclave_fuzz_scenarios -max_total_time=$(FUZZ_SECONDS) -max_len=8192 -print_final_stats=1 \
+	  scenarios $(addprefix ../,scenarios tests/cli/bad_input $(wildcard tests/campaigns/fuzz/scenarios))
+	@cd build-fuzz && nice tests/campaigns/fuzz/conclave_fuzz_imports -max_total_time=$(FUZZ_SECONDS) -max_len=4096 -print_final_stats=1 \
+	  -dict=../tests/campaigns/fuzz/imports.dict imports ../tests/campaigns/fuzz/imports
 
 golden: TARGET := --target conclave conclave_unit
 golden: build ## rewrite expected notebooks, fingerprints and totals, then show the diff
 	@REWRITE=1 $(BUILD)/tests/conclave_unit -tc='*notebook*' || echo "some notebooks cannot be read: see above"
 	@$(BUILD)/conclave test --update
-	@/usr/bin/python3 -B tests/envelope/envelope.py $(BUILD)/conclave --count 1158 --jobs $(JOBS) --record tests/envelope/totals.json
-	@git status --short tests/notebooks tests/envelope scenarios
+	@/usr/bin/python3 -B tests/campaigns/envelope/envelope.py $(BUILD)/conclave --count 1158 --jobs $(JOBS) --record tests/campaigns/envelope/totals.json
+	@git status --short tests/unit/notebooks tests/campaigns/envelope scenarios
 
 pictures: TARGET := --target conclave
 pictures: build ## draw the pictures of the documentation again
 	$(call install,$(ANALYSIS) $(BROWSER) python3-pytest)
-	@/usr/bin/python3 -B tests/docs/pages.py $(BUILD)/conclave --update --pictures $$(grep -l '^<!-- picture' README.md docs/*.md)
+	@/usr/bin/python3 -B tests/project/docs/pages.py $(BUILD)/conclave --update --pictures $$(grep -l '^<!-- picture' README.md docs/*.md)
 
 site: ## build the manual as a searchable site in build/site; a broken link fails it
 	$(call install,$(SITE_TOOLS))
-	@/usr/bin/python3 -B tests/docs/build_site.py $(BUILD)/site
+	@/usr/bin/python3 -B tests/project/docs/build_site.py $(BUILD)/site
 	@echo "to read it: python3 -m http.server --bind 127.0.0.1 --directory $(BUILD)/site"
 
 page: page-tools ## rebuild the report page that is compiled into the binary (CHECK=--check: only compare); needs Node and npm
-	@cd src/report/web && node build.mjs $(CHECK)
+	@cd src/tools/report/web && node build.mjs $(CHECK)
 
 page-tools:
 	@if ! command -v npm >/dev/null; then $(MAKE) --no-print-directory node; fi
-	@cd src/report/web && npm ci --no-audit --no-fund --silent
+	@cd src/tools/report/web && npm ci --no-audit --no-fund --silent
 
 node:
 	$(call install,nodejs npm)
@@ -405,13 +405,13 @@ figures: build ## run the sweeps of analysis/ and draw docs/figures (F="consensu
 docs: TARGET := --target conclave_installable
 docs: build ## regenerate the reference and the example output in the manual
 	$(call install,$(ANALYSIS) $(PYTHON_TESTS))
-	@/usr/bin/python3 -B tests/docs/pages.py $(BUILD)/conclave --update
+	@/usr/bin/python3 -B tests/project/docs/pages.py $(BUILD)/conclave --update
 	@/usr/bin/python3 -B tests/installed/tutorial_test.py cmake $(BUILD) --update
 
 tables: TARGET := --target conclave conclave_unit conclave_engine_test
 tables: build ## regenerate the slow tables of the manual too (CHECK=1: only compare)
 	$(call install,$(ANALYSIS) $(PYTHON_TESTS))
-	@/usr/bin/python3 -B tests/docs/pages.py $(BUILD)/conclave --slow $(if $(CHECK),,--update)
+	@/usr/bin/python3 -B tests/project/docs/pages.py $(BUILD)/conclave --slow $(if $(CHECK),,--update)
 
 pipeline: tables
 

@@ -49,7 +49,7 @@ from concurrent.futures import ProcessPoolExecutor
 from typing import Any, TypeVar
 
 PROJECT = pathlib.Path(__file__).resolve().parent.parent
-BUGS = PROJECT / "tests/bugs"
+BUGS = PROJECT / "tests/campaigns/bugs"
 PARTS = ("published", "compiled", "python", "services", "applications", "public", "quorums", "mutants", "repaired", "robustness",
          "finders", "generators")
 SAFETY_CHECKS = ("agreement", "belief", "certificates", "durability", "integrity", "total_order", "validity")
@@ -80,7 +80,7 @@ PLANTED = {
     "planted_raft": ("Raft, C++", 150, "figure_8 longest_log stale_acknowledgement@5 counts_copies@5 restart_clears_vote"),
     "replicated_log": ("Raft, Python", 150, "figure_8 vote_not_stored stale_grant always_truncates commits_unmatched"),
 }
-# The protocols of tests/bugs/services, with their bugs and their options of `explore`.
+# The protocols of tests/campaigns/bugs/services, with their bugs and their options of `explore`.
 SERVICES = {
     "work_queue": "no_timeout --crashes=worker=1",
     "register": "waits_for_all local_reads",
@@ -248,7 +248,7 @@ def published(build: pathlib.Path, rule: str) -> Iterator[Case]:
         checks = re.findall(r"^checks: (.*)", file.read_text(), re.M)[0].replace("100ms", "4s")
         faults = (*random_faults("replica", 40, byzantine=True, disks=False), "stop_at=5s", f"checks={checks}",
                   "crypto={signatures: modelled}")
-        yield Case(title if rule == "original" else f"`{name}`", build / "tests/bugs/conclave_bugs", file,
+        yield Case(title if rule == "original" else f"`{name}`", build / "tests/campaigns/bugs/conclave_bugs", file,
                    (f"agents.replica.{name}.rule={rule}",), faults)
 
 
@@ -259,7 +259,7 @@ def planted(build: pathlib.Path, repaired: bool) -> Iterator[Case]:
                   f"stop_at={30 * timeout_ms}ms")
         for entry in ["none"] if repaired else bugs.split():
             bug, _, nodes = entry.partition("@")
-            yield Case(title if repaired else f"{title}: `{bug}`", build / "tests/bugs/conclave_bugs", file,
+            yield Case(title if repaired else f"{title}: `{bug}`", build / "tests/campaigns/bugs/conclave_bugs", file,
                        (f"agents.node.{name}.bug={bug}", f"agents.node.count={nodes or 3}"), faults,
                        (f"agents.node.{name}.timeout={SLOW_FACTOR * timeout_ms}ms",))
 
@@ -268,7 +268,7 @@ def services(build: pathlib.Path, repaired: bool) -> Iterator[Case]:
     for name, words in SERVICES.items():
         options = tuple(word for word in words.split() if word.startswith("--"))
         for bug in ["none"] if repaired else [word for word in words.split() if word not in options]:
-            yield Case(f"`{name}`" if repaired else f"`{name}`: `{bug}`", build / "tests/bugs/conclave_bugs",
+            yield Case(f"`{name}`" if repaired else f"`{name}`: `{bug}`", build / "tests/campaigns/bugs/conclave_bugs",
                        BUGS / f"services/{name}.yaml", (f"agents.node.{name}.bug={bug}",), options=options)
 
 
@@ -314,7 +314,7 @@ def source_commit() -> str:
 
 def generator_names() -> list[str]:
     """From the explorer's README, which a test compares with the program."""
-    section = (PROJECT / "src/explorer/README.md").read_text().split("## Generators")[1].split("##")[0]
+    section = (PROJECT / "src/tools/explorer/README.md").read_text().split("## Generators")[1].split("##")[0]
     names = re.findall(r"^\| `(\w+)` \|", section, re.M)
     assert names, "the table of generators has moved"
     return names

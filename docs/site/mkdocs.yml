@@ -1,4 +1,4 @@
-# For `make site`. tests/docs/build_site.py adds the pages and their order.
+# For `make site`. tests/project/docs/build_site.py adds the pages and their order.
 site_name: Conclave
 use_directory_urls: false
 theme:

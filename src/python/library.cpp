@@ -22,10 +22,10 @@
 #include "python/guards/code_checks.hpp"
 #include "python/guards/failures.hpp"
 #include "python/hosting/application_states.hpp"
-#include "scenario/files/shipped.hpp"
-#include "scenario/python/python_confinement.hpp"
-#include "scenario/python/python_files.hpp"
-#include "scenario/python/python_start.hpp"
+#include "simulator/scenario/files/shipped.hpp"
+#include "simulator/scenario/python/python_confinement.hpp"
+#include "simulator/scenario/python/python_files.hpp"
+#include "simulator/scenario/python/python_start.hpp"
 
 namespace conclave::python {
 

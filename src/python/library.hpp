@@ -12,7 +12,7 @@
 #include "python/declarations/declared_kind.hpp"
 #include "python/declarations/declared_traits.hpp"
 #include "python/declarations/options.hpp"
-#include "scenario/files/input_files.hpp"
+#include "simulator/scenario/files/input_files.hpp"
 
 namespace conclave::python {
 

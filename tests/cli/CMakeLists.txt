@@ -11,7 +11,8 @@ set(SUITE_RULES
     "external:programs/|sweeps/slurm$|project/(site|valgrind)$"
     "base:.")
 
-file(GLOB CLI_TESTS CONFIGURE_DEPENDS */*_test.py)
+file(GLOB CLI_TESTS CONFIGURE_DEPENDS */*_test.py ${PROJECT_SOURCE_DIR}/tests/project/*_test.py)
+list(FILTER CLI_TESTS EXCLUDE REGEX "/cli/frameworks/")  # `make frameworks` runs these in an environment of their own
 foreach(file ${CLI_TESTS})
   get_filename_component(name ${file} NAME_WE)
   string(REGEX REPLACE "_test$" "" name ${name})

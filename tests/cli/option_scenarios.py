@@ -1,4 +1,4 @@
-"""Small scenarios in which the options of each component can show an effect, for tests/traits/every_option_test.py.
+"""Small scenarios in which the options of each component can show an effect, for tests/unit/traits/every_option_test.py.
 
 A new component works without an entry if the scenarios of its family exercise it. Otherwise add one here.
 """
@@ -140,7 +140,7 @@ def bundles(faults=(), star=None, **options):
 
 
 ROLES = {"roles": [{"skill": "a", "demand": [10]}, {"skill": "b"}], "resources": 1}
-WORKFLOWS = [str(PROJECT / "scenarios/hierarchy/newspaper.json"), str(PROJECT / "tests/traits/two_tasks.dot")]
+WORKFLOWS = [str(PROJECT / "scenarios/hierarchy/newspaper.json"), str(PROJECT / "tests/unit/traits/two_tasks.dot")]
 GRAPH = [{"work": "20Mf"}, {"after": [0], "bytes": "100kB"}, {"after": [0, 1]}]
 
 

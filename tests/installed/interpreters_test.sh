@@ -34,7 +34,7 @@ for version in "$@"; do
   preload=$(advised_preload)
   (
     export LD_PRELOAD=$preload
-    "$CONCLAVE_PYTHON" "$project/tests/docs/pages.py" "$CONCLAVE" "$project"/docs/{tutorial-protocol,python}.md
+    "$CONCLAVE_PYTHON" "$project/tests/project/docs/pages.py" "$CONCLAVE" "$project"/docs/{tutorial-protocol,python}.md
     "$CONCLAVE" test "$project/scenarios/python" | grep -v '^✔'
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_randomness_test.py"
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_event_order_test.py"

@@ -42,7 +42,7 @@ def apply_card(cmake: str, card: pathlib.Path, source: pathlib.Path, text: str) 
         copy = root / source.relative_to(PROJECT)
         copy.parent.mkdir(parents=True)
         copy.write_text(text)
-        script = PROJECT / "src/cmake/apply_mutation.cmake"
+        script = PROJECT / "src/packaging/cmake/apply_mutation.cmake"
         if subprocess.run([cmake, f"-DCARD={card}", f"-DROOT={root}", f"-DOUTPUT={copy}", "-P", str(script)]).returncode:
             sys.exit(1)
         return copy.read_text().partition("\n")[2]  # without the heading
@@ -68,7 +68,7 @@ def combine(cmake: str, source: pathlib.Path, cards: list[pathlib.Path]) -> str:
 def main(cmake: str, source: str, output: str, *cards: str) -> None:
     combined = combine(cmake, pathlib.Path(source).resolve(), [pathlib.Path(card) for card in cards])
     pathlib.Path(output).parent.mkdir(parents=True, exist_ok=True)
-    pathlib.Path(output).write_text('#include "engine/mutants/mutated.hpp"\n' + combined)
+    pathlib.Path(output).write_text('#include "unit/runs/mutants/mutated.hpp"\n' + combined)
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@
 
 namespace conclave {
 
-/// With this option, `within` does not run while older work is being completed (observe/older_work.hpp).
+/// With this option, `within` does not run while older work is being completed (ledgers/older_work.hpp).
 inline constexpr const char* kAfterOlderWorkOption = "after_older_work";
 inline constexpr std::string_view kAfterOlderWorkMeaning =
     "count `within` from the last completion of older work, so that a queue is no violation; by default only a "

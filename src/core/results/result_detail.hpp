@@ -39,7 +39,7 @@ class ResultDetail {
   /// Returns that limit without the effect of omit_unread(), which must change no number in the results.
   std::size_t entries_shown(std::string_view key, std::size_t usual) const;
 
-  /// The run needs the auxiliary kinds of work (observe/work_account.hpp), for a time series or a table.
+  /// The run needs the auxiliary kinds of work (ledgers/work_account.hpp), for a time series or a table.
   bool auxiliary_work = false;
 
  private:

@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <ctime>
 
-#include "process/stack_signal.hpp"
+#include "simulator/process/stack_signal.hpp"
 
 namespace conclave::python {
 

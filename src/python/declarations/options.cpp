@@ -10,7 +10,7 @@
 #include "core/text/join_text.hpp"
 #include "core/user_error.hpp"
 #include "python/families/consensus_clients.hpp"
-#include "scenario/document/yaml.hpp"
+#include "simulator/scenario/document/yaml.hpp"
 
 namespace conclave::python {
 

@@ -16,12 +16,12 @@
 #include "core/units.hpp"
 #include "core/work/run_end.hpp"
 #include "observe/fault_timeline.hpp"
-#include "observe/lossy_agents.hpp"
+#include "observers/ledgers/lossy_agents.hpp"
 #include "python/context.hpp"
 #include "python/cpython/native.hpp"
 #include "python/guards/failures.hpp"
 #include "python/library.hpp"
-#include "scenario/python/python_checks.hpp"
+#include "simulator/scenario/python/python_checks.hpp"
 
 namespace conclave::python {
 

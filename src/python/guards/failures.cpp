@@ -11,14 +11,14 @@
 #include "core/units.hpp"
 #include "core/user_error.hpp"
 #include "core/work/run_end.hpp"
-#include "process/interrupt.hpp"
-#include "process/setup_error.hpp"
 #include "python/cpython/native.hpp"
 #include "python/guards/progress_guard.hpp"
 #include "python/guards/wait_watchdog.hpp"
 #include "python/hosting/step_scope.hpp"
 #include "python/library.hpp"
-#include "scenario/python/python_files.hpp"
+#include "simulator/process/interrupt.hpp"
+#include "simulator/process/setup_error.hpp"
+#include "simulator/scenario/python/python_files.hpp"
 
 namespace conclave::python {
 

@@ -9,9 +9,9 @@
 #include <string_view>
 #include <utility>
 
-#include "process/stack_signal.hpp"
 #include "python/context.hpp"
 #include "python/cpython/native.hpp"
+#include "simulator/process/stack_signal.hpp"
 
 namespace conclave::python {
 

@@ -11,7 +11,7 @@
 #include "python/guards/failures.hpp"
 #include "python/guards/final_advisories.hpp"
 #include "python/library.hpp"
-#include "scenario/python/application_outputs.hpp"
+#include "simulator/scenario/python/application_outputs.hpp"
 
 namespace conclave::python {
 namespace {

@@ -19,7 +19,7 @@
 #include "python/guards/failures.hpp"
 #include "python/guards/final_advisories.hpp"
 #include "python/library.hpp"
-#include "scenario/python/python_checks.hpp"
+#include "simulator/scenario/python/python_checks.hpp"
 
 namespace conclave::python {
 

@@ -12,9 +12,9 @@
 #include "core/user_error.hpp"
 #include "python/context.hpp"
 #include "python/cpython/native.hpp"
-#include "scenario/files/folder_entries.hpp"
-#include "scenario/files/input_files.hpp"
-#include "scenario/python/python_application.hpp"
+#include "simulator/scenario/files/folder_entries.hpp"
+#include "simulator/scenario/files/input_files.hpp"
+#include "simulator/scenario/python/python_application.hpp"
 
 namespace conclave::python {
 

@@ -164,7 +164,7 @@ class GeneratedCases(CliTest):
     """Cases of the scenario generator that once failed."""
 
     def generated(self, name):
-        generator = [sys.executable, "-B", PROJECT / "tests/envelope/envelope.py", PROGRAM, "--only", name]
+        generator = [sys.executable, "-B", PROJECT / "tests/campaigns/envelope/envelope.py", PROGRAM, "--only", name]
         self.assertEqual(0, subprocess.run(generator, capture_output=True, timeout=TIME_LIMIT_S).returncode)
 
     def test_a_task_that_two_peers_lent_reaches_both(self):

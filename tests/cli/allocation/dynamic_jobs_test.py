@@ -212,7 +212,7 @@ class Changes(JobsTest):
         self.assertEqual(report["fingerprint"], self.run_json(self.folder / "run/scenario.yaml", "--no-trace")["fingerprint"])
 
     def test_the_options_of_a_job_apply_to_the_tasks_of_its_file(self):
-        job = {"file": str(PROJECT / "tests/traits/two_tasks.dot"), "review": {"work": "1Mf"}}
+        job = {"file": str(PROJECT / "tests/unit/traits/two_tasks.dot"), "review": {"work": "1Mf"}}
         self.assertEqual(2, self.report(scenario(3, {}, owner(job)))["outcome"]["hierarchy"]["changes"]["reviews"])
 
     def test_the_pipeline_sells_every_attempt_once(self):

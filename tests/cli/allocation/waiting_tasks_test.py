@@ -1,4 +1,4 @@
-"""A waiting task moves to an idle worker that can run it. tests/envelope/idle_workers.py draws many more such cases."""
+"""A waiting task moves to an idle worker that can run it. tests/campaigns/envelope/idle_workers.py draws many more such cases."""
 
 import unittest
 

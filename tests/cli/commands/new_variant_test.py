@@ -42,7 +42,7 @@ class NewVariant(CliTest):
 
     @in_both_sizes
     def test_a_copy_depends_only_on_public_headers(self):
-        public = (PROJECT / "src/cmake/public_headers.txt").read_text().split()
+        public = (PROJECT / "src/packaging/cmake/public_headers.txt").read_text().split()
         library = defined_types((PROJECT / "src").rglob("*.hpp"))
         parts = defined_types(PROTOCOLS.rglob("detail/*.hpp"))
         observers = " ".join(file.read_text() for folder in ("behaviours", "checkers", "engine", "observe", "outcomes")

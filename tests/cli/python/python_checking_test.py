@@ -94,7 +94,7 @@ class Checking(CliTest):
                 self.assertFalse(self.simulate("client", 1, {"result": 2}, checks=[check]).check(check))
 
     def test_a_search_takes_any_option_explains_itself_and_leaves_a_test(self):
-        shutil.copytree(PROJECT / "tests/bugs/services", self.folder, dirs_exist_ok=True)
+        shutil.copytree(PROJECT / "tests/campaigns/bugs/services", self.folder, dirs_exist_ok=True)
         repaired = (self.folder / "work_queue.py").read_text()
         self.write("work_queue.py", repaired.replace('option("none"', 'option("no_timeout"'))
         results = []

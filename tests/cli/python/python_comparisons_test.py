@@ -4,7 +4,7 @@ import unittest
 
 from support import OK, PROJECT, CliTest, unwrapped
 
-SERVICES = PROJECT / "tests/bugs/services"
+SERVICES = PROJECT / "tests/campaigns/bugs/services"
 
 
 class Comparisons(CliTest):

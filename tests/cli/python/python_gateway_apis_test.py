@@ -1,4 +1,4 @@
-"""The gateway's APIs, streams and rules, and clients that agents share. tests/frameworks has the real frameworks."""
+"""The gateway's APIs, streams and rules, and clients that agents share. tests/cli/frameworks has the real frameworks."""
 
 import json
 import textwrap

@@ -145,13 +145,13 @@ explore: { schedules: 30, lossy: true }
                                          ("editable", binary, False)):
             built = subprocess.run([sys.executable, "-B", "-c", f"import pip_backend; pip_backend.build_{hook}('..')"],
                                    cwd=self.folder / "source", capture_output=True, text=True,
-                                   env={"PATH": folder, "PYTHONPATH": PROJECT / "src/wheel",
+                                   env={"PATH": folder, "PYTHONPATH": PROJECT / "src/packaging/wheel",
                                         "PYTHONUSERBASE": self.folder / "user"})
             self.assertEqual((is_refused, is_refused), (built.returncode != 0, "would remove" in built.stderr), built.stderr)
 
     @only_in_full
     def test_pip_installs_the_package_from_git(self):
-        for name in ("src/python/conclave", "src/wheel", "analysis"):
+        for name in ("src/python/conclave", "src/packaging/wheel", "analysis"):
             shutil.copytree(PROJECT / name, self.folder / "clone" / name)
         for name in ("pyproject.toml", "README.md"):
             shutil.copy(PROJECT / name, self.folder / "clone")

@@ -121,7 +121,7 @@ print(open("a").read()) if time.monotonic() else asyncio.run(main())
 
     @in_both_sizes
     def test_each_bug_fails_and_its_twin_passes(self):
-        shutil.copytree(PROJECT / "tests/bugs/applications", self.folder, dirs_exist_ok=True)
+        shutil.copytree(PROJECT / "tests/campaigns/bugs/applications", self.folder, dirs_exist_ok=True)
         for name, fault, explanation in sample((
                 ("two_commits", kill(4, "server"), "shop_server.py:17 (commit shop.db) and before shop_server.py:19 (commit"),
                 ("rewritten_file", kill(3, "server"), "shop_server.py:28 (truncate names.txt) and before shop_server.py:29 (write"),

@@ -1,4 +1,4 @@
-"""The report page in the binary is the one that src/report/web builds. Needs Node and `make page-tools`."""
+"""The report page in the binary is the one that src/tools/report/web builds. Needs Node and `make page-tools`."""
 
 import shutil
 import subprocess
@@ -7,7 +7,7 @@ import sys
 from support import PROJECT
 
 SKIPPED = 77  # tests/cli/CMakeLists.txt
-SOURCE = PROJECT / "src/report/web"
+SOURCE = PROJECT / "src/tools/report/web"
 
 if not shutil.which("node") or not (SOURCE / "node_modules").is_dir():
     print("skipped: run `make page-tools` first")

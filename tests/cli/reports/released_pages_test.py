@@ -11,7 +11,7 @@ from support import PROJECT
 class ReleasedPages(Pages):
     def setUp(self):
         super().setUp()
-        shutil.copytree(PROJECT / "tests/cli/releases/released_dea95180", self.folder, dirs_exist_ok=True)
+        shutil.copytree(PROJECT / "tests/cli/stored_data/released_dea95180", self.folder, dirs_exist_ok=True)
 
     def test_a_page_says_why_it_has_no_trace(self):
         self.open(self.report("large"))

@@ -5,7 +5,7 @@ import unittest
 
 from support import OK, PROJECT, SMALL, CliTest
 
-STEADY = PROJECT / "tests/bench/scenarios"
+STEADY = PROJECT / "tests/performance/bench/scenarios"
 
 
 def changes(**settings):

@@ -7,7 +7,7 @@ import unittest
 
 from support import OK, PROJECT, CliTest
 
-WEB = PROJECT / "src/report/web"
+WEB = PROJECT / "src/tools/report/web"
 NOTICES = (PROJECT / "THIRD_PARTY_NOTICES.md").read_text(encoding="utf-8")
 BUILD_TOOLS = {"doctest", "esbuild", "typescript", "PkgConfig", "Threads"}
 
@@ -43,7 +43,7 @@ class Notices(CliTest):
                 self.assertRegex(page, f"{name} {re.escape(version)} .{{0,40}}{re.escape(holder)} {re.escape(text)}")
 
     def test_every_library_of_the_build_is_listed(self):
-        build = (PROJECT / "src/cmake/dependencies.cmake").read_text()
+        build = (PROJECT / "src/packaging/cmake/dependencies.cmake").read_text()
         libraries = re.findall(r"find_package\(([\w-]+)", build) + re.findall(r"find_module\(\w+ ([\w-]+)", build)
         self.assertIn("simgrid", libraries)
         self.assertEqual([], [name for name in libraries if name not in BUILD_TOOLS and name.lower() not in NOTICES.lower()])

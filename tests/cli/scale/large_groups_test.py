@@ -120,7 +120,7 @@ class Thousand(ScaleTest):
     def test_each_family_completes_its_work_at_default_options(self):
         for name in sample(("contract_net", "raft", "hotstuff", "fifo", "hierarchy", "pipeline"), 6):
             with self.subTest(name):
-                file = PROJECT / f"tests/bench/scenarios/thousand/{name}.yaml"
+                file = PROJECT / f"tests/performance/bench/scenarios/thousand/{name}.yaml"
                 report = self.run_json(file, "--no-trace", "--strict", "--cause-runs", "0", "--out", "run", code=OK)
                 self.assertIn("stopped_at_ns", report)
                 for kind, work in report["work"].items():

@@ -7,7 +7,7 @@ import yaml
 
 from support import OK, PROJECT, CliTest
 
-ALIASES = (PROJECT / "tests/fuzz/scenarios/aliases.yaml").read_text()
+ALIASES = (PROJECT / "tests/campaigns/fuzz/scenarios/aliases.yaml").read_text()
 JOBS = """\
 seed: 1
 platform: { star: { hosts: 3, cores: 4 } }

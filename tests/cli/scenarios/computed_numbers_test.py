@@ -13,7 +13,7 @@ from support import OK, PROJECT, USAGE, CliTest
 sys.path.insert(0, str(PROJECT / "src/python"))
 import conclave  # noqa: E402
 
-COMPUTED = PROJECT / "tests/fuzz/scenarios/computed_numbers.yaml"
+COMPUTED = PROJECT / "tests/campaigns/fuzz/scenarios/computed_numbers.yaml"
 PAIR = {"platform": {"star": {"bandwidth": "1000Tbps"}},
         "agents": [{"group": "peer", "count": 2, "stack": ["traffic"], "workload": {"requests": 2}}]}
 LATENCY = "platform.star.latency"

@@ -56,7 +56,7 @@ class ErrorExamples(CliTest):
             self.expect(OK, self.conclave("run", file))
 
     def test_the_inputs_in_the_errors_of_bad_files_load(self):
-        shown = set(examples_in(self.errors(*(PROJECT / "tests/bad_input").glob("*.yaml"))))
+        shown = set(examples_in(self.errors(*(PROJECT / "tests/cli/bad_input").glob("*.yaml"))))
         self.assertGreater(len(shown), 10)
         self.expect(OK, self.conclave("validate", *self.files_of(sorted(shown), "example")))
 

@@ -8,7 +8,7 @@ from python_support import PythonTest
 from sizes import count, in_both_sizes, only_in_full
 from support import CHECK_FAILED, OK, PROJECT, USAGE
 
-BUGS = PROJECT / "tests/bugs"
+BUGS = PROJECT / "tests/campaigns/bugs"
 VOTE = BUGS / "services/vote.yaml"
 REMOTE = ("--set=agents.node.vote.remote=true", "--set=agents.voter.stack=[remote_voter]")
 POLL = """

@@ -93,9 +93,9 @@ class Streams(PythonTest):
         kill = "--set=faults=[{behaviour: process_kill, agents: server, at: 200ms, lasts: 1s}]"
         for name, line in (("applications/endless_loop", "link.recv"), ("public/closed_reply", "reader.readline")):
             with self.subTest(name):
-                result = self.conclave("run", PROJECT / f"tests/bugs/{name}.yaml", kill, "--no-trace", "--cause-runs=0")
+                result = self.conclave("run", PROJECT / f"tests/campaigns/bugs/{name}.yaml", kill, "--no-trace", "--cause-runs=0")
                 self.assertRegex(self.expect(CHECK_FAILED, result).stdout, f"(?s)no_exceptions.*EndlessLoop.*{line}")
-                self.expect(OK, self.conclave("run", PROJECT / f"tests/bugs/{name}_fixed.yaml", kill, "--no-trace"))
+                self.expect(OK, self.conclave("run", PROJECT / f"tests/campaigns/bugs/{name}_fixed.yaml", kill, "--no-trace"))
 
 
 if __name__ == "__main__":

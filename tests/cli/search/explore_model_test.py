@@ -139,7 +139,7 @@ checks: [belief]
 
 class Generators(ExploreTest):
     def test_the_reference_lists_all(self):
-        section = (PROJECT / "src/explorer/README.md").read_text().split("## Generators")[1].split("##")[0]
+        section = (PROJECT / "src/tools/explorer/README.md").read_text().split("## Generators")[1].split("##")[0]
         listed = re.findall(r"^\| `(\w+)` \|", section, re.M)
         error = self.expect(USAGE, self.conclave("explore", self.write("s.yaml"), "--without-generator=nose")).stderr
         self.assertEqual([], [name for name in listed if name not in error])

@@ -12,7 +12,7 @@ from support import CHECK_FAILED, OK, PROJECT, SMALL, USAGE, CliTest
 class ServiceTest(CliTest):
     def setUp(self):
         super().setUp()
-        shutil.copytree(PROJECT / "tests/bugs/services", self.folder, dirs_exist_ok=True)
+        shutil.copytree(PROJECT / "tests/campaigns/bugs/services", self.folder, dirs_exist_ok=True)
 
     def edit(self, name, old, new):
         self.write(name, (self.folder / name).read_text().replace(old, new))

@@ -56,7 +56,7 @@ DELAY = "{ link: slow, by: 1s, senders: service, kinds: [booking_book], when: { 
 class LostState(CliTest):
     def setUp(self):
         super().setUp()
-        shutil.copytree(PROJECT / "tests/bugs/services", self.folder, dirs_exist_ok=True)
+        shutil.copytree(PROJECT / "tests/campaigns/bugs/services", self.folder, dirs_exist_ok=True)
 
     def explore(self, name, bug, schedules, *options, code=OK):
         result = self.conclave("explore", f"{name}.yaml", "--json", "--jobs=1", "--schedules", schedules,

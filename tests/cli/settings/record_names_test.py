@@ -6,7 +6,7 @@ import unittest
 
 from support import OK, PROJECT, CliTest
 
-RELEASED = dict(re.findall(r'\{"(\w+)", "([\w:]*)"\}', (PROJECT / "src/core/released_records.hpp").read_text()))
+RELEASED = dict(re.findall(r'\{"(\w+)", "([\w:]*)"\}', (PROJECT / "src/include/conclave/core/released_records.hpp").read_text()))
 DEFINITION = re.compile(r"^( *)struct (\w+) (?:final )?: RecordOf<\2>[^{]*\{(.*?)^\1\};", re.DOTALL | re.MULTILINE)
 
 

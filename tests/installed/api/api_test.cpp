@@ -6,12 +6,10 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <type_traits>
 
 #include "core/catalog.hpp"
 #include "core/protocol.hpp"
 #include "core/reporting.hpp"
-#include "protocols/delivery/causal_unicasts.hpp"
 #include "run/experiment.hpp"
 #include "words/consensus/data_context.hpp"
 
@@ -19,10 +17,6 @@ using namespace conclave;
 using namespace std::chrono_literals;
 
 namespace {
-
-// Released code may copy this class, and may change the list that it returns.
-static_assert(std::is_copy_constructible_v<OverdueUnicasts> && std::is_copy_assignable_v<OverdueUnicasts>);
-static_assert(std::is_same_v<decltype(OverdueUnicasts().all()), CausalCounts>);
 
 struct OrderPlaced : RecordOf<OrderPlaced> {
   static constexpr std::string_view kName = "order_placed";

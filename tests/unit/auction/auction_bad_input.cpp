@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "scenario/load.hpp"
+#include "simulator/scenario/load.hpp"
 
 namespace conclave {
 namespace {

@@ -3,7 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "core/distribution.hpp"
-#include "lab/rehearsal.hpp"
+#include "unit/lab/rehearsal.hpp"
 #include "words/auction/best_bundles.hpp"
 
 namespace conclave {

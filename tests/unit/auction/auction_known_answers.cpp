@@ -8,9 +8,9 @@
 #include <functional>
 
 #include "core/distribution.hpp"
-#include "lab/rehearsal.hpp"
 #include "protocols/auction/bidding/strategy.hpp"
 #include "protocols/auction/selling/price_rounds.hpp"
+#include "unit/lab/rehearsal.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/best_assignment.hpp"
 #include "words/auction/events.hpp"

@@ -4,8 +4,8 @@
 
 #include <cmath>
 
-#include "lab/timed_process.hpp"
-#include "scenario/document/yaml.hpp"
+#include "simulator/scenario/document/yaml.hpp"
+#include "unit/lab/timed_process.hpp"
 
 namespace conclave {
 

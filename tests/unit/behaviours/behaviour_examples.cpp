@@ -5,7 +5,7 @@
 #include <string>
 
 #include "core/catalog.hpp"
-#include "scenario/load.hpp"
+#include "simulator/scenario/load.hpp"
 
 namespace conclave {
 

@@ -1,10 +1,10 @@
 // The statements of an agent inside other messages.
 
-#include "behaviours/consensus/carried_statements.hpp"
+#include "faults/behaviours/consensus/carried_statements.hpp"
 
 #include <doctest/doctest.h>
 
-#include "behaviours/collusion.hpp"
+#include "faults/behaviours/collusion.hpp"
 #include "unit/behaviours/behaviour_bench.hpp"
 
 namespace conclave {

@@ -5,7 +5,7 @@
 #include <doctest/doctest.h>
 
 #include "core/faults/same_messages.hpp"
-#include "engine/agents/behaviour_changes.hpp"
+#include "simulator/engine/agents/behaviour_changes.hpp"
 #include "unit/behaviours/behaviour_bench.hpp"
 
 namespace conclave {

@@ -10,8 +10,8 @@
 
 #include "checkers/order_checker.hpp"
 #include "core/catalog.hpp"
-#include "observe/work_recorder.hpp"
-#include "run/judge/checker_set.hpp"
+#include "observers/ledgers/work_recorder.hpp"
+#include "simulator/run/judge/checker_set.hpp"
 #include "words/auction/events.hpp"
 #include "words/consensus/events.hpp"
 #include "words/delivery/events.hpp"

@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <string>
 
-#include "lab/consensus_protocols.hpp"
-#include "lab/rehearsal.hpp"
+#include "unit/lab/consensus_protocols.hpp"
+#include "unit/lab/rehearsal.hpp"
 
 namespace conclave {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "checkers/auction/open_auctions.hpp"
+#include "observers/checkers/auction/open_auctions.hpp"
 
 using namespace conclave;
 

@@ -1,4 +1,4 @@
-#include "observe/consensus/lagging_replicas.hpp"
+#include "observers/ledgers/consensus/lagging_replicas.hpp"
 
 #include <doctest/doctest.h>
 

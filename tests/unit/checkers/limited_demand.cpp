@@ -1,4 +1,4 @@
-#include "observe/limited_demand.hpp"
+#include "observers/ledgers/limited_demand.hpp"
 
 #include <doctest/doctest.h>
 

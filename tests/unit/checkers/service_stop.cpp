@@ -1,6 +1,6 @@
 // The rule for stopped service, as a table of histories.
 
-#include "observe/service_stop.hpp"
+#include "observers/ledgers/service_stop.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "observe/staged_healing.hpp"
+#include "observers/ledgers/staged_healing.hpp"
 
 #include <doctest/doctest.h>
 

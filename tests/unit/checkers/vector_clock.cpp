@@ -1,6 +1,6 @@
 // Clocks of any width, and their short snapshots, hold what a plain array would.
 
-#include "checkers/delivery/vector_clock.hpp"
+#include "observers/checkers/delivery/vector_clock.hpp"
 
 #include <doctest/doctest.h>
 

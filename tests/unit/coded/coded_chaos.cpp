@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "lab/consensus_protocols.hpp"
-#include "lab/rehearsal.hpp"
-#include "test_size.hpp"
+#include "unit/lab/consensus_protocols.hpp"
+#include "unit/lab/rehearsal.hpp"
+#include "unit/test_size.hpp"
 #include "words/coded/events.hpp"
 
 namespace conclave {

@@ -21,11 +21,11 @@
 #include <vector>
 
 #include "core/quorum.hpp"
-#include "lab/rehearsal.hpp"
 #include "protocols/consensus/hotstuff/messages.hpp"
 #include "protocols/consensus/pbft/messages.hpp"
 #include "protocols/consensus/tendermint/messages.hpp"
-#include "test_size.hpp"
+#include "unit/lab/rehearsal.hpp"
+#include "unit/test_size.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {

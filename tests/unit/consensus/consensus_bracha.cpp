@@ -6,7 +6,7 @@
 #include <map>
 #include <string>
 
-#include "lab/rehearsal.hpp"
+#include "unit/lab/rehearsal.hpp"
 #include "words/consensus/broadcast_events.hpp"
 
 namespace conclave {

@@ -16,8 +16,8 @@
 #include <vector>
 
 #include "core/quorum.hpp"
-#include "lab/rehearsal.hpp"
-#include "test_size.hpp"
+#include "unit/lab/rehearsal.hpp"
+#include "unit/test_size.hpp"
 #include "words/consensus/broadcast_events.hpp"
 #include "words/consensus/events.hpp"
 

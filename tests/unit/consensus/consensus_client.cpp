@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <string>
 
-#include "lab/consensus_protocols.hpp"
-#include "lab/rehearsal.hpp"
 #include "protocols/consensus/client_messages.hpp"
+#include "unit/lab/consensus_protocols.hpp"
+#include "unit/lab/rehearsal.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "lab/consensus_protocols.hpp"
-#include "lab/rehearsal.hpp"
 #include "protocols/consensus/client_messages.hpp"
+#include "unit/lab/consensus_protocols.hpp"
+#include "unit/lab/rehearsal.hpp"
 #include "words/auction/events.hpp"
 #include "words/consensus/commitment.hpp"
 

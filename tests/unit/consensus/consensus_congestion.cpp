@@ -2,11 +2,11 @@
 
 #include <doctest/doctest.h>
 
-#include "engine/tcp/recent_loss.hpp"
 #include "protocols/consensus/client/congestion_hints.hpp"
 #include "protocols/consensus/client/retry_policy.hpp"
 #include "protocols/consensus/detail/batch_sizer.hpp"
 #include "protocols/consensus/detail/hint_schedule.hpp"
+#include "simulator/engine/tcp/recent_loss.hpp"
 
 using namespace conclave;
 using namespace std::chrono_literals;

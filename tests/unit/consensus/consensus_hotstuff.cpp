@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "lab/rehearsal.hpp"
+#include "unit/lab/rehearsal.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {

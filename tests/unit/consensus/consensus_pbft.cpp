@@ -6,8 +6,8 @@
 #include <map>
 #include <string>
 
-#include "lab/rehearsal.hpp"
 #include "protocols/consensus/pbft/messages.hpp"
+#include "unit/lab/rehearsal.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "core/quorum.hpp"
-#include "lab/rehearsal.hpp"
-#include "test_size.hpp"
+#include "unit/lab/rehearsal.hpp"
+#include "unit/test_size.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {

@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
 #include "core/faults/agent_excuses.hpp"
-#include "observe/work_account.hpp"
+#include "observers/ledgers/work_account.hpp"
 
 namespace conclave {
 namespace {

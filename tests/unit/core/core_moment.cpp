@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
 #include "core/faults/moment.hpp"
-#include "scenario/document/yaml.hpp"
+#include "simulator/scenario/document/yaml.hpp"
 
 using namespace conclave;
 

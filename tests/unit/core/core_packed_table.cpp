@@ -11,8 +11,8 @@
 #include "core/containers/packed_table.hpp"
 #include "core/random.hpp"
 #include "observe/delivery/copy_book.hpp"
-#include "observe/number_set.hpp"
-#include "observe/work_account.hpp"
+#include "observers/ledgers/number_set.hpp"
+#include "observers/ledgers/work_account.hpp"
 
 namespace conclave {
 namespace {

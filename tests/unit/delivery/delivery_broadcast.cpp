@@ -6,7 +6,7 @@
 #include <initializer_list>
 #include <string>
 
-#include "lab/rehearsal.hpp"
+#include "unit/lab/rehearsal.hpp"
 #include "words/consensus/events.hpp"
 #include "words/delivery/events.hpp"
 

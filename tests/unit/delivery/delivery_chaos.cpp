@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
-#include "lab/rehearsal.hpp"
-#include "test_size.hpp"
+#include "unit/lab/rehearsal.hpp"
+#include "unit/test_size.hpp"
 #include "words/delivery/contracts.hpp"
 #include "words/delivery/events.hpp"
 

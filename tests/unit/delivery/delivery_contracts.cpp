@@ -9,8 +9,8 @@
 #include <set>
 #include <string>
 
-#include "lab/rehearsal.hpp"
-#include "test_size.hpp"
+#include "unit/lab/rehearsal.hpp"
+#include "unit/test_size.hpp"
 #include "words/delivery/contracts.hpp"
 #include "words/delivery/events.hpp"
 

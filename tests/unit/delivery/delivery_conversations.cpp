@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "lab/rehearsal.hpp"
-#include "scenario/load.hpp"
+#include "simulator/scenario/load.hpp"
+#include "unit/lab/rehearsal.hpp"
 #include "words/delivery/events.hpp"
 
 namespace conclave {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "lab/rehearsal.hpp"
+#include "unit/lab/rehearsal.hpp"
 #include "words/delivery/events.hpp"
 #include "words/delivery/messages.hpp"
 

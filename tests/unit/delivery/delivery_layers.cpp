@@ -8,8 +8,8 @@
 #include <set>
 #include <string>
 
-#include "lab/rehearsal.hpp"
-#include "scenario/load.hpp"
+#include "simulator/scenario/load.hpp"
+#include "unit/lab/rehearsal.hpp"
 #include "words/delivery/events.hpp"
 #include "words/delivery/messages.hpp"
 

@@ -7,7 +7,7 @@
 
 #include "core/catalog.hpp"
 #include "core/disk.hpp"
-#include "lab/rehearsal.hpp"
+#include "unit/lab/rehearsal.hpp"
 
 namespace conclave {
 namespace {

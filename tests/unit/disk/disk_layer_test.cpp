@@ -7,14 +7,14 @@
 #include <string>
 #include <vector>
 
-#include "behaviours/disk/disk_fault.hpp"
 #include "core/catalog.hpp"
 #include "core/disk.hpp"
 #include "core/faults/fault_events.hpp"
+#include "core/host/disk_section.hpp"
 #include "core/hosting/disk_events.hpp"
-#include "host/disk_section.hpp"
-#include "lab/rehearsal.hpp"
+#include "faults/behaviours/disk/disk_fault.hpp"
 #include "observe/fault_timeline.hpp"
+#include "unit/lab/rehearsal.hpp"
 
 namespace conclave {
 namespace {

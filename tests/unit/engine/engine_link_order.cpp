@@ -4,10 +4,10 @@
 
 #include <vector>
 
-#include "engine/network/core_queues.hpp"
-#include "engine/network/long_queues.hpp"
-#include "engine/network/multicast_log.hpp"
-#include "engine/network/pair_order.hpp"
+#include "simulator/engine/network/core_queues.hpp"
+#include "simulator/engine/network/long_queues.hpp"
+#include "simulator/engine/network/multicast_log.hpp"
+#include "simulator/engine/network/pair_order.hpp"
 
 using namespace conclave;
 using namespace std::chrono_literals;

@@ -6,13 +6,13 @@
 #include <vector>
 
 #include "core/random.hpp"
-#include "engine/network/cut_off_arrivals.hpp"
-#include "engine/network/duplex_load.hpp"
-#include "engine/network/flow_meter.hpp"
-#include "engine/network/inflow.hpp"
-#include "engine/network/link_traffic.hpp"
-#include "engine/network/short_arrivals.hpp"
-#include "engine/network/wait_total.hpp"
+#include "simulator/engine/network/cut_off_arrivals.hpp"
+#include "simulator/engine/network/duplex_load.hpp"
+#include "simulator/engine/network/flow_meter.hpp"
+#include "simulator/engine/network/inflow.hpp"
+#include "simulator/engine/network/link_traffic.hpp"
+#include "simulator/engine/network/short_arrivals.hpp"
+#include "simulator/engine/network/wait_total.hpp"
 
 using namespace conclave;
 using namespace std::chrono_literals;

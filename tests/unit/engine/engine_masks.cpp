@@ -5,7 +5,7 @@
 #include <array>
 
 #include "core/random.hpp"
-#include "engine/network/masks.hpp"
+#include "simulator/engine/network/masks.hpp"
 
 namespace conclave {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/random.hpp"
-#include "engine/network/rule_index.hpp"
+#include "simulator/engine/network/rule_index.hpp"
 
 namespace conclave {
 namespace {

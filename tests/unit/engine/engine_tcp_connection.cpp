@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/tcp/connection.hpp"
-#include "engine/tcp/reassembly.hpp"
+#include "simulator/engine/tcp/connection.hpp"
+#include "simulator/engine/tcp/reassembly.hpp"
 
 namespace conclave {
 namespace {

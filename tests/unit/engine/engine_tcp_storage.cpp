@@ -4,8 +4,8 @@
 
 #include <tuple>
 
-#include "engine/tcp/burst_store.hpp"
-#include "engine/tcp/direct_horizons.hpp"
+#include "simulator/engine/tcp/burst_store.hpp"
+#include "simulator/engine/tcp/direct_horizons.hpp"
 
 namespace conclave {
 namespace {

@@ -1,7 +1,7 @@
 // The copies that a sender has lost, and that no receiver has recorded yet.
 #include <doctest/doctest.h>
 
-#include "engine/network/unsent_copies.hpp"
+#include "simulator/engine/network/unsent_copies.hpp"
 
 using namespace conclave;
 

@@ -11,13 +11,13 @@
 #include <vector>
 
 #include "core/distribution.hpp"
-#include "lab/rehearsal.hpp"
 #include "protocols/hierarchy/member/succession.hpp"
 #include "protocols/hierarchy/root/assignment.hpp"
 #include "protocols/hierarchy/root/organisation.hpp"
 #include "protocols/hierarchy/root/prediction.hpp"
 #include "protocols/hierarchy/structure.hpp"
 #include "protocols/hierarchy/task_graph.hpp"
+#include "unit/lab/rehearsal.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {

@@ -1,4 +1,4 @@
-// A quick, reproducible counterpart of the fuzzer tests/fuzz/imports.cpp: seeded mutations of its seed files.
+// A quick, reproducible counterpart of the fuzzer tests/campaigns/fuzz/imports.cpp: seeded mutations of its seed files.
 
 #include <doctest/doctest.h>
 
@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
+#include "campaigns/fuzz/import_properties.hpp"
 #include "core/random.hpp"
-#include "fuzz/import_properties.hpp"
-#include "source_dir.hpp"
-#include "test_size.hpp"
+#include "unit/source_dir.hpp"
+#include "unit/test_size.hpp"
 
 namespace conclave {
 namespace {
@@ -43,7 +43,7 @@ void mutate_import(std::string& text, const std::vector<std::string>& tokens, co
 
 TEST_CASE("imports: mutated tables and workflows are rejected cleanly or give well-formed results") {
   const std::uint64_t mutants = test_size(20, 400);
-  const std::filesystem::path folder = std::filesystem::path(source_dir()) / "tests/fuzz";
+  const std::filesystem::path folder = std::filesystem::path(source_dir()) / "tests/campaigns/fuzz";
   const std::vector<std::string> tokens = import_dictionary(folder / "imports.dict");
   const std::set<std::filesystem::path> seeds(std::filesystem::directory_iterator(folder / "imports"), {});
   REQUIRE(!seeds.empty());

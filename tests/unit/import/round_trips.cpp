@@ -4,7 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "core/units.hpp"
-#include "import/datasets/round_trip_table.hpp"
+#include "simulator/import/datasets/round_trip_table.hpp"
 
 using namespace conclave;
 using namespace std::chrono_literals;

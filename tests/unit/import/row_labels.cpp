@@ -1,4 +1,4 @@
-#include "import/tables/row_labels.hpp"
+#include "simulator/import/tables/row_labels.hpp"
 
 #include <doctest/doctest.h>
 

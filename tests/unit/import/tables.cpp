@@ -6,9 +6,9 @@
 #include <fstream>
 
 #include "core/options/table_of.hpp"
-#include "import/tables/table_options.hpp"
-#include "scenario/document/yaml.hpp"
-#include "scenario/load.hpp"
+#include "simulator/import/tables/table_options.hpp"
+#include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/load.hpp"
 
 using namespace conclave;
 

@@ -3,7 +3,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "import/workflows/workflow.hpp"
+#include "simulator/import/workflows/workflow.hpp"
 
 namespace conclave {
 

@@ -1,4 +1,4 @@
-// Runs every notebook of tests/notebooks, and tests the lab's own machinery: what it refuses and what it compares.
+// Runs every notebook of tests/unit/notebooks, and tests the lab's own machinery: what it refuses and what it compares.
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -11,16 +11,16 @@
 #include <string>
 #include <vector>
 
-#include "lab/lab.hpp"
-#include "lab/notebook.hpp"
-#include "source_dir.hpp"
+#include "unit/lab/lab.hpp"
+#include "unit/lab/notebook.hpp"
+#include "unit/source_dir.hpp"
 
 namespace conclave::lab {
 namespace {
 
 namespace fs = std::filesystem;
 
-const fs::path kNotebooks = fs::path(source_dir()) / "tests" / "notebooks";
+const fs::path kNotebooks = fs::path(source_dir()) / "tests/unit/notebooks";
 
 std::vector<fs::path> all_notebooks() {
   std::vector<fs::path> paths;
@@ -48,7 +48,7 @@ std::string judge(const fs::path& name) {
   try {
     actual = replay(expected);
   } catch (const NotebookError& problem) {
-    return fmt::format("tests/notebooks/{}: {}", name.string(), problem.what());
+    return fmt::format("tests/unit/notebooks/{}: {}", name.string(), problem.what());
   }
   if (actual == expected) return {};
   if (rewriting()) {
@@ -56,7 +56,7 @@ std::string judge(const fs::path& name) {
     return {};
   }
   return fmt::format(
-      "tests/notebooks/{}: {}If this is right: REWRITE=1 build/tests/conclave_unit -tc=notebooks -sc=\"{}\"",
+      "tests/unit/notebooks/{}: {}If this is right: REWRITE=1 build/tests/conclave_unit -tc=notebooks -sc=\"{}\"",
       name.string(), difference(expected, actual), name.string());
 }
 

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <string>
 
-#include "checkers/maelstrom/register_search.hpp"
 #include "core/catalog.hpp"
 #include "core/random.hpp"
+#include "observers/checkers/maelstrom/register_search.hpp"
 #include "words/maelstrom/events.hpp"
 
 namespace conclave {

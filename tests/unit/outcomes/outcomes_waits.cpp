@@ -5,10 +5,10 @@
 #include <numeric>
 #include <vector>
 
-#include "run/waits/step_graph.hpp"
-#include "run/waits/wait_demand.hpp"
-#include "run/waits/wait_sums.hpp"
-#include "run/waits/work_end_log.hpp"
+#include "simulator/run/waits/step_graph.hpp"
+#include "simulator/run/waits/wait_demand.hpp"
+#include "simulator/run/waits/wait_sums.hpp"
+#include "simulator/run/waits/work_end_log.hpp"
 
 namespace conclave {
 namespace {

@@ -1,5 +1,5 @@
 // Which of the proposals for a slot describes it in the results.
-#include "outcomes/consensus/slot_attempts.hpp"
+#include "observers/outcomes/consensus/slot_attempts.hpp"
 
 #include <doctest/doctest.h>
 

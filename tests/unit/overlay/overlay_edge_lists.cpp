@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "import/graphs/edge_list.hpp"
+#include "simulator/import/graphs/edge_list.hpp"
 
 namespace conclave {
 namespace {

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "core/roster.hpp"
-#include "scenario/overlay_generators.hpp"
+#include "simulator/scenario/overlay_generators.hpp"
 
 namespace conclave {
 namespace {

@@ -1,6 +1,6 @@
 // A trace in memory, what is read off its lines, and what the page gets of it.
 
-#include "report/causality/causal_trace.hpp"
+#include "tools/report/causality/causal_trace.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -13,13 +13,13 @@
 #include <tuple>
 
 #include "core/random.hpp"
-#include "report/causality/abbreviation.hpp"
-#include "report/causality/member_start.hpp"
-#include "report/explanations/explanation.hpp"
-#include "report/explanations/phrases.hpp"
-#include "report/explanations/space_time_svg.hpp"
-#include "report/page/columns.hpp"
-#include "trace/format/line_fields.hpp"
+#include "simulator/trace/format/line_fields.hpp"
+#include "tools/report/causality/abbreviation.hpp"
+#include "tools/report/causality/member_start.hpp"
+#include "tools/report/explanations/explanation.hpp"
+#include "tools/report/explanations/phrases.hpp"
+#include "tools/report/explanations/space_time_svg.hpp"
+#include "tools/report/page/columns.hpp"
 
 namespace conclave {
 namespace {

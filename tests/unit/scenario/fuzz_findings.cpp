@@ -1,4 +1,4 @@
-// What the fuzzers have found stays found: every file that they broke something with is kept in tests/fuzz, and tried
+// What the fuzzers have found stays found: every file that they broke something with is kept in tests/campaigns/fuzz, and tried
 // here together with the seeds that they start from.
 
 #include <doctest/doctest.h>
@@ -8,10 +8,10 @@
 #include <iterator>
 #include <string>
 
+#include "campaigns/fuzz/properties.hpp"
 #include "core/faults/raw_bytes.hpp"
 #include "core/random.hpp"
-#include "fuzz/properties.hpp"
-#include "source_dir.hpp"
+#include "unit/source_dir.hpp"
 
 namespace conclave {
 namespace {
@@ -57,7 +57,7 @@ TEST_CASE("fuzz: every kind of record, empty and with each of its bits flipped")
 
 TEST_CASE("fuzz: messages and scenarios that broke something once") {
   std::size_t files = 0;
-  for (const char* folder : {"tests/fuzz/messages", "tests/fuzz/scenarios"}) {
+  for (const char* folder : {"tests/campaigns/fuzz/messages", "tests/campaigns/fuzz/scenarios"}) {
     const fs::path path = fs::path(source_dir()) / folder;
     if (!fs::exists(path)) continue;
     for (const auto& file : fs::directory_iterator(path)) {
@@ -86,7 +86,7 @@ TEST_CASE("fuzz: numbers of every length and magnitude") {
 
 TEST_CASE("fuzz: shipped scenarios and bad input") {
   std::size_t files = 0;
-  for (const char* folder : {"scenarios", "tests/bad_input"}) {
+  for (const char* folder : {"scenarios", "tests/cli/bad_input"}) {
     for (const auto& file : fs::recursive_directory_iterator(fs::path(source_dir()) / folder)) {
       if (file.path().extension() != ".yaml") continue;
       CAPTURE(file.path().string());

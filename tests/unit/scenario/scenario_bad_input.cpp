@@ -12,8 +12,8 @@
 #include <string>
 #include <vector>
 
-#include "scenario/load.hpp"
-#include "source_dir.hpp"
+#include "simulator/scenario/load.hpp"
+#include "unit/source_dir.hpp"
 
 namespace conclave {
 namespace {
@@ -77,9 +77,9 @@ std::string read(const std::filesystem::path& file) {
   return {std::istreambuf_iterator<char>(stream), {}};
 }
 
-TEST_CASE("every file of tests/bad_input is refused for the reasons that it states") {
+TEST_CASE("every file of tests/cli/bad_input is refused for the reasons that it states") {
   std::vector<std::filesystem::path> files;
-  for (const auto& entry : std::filesystem::directory_iterator(source_dir() + "/tests/bad_input"))
+  for (const auto& entry : std::filesystem::directory_iterator(source_dir() + "/tests/cli/bad_input"))
     if (entry.path().extension() == ".yaml") files.push_back(entry.path());
   std::sort(files.begin(), files.end());
   std::size_t demanded = 0;

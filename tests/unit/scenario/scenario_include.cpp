@@ -5,9 +5,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "scenario/document/include.hpp"
-#include "scenario/document/yaml.hpp"
-#include "scenario/load.hpp"
+#include "simulator/scenario/document/include.hpp"
+#include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/load.hpp"
 
 namespace conclave {
 namespace {

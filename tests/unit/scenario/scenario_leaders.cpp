@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario/load.hpp"
+#include "simulator/scenario/load.hpp"
 
 namespace conclave {
 namespace {

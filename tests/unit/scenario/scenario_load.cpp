@@ -8,10 +8,10 @@
 #include <fstream>
 #include <string>
 
-#include "scenario/document/yaml.hpp"
-#include "scenario/load.hpp"
-#include "source_dir.hpp"
+#include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/load.hpp"
 #include "unit/scenario/scenario_components.hpp"
+#include "unit/source_dir.hpp"
 
 namespace conclave {
 namespace {

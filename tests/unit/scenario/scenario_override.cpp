@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "scenario/document/override.hpp"
-#include "scenario/document/yaml.hpp"
-#include "scenario/load.hpp"
+#include "simulator/scenario/document/override.hpp"
+#include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/load.hpp"
 #include "unit/scenario/scenario_components.hpp"
 
 namespace conclave {

@@ -6,8 +6,8 @@
 #include <set>
 
 #include "core/catalog.hpp"
-#include "scenario/schema/schema.hpp"
-#include "scenario/schema/sections.hpp"
+#include "simulator/scenario/schema/schema.hpp"
+#include "simulator/scenario/schema/sections.hpp"
 #include "unit/scenario/scenario_components.hpp"
 
 namespace conclave {

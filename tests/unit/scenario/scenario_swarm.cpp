@@ -4,8 +4,8 @@
 
 #include <set>
 
-#include "scenario/document/yaml.hpp"
-#include "scenario/load.hpp"
+#include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/load.hpp"
 
 namespace conclave {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "core/random.hpp"
 #include "core/text/utf8.hpp"
-#include "scenario/document/yaml.hpp"
+#include "simulator/scenario/document/yaml.hpp"
 
 namespace conclave {
 namespace {

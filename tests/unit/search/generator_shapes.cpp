@@ -12,8 +12,8 @@
 #include <string_view>
 #include <vector>
 
-#include "explorer/generation/generators.hpp"
-#include "explorer/generation/lasting_faults.hpp"
+#include "tools/explorer/generation/generators.hpp"
+#include "tools/explorer/generation/lasting_faults.hpp"
 #include "unit/search/recorded_execution.hpp"
 
 namespace conclave::recorded {

@@ -1,4 +1,4 @@
-#include "run/causes/minimiser.hpp"
+#include "simulator/run/causes/minimiser.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,6 +1,6 @@
 // Quorums and fault bounds of groups whose members change.
 
-#include "explorer/generation/plan_budget.hpp"
+#include "tools/explorer/generation/plan_budget.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "core/member_plan.hpp"
-#include "explorer/adversary.hpp"
-#include "scenario/load.hpp"
+#include "simulator/scenario/load.hpp"
+#include "tools/explorer/adversary.hpp"
 
 namespace conclave {
 namespace {

@@ -7,9 +7,9 @@
 #include <cstdint>
 #include <string_view>
 
-#include "explorer/adversary.hpp"
-#include "explorer/execution/schedule_runner.hpp"
-#include "scenario/load.hpp"
+#include "simulator/scenario/load.hpp"
+#include "tools/explorer/adversary.hpp"
+#include "tools/explorer/execution/schedule_runner.hpp"
 
 namespace conclave::recorded {
 

@@ -1,6 +1,6 @@
 // The list of single deviations names messages that exist, and each of them once.
 
-#include "explorer/generation/single_deviations.hpp"
+#include "tools/explorer/generation/single_deviations.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,7 +8,7 @@
 #include <set>
 #include <vector>
 
-#include "explorer/execution/message_receivers.hpp"
+#include "tools/explorer/execution/message_receivers.hpp"
 #include "unit/search/recorded_execution.hpp"
 
 namespace conclave::recorded {

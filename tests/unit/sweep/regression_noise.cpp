@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/distribution.hpp"
-#include "regression/test_figures.hpp"
+#include "tools/regression/test_figures.hpp"
 
 using namespace conclave;
 

@@ -1,4 +1,4 @@
-#include "sweep/settings/setting_differences.hpp"
+#include "tools/sweep/settings/setting_differences.hpp"
 
 #include <doctest/doctest.h>
 

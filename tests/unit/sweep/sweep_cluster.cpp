@@ -3,8 +3,8 @@
 #include <doctest/doctest.h>
 
 #include "core/text/base64.hpp"
-#include "sweep/design/unit_conversion.hpp"
-#include "sweep/running/held_runs.hpp"
+#include "tools/sweep/design/unit_conversion.hpp"
+#include "tools/sweep/running/held_runs.hpp"
 
 namespace conclave {
 

@@ -7,9 +7,9 @@
 #include <map>
 #include <numeric>
 
-#include "sweep/design/design.hpp"
-#include "sweep/design/paths.hpp"
-#include "sweep/running/schedule.hpp"
+#include "tools/sweep/design/design.hpp"
+#include "tools/sweep/design/paths.hpp"
+#include "tools/sweep/running/schedule.hpp"
 
 namespace conclave {
 namespace {

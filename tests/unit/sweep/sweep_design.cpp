@@ -3,7 +3,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "sweep/design/design.hpp"
+#include "tools/sweep/design/design.hpp"
 
 namespace conclave {
 namespace {

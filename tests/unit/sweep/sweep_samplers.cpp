@@ -6,7 +6,7 @@
 #include <set>
 
 #include "core/random.hpp"
-#include "sweep/design/samplers.hpp"
+#include "tools/sweep/design/samplers.hpp"
 
 namespace conclave {
 namespace {

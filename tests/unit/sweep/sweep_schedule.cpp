@@ -6,9 +6,9 @@
 #include <cmath>
 
 #include "core/random.hpp"
-#include "sweep/running/progress_tally.hpp"
-#include "sweep/running/schedule.hpp"
-#include "sweep/statistics/stop_rule.hpp"
+#include "tools/sweep/running/progress_tally.hpp"
+#include "tools/sweep/running/schedule.hpp"
+#include "tools/sweep/statistics/stop_rule.hpp"
 
 namespace conclave {
 namespace {

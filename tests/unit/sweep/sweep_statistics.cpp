@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "core/random.hpp"
-#include "sweep/statistics/limit_search.hpp"
-#include "sweep/statistics/point_statistics.hpp"
+#include "tools/sweep/statistics/limit_search.hpp"
+#include "tools/sweep/statistics/point_statistics.hpp"
 
 namespace conclave {
 

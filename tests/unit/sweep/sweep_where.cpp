@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "sweep/design/where.hpp"
+#include "tools/sweep/design/where.hpp"
 
 namespace conclave {
 namespace {

@@ -3,8 +3,8 @@
 #include <doctest/doctest.h>
 
 #include "core/random.hpp"
-#include "process/transfer.hpp"
-#include "run/results/verdicts/run_verdict.hpp"
+#include "simulator/process/transfer.hpp"
+#include "simulator/run/results/verdicts/run_verdict.hpp"
 
 namespace conclave {
 namespace {

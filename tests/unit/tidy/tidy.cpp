@@ -34,7 +34,7 @@ TEST_CASE("tidy: CMake builds every source file") {
   for (const Source& file : tree())
     if (file.path.starts_with("src/") && file.path.ends_with(".cpp"))
       CHECK_MESSAGE(covered(file.path, cmake), file.path);
-  CHECK(!covered("src/report/deep/x.cpp", cmake));
+  CHECK(!covered("src/tools/report/deep/x.cpp", cmake));
   CHECK(!covered("src/nowhere/x.cpp", cmake));
   CHECK(covered("src/protocols/consensus/x.cpp", cmake));
 }
@@ -45,24 +45,8 @@ TEST_CASE("tidy: every header is included by something") {
   CHECK(dead_headers({Source("src/core/a.hpp", ""), Source("src/core/b.cpp", "")}).size() == 1);
 }
 
-TEST_CASE("tidy: installed headers include only installed headers") {
-  const std::vector<std::string> listed = lines_of(read(root() / "src/cmake/public_headers.txt"));
-  const auto installed = [&](const std::string& path) {
-    return std::ranges::find(listed, path) != listed.end() ||
-           (path.find("/detail/") != std::string::npos && path.ends_with(".hpp"));
-  };
-  REQUIRE(installed("core/protocol.hpp"));
-  for (const Source& file : tree()) {
-    const std::string_view folder = "src/";
-    if (!file.path.starts_with(folder) || !installed(file.path.substr(folder.size()))) continue;
-    for (const std::string& line : lines_of(file.text)) {
-      const std::size_t quote = line.find('"');
-      if (!line.starts_with("#include") || quote == std::string::npos) continue;
-      const std::string header = line.substr(quote + 1, line.find('"', quote + 1) - quote - 1);
-      if (header == "core/headers_fit.hpp") continue;  // the build generates it
-      CHECK_MESSAGE(installed(header), file.path, " includes the private header ", header);
-    }
-  }
+TEST_CASE("tidy: a folder of src includes only those above it") {
+  for (const std::string& arrow : upward_arrows()) FAIL_CHECK(arrow);
 }
 
 TEST_CASE("tidy: every type of a header has a name of its own") {
@@ -91,15 +75,17 @@ TEST_CASE("tidy: the arrow rule can fail") {
   CHECK(found("core/a.cpp", "\"protocols/b.hpp\"") == 1);
   CHECK(found("protocols/consensus/a.cpp", "\"protocols/consensus/b.hpp\"") == 0);
   CHECK(found("protocols/consensus/a.cpp", "\"checkers/b.hpp\"") == 1);
-  CHECK(found("behaviours/a.cpp", "\"engine/b.hpp\"") == 1);
-  CHECK(found("scenario/a.cpp", "\"engine/b.hpp\"") == 1);
-  CHECK(found("engine/a.cpp", "\"cli/b.hpp\"") == 1);
-  CHECK(found("engine/a.cpp", "\"scenario/b.hpp\"") == 0);
+  CHECK(found("protocols/consensus/a.cpp", "\"observers/checkers/b.hpp\"") == 1);
+  CHECK(found("include/conclave/core/a.hpp", "\"protocols/b.hpp\"") == 1);
+  CHECK(found("faults/behaviours/a.cpp", "\"simulator/engine/b.hpp\"") == 1);
+  CHECK(found("simulator/scenario/a.cpp", "\"simulator/engine/b.hpp\"") == 1);
+  CHECK(found("simulator/engine/a.cpp", "\"tools/cli/b.hpp\"") == 1);
+  CHECK(found("simulator/engine/a.cpp", "\"simulator/scenario/b.hpp\"") == 0);
   CHECK(found("core/a.cpp", "\"a.hpp\"") == 1);
   CHECK(found("core/a.cpp", "<simgrid/s4u.hpp>") == 1);
-  CHECK(found("engine/a.cpp", "<simgrid/s4u.hpp>") == 0);
-  CHECK(found("cli/a.cpp", "<yaml-cpp/yaml.h>") == 1);
-  CHECK(found("scenario/a.cpp", "<CLI/CLI.hpp>") == 1);
+  CHECK(found("simulator/engine/a.cpp", "<simgrid/s4u.hpp>") == 0);
+  CHECK(found("tools/cli/a.cpp", "<yaml-cpp/yaml.h>") == 1);
+  CHECK(found("simulator/scenario/a.cpp", "<CLI/CLI.hpp>") == 1);
   CHECK(found("novelty/a.cpp", "<vector>") == 1);
 }
 

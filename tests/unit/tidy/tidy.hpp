@@ -74,4 +74,7 @@ std::vector<std::string> dead_headers(const std::vector<Source>& files);
 /// Types that two headers of src define under one name: the linker would take one for the other, without a word.
 std::vector<std::string> doubled_types(const std::vector<Source>& files);
 
+/// The allowed includes between modules that contradict the order of the folders of src.
+std::vector<std::string> upward_arrows();
+
 }  // namespace conclave::tidy

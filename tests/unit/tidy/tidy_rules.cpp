@@ -18,32 +18,36 @@ namespace fs = std::filesystem;
 
 namespace {
 
+/// The folders of src. Each may include only earlier ones, and the three kinds of component do not include each other.
+const std::map<std::string, int> kLevels{{"core", 0},      {"words", 1},     {"protocols", 2}, {"faults", 2},
+                                         {"observers", 2}, {"simulator", 3}, {"python", 4},    {"tools", 5}};
+
 /// Modules that a module may include, besides itself.
 const std::map<std::string, std::set<std::string>> kArrows{
     {"core", {}},
     {"host", {"core"}},
     {"words", {"core"}},
-    {"observe", {"core"}},
-    {"observe/FAMILY", {"core", "words", "observe"}},
+    {"ledgers", {"core"}},
+    {"ledgers/FAMILY", {"core", "words", "ledgers"}},
     {"protocols", {"core", "words"}},
     {"programs", {"core", "words"}},
     {"behaviours", {"core", "host", "words"}},
     {"links", {"core"}},
-    {"checkers", {"core", "words", "observe", "observe/FAMILY"}},
-    {"outcomes", {"core", "words", "observe", "observe/FAMILY"}},
+    {"checkers", {"core", "words", "ledgers", "ledgers/FAMILY"}},
+    {"outcomes", {"core", "words", "ledgers", "ledgers/FAMILY"}},
     {"trace", {"core"}},
     {"import", {"core"}},
     {"scenario", {"core", "host", "import"}},
-    {"engine", {"core", "host", "observe", "links", "scenario", "trace"}},
+    {"engine", {"core", "host", "ledgers", "links", "scenario", "trace"}},
     {"process", {"core", "trace"}},
-    {"python", {"core", "words", "observe", "protocols", "scenario", "process"}},
-    {"run", {"core", "host", "observe", "import", "scenario", "trace", "engine", "process"}},
+    {"python", {"core", "words", "ledgers", "protocols", "scenario", "process"}},
+    {"run", {"core", "host", "ledgers", "import", "scenario", "trace", "engine", "process"}},
     {"regression", {"core", "scenario", "trace", "process", "run", "explorer"}},
-    {"sweep", {"core", "observe", "import", "scenario", "trace", "engine", "process", "programs", "run"}},
-    {"explorer", {"core", "words", "observe", "scenario", "trace", "engine", "process", "run", "report"}},
-    {"report", {"core", "observe", "scenario", "trace", "process", "run", "sweep"}},
+    {"sweep", {"core", "ledgers", "import", "scenario", "trace", "engine", "process", "programs", "run"}},
+    {"explorer", {"core", "words", "ledgers", "scenario", "trace", "engine", "process", "run", "report"}},
+    {"report", {"core", "ledgers", "scenario", "trace", "process", "run", "sweep"}},
     {"cli",
-     {"core", "words", "observe", "scenario", "trace", "engine", "process", "run", "regression", "sweep", "explorer",
+     {"core", "words", "ledgers", "scenario", "trace", "engine", "process", "run", "regression", "sweep", "explorer",
       "report"}},
 };
 
@@ -60,11 +64,36 @@ const std::map<std::string, std::set<std::string>> kLibraries{{"simgrid", {"engi
                                                               {"xxhash.h", {"core"}},
                                                               {"boost", {"import", "regression", "run", "sweep"}}};
 
-/// The folder under src, or an empty string. The families' folders in `observe` form one module.
+constexpr std::string_view kPublicHeaders = "src/include/conclave/";
+
+/// The folder of src that holds each module which is not such a folder itself.
+const std::map<std::string, std::string> kParents{
+    {"host", "core"},          {"programs", "protocols"}, {"behaviours", "faults"},  {"links", "faults"},
+    {"ledgers", "observers"},  {"checkers", "observers"}, {"outcomes", "observers"}, {"import", "simulator"},
+    {"scenario", "simulator"}, {"trace", "simulator"},    {"engine", "simulator"},   {"process", "simulator"},
+    {"run", "simulator"},      {"cli", "tools"},          {"sweep", "tools"},        {"explorer", "tools"},
+    {"report", "tools"},       {"regression", "tools"}};
+
+/// The path by which a file of src is included.
+std::string include_path(const std::string& path) {
+  return path.substr(path.starts_with(kPublicHeaders) ? kPublicHeaders.size() : std::string_view("src/").size());
+}
+
+/// The module of a file of src, or an empty string. A public header belongs to the module of its sources, and the
+/// families' folders of ledgers form one module.
 std::string module_of(const std::string& path) {
   if (!path.starts_with("src/")) return {};
-  if (path.starts_with("src/observe/") && std::ranges::count(path, '/') > 2) return "observe/FAMILY";
-  return path.substr(4, path.find('/', 4) - 4);
+  std::vector<std::string> parts;
+  for (const fs::path& part : fs::path(include_path(path))) parts.push_back(part.string());
+
+  if (parts.size() > 2 && kParents.contains(parts[1]) && kParents.at(parts[1]) == parts[0]) parts.erase(parts.begin());
+  if (parts[0] != "ledgers" && parts[0] != "observe") return parts[0];
+  return parts.size() > 2 ? "ledgers/FAMILY" : "ledgers";
+}
+
+std::string folder_of(const std::string& module) {
+  const auto parent = kParents.find(module.substr(0, module.find('/')));
+  return parent == kParents.end() ? module : parent->second;
 }
 
 bool is_word(char c) {
@@ -107,6 +136,15 @@ bool is_container(std::string_view head) {
 }  // namespace
 
 // What may include what.
+
+std::vector<std::string> upward_arrows() {
+  std::vector<std::string> upward;
+  for (const auto& [module, included] : kArrows)
+    for (const std::string& other : included)
+      if (folder_of(other) != folder_of(module) && kLevels.at(folder_of(other)) >= kLevels.at(folder_of(module)))
+        upward.push_back(fmt::format("{} -> {}", module, other));
+  return upward;
+}
 
 Findings arrow_rule(const Source& file) {
   static const std::regex kInclude(R"re(^\s*#\s*include\s+(["<])(([^/">]+)[^">]*)[">])re");
@@ -157,24 +195,24 @@ const std::vector<Ban> kBans{
     {"std::hash", "hash64 (core/hash.hpp)"},
     {"unordered_map",
      "std::map or a sorted vector: its order would reach the results",
-     {"src/scenario/document/yaml_parse.cpp"}},  // looked up, never walked
+     {"src/simulator/scenario/document/yaml_parse.cpp"}},  // looked up, never walked
     {"unordered_set", "std::set or a sorted vector: its order would reach the results"},
     {"unordered_multimap", "std::multimap: its order would reach the results"},
-    {"system_clock", "View::now", {"src/cli/", "src/engine/progress", "src/sweep/cluster/"}},
+    {"system_clock", "View::now", {"src/tools/cli/", "src/tools/sweep/cluster/"}},
     {"steady_clock",
      "View::now",
-     {"src/cli/", "src/engine/progress", "src/process/", "src/sweep/running/runner", "src/sweep/running/held_runs",
-      "src/programs/program"}},
+     {"src/tools/cli/", "src/simulator/process/", "src/tools/sweep/running/runner",
+      "src/tools/sweep/running/held_runs", "src/protocols/programs/program"}},
     {"high_resolution_clock", "View::now"},
-    {"std::time", "View::now", {"src/cli/"}},
-    {"time(nullptr", "View::now", {"src/cli/"}},
-    {"time(NULL", "View::now", {"src/cli/"}},
+    {"std::time", "View::now", {"src/tools/cli/"}},
+    {"time(nullptr", "View::now", {"src/tools/cli/"}},
+    {"time(NULL", "View::now", {"src/tools/cli/"}},
     {"gettimeofday", "View::now"},
     {"clock_gettime", "View::now"},
-    {"sleep_for", "a timer", {"src/sweep/storage/store"}},  // It waits for readers of the database.
+    {"sleep_for", "a timer", {"src/tools/sweep/storage/store"}},  // It waits for readers of the database.
     {"getenv",
      "an option of the scenario or of the command line",
-     {"src/cli/", "src/regression/test_tap", "src/process/", "src/sweep/cluster/"}},
+     {"src/tools/cli/", "src/tools/regression/test_tap", "src/simulator/process/", "src/tools/sweep/cluster/"}},
 };
 
 Findings ban_rule(const Source& file) {
@@ -298,7 +336,7 @@ std::vector<std::string> dead_headers(const std::vector<Source>& files) {
   std::vector<std::string> dead;
   for (const Source& header : files) {
     if (!header.path.starts_with("src/") || !header.path.ends_with(".hpp")) continue;
-    const std::string include = "#include \"" + header.path.substr(4) + "\"";
+    const std::string include = "#include \"" + include_path(header.path) + "\"";
     const auto names_it = [&](const Source& file) { return file.text.find(include) != std::string::npos; };
     if (std::none_of(files.begin(), files.end(), names_it)) dead.push_back(header.path);
   }

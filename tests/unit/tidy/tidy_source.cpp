@@ -5,7 +5,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "source_dir.hpp"
+#include "unit/source_dir.hpp"
 #include "unit/tidy/tidy.hpp"
 
 namespace conclave::tidy {

@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "trace/event_stream.hpp"
+#include "simulator/trace/event_stream.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {

@@ -6,8 +6,8 @@
 #include <csignal>
 #include <cstdio>
 
-#include "trace/format/line_reader.hpp"
-#include "trace/output.hpp"
+#include "simulator/trace/format/line_reader.hpp"
+#include "simulator/trace/output.hpp"
 #include "unit/trace/trace_samples.hpp"
 
 using namespace conclave;

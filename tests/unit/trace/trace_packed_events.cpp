@@ -5,7 +5,7 @@
 #include <tuple>
 #include <vector>
 
-#include "trace/packed_events.hpp"
+#include "simulator/trace/packed_events.hpp"
 
 namespace conclave {
 namespace {

@@ -6,9 +6,9 @@
 #include <map>
 #include <set>
 
-#include "trace/export/exporters.hpp"
-#include "trace/format/trace_event.hpp"
-#include "trace/results/run_folder.hpp"
+#include "simulator/trace/export/exporters.hpp"
+#include "simulator/trace/format/trace_event.hpp"
+#include "simulator/trace/results/run_folder.hpp"
 #include "unit/trace/trace_samples.hpp"
 
 using namespace conclave;

@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "trace/results/result_path.hpp"
+#include "simulator/trace/results/result_path.hpp"
 
 namespace conclave {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "trace/results/run_folder.hpp"
+#include "simulator/trace/results/run_folder.hpp"
 #include "unit/trace/trace_samples.hpp"
 
 using namespace conclave;

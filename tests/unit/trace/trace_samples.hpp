@@ -14,9 +14,9 @@
 
 #include "core/event.hpp"
 #include "core/roster.hpp"
-#include "trace/format/trace_writer.hpp"
-#include "trace/output.hpp"
-#include "trace/results/run_folder.hpp"
+#include "simulator/trace/format/trace_writer.hpp"
+#include "simulator/trace/output.hpp"
+#include "simulator/trace/results/run_folder.hpp"
 
 namespace conclave::trace_samples {
 

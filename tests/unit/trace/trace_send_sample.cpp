@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "trace/counters/send_sample.hpp"
+#include "simulator/trace/counters/send_sample.hpp"
 
 namespace conclave {
 

@@ -7,8 +7,8 @@
 #include <regex>
 #include <sstream>
 
-#include "trace/export/exporters.hpp"
-#include "trace/format/line_reader.hpp"
+#include "simulator/trace/export/exporters.hpp"
+#include "simulator/trace/format/line_reader.hpp"
 #include "unit/trace/trace_samples.hpp"
 
 using namespace conclave;

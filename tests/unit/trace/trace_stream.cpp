@@ -7,7 +7,7 @@
 #include <tuple>
 
 #include "core/random.hpp"
-#include "trace/event_stream.hpp"
+#include "simulator/trace/event_stream.hpp"
 
 namespace conclave {
 namespace {

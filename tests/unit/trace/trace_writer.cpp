@@ -1,8 +1,8 @@
-#include "trace/format/trace_writer.hpp"
+#include "simulator/trace/format/trace_writer.hpp"
 
 #include <doctest/doctest.h>
 
-#include "trace/format/trace_reader.hpp"
+#include "simulator/trace/format/trace_reader.hpp"
 #include "unit/trace/trace_samples.hpp"
 #include "words/maelstrom/json_text.hpp"
 

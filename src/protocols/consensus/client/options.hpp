@@ -41,7 +41,7 @@ struct ClientOptions {
   std::optional<ClientReads> reads;
   bool quorum_replies = false;
   RetransmitMode retransmit = RetransmitMode::paced;
-  std::optional<bool> closed_loop;  ///< read by observe/consensus/request_ledger.hpp
+  std::optional<bool> closed_loop;  ///< read by ledgers/consensus/request_ledger.hpp
   std::optional<bool> extend_retry;
   ProposalList proposals;
   std::optional<bool> accept_refusals;

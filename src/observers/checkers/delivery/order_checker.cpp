@@ -1,0 +1,164 @@
+#include "checkers/order_checker.hpp"
+
+#include "core/containers/prefetch.hpp"
+#include "observers/ledgers/delivery/message_ledger.hpp"
+#include "observers/ledgers/work_recorder.hpp"
+
+namespace conclave {
+
+/// The last message of each lane to one receiver, in a hash table with open addressing.
+class OrderChecker::LastMessages {
+ public:
+  struct Key {
+    AgentId author = kNobody;
+    std::uint32_t lane = 0;
+    std::uint64_t life = 0;
+    bool operator==(const Key&) const = default;
+  };
+  struct Last {
+    std::uint64_t life = 0, number = 0;
+    Time at{};
+    std::uint64_t event = 0;  ///< This is the number of the receiver's event.
+  };
+
+  Last& of(const Key& key) {
+    if (4 * (used_ + 1) > 3 * slots_.size()) grow();
+    Slot& slot = slot_of(key);
+    used_ += slot.key.author == kNobody;
+    slot.key = key;
+    return slot.last;
+  }
+  void prefetch(const Key& key) const {
+    if (!slots_.empty()) prefetch_bytes(&slots_[home(key)], 2 * sizeof(Slot));
+  }
+
+ private:
+  struct Slot {
+    Key key;
+    Last last;
+  };
+
+  std::size_t home(const Key& key) const {
+    return chain({}, index(key.author), key.lane, key.life, 0).low & (slots_.size() - 1);
+  }
+  Slot& slot_of(const Key& key) {
+    for (std::size_t at = home(key);; at++)
+      if (Slot& slot = slots_[at & (slots_.size() - 1)]; slot.key == key || slot.key.author == kNobody) return slot;
+  }
+  void grow() {
+    for (const Slot& slot : std::exchange(slots_, std::vector<Slot>(std::max<std::size_t>(2 * slots_.size(), 2))))
+      if (slot.key.author != kNobody) slot_of(slot.key) = slot;
+  }
+
+  std::vector<Slot> slots_;  ///< The number of slots is 0 or a power of two.
+  std::size_t used_ = 0;
+};
+
+OrderChecker::Ledger::Ledger(const RunFacts& facts)
+    : own_(WorkRecorder::own_source<MessageLedger>(facts)),
+      source_(own_ ? own_.get() : &facts.work->source<MessageLedger>(facts)) {}
+
+OrderChecker::Ledger::Ledger(const Ledger& other)
+    : own_(other.own_ ? std::make_unique<MessageLedger>(*other.own_) : nullptr),
+      source_(own_ ? own_.get() : other.source_) {}
+
+OrderChecker::Ledger::Ledger(Ledger&&) noexcept = default;
+OrderChecker::Ledger::~Ledger() = default;
+
+bool OrderChecker::Ledger::reads_record(const RecordType& kind) const {
+  return own_ && own_->reads_record(kind);
+}
+
+void OrderChecker::Ledger::observe(const Event& event) {
+  if (own_) own_->observe(event);
+}
+
+OrderChecker::OrderChecker(std::string_view what, const DeliveryCheckerOptions& options, const RunFacts& facts,
+                           std::initializer_list<std::string_view> orders, DeliveryOrder order)
+    : DeliveryChecker(options, facts),
+      what_(what),
+      scope_(facts, orders),
+      rule_(facts, order),
+      gaps_(facts),
+      incarnations_(facts.roster, options.faulty),
+      ledger_(facts),
+      last_(facts.roster.size()) {}
+
+OrderChecker::OrderChecker(const OrderChecker&) = default;
+OrderChecker::OrderChecker(OrderChecker&&) = default;  // NOLINT(performance-noexcept-move-constructor): see the header
+OrderChecker::~OrderChecker() = default;
+
+bool OrderChecker::is_order_record(const RecordType& kind) const {
+  return ledger_.reads_record(kind) ||
+         is_kind_among<MessageSubmitted, MessageReceived, MessageSettled, FaultInjected>(kind);
+}
+
+void OrderChecker::observe(const Event& event) {
+  ledger_.observe(event);
+  gaps_.observe(event);
+  if (const auto* submitted = event.record->as<MessageSubmitted>()) {
+    if (judges(event.agent)) on_submitted(event.agent, *submitted);
+  } else if (const auto* received = event.record->as<MessageReceived>(); received && judges(event.agent)) {
+    on_received(event, received->message);
+  } else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered") {
+    const MessageName message{event.agent, settled->life, settled->number};
+    const std::optional<std::uint32_t> lane = open_lane(message);
+    if (!lane || !judges(settled->to)) return;
+    gaps_.add(message, settled->to, *lane);
+    rule_.note_dead_letter(event.agent);
+  } else if (incarnations_.observe(event)) {
+    last_[index(event.agent)] = {};
+  }
+}
+
+Verdict OrderChecker::conclude(const RunEnd&) {
+  const std::string detail = fmt::format("{} copies of messages received, none after a later one of its {}{}",
+                                         received_, what_, rule_.clauses());
+  return with_comparisons(verdict(detail, received_ + rule_.judged()), {.held = compared_ + rule_.judged()});
+}
+
+void OrderChecker::on_submitted(AgentId author, const MessageSubmitted& message) {
+  const Lane lane{scope_.lane_in_order(author, message, lane_of(message)), !scope_.covers(author, message)};
+  if (message.to.count == 1 && index(message.to.first) < last_.size())
+    last_[index(message.to.first)].prefetch({author, lane.id, message.life});  // The receipt usually follows soon.
+
+  if (!ledger_->has_entered() || (lane.id == 0 && !lane.is_exempt)) return;
+  CONCLAVE_ASSERT(lanes_.size(author, message.life) < message.number);
+  while (lanes_.size(author, message.life) + 1 < message.number) lanes_.push_back(author, message.life, {});
+  lanes_.push_back(author, message.life, lane);
+}
+
+std::optional<std::uint32_t> OrderChecker::open_lane(const MessageName& message) const {
+  const auto& copy = ledger_->before();
+  if (!copy || copy->received || !judges(message.author)) return std::nullopt;
+  const Lane lane = lanes_.get(message.author, message.life, message.number - 1).value_or(Lane());
+  return lane.is_exempt ? std::nullopt : std::optional(lane.id);
+}
+
+void OrderChecker::on_received(const Event& event, const MessageName& message) {
+  const std::optional<std::uint32_t> lane = open_lane(message);
+  if (!lane) return;
+  received_++;
+
+  if (const auto gap = gaps_.pass(message, event.agent, *lane))
+    if (const auto why = rule_.violation(message.author))
+      fail(fmt::format("{} was handed {} at {:.6f} s without {} of the same {}, {}", roster().name(event.agent),
+                       text(message), seconds(event.time), text(*gap), what_, *why),
+           about(event, message));
+
+  LastMessages::Last& last = last_[index(event.agent)].of({message.author, *lane, gaps_.first_life(message)});
+  compared_ += last.number > 0;
+  if (std::tie(message.life, message.number) > std::tie(last.life, last.number)) {
+    last = {message.life, message.number, event.time, event.number};
+    return;
+  }
+
+  Subject both = about(event, message);
+  both.events.insert(both.events.begin(), place_of(last.at, event.agent, last.event));
+  fail(fmt::format("{} was handed {} at {:.6f} s, after message {} of the same {}{}", roster().name(event.agent),
+                   text(message), seconds(event.time), last.number, what_,
+                   last.life == message.life ? "" : ", which was sent after a restart"),
+       std::move(both));
+}
+
+}  // namespace conclave

@@ -1,0 +1,112 @@
+#include "observers/ledgers/delivery/message_work.hpp"
+
+#include <algorithm>
+#include <string>
+
+#include "observers/ledgers/served_work.hpp"
+
+namespace conclave {
+
+MessageWork::MessageWork(const RunFacts& facts)
+    : roster_(facts.roster),
+      ledger_(facts),
+      timeline_(facts),
+      offers_(facts, timeline_),
+      account_({.name = std::string(kMessagesWork),
+                .definition = "a copy of a message between honest agents, started when it is submitted and completed "
+                              "at its first receipt; it has failed if it was given up and never received",
+                .declared = declared_period(facts, kMessagesWork),
+                .parties = WorkParties::owner_and_peer,
+                .lost_in_downtime = [this](Time end, const WorkAccount::Visit& visit) { list_lost(end, visit); }},
+               timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
+  for (const Group& group : roster_.whole().groups())
+    carries_.insert(carries_.end(), group.agents.count, has_layer_serving(facts.estimate, group, kMessagesWork));
+}
+
+bool MessageWork::reads_record(const RecordType& kind) const {
+  return ledger_.reads_record(kind) || FaultTimeline::reads_record(kind) || is_kind_among<MessageSubmitted>(kind);
+}
+
+void MessageWork::observe(const Event& event) {
+  all_submitted_at_.reset();
+  ledger_.observe(event);
+  timeline_.observe(event);
+  offers_.observe(event);
+}
+
+WorkUnit MessageWork::unit_of(const MessageName& message, AgentId to, const Copy& copy) const {
+  WorkUnit unit{.owner = message.author,
+                .number = message.number,
+                .part = message.life,
+                .peer = to,
+                .offered = copy.submitted - offers_.wait(message),
+                .started = copy.submitted};
+  if (!copy.received) unit.started_in(copy.event);
+  if (!copy.is_open()) unit.end(copy.submitted + copy.took, copy.received);
+  return unit;
+}
+
+WorkUnit MessageWork::resumed_unit_of(const MessageName& message, AgentId to, const Copy& copy) const {
+  WorkUnit unit = unit_of(message, to, copy);
+  if (!copy.accepted || copy.received) return unit;
+  for (const Downtime& downtime : timeline_.downtimes(message.author)) {
+    if (downtime.window.until <= unit.started || downtime.work_kept == Downtime::WorkKept::all) continue;
+    if (downtime.state_lost || downtime.window.until > unit.ended) break;
+    unit.started = downtime.window.until;
+    unit.event = {};
+  }
+  return unit;
+}
+
+bool MessageWork::is_lost_in_downtime(const MessageName& message, AgentId to, const Copy& copy, Time end) const {
+  const TimeWindow since{copy.submitted, end + Duration(1)};
+  return !copy.received && carries_[index(message.author)] &&
+         (timeline_.was_down(to, since) || timeline_.was_down(message.author, since));
+}
+
+void MessageWork::list_lost(Time end, const WorkAccount::Visit& visit) const {
+  if (std::find(carries_.begin(), carries_.end(), true) == carries_.end()) return;
+  book().each([&](const MessageName& message, AgentId to, const Copy& copy) {
+    if (!copy.is_best_effort && is_lost_in_downtime(message, to, copy, end)) visit(unit_of(message, to, copy));
+  });
+}
+
+/// Another family reports its own work, and sends heartbeats until the run ends. So its missing messages count only if
+/// they are overdue and neither end was down.
+void MessageWork::list_units(Time end, const WorkAccount::Visit& visit) const {
+  const Duration in_flight_for = std::max<Duration>(std::chrono::seconds(1), 2 * ledger_->longest_latency());
+
+  const auto list_missing = [&](const MessageName& message, AgentId to, const Copy& copy) __attribute__((noinline)) {
+    if (is_lost_in_downtime(message, to, copy, end)) return;
+    WorkUnit missing = resumed_unit_of(message, to, copy);
+    missing.in_flight = carries_[index(message.author)] && !copy.given_up && copy.submitted + in_flight_for > end;
+    visit(missing);
+  };
+
+  // Nearly all copies are received, and constructing a unit for each would take most of the time.
+  WorkUnit received{.state = WorkState::completed};
+  MessageOffers::Waits waits(offers_);
+  book().each([&](const MessageName& message, AgentId to, const Copy& copy) __attribute__((always_inline)) {
+    if (copy.is_best_effort) return;
+    if (!copy.received) return list_missing(message, to, copy);
+
+    received.owner = message.author;
+    received.number = message.number;
+    received.part = message.life;
+    received.peer = to;
+    received.offered = copy.submitted - waits.of(message);
+    received.started = copy.submitted;
+    received.ended = copy.submitted + copy.took;
+    visit(received);
+  });
+
+  if (all_submitted_at_ == end) return;
+  bool any = false;
+  each_unsubmitted(end, [&](const WorkUnit& unit) {
+    any = true;
+    visit(unit);
+  });
+  if (!any) all_submitted_at_ = end;
+}
+
+}  // namespace conclave

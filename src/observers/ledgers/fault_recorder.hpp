@@ -1,0 +1,69 @@
+// The one observer of a run that records its faults. Checkers and outcomes read its records through RunFacts::faults.
+#pragma once
+
+#include <memory>
+#include <optional>
+
+#include "core/checker.hpp"
+#include "observe/fault_timeline.hpp"
+#include "observers/ledgers/connectivity.hpp"
+#include "observers/ledgers/cut_timeline.hpp"
+
+namespace conclave {
+
+class StallTimeline;
+
+/// Subscribe it after its readers are constructed, and ahead of them, so that their queries include the current event.
+/// Cuts and stalls need many more events, so they are recorded only if a reader has asked for them by then.
+class FaultRecorder final : public Observer {
+ public:
+  /// Borrows the roster.
+  explicit FaultRecorder(const Roster& roster);
+  FaultRecorder(const FaultRecorder&) = delete;
+  FaultRecorder& operator=(const FaultRecorder&) = delete;
+  ~FaultRecorder() override;
+
+  EventKinds interests() const override;
+  bool reads_record(const RecordType& kind) const override;
+  bool follows_agent(AgentId agent) const override;
+  void observe(const Event& event) override;
+
+  const FaultTimeline& timeline() const { return timeline_; }
+  Connectivity& connectivity() { return connectivity_; }
+  CutTimeline& cuts();
+  bool records_cuts() const { return cuts_.has_value(); }
+  /// Requires the facts that point to this recorder.
+  StallTimeline& stalls(const RunFacts& facts);
+
+ private:
+  FaultTimeline timeline_;
+  Connectivity connectivity_{timeline_};
+  std::optional<CutTimeline> cuts_;
+  std::unique_ptr<StallTimeline> stalls_;
+};
+
+/// Returns null if the driver has no recorder.
+inline const Connectivity* connectivity_of(const RunFacts& facts) {
+  return facts.faults ? &facts.faults->connectivity() : nullptr;
+}
+
+/// For an observer that reads the cuts: the run's recorder, or one of its own if the driver has none.
+class CutsView {
+ public:
+  explicit CutsView(const RunFacts& facts)
+      : own_(facts.faults ? nullptr : std::make_unique<FaultRecorder>(facts.roster)),
+        cuts_((own_ ? *own_ : *facts.faults).cuts()) {}
+
+  /// Takes the events of FaultTimeline::kInterests and CutTimeline::kInterests, and ignores others.
+  void observe(const Event& event) {
+    if (own_) own_->observe(event);
+  }
+  const CutTimeline& operator*() const { return cuts_; }
+  const CutTimeline* operator->() const { return &cuts_; }
+
+ private:
+  std::unique_ptr<FaultRecorder> own_;
+  const CutTimeline& cuts_;
+};
+
+}  // namespace conclave

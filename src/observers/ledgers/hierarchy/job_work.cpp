@@ -1,0 +1,68 @@
+#include "observers/ledgers/hierarchy/job_work.hpp"
+
+#include <string>
+
+#include "words/hierarchy/events.hpp"
+#include "words/hierarchy/stop_events.hpp"
+
+namespace conclave {
+
+JobWork::JobWork(const RunFacts& facts)
+    : roster_(facts.roster),
+      owners_(facts.roster, kJobsWork),
+      faults_(facts),
+      offers_(facts, faults_),
+      account_({.name = std::string(kJobsWork),
+                .definition = "a job, started with its first task and ended when the owner has the report; "
+                              "it has failed if one of its tasks has",
+                .declared = declared_period(facts, kJobsWork)},
+               faults_, [this](Time end, const WorkAccount::Visit& visit) {
+                 for (const auto& [id, unit] : jobs_) visit(unit);
+                 each_unsubmitted(end, visit);
+               }) {}
+
+bool JobWork::reads_record(const RecordType& kind) const {
+  return FaultTimeline::reads_record(kind) || UnfundedTasks::reads_record(kind) ||
+         is_kind_among<JobSubmitted, TaskStarted, JobAccepted, JobStopped>(kind);
+}
+
+void JobWork::observe(const Event& event) {
+  faults_.observe(event);
+  if (owners_.contains(event.agent)) offers_.observe(event);
+  if (event.kind != EventKind::emitted) return;
+  unfunded_.observe(event);
+
+  if (const auto* submitted = event.record->as<JobSubmitted>()) {
+    const std::uint64_t request = submitted->job & UINT32_MAX;
+    const bool requested = offers_.has(event.agent, request);
+    if (requested) served_.add(event.agent, request);
+    jobs_.try_emplace(submitted->job,
+                      WorkUnit{.owner = event.agent,
+                               .number = request,
+                               .offered = requested ? offers_.offered(event.agent, request) : event.time,
+                               .event = event});
+  } else if (const auto* task = event.record->as<TaskStarted>()) {
+    const auto known = jobs_.find(task->job);
+    if (known != jobs_.end() && known->second.state == WorkState::open)
+      known->second.started = std::min(known->second.started, event.time);
+  } else if (const auto* accepted = event.record->as<JobAccepted>()) {
+    const auto known = jobs_.find(accepted->job);
+    if (known == jobs_.end() || known->second.state != WorkState::open) return;
+    WorkUnit& job = known->second;
+    job.end(event.time, accepted->sound && accepted->failed == 0);
+    job.unfunded = unfunded_.has_request(job.owner, job.number);
+  } else if (const auto* stopped = event.record->as<JobStopped>()) {
+    const auto known = jobs_.find(stopped->job);
+    if (known == jobs_.end() || known->second.state != WorkState::open) return;
+    known->second.ended = event.time;
+    known->second.state = stopped->reason == JobStopped::kExpired   ? WorkState::expired
+                          : stopped->reason == JobStopped::kRefused ? WorkState::refused
+                                                                    : WorkState::cancelled;
+  }
+}
+
+void JobWork::each_unsubmitted(Time end, const WorkAccount::Visit& visit) const {
+  for (const AgentId id : owners_.all()) offers_.each_unserved(id, served_, 1, end, visit);
+}
+
+}  // namespace conclave

@@ -1,0 +1,60 @@
+// Stores units of work for a source that has no records of its own, and finds the open ones by a key.
+#pragma once
+
+#include <cstddef>
+#include <deque>
+#include <map>
+
+#include "core/reporting.hpp"
+#include "observers/ledgers/work_account.hpp"
+
+namespace conclave {
+
+class KeyedUnits {
+ public:
+  using Key = WorkLog::Key;
+
+  bool is_open(const Key& key) const { return open_.contains(key); }
+  /// A former unit with this key stays unfinished.
+  void start(const Key& key, const WorkUnit& unit) {
+    open_[key] = units_.size();
+    add(unit);
+  }
+  /// Has no effect unless the unit is open.
+  void end(const Key& key, Time at, bool completed) {
+    const auto open = open_.extract(key);
+    if (!open) return;
+    units_[open.mapped()].ended = at;
+    units_[open.mapped()].state = completed ? WorkState::completed : WorkState::failed;
+  }
+  /// Stores a unit without a key, such as one that has ended already.
+  void add(const WorkUnit& unit) {
+    units_.push_back({unit.owner, unit.peer, unit.number, unit.part, unit.offered, unit.started, unit.ended,
+                      unit.event.number, unit.state, unit.event.agent != kNobody});
+  }
+
+  /// Visits the units in the order of their starts.
+  void each(const WorkAccount::Visit& visit) const {
+    for (const Row& row : units_) {
+      WorkUnit unit{row.owner, row.number, row.part, row.peer, row.offered, row.started, row.ended, row.state};
+      if (row.has_event) unit.started_in(row.event);
+      visit(unit);
+    }
+  }
+
+ private:
+  /// A unit that has started, in less memory.
+  struct Row {
+    AgentId owner, peer;
+    std::uint64_t number, part;
+    Time offered, started, ended;
+    std::uint64_t event;
+    WorkState state;
+    bool has_event;
+  };
+
+  std::deque<Row> units_;
+  std::map<Key, std::size_t> open_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,105 @@
+// Notes about defaults of callers that have kept a provider's option from acting, and about truncated replies.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "core/groups/group_stack.hpp"
+#include "core/reporting.hpp"
+#include "core/text/wording.hpp"
+#include "observers/ledgers/models/providers.hpp"
+#include "words/models/events.hpp"
+
+namespace conclave {
+namespace {
+
+/// The longest period of its rate limits.
+Duration longest_limit_period(const ProviderOptions& provider) {
+  Duration longest = provider.limits.has_rate() ? provider.limits.per : Duration();
+  for (const ModelOptions& model : provider.models)
+    if (model.limits.has_rate()) longest = std::max(longest, model.limits.per);
+  return longest;
+}
+
+class CallAdvice final : public WarningSource {
+ public:
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<CallRefused, CallSent, CallClosed>(kind);
+  }
+
+  void observe(const Event& event) override {
+    if (const auto* refused = event.record->as<CallRefused>()) {
+      failing_.insert(event.agent);
+      const CallResult reason = call_result_named(refused->reason);
+      if (is_rate_limit(reason) && reason != CallResult::concurrency) limited_.emplace(refused->caller, event.agent);
+    } else if (const auto* sent = event.record->as<CallSent>()) {
+      called_.insert(sent->provider);
+    } else if (const auto* closed = event.record->as<CallClosed>(); closed && closed->terms) {
+      truncated_ += closed->terms->truncated ? 1 : 0;
+    }
+  }
+
+  Advisories advisories(const RunFacts& facts) const override {
+    Advisories found;
+    const ProviderGroups providers(facts);
+    for (const ProviderGroups::Entry& provider : providers.all()) note_idle_agents(*provider.group, found);
+
+    std::set<const Group*> noted;
+    for (const auto& [caller, provider] : limited_) {
+      const ProviderGroups::Entry* offer = providers.of(provider);
+      if (!offer || !offer->options.retry_after || index(caller) >= facts.roster.size()) continue;
+      const Group& group = facts.roster.group_of(caller);
+      if (!noted.contains(&group) && note_ignored_times(group, *offer, facts, found)) noted.insert(&group);
+    }
+
+    if (truncated_ > 0)
+      found.note("truncated_replies",
+                 fmt::format("`max_tokens` ended {} early; such answers are as accurate as whole ones here",
+                             counted(truncated_, "reply", "replies")),
+                 {{"calls", truncated_}});
+    return found;
+  }
+
+ private:
+  void note_idle_agents(const Group& group, Advisories& found) const {
+    std::uint64_t idle = 0;
+    bool refusals = false;
+    for (const AgentId id : group.agents) {
+      idle += called_.contains(id) ? 0 : 1;
+      refusals = refusals || failing_.contains(id);
+    }
+    if (idle == 0 || !refusals) return;
+    found.note("idle_providers",
+               fmt::format("{} of {} agents of `{}` got no call while others refused calls; a caller uses one of them, "
+                           "unless it has `balance: round_robin`",
+                           idle, group.agents.count, group.name),
+               {{"group", group.name}, {"agents", idle}});
+  }
+
+  static bool note_ignored_times(const Group& callers, const ProviderGroups::Entry& provider, const RunFacts& facts,
+                                 Advisories& found) {
+    const Value* options = facts.estimate.options(callers.name, callers.protocol);
+    const Value* caller = options && options->is_map() ? options->find("caller") : nullptr;
+    const std::optional<Duration> cap = option_in<Duration>(caller, "retry_after_cap");
+    const Duration period = longest_limit_period(provider.options);
+    if (!cap || *cap >= period || option_in<std::uint32_t>(caller, "retries") == 0U) return false;
+
+    const std::string path = fmt::format("agents.{}.{}.caller.retry_after_cap", callers.name, callers.protocol);
+    found.note("option_advice",
+               fmt::format("`{}` is {}, so longer retry times are ignored, and `{}` has a limit per {}", path,
+                           text(*cap), provider.group->name, text(period)),
+               {{"option", path}});
+    return true;
+  }
+
+  std::set<AgentId> called_;
+  std::set<AgentId> failing_;
+  std::set<std::pair<AgentId, AgentId>> limited_;  ///< The callers, each with a provider whose rate limits refused it.
+  std::uint64_t truncated_ = 0;
+};
+
+const bool registered = add_warning_source<CallAdvice>("calls to models", "models");
+
+}  // namespace
+}  // namespace conclave

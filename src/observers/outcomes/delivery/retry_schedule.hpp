@@ -1,0 +1,32 @@
+// The retry schedule of each group's reliable layer, with the values that were derived for the run.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/backoff.hpp"
+#include "core/checker.hpp"
+#include "observers/outcomes/values.hpp"
+
+namespace conclave {
+
+struct RetrySchedule {
+  std::string group;
+  bool adaptive = false;
+  Duration timeout{};  ///< An adaptive timer uses it until its first measurement.
+  Duration least{};    ///< The minimum of an adaptive timer.
+  Backoff backoff;
+  std::uint32_t attempts = 0;
+  std::optional<Duration> deadline;
+  std::optional<Factor> budget;
+
+  /// Returns one schedule for each group whose reliable layer has the options of the built-in ones.
+  static std::vector<RetrySchedule> of(const RunFacts& facts);
+
+  OrderedJson value() const;
+  /// Returns a sentence for the console.
+  std::string summary() const;
+};
+
+}  // namespace conclave

@@ -1,0 +1,130 @@
+#include "simulator/engine/agents/agent_behaviours.hpp"
+
+#include <algorithm>
+#include <string>
+
+#include "core/assert.hpp"
+#include "core/faults/fault_traits.hpp"
+#include "core/messages/rule_stack.hpp"
+#include "simulator/engine/platform/platform.hpp"
+#include "simulator/engine/setup/derived_options.hpp"
+#include "simulator/engine/steps/stack_elements.hpp"
+#include "simulator/engine/windowed/windowed.hpp"
+#include "simulator/scenario/faults/link_leaders.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// One name for each element of the honest plan. The hidden layer of `messages` has the name of the layer outside it,
+/// so the behaviours of the protocol's family lie inside it, and their messages follow the rules too.
+std::vector<std::string> element_names(const StackPlan& honest, const GroupSection& group) {
+  std::vector<std::string> names = group.stack;
+  if (honest.layers.size() == group.layers.size()) return names;
+
+  const std::size_t outside = RuleStack(group.stack).position().value_or(0);
+  names.insert(names.begin() + static_cast<std::ptrdiff_t>(outside), group.stack[outside == 0 ? 0 : outside - 1]);
+  return names;
+}
+
+}  // namespace
+
+AgentBehaviours::AgentBehaviours(Simulation& simulation)
+    : by_agent_(simulation.scenario.roster.size()),
+      choices_(simulation.scenario.groups.size()),
+      resets_streams_(!simulation.link_faults.resets().empty()),
+      has_host_outages_(!simulation.outages.hosts.empty()) {
+  for (const BehaviourFault& fault : simulation.scenario.faults) {
+    CONCLAVE_ASSERT(!fault.leader_only || !fault.agents.empty());
+    const LayerGate* gate =
+        fault.leader_only ? &choose_leader(fault.agents.front(), fault.behaviour.window.from, simulation) : nullptr;
+    faults_.push_back({fault.behaviour, fault.entry, gate});
+    const auto make_layer = [make = fault.behaviour.make, entry = fault.entry, gate,
+                             &changes = simulation.behaviour_changes](const Deployment& deployment) {
+      std::unique_ptr<Layer> layer = make(deployment);
+      layer->set_fault(entry);
+      if (FirstChange* change = changes.find({entry, deployment.self})) layer->watch_for_change(*change);
+      if (gate) layer->set_gate(*gate);
+      return layer;
+    };
+    faults_.back().behaviour.make = BehaviourLayer{make_layer, fault.entry, controls_disk(fault.behaviour)};
+
+    // A benign fault acts on the process, the disk or the clock, which its layer does not contain.
+    const bool is_watched = fault_class_of(fault.behaviour.name) != FaultClass::benign;
+    for (const AgentId id : fault.agents) {
+      by_agent_[index(id)].push_back(&faults_.back());
+      if (is_watched) simulation.behaviour_changes.add({fault.entry, id});
+    }
+  }
+
+  const WantedLeaders wanted = next_wanted_leaders(simulation.scenario);
+  for (const AgentRange group : wanted.groups) choose_leader(group.first, wanted.at, simulation);
+
+  rebooted_ = [&simulation](AgentId id, Time since, Time now) {
+    return ends_during(simulation.outages.of_host(simulation.agents[index(id)].host), since, now);
+  };
+}
+
+AgentBehaviours::Planned AgentBehaviours::plan(const Deployment& deployment, std::size_t position,
+                                               const GroupSection& group,
+                                               const std::shared_ptr<const StackPlan>& honest) const {
+  const std::vector<const Fault*>& faults = by_agent_[index(deployment.self)];
+  if (faults.empty() && !group.disk && !resets_streams_ && choices_[position].empty()) return {honest, nullptr};
+
+  auto process = std::make_shared<AgentProcess>(group.disk != nullptr);
+  std::vector<const BehaviourCatalog::Chosen*> layers;
+  for (const Fault* fault : faults) {
+    std::optional<StopPlan> stop = stop_plan_of(fault->behaviour, deployment);
+    if (stop) {
+      process->add_stop(std::move(*stop), fault->entry, fault->gate);
+    } else {
+      layers.push_back(&fault->behaviour);
+    }
+  }
+
+  // An outage loses the writes of the step that it interrupts.
+  const bool can_lose_writes = group.disk && has_host_outages_;
+  if (layers.size() == faults.size() && !resets_streams_ && !can_lose_writes) process = nullptr;
+
+  MakeLayer disk;
+  if (group.disk) disk = disk_layer(group.disk, rebooted_, process);
+  if (process && process->needs_restart_layer()) disk = restart_layer(process);
+  return {std::make_shared<const StackPlan>(
+              stack(process ? with_host_sockets(*honest, process) : *honest, position, group, layers, disk)),
+          process};
+}
+
+StackPlan AgentBehaviours::stack(const StackPlan& honest, std::size_t position, const GroupSection& group,
+                                 const std::vector<const BehaviourCatalog::Chosen*>& own, const MakeLayer& disk) const {
+  const std::vector<std::string> elements = element_names(honest, group);
+  if (choices_[position].empty()) return with_behaviours(honest, elements, own, disk);
+
+  // Any element of the stack may be the one with a leader, and layers further out hide its messages.
+  StackPlan observed{.protocol = honest.protocol, .layers = {}};
+  for (std::size_t inside = 0; inside <= honest.layers.size(); inside++) {
+    for (LeaderChoice* choice : choices_[position])
+      observed.layers.emplace_back([choice](const Deployment&) { return choice->make_observer(); });
+    if (inside < honest.layers.size()) observed.layers.push_back(honest.layers[inside]);
+  }
+
+  std::vector<std::string> names;  // An observer has the name of the element that it observes.
+  for (const std::string& name : elements) names.insert(names.end(), choices_[position].size() + 1, name);
+  if (observed.layers.size() + own.size() + (disk ? 1 : 0) > kLayersMax)
+    throw PlatformError("faults: too many faults are about the leader of `" + group.name + "` at a given time");
+  return with_behaviours(observed, names, own, disk);
+}
+
+const LeaderChoice& AgentBehaviours::choose_leader(AgentId member, Time at, Simulation& simulation) {
+  const Roster& roster = simulation.scenario.roster;
+  const Group& group = roster.group_of(member);
+  const auto position = static_cast<std::size_t>(&group - roster.groups().data());
+  const ProtocolCatalog::Chosen& protocol = simulation.options->stack(position).protocol;
+
+  LeaderChoice& choice = *simulation.leader_choices.emplace_back(
+      std::make_unique<LeaderChoice>(group, leader_order(protocol.name, protocol.options, group), at,
+                                     std::min(simulation.routes.smallest_latency, kLookaheadMax)));
+  choices_[position].push_back(&choice);
+  return choice;
+}
+
+}  // namespace conclave

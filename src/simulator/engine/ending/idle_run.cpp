@@ -1,0 +1,45 @@
+#include "simulator/engine/ending/idle_run.hpp"
+
+#include <algorithm>
+#include <vector>
+
+#include "core/work/run_end.hpp"
+#include "simulator/engine/agents/agent_process.hpp"
+#include "simulator/engine/simulation.hpp"
+
+namespace conclave {
+
+namespace {
+
+bool has_pending_input(const Simulation& simulation, const Agent& agent) {
+  const Time end = simulation.last_instant();
+  if (is_busy(agent, end + Duration(1)) || agent.timers.any_pending()) return true;
+  if (agent.process && agent.process->last_timer(kNever)) return true;
+  const OfferSchedule offers = simulation.workloads->schedule(agent.group, agent.id);
+  if (offers.before(end + Duration(1)) < offers.requests) return true;
+  return std::ranges::any_of(simulation.outages.of_host(agent.host),
+                             [end](const Outage& outage) { return outage.until > end && outage.until != kNever; });
+}
+
+/// It does not look at the executors' queues, which differ in what they keep of the time after the end.
+bool is_idle(const Simulation& simulation) {
+  return !has_messages_in_flight(simulation.metrics) && std::ranges::none_of(simulation.agents, [&](const Agent& each) {
+    return has_pending_input(simulation, each);
+  });
+}
+
+}  // namespace
+
+bool has_messages_in_flight(const Metrics& metrics) {
+  return metrics.messages_delivered + metrics.dropped() != metrics.messages_sent + metrics.messages_duplicated;
+}
+
+void report_idle_run(const Simulation& simulation, std::span<Observer* const> observers) {
+  std::vector<IdleRunReader*> readers;
+  for (Observer* observer : observers)
+    if (auto* reader = dynamic_cast<IdleRunReader*>(observer)) readers.push_back(reader);
+  if (readers.empty() || !is_idle(simulation)) return;
+  for (IdleRunReader* reader : readers) reader->note_idle_run();
+}
+
+}  // namespace conclave

@@ -1,0 +1,84 @@
+#include "simulator/engine/network/long_queues.hpp"
+
+#include <fmt/format.h>
+
+#include <string>
+
+#include "core/units.hpp"
+#include "simulator/engine/simulation.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Names the slowest shared link of a route. A fat pipe has no entry in the table, so the route itself is named then.
+std::string name_of_slowest_link(const Simulation& simulation, AgentId from, AgentId to) {
+  const RouteTable& routes = simulation.routes;
+  const std::uint32_t from_zone = simulation.destinations[index(from)].zone;
+  const std::uint32_t to_zone = simulation.destinations[index(to)].zone;
+  const Trunk* slowest = nullptr;
+  if (!routes.trunks.empty()) {
+    for (const std::uint32_t place : routes.trunks_on_the_way(from_zone, to_zone)) {
+      const Trunk& trunk = routes.trunks[place];
+      if (!slowest || trunk.bytes_per_second < slowest->bytes_per_second) slowest = &trunk;
+    }
+  }
+
+  // With a profile or a limit, any link of the route can have caused the wait.
+  const bool is_certain =
+      slowest && !simulation.changing_links.any() && !simulation.link_faults.cuts(from) &&
+      SerialisationRate(8 * slowest->bytes_per_second) == routes.between_zones(from_zone, to_zone).rate;
+  if (is_certain) return fmt::format("link `{}`", slowest->link);
+  const Roster& roster = simulation.scenario.roster;
+  return fmt::format("the route from {} to {}", roster.name(from), roster.name(to));
+}
+
+std::string name_of_queue(const Simulation& simulation, const LongQueues::Wait& wait) {
+  using Place = LongQueues::Place;
+  if (wait.place == Place::trunk) return fmt::format("link `{}`", simulation.routes.trunks[wait.other].link);
+  if (wait.place == Place::route) return name_of_slowest_link(simulation, wait.agent, AgentId{wait.other});
+  return fmt::format("the {} of {}", wait.place == Place::uplink ? "uplink" : "downlink",
+                     simulation.scenario.roster.name(wait.agent));
+}
+
+/// The options of TCP that the scenario does not use yet, and that would spare other messages such a wait.
+std::string advice_on_queues(const NetworkSection& network) {
+  std::string advice;
+  if (network.tcp() && network.queue == QueueDiscipline::fifo)
+    advice += "; with `network.queue: fair` other connections overtake such a queue";
+  if (network.tcp() && !network.hystart)
+    advice += "; with `network.hystart: true` a connection leaves slow start when it meets a queue";
+  return advice;
+}
+
+}  // namespace
+
+void LongQueues::keep(AgentId running, Wait wait) {
+  Wait& longest = running == kNobody ? longest_.back() : longest_[index(running)];
+  longest = std::max(longest, wait);
+}
+
+std::optional<LongQueues::Wait> LongQueues::longest() const {
+  const auto most = std::max_element(longest_.begin(), longest_.end());
+  if (most == longest_.end() || most->length <= kThreshold) return std::nullopt;
+  return *most;
+}
+
+std::optional<Advisory> long_queue_note(const Simulation& simulation) {
+  const std::optional<LongQueues::Wait> wait = simulation.long_queues.longest();
+  if (!wait) return std::nullopt;
+
+  const std::string link = name_of_queue(simulation, *wait);
+  const Duration length = std::min(wait->length, kLongestDuration);
+
+  // Under TCP only a fat pipe has a queue for one route, and no other connection waits in it.
+  const bool is_shared = wait->place != LongQueues::Place::route;
+  const std::string advice = is_shared ? advice_on_queues(simulation.scenario.network) : "";
+  return Advisory("long_queue",
+                  fmt::format("{} held {} of data, where a real system would have dropped messages or blocked their "
+                              "senders{}",
+                              link, rounded(length), advice),
+                  {{"links", std::vector{link}}, {"wait_ns", length}});
+}
+
+}  // namespace conclave

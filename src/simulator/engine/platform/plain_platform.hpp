@@ -1,0 +1,13 @@
+// Recognises the platform files that a process can load one after the other.
+#pragma once
+
+#include "simulator/scenario/scenario.hpp"
+
+namespace conclave {
+
+/// True if SimGrid keeps nothing of the file once its engine is gone. SimGrid keeps settings, profiles and plugins, and
+/// numbers the links of some cluster topologies across engines. So a file is plain only if it has nothing but zones,
+/// hosts, flat clusters, links and routes. A graph is always plain. Throws InputError.
+bool is_plain_platform(const PlatformFile& platform);
+
+}  // namespace conclave

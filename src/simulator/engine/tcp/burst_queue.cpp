@@ -1,0 +1,58 @@
+#include "simulator/engine/tcp/burst_queue.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace conclave {
+
+std::optional<BurstQueue::Grant> BurstQueue::admit(Burst& burst) {
+  if (!fair_ || (free_ <= burst.head && fair_->turns.empty())) return Grant{std::max(free_, burst.head)};
+
+  const std::uint64_t flow = flow_of(burst);
+  const bool served = fair_->serving == flow && burst.head < fair_->serving_until;
+  if (burst.sparse && !served && !fair_->waiting.contains(flow))
+    return Grant{std::max(fair_->sparse_free, burst.head), true};
+
+  Fifo<Burst>& waiting = fair_->waiting[flow];
+  if (waiting.empty()) fair_->turns.push(flow);
+  waiting.push(std::move(burst));
+  return std::nullopt;
+}
+
+void BurstQueue::occupy(const Grant& grant, const Burst& burst, Duration takes) {
+  free_ = std::min(std::max(free_, grant.start) + takes, kFarFuture);
+  if (!fair_) return;
+
+  const Time ends = std::min(grant.start + takes, kFarFuture);
+  if (grant.overtakes || burst.segments == 1) fair_->sparse_free = std::max(fair_->sparse_free, ends);
+  if (grant.overtakes) return;
+  fair_->serving = flow_of(burst);
+  fair_->serving_until = ends;
+}
+
+std::optional<BurstQueue::Grant> BurstQueue::take_turn(Time now, Burst& burst) {
+  if (fair_->turn_at != now) return std::nullopt;
+  fair_->turn_at = kNever;
+  if (free_ > now) return std::nullopt;  // sparse bursts have come between
+
+  const auto flow = fair_->waiting.find(fair_->turns.pop());
+  burst = flow->second.pop();
+  if (flow->second.empty()) {
+    fair_->waiting.erase(flow);
+  } else {
+    fair_->turns.push(flow->first);
+  }
+  return Grant{std::max(now, burst.head)};
+}
+
+std::vector<Burst> BurstQueue::clear(Time now) {
+  free_ = now;
+  std::vector<Burst> bursts;
+  if (!fair_) return bursts;
+  for (auto& [flow, waiting] : fair_->waiting)
+    while (!waiting.empty()) bursts.push_back(waiting.pop());
+  *fair_ = {};
+  return bursts;
+}
+
+}  // namespace conclave

@@ -1,0 +1,138 @@
+#include "simulator/engine/tcp/tcp_network.hpp"
+
+#include <algorithm>
+
+#include "core/faults/fault_traits.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// True if the behaviour may reset its agent's connections. One in Python need not declare that it restarts its agent.
+bool may_reset_connections(const Scenario& scenario, const BehaviourFault& fault) {
+  const BenignFault kind = benign_fault(fault.behaviour.name);
+  const bool unknown = kind == BenignFault::undeclared && !scenario.python.empty();
+  return kind == BenignFault::restart || unknown || loses_unsent(fault.behaviour) || controls_disk(fault.behaviour);
+}
+
+/// An outage of a link can lose a copy in its receiver's queue, however early it was sent, and only a connection could
+/// send it again. The queue of a host that goes down is lost for good.
+bool may_have_direct_path(const Simulation& simulation) {
+  return simulation.has_fixed_links() && !simulation.link_faults.counts() && !simulation.traffic &&
+         simulation.scenario.network.queue == QueueDiscipline::fifo;
+}
+
+/// Returns the value of TcpPath::pace. `slowest` is the rate of the slowest link between the two zones.
+SerialisationRate pace_of(const RouteTable& routes, std::uint32_t from_host, std::span<const CoreHop> hops,
+                          SerialisationRate slowest) {
+  SerialisationRate queued = routes.has_access_link(from_host) ? routes.access[from_host].up : SerialisationRate();
+  if (slower(queued, slowest) == queued) return SerialisationRate::instant();
+
+  for (const CoreHop& hop : hops)
+    queued = slower(queued, SerialisationRate(routes.trunks[hop.trunk].bytes_per_second * 8));
+  return slower(queued, slowest) == queued ? SerialisationRate::instant() : slowest;
+}
+
+}  // namespace
+
+TcpNetwork::TcpNetwork(Simulation& simulation)
+    : simulation_(simulation),
+      core_(simulation),
+      allows_direct_(may_have_direct_path(simulation)),
+      mirrors_sockets_(simulation.link_faults.any() || simulation.outages.any()),
+      horizons_(simulation.scenario.roster.size()),
+      tenants_(simulation.routes.access.size()) {
+  const RouteTable& routes = simulation.routes;
+  endpoints_.reserve(simulation.destinations.size());
+
+  Duration up{}, down{}, between{};
+  for (const Destination& each : simulation.destinations) {
+    endpoints_.emplace_back(simulation.scenario.network.queue);
+    tenants_[each.host]++;
+    equal_downlinks_ =
+        equal_downlinks_ && routes.has_access_link(each.host) && each.down == simulation.destinations.front().down;
+    up = std::max(up, routes.access[each.host].up_latency);
+    down = std::max(down, each.down_latency);
+  }
+
+  for (const RouteTable::Core& each : routes.core) between = std::max(between, each.latency);
+  longest_round_trip_ = 2 * (up + between + down);
+}
+
+void TcpNetwork::find_horizons() {
+  for (const BehaviourFault& fault : simulation_.scenario.faults) {
+    if (!may_reset_connections(simulation_.scenario, fault)) continue;
+    for (const AgentId id : fault.agents) horizons_.lower(id, kStartOfRun);
+  }
+
+  for (const Agent& each : simulation_.agents) {
+    horizons_.lower(each.id, simulation_.link_faults.first_cut(each.id));
+
+    // A process that restarts with its host resets the connections of all peers that have ever reached it.
+    const OutageList& outages = simulation_.outages.of_host(each.host);
+    const bool may_restart = each.process || each.disk_layer != 0;
+    if (!outages.empty()) horizons_.lower(each.id, may_restart ? kStartOfRun : outages.front().from);
+  }
+}
+
+bool TcpNetwork::uniform_from(const Agent& from) const {
+  const RouteTable& routes = simulation_.routes;
+  return equal_downlinks_ && routes.trunks.empty() && !routes.narrow(from.host) && tenants_[from.host] == 1;
+}
+
+TcpPath TcpNetwork::path(const Agent& from, AgentId to) {
+  const RouteTable& routes = simulation_.routes;
+  const Destination& there = simulation_.destinations[index(to)];
+  if (there.host == from.host) return {.latency = routes.loopback, .back = routes.loopback, .local = true};
+
+  const std::uint32_t zone = routes.zone[from.host];
+  if (routes.on_demand()) {
+    if (!routes.looked_up.contains(RouteTable::pair(zone, there.zone)))
+      simulation_.look_up_route(from.host, there.host);
+    if (!routes.looked_up.contains(RouteTable::pair(there.zone, zone)))
+      simulation_.look_up_route(there.host, from.host);
+  }
+
+  const std::span<const CoreHop> hops = core_.hops(zone, there.zone);
+  return {routes.latency(from.host, there.host), routes.latency(there.host, from.host), hops,
+          pace_of(routes, from.host, hops, routes.between_zones(zone, there.zone).rate)};
+}
+
+void TcpNetwork::note_crossed(const Burst& burst, TcpScheduler& scheduler) {
+  const std::vector<Destination>& places = simulation_.destinations;
+  const Time at = burst.head + simulation_.routes.latency(places[index(burst.to)].host, places[index(burst.from)].host);
+  TcpEndpoint& sender = endpoint(burst.from);
+  sender.crossing.set_acknowledged(burst.from, burst.range.first, burst.to, at);
+  if (auto adopted = sender.adopted_early.extract({burst.range.first, burst.to}))
+    scheduler.post(tcp_entry(TcpEvent::acknowledgement, at, burst.from, index(burst.to), burst.number),
+                   std::move(adopted.mapped()));
+}
+
+std::uint64_t TcpNetwork::connections() const {
+  std::uint64_t count = 0;
+  for (const TcpEndpoint& each : endpoints_) count += each.sockets.size();
+  return count;
+}
+
+void TcpNetwork::conclude(TcpMetrics& metrics) const {
+  for (const TcpEndpoint& endpoint : endpoints_) {
+    endpoint.sockets.each([&](AgentId, const TcpSocket& socket) {
+      metrics.queued += socket.connection.queued_messages();
+      metrics.stalled += socket.connection.deadline() != kNever ? 1 : 0;
+    });
+    for (const auto& [connection, reassembly] : endpoint.reassemblies) metrics.queued += reassembly.waiting_messages();
+  }
+}
+
+void TcpNetwork::note_fate(const CopyId& id, AgentId to, const Fate& fate) {
+  const std::scoped_lock lock(mutex_);
+  fates_[{id.from, id.number, id.copy, to}] = fate;
+}
+
+Fate TcpNetwork::take_fate(const CopyId& id, AgentId to) {
+  const std::scoped_lock lock(mutex_);
+  const auto noted = fates_.extract({id.from, id.number, id.copy, to});
+  return noted ? noted.mapped() : Fate();
+}
+
+}  // namespace conclave

@@ -1,0 +1,179 @@
+#include "simulator/engine/tcp/transport.hpp"
+
+#include <algorithm>
+#include <stdexcept>
+#include <utility>
+
+#include "core/faults/fault_events.hpp"
+
+namespace conclave {
+
+namespace {
+
+bool travels_as_datagram(const Record& body) {
+  const Record* enclosed = body.enclosed();
+  return body.type->datagram || (enclosed && travels_as_datagram(*enclosed));
+}
+
+/// A thin stream fills its receiver's window too. Awaiting each of its messages would need state for every pair, so one
+/// is awaited for each initial window of bytes, on average.
+bool is_sampled(const NetworkSection& options, const CopyId& id, std::uint64_t payload) {
+  return mix(Envelope::identify(id.from, id.number)) % initial_receive_window(options) < payload;
+}
+
+}  // namespace
+
+std::uint64_t TcpTransport::bytes_on_wire(const Record& body, std::uint64_t payload) const {
+  return travels_as_datagram(body) ? payload + simulation_.scenario.network.header.bytes
+                                   : with_segment_headers(payload);
+}
+
+void TcpTransport::send(Time now, Agent& from, const Departure& departure, std::uint64_t payload) {
+  now_ = now;
+  const Outgoing message{.from = from,
+                         .departure = departure,
+                         .payload = std::max<std::uint64_t>(payload, 1),
+                         .copies = departure.to.count(from.id),
+                         .datagram = travels_as_datagram(*departure.body),
+                         .sampled = is_sampled(simulation_.scenario.network, departure.id, payload)};
+
+  TcpEndpoint& endpoint = network_.endpoint(from.id);
+  endpoint.written_at = std::max(endpoint.written_at, departure.id.departed);
+  if (!message.datagram) counters().messages += message.copies;
+  if (!message.datagram) endpoint.excess_loss.on_written(message.copies * segments_for(message.payload));
+  // Rules that count messages must meet them in the order of sending.
+  if (simulation_.link_faults.any()) simulation_.link_faults.count(*departure.body, departure.id.envelope(from.id));
+
+  // The routes decide whether the sender has an access link, so all must be known before the first copy enters it.
+  if (simulation_.routes.on_demand())
+    departure.to.each(from.id, [&](AgentId to, std::uint32_t) { network_.path(from, to); });
+
+  const bool direct = may_go_directly(message);
+  if (direct && broadcast_directly(message)) return;
+  bool went_directly = false;
+  departure.to.each(from.id, [&](AgentId to, std::uint32_t) {
+    const TcpPath path = network_.path(from, to);
+    went_directly = direct && send_directly(message, to, path, went_directly);
+    if (!went_directly && !(direct && cross_directly(message, to, path))) send_copy(message, to, path);
+  });
+}
+
+void TcpTransport::receive_as_burst(Time now, Agent& to, const Carried& message, std::uint64_t bytes) {
+  now_ = now;
+  Burst burst{.from = message.id.from, .to = to.id, .bytes = bytes, .head = now, .tail = now, .departed = true};
+  if (!travels_as_datagram(*message.body)) burst.connection = Burst::kBypassing;
+  burst.messages.push_back({.id = message.id, .body = message.body});
+  enter_downlink(to, std::move(burst));
+}
+
+void TcpTransport::handle(const QueueEntry& entry, Burst&& burst) {
+  now_ = entry.time;
+  Agent& agent = simulation_.agents[index(entry.agent)];
+  switch (tcp_event_of(entry)) {
+    case TcpEvent::at_receiver: return enter_downlink(agent, std::move(burst));
+    case TcpEvent::delivery: return on_delivery(agent, burst);
+    case TcpEvent::acknowledgement: return on_acknowledgement(agent, burst);
+    case TcpEvent::reset: return on_reset(agent, burst);
+    case TcpEvent::abandoned: return on_abandoned(agent, burst);
+    case TcpEvent::read: return on_read(agent, AgentId{entry.source}, entry.number);
+    case TcpEvent::timer: return on_timer(agent, AgentId{entry.source});
+    case TcpEvent::uplink_turn: return on_turn(agent, true);
+    case TcpEvent::downlink_turn: return on_turn(agent, false);
+    case TcpEvent::at_core:
+    case TcpEvent::core_turn: throw std::logic_error("an event of a core link has reached an agent");
+  }
+}
+
+void TcpTransport::report_read(Time now, const Agent& agent, const CopyId& message) {
+  const Duration back = simulation_.routes.latency(agent.host, simulation_.destinations[index(message.from)].host);
+  driver_.post(tcp_entry(TcpEvent::read, now + back, message.from, index(agent.id), message.number), {});
+}
+
+void TcpTransport::stop(Time now, Agent& agent) {
+  now_ = now;
+  TcpEndpoint& endpoint = network_.endpoint(agent.id);
+  for (BurstQueue* queue : {&endpoint.uplink, &endpoint.downlink}) empty_queue(agent, *queue);
+  close_all(agent);
+}
+
+void TcpTransport::lose_unsent(Time now, Agent& agent, Time at) {
+  now_ = now;
+  TcpEndpoint& endpoint = network_.endpoint(agent.id);
+  endpoint.emptied.emplace(endpoint.bursts, at);
+  empty_queue(agent, endpoint.uplink);
+  close_all(agent);
+}
+
+void TcpTransport::empty_queue(Agent& agent, BurstQueue& queue) {
+  for (Burst& burst : queue.clear(now_)) {
+    if (burst.departed) {
+      burst.head = burst.tail = now_;
+      receive(agent, std::move(burst), {now_});
+    } else {
+      deliver_later(agent, burst.to, std::move(burst.messages), DropReason::host_off);
+    }
+  }
+}
+
+void TcpTransport::close_all(Agent& agent) {
+  const PeerTable<TcpSocket>& sockets = network_.endpoint(agent.id).sockets;
+  while (!sockets.empty()) close(agent, sockets.first(), DropReason::host_off, counters().reset);
+}
+
+Duration TcpTransport::send_backlog(const Agent& agent) const {
+  std::uint64_t bytes = 0;
+  network_.endpoint(agent.id).sockets.each(
+      [&](AgentId, const TcpSocket& socket) { bytes += socket.connection.unsent_bytes(); });
+  return simulation_.fastest_sending_rate(agent).at(now_).rate.of(bytes);
+}
+
+void TcpTransport::observe(Time now, Agent& agent, const Record& emitted) {
+  const auto* fault = emitted.as<FaultInjected>();
+  if (!fault || !is_process_restart(effect_of(fault->what))) return;
+
+  now_ = now;
+  TcpEndpoint& endpoint = network_.endpoint(agent.id);
+  endpoint.restarted = now;
+  endpoint.written_at = std::max(endpoint.written_at, now);
+  close_all(agent);
+
+  for (TcpSender& peer : endpoint.senders) {
+    if (!std::exchange(peer.connected, false)) continue;
+    const AgentId sender = peer.id;
+    Burst reset{.from = agent.id, .to = sender, .number = ++endpoint.bursts, .sent = now};
+    const Time arrives = now + network_.path(agent, sender).latency;
+    const QueueEntry entry = tcp_entry(TcpEvent::reset, arrives, sender, index(agent.id), reset.number);
+    driver_.post(entry, std::move(reset));
+  }
+}
+
+const TcpConnection* TcpTransport::connection_to(AgentId peer) const {
+  const TcpSocket* socket = network_.endpoint(viewer_).sockets.find(peer);
+  return !socket || now_ >= socket->reset_at ? nullptr : &socket->connection;
+}
+
+std::uint64_t TcpTransport::unsent_bytes(AgentId peer) const {
+  const TcpConnection* connection = connection_to(peer);
+  return connection ? connection->unsent_bytes() : 0;
+}
+
+std::uint64_t TcpTransport::unacknowledged_bytes(AgentId peer) const {
+  const TcpConnection* connection = connection_to(peer);
+  const TcpSocket* socket = network_.endpoint(viewer_).sockets.find(peer);
+  const std::uint64_t direct =
+      peer == viewer_ ? 0 : direct_flight(simulation_.agents[index(viewer_)], peer, socket).bytes;
+  return direct + (connection ? connection->unacknowledged_bytes() : 0);
+}
+
+double TcpTransport::excess_loss() const {
+  return network_.endpoint(viewer_).excess_loss.share(now_);
+}
+
+Duration TcpTransport::window_wait(AgentId peer) const {
+  const std::uint64_t bytes = unsent_bytes(peer);
+  if (bytes == 0) return {};
+  const SerialisationRate rate = simulation_.fastest_sending_rate(simulation_.agents[index(viewer_)]).at(now_).rate;
+  return std::max(connection_to(peer)->window_wait(now_), rate.of(bytes));
+}
+
+}  // namespace conclave

@@ -1,0 +1,227 @@
+#include "simulator/import/tables/column.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "core/diagnostics.hpp"
+#include "core/text/utf8.hpp"
+#include "simulator/import/tables/sheet.hpp"
+#include "simulator/import/tables/sheet_cell.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Longer texts are no titles, which keeps matching linear in the file.
+constexpr std::size_t kTitleBytesMax = 300;
+
+/// The gaps leave room for the order of titles.
+enum TitleRank : std::uint16_t {
+  kFallbackRank = 100,
+  kWordRank = 200,
+  kCentralWordRank = 300,
+  kNestedRank = 400,
+  kBracketedRank = 500,
+  kExactRank = 600,
+  kCentralExactRank = 700,
+  kChosenNumberRank = 800,
+  kChosenNameRank = 810,
+  kChosenKeyRank = 820,
+  kChosenVerbatimRank = 830
+};
+
+bool begins_word(std::string_view title, std::size_t at) {
+  return at > 0 && title[at] >= 'A' && title[at] <= 'Z' && title[at - 1] >= 'a' && title[at - 1] <= 'z';
+}
+
+/// Splits `rtt_avg (us)` and `latencyMs`, but not `kBps` and `Mbit/s`.
+std::vector<std::string> title_words(std::string_view title) {
+  std::vector<std::string> words(1);
+  for (std::size_t i = 0; i < title.size(); i++) {
+    const bool rate = title[i] == '/' && folded(words.back()).ends_with("bit");
+    const bool separator = !rate && std::string_view(" _-./()[]").find(title[i]) != std::string_view::npos;
+    if ((separator || (begins_word(title, i) && words.back().size() > 1)) && !words.back().empty())
+      words.emplace_back();
+    if (!separator) words.back() += title[i];
+  }
+  if (words.back().empty()) words.pop_back();
+  return words;
+}
+
+bool is_central_word(const std::string& word) {
+  return word == "avg" || word == "average" || word == "mean" || word == "median" || word == "p50";
+}
+
+std::optional<int> position_among(const std::vector<std::string>& titles, const std::string& key) {
+  for (std::size_t i = 0; i < titles.size(); i++)
+    if (title_key(titles[i]) == key) return static_cast<int>(i);
+  return std::nullopt;
+}
+
+/// The unit of a measurement can be any word of its title, as in `rtt_ms_avg`.
+SplitTitle split_statistic(const std::string& title, QuantityKind kind) {
+  SplitTitle parts;
+  for (const std::string& word : title_words(title)) {
+    const std::optional<std::string> unit = standard_unit(kind, word);
+    if (unit && unit != "min" && unit != "h" && parts.unit.empty())
+      parts.unit = *unit;
+    else if (const std::string key = title_key(word); !is_central_word(key) && key != "in")
+      parts.key += key;
+  }
+  if (parts.unit.empty()) parts.unit = split_title(title).unit;
+  return parts;
+}
+
+std::string unit_in_title(const Column& column, const std::string& title) {
+  return (column.words.empty() ? split_unit(title, column.kind) : split_statistic(title, column.kind)).unit;
+}
+
+std::optional<int> rank_of_choice(const Column& column, const std::string& chosen, const std::string& title,
+                                  std::optional<std::size_t> position) {
+  const std::optional<std::size_t> number = chosen_position(chosen);
+  // A number is a position, even if it is also a title. Only the keys of JSON records have no positions.
+  if (title == chosen && !(number && position)) return kChosenVerbatimRank;
+  if (number) return number == position ? std::optional<int>(kChosenNumberRank) : std::nullopt;
+  if (title_key(title) == title_key(chosen)) return kChosenKeyRank;
+
+  const std::string name = split_title(chosen).name;
+  if (title_key(split_title(title).name) == title_key(name)) return kChosenNameRank + 1;
+  const SplitTitle wanted = split_unit(name, column.kind), found = split_unit(title, column.kind);
+  const bool same_unit = wanted.unit.empty() || found.unit.empty() ||
+                         standard_unit(column.kind, wanted.unit) == standard_unit(column.kind, found.unit);
+  return wanted.key == found.key && same_unit ? std::optional<int>(kChosenNameRank) : std::nullopt;
+}
+
+std::optional<int> rank_of_statistic(const Column& column, const std::string& title) {
+  const SplitTitle parts = split_statistic(title, column.kind);
+  const bool has_unit = standard_unit(column.kind, parts.unit).has_value();
+  bool central = false, named = false;
+  for (const std::string& written : title_words(title)) {
+    const std::string word = folded(written);
+    central = central || is_central_word(word);
+    named = named || std::ranges::count(column.words, word) > 0 ||
+            (has_unit && std::ranges::count(column.words_with_unit, word) > 0);
+  }
+
+  if (position_among(column.titles, parts.key)) return central ? kCentralExactRank : kExactRank;
+  if (!named) return std::nullopt;
+  const bool weak =
+      std::ranges::none_of(column.words, [&](const std::string& word) { return title_has(title, {word}); });
+  return weak ? kFallbackRank + 1 : central ? kCentralWordRank : kWordRank;
+}
+
+std::optional<int> rank_of_title(const Column& column, const std::string& title) {
+  if (const std::optional<int> rank = column.words.empty() ? std::nullopt : rank_of_statistic(column, title))
+    return rank;
+
+  const SplitTitle parts = split_unit(title, column.kind);
+  const std::string unit = folded(parts.unit);
+  if (column.count && !unit.empty() && unit != "tokens" && unit != "count") return std::nullopt;
+
+  const auto ranked = [&](int rank, int position) { return column.ordered ? rank - position : rank; };
+  if (const std::optional<int> position =
+          column.words.empty() ? position_among(column.titles, parts.key) : std::nullopt)
+    return ranked(unit.empty() || standard_unit(column.kind, parts.unit) ? kExactRank : kBracketedRank, *position);
+
+  const std::size_t dot = column.nested ? title.rfind('.') : std::string::npos;
+  const std::string last = dot == std::string::npos ? parts.key : split_unit(title.substr(dot + 1), column.kind).key;
+  if (const std::optional<int> position = dot == std::string::npos ? std::nullopt : position_among(column.titles, last))
+    return ranked(kNestedRank, *position);
+  if (const std::optional<int> position = position_among(column.fallbacks, parts.key))
+    return ranked(kFallbackRank, *position);
+  return position_among(column.fallbacks, last) ? std::optional(kFallbackRank - 1) : std::nullopt;
+}
+
+}  // namespace
+
+std::string title_key(std::string_view title) {
+  std::string key = folded(title);
+  std::erase_if(key, [](char c) { return c == ' ' || c == '_' || c == '-' || c == '.' || c == ':' || c == '@'; });
+  return key;
+}
+
+SplitTitle split_unit(std::string_view title, QuantityKind kind) {
+  ColumnTitle parts = split_title(title);
+  while (parts.name.find_first_of("([") != std::string::npos) {  // `Within (min) (optional)`
+    const std::string later = parts.unit;
+    parts = split_title(parts.name);
+    if (standard_unit(kind, later)) parts.unit = later;
+  }
+
+  std::string& name = parts.name;
+  for (std::size_t at = 1; parts.unit.empty() && at < name.size(); at++) {
+    const bool separated = std::string_view(" _-./").find(name[at - 1]) != std::string_view::npos;
+    if ((!separated && !begins_word(name, at)) || !standard_unit(kind, name.substr(at))) continue;
+    parts.unit = name.substr(at);
+    name.resize(at - separated);
+    const std::vector<std::string> words = title_words(name);
+    if (words.size() > 1 && folded(words.back()) == "in") name.resize(name.rfind(words.back()));
+  }
+
+  if (kind == QuantityKind::size && parts.unit.empty() && folded(name) == "bytes") parts.unit = "B";
+  return {title_key(name), parts.unit};
+}
+
+bool title_has(std::string_view title, std::initializer_list<std::string_view> wanted) {
+  return std::ranges::any_of(title_words(title),
+                             [&](const std::string& word) { return std::ranges::count(wanted, folded(word)) > 0; });
+}
+
+std::optional<std::size_t> chosen_position(const std::string& chosen) {
+  const std::string name = split_title(chosen).name;
+  std::size_t number = 0;
+  if (is_whole_number(name)) std::from_chars(name.data(), name.data() + name.size(), number);
+  return number > 0 ? std::optional(number - 1) : std::nullopt;
+}
+
+std::vector<ColumnMatch> match_title(std::span<const Column> columns, const std::string& title,
+                                     std::optional<std::size_t> position) {
+  std::vector<ColumnMatch> matches;
+  if (title.size() > kTitleBytesMax) return matches;
+  for (std::size_t i = 0; i < columns.size(); i++) {
+    const std::optional<std::string>& chosen = columns[i].chosen;
+    const std::optional<int> rank = chosen ? rank_of_choice(columns[i], *chosen, title, position) : std::nullopt;
+    if (!chosen || !rank) continue;
+    const std::string unit = title == *chosen ? "" : split_title(*chosen).unit;
+    matches.push_back({i, *rank, unit.empty() ? unit_in_title(columns[i], title) : unit});
+  }
+
+  const std::size_t choices = matches.size();
+  for (std::size_t i = 0; i < columns.size() && !title.empty(); i++) {
+    const auto claims = [&](const ColumnMatch& choice) {
+      return columns[choice.column].kind == columns[i].kind || columns[choice.column].kind == QuantityKind::text;
+    };
+    if (columns[i].chosen || std::ranges::any_of(std::span(matches).first(choices), claims)) continue;
+    if (const std::optional<int> rank = rank_of_title(columns[i], title))
+      matches.push_back({i, *rank, unit_in_title(columns[i], title)});
+  }
+  return matches;
+}
+
+TimeSpan time_span_of(std::string_view title) {
+  std::string previous;
+  for (std::string word : title_words(title)) {
+    std::erase_if(word, [](char c) { return !is_letter(c) && !is_digit(c); });
+    word = folded(word);
+    if (word == "oneway" || word == "owd" || (word == "way" && (previous == "one" || previous == "1")))
+      return TimeSpan::one_way;
+    if (title_has(word, {"rtt", "rtts", "ping", "roundtrip", "trip", "trips"})) return TimeSpan::round_trip;
+    if (word == "way" && (previous == "two" || previous == "2")) return TimeSpan::round_trip;
+    previous = word;
+  }
+  return TimeSpan::unstated;
+}
+
+std::string near_title(const Column& column, const std::string& title) {
+  constexpr std::size_t kLengthMin = 4, kLengthMax = 100;  // a shorter title is near to any short one
+  if (split_title(title).name.size() < kLengthMin || title.size() > kLengthMax) return {};
+
+  const std::vector<std::string> titles = column.chosen ? std::vector{*column.chosen} : column.titles;
+  std::vector<std::string> keys;
+  keys.reserve(titles.size());
+  for (const std::string& each : titles) keys.push_back(split_unit(each, column.kind).key);
+  const auto found = std::ranges::find(keys, nearest(split_unit(title, column.kind).key, keys));
+  return found == keys.end() ? "" : titles[static_cast<std::size_t>(found - keys.begin())];
+}
+
+}  // namespace conclave

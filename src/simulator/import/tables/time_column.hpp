@@ -1,0 +1,63 @@
+// Reads the points in time of one column. Its unit, the order of day and month and its origin follow from all cells.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/time.hpp"
+#include "simulator/import/tables/sheet_numbers.hpp"
+#include "simulator/import/tables/timestamp.hpp"
+
+namespace conclave {
+
+/// Nanoseconds. 64 bits do not hold every date.
+__extension__ using WideCount = __int128;
+
+/// The number in a cell times its unit, rounded to a whole count of nanoseconds or bytes. `unit` applies if the cell
+/// has none. Returns nothing if neither has one. Throws TableError, without a position, for a bad cell.
+std::optional<WideCount> scaled_cell(const std::string& cell, std::size_t line, QuantityKind kind,
+                                     std::optional<std::uint64_t> unit, SheetNumbers& numbers);
+
+/// The nanoseconds or bytes in a unit as people spell it; nothing if it is no unit of this kind.
+std::optional<std::uint64_t> unit_value(QuantityKind kind, std::string_view written);
+
+class TimeColumn {
+ public:
+  /// Units are the nanoseconds of the number 1. Without `unit`, numbers are Unix times or else have the unit
+  /// `fallback`. Borrows `numbers`.
+  TimeColumn(std::optional<std::uint64_t> unit, std::optional<std::uint64_t> fallback, SheetNumbers& numbers)
+      : unit_(unit), fallback_(fallback), numbers_(numbers) {}
+
+  /// Learns the form of the column from a cell. Call it for all cells before the first call of read().
+  void learn(const std::string& cell, std::size_t line);
+  /// Returns a cell's time, or nothing for a number without a unit. Call it in the order of the rows. Throws
+  /// TableError, without a position.
+  std::optional<WideCount> read(const std::string& cell, std::size_t line);
+  /// Returns the unit of Unix times, or the fallback, if a number has needed it.
+  std::optional<std::uint64_t> inferred_unit() const {
+    return unix_unit_ ? unix_unit_ : form_ ? fallback_ : std::nullopt;
+  }
+  /// Whether the values count from an origin outside the recording, such as 1970 or midnight.
+  bool absolute(WideCount earliest) const;
+
+ private:
+  enum class Form { number, elapsed, time_of_day, local_date, zoned_date };
+
+  std::optional<WideCount> read_number(const std::string& cell, std::size_t line);
+  std::int64_t days_of(const WrittenDate& date, const std::string& cell) const;
+  /// Throws if the distance of a date without a year from the others depends on the year.
+  void check_without_year(std::int64_t day, const std::string& cell);
+
+  std::optional<std::uint64_t> unit_, fallback_;
+  SheetNumbers& numbers_;
+  std::optional<Form> form_;
+  std::string first_cell_;
+  std::optional<WideCount> previous_;
+  std::optional<std::uint64_t> unix_unit_;
+  std::optional<WrittenDate> unordered_date_;
+  std::optional<bool> after_february_;  ///< whether the dates without a year are after February
+  bool several_dates_ = false, day_first_ = false, month_first_ = false;
+};
+
+}  // namespace conclave

@@ -1,0 +1,78 @@
+// Decides whom the checks and metrics of an execution cover. Runs, searches and trace headers all ask this type.
+//
+// The scenario's roster marks every agent with a behaviour that is not benign as Byzantine, for the whole run. Attacks,
+// promised checks and derived bounds read that plan. Observers get a roster that follows the run instead:
+//
+//   - An agent is cooperative until its behaviour begins. A behaviour begins at its `from`, or at its first report if
+//     that is earlier. One that selects its agent during the run begins at its first report.
+//   - A behaviour that acts like a link rule leaves its agent cooperative. If it loses messages, the agent is excused
+//     when its stack needs reliable links or the losses outlast `heal_at`, unless its whole group loses messages.
+//     Where a loss cannot hold up later messages, the excuse covers only the time from its first loss to its last.
+//   - Any other behaviour that only drops or delays messages withholds them, and so does an endless, total loss.
+//     The agent stays an attacker, but its excuse ends with the behaviour. The work that was open meanwhile is still
+//     owed if its owner's stack retries.
+//   - All remaining behaviours make their agent Byzantine.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <vector>
+
+#include "core/advisory.hpp"
+#include "core/event.hpp"
+#include "core/roster.hpp"
+#include "simulator/scenario/scenario.hpp"
+
+namespace conclave {
+
+class AgentScope final : public Observer {
+ public:
+  /// Borrows the scenario.
+  explicit AgentScope(const Scenario& scenario);
+  AgentScope(const AgentScope&) = delete;
+  AgentScope& operator=(const AgentScope&) = delete;
+
+  /// The roster for components with CoveredAgents::while_honest.
+  const Roster& roster() const { return observed_ ? *observed_ : planned_roster(); }
+  /// The roster for components with CoveredAgents::benign_only.
+  const Roster& planned_roster() const { return with_suspects_ ? *with_suspects_ : scenario_.roster; }
+
+  /// Puts this observer ahead of the others, if a roster can change.
+  void subscribe(std::vector<Observer*>& observers);
+  EventKinds interests() const override;
+  bool reads_record(const RecordType& kind) const override;
+  void observe(const Event& event) override;
+  /// Applies the behaviours that began after the last event.
+  void finish(Time end);
+
+  /// A note if this user's checker or outcome leaves out agents that roster() covers, and has not declared that.
+  std::optional<Advisory> narrower_scope_note(const ComponentInfo& component) const;
+
+ private:
+  /// The standing and the excuse that a behaviour can give an agent.
+  struct PossibleFault {
+    std::string_view behaviour;
+    TimeWindow period;  ///< The excuse lies within this period.
+    Standing standing;
+    bool begins_at_first_report;
+    bool ends_at_last_report;
+    Time first_report = kNever;
+  };
+
+  void plan(Roster& observed);
+  PossibleFault excuse_in_group(const BehaviourFault& fault, const Group& group) const;
+  void note_report(AgentId id, std::string_view behaviour, Time now);
+
+  const Scenario& scenario_;
+  std::optional<Roster> observed_;       ///< It is empty if all behaviours are benign.
+  std::optional<Roster> with_suspects_;  ///< It is empty if the scenario has no suspects.
+  /// The behaviours that change their agents' standing only when they report an effect.
+  std::multimap<AgentId, PossibleFault> possible_;
+  /// The behaviours that silence the last agents of the scenario, and therefore change no standing.
+  std::set<std::string_view> unexcused_behaviours_;
+  bool has_later_start_ = false;
+};
+
+}  // namespace conclave

@@ -1,0 +1,33 @@
+// The rules that can end a run before `stop_at`: its settled point, the stated end, and the derived one.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "simulator/engine/run.hpp"
+#include "simulator/run/judge/checker_set.hpp"
+#include "simulator/run/judge/decided_end.hpp"
+#include "simulator/run/judge/idle_declarations.hpp"
+#include "simulator/run/judge/run_work.hpp"
+#include "simulator/run/judge/settled_end.hpp"
+#include "simulator/run/judge/work_end.hpp"
+
+namespace conclave {
+
+class EarlyEnds {
+ public:
+  /// Adds the rules to the options. Borrows all other arguments.
+  EarlyEnds(const Scenario& scenario, const RunFacts& facts, CheckerSet& checkers, const NamedOutcomes& outcomes,
+            const UserWork& user_work, RunOptions& options);
+
+  /// Call it after the run.
+  void add_notes(const WorkLedger& ledger, const RunResult& result, std::vector<Advisory>& notes) const;
+
+ private:
+  SettledEnd settled_;
+  IdleDeclarations idle_;
+  std::unique_ptr<WorkEnd> work_end_;
+  std::unique_ptr<DecidedEnd> decided_;  ///< If it is set, the other rules are not used.
+};
+
+}  // namespace conclave

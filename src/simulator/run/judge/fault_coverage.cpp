@@ -1,0 +1,408 @@
+#include "simulator/run/judge/fault_coverage.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <string_view>
+
+#include "core/diagnostics.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/faults/fault_options.hpp"
+#include "core/faults/fault_traits.hpp"
+#include "core/faults/moment.hpp"
+#include "core/groups/group_stack.hpp"
+#include "core/meaning.hpp"
+#include "core/record.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
+#include "core/units.hpp"
+#include "simulator/run/judge/found_leaders.hpp"
+#include "simulator/scenario/faults/link_leaders.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr const char* kDeliveriesKey = "affected_deliveries";
+
+using SentKinds = std::map<std::string_view, std::uint64_t>;
+
+MessageRole role_of(std::string_view kind) {
+  const RecordType* type = find_record_type(kind);
+  return type ? type->make(nullptr)->meaning().role : MessageRole::none;
+}
+
+/// Returns the sent kind that has the role of this kind, or else a similar name. It is empty if there is none.
+std::string counterpart(const std::string& kind, const SentKinds& sent) {
+  std::vector<std::string> names, alike;
+  const MessageRole role = role_of(kind);
+  for (const auto& [name, count] : sent) {
+    names.emplace_back(name);
+    if (role != MessageRole::none && role_of(name) == role) alike.emplace_back(name);
+  }
+  return alike.size() == 1 ? alike.front() : nearest(kind, alike.empty() ? names : alike);
+}
+
+/// Says why a fault about these kinds of messages, or about all if there are none, never triggered.
+std::string reason(const std::vector<std::string>& kinds, const SentKinds& sent, std::string_view no_such_message) {
+  // The kinds inside envelopes are not counted, so any of them may have been sent.
+  if (std::any_of(sent.begin(), sent.end(), [](const auto& kind) { return find_record_type(kind.first)->enclosed; }))
+    return std::string(no_such_message);
+
+  std::string why;
+  bool suggested = false;
+  for (const std::string& kind : kinds) {
+    if (sent.contains(kind)) return std::string(no_such_message);
+    const std::string other = counterpart(kind, sent);
+    suggested = suggested || !other.empty();
+    why += fmt::format("{}no agent sent `{}`{}", why.empty() ? "" : ", ", kind,
+                       other.empty() ? "" : fmt::format(" (here that is `{}`)", other));
+  }
+
+  if (why.empty()) return std::string(no_such_message);
+  if (suggested) return why;
+
+  std::string spoken;
+  for (const auto& [name, count] : sent) spoken += fmt::format("{}`{}`", spoken.empty() ? "" : ", ", name);
+  return why + "; kinds sent: " + spoken;
+}
+
+void collect_phases(const Value& value, std::set<std::string>& phases) {
+  for (const Value& item : value.items) collect_phases(item, phases);
+  for (const Value::Entry& entry : value.entries) {
+    const Value* phase = entry.key == "when" && entry.value.is_map() ? entry.value.find("phase") : nullptr;
+    if (phase) phases.insert(phase->text);
+    collect_phases(entry.value, phases);
+  }
+}
+
+/// A slowed step is reported when it ends. Other behaviours report an effect at once.
+Duration report_delay(const BehaviourCatalog::Chosen& behaviour) {
+  if (benign_fault(behaviour.name) != BenignFault::slowness) return {};
+  return option_in<Duration>(&behaviour.options, "by").value_or(Duration());
+}
+
+/// Nothing shows a slowed step that is longer than the rest of the run.
+bool slows_beyond(const BehaviourCatalog::Chosen& behaviour, Time end) {
+  return behaviour.window.from <= end && behaviour.window.from + report_delay(behaviour) > end;
+}
+
+/// Says why a fault that recurs at intervals has never acted. Returns `otherwise` for any other fault.
+std::string no_failure_text(std::string_view kind, const std::string& fault, std::string_view otherwise) {
+  const std::vector<std::string> intervals = fault_options_of(kind, fault).interval_names();
+  if (intervals.empty()) return std::string(otherwise);
+  const bool restarts = traits_of(kind, fault).fault.kind == BenignFault::restart;
+  return fmt::format("{} while it was active; lower `{}`, or lengthen the workload",
+                     restarts ? "no agent left" : "it affected no message", join_text(intervals, "` or `"));
+}
+
+std::uint64_t affected_messages(const FaultInjected& fault) {
+  // These effects count the numbers that they have changed in one message.
+  constexpr std::string_view kWithinMessage[] = {"left out numbers", "inflated clocks", "forged dependencies"};
+  if (fault.message.empty()) return 0;
+  if (std::ranges::count(kWithinMessage, fault.what) > 0) return 1;
+  return std::min(fault.count, fault.changed_copies.value_or(fault.count));
+}
+
+std::string no_leader_text(Time at) {
+  return "there was no leader at " + rounded(at - kStartOfRun);
+}
+
+std::string due_after_end(Time due, Time end) {
+  return fmt::format("it was due at {}, and the run ended at {}", rounded(due - kStartOfRun),
+                     rounded(end - kStartOfRun));
+}
+
+}  // namespace
+
+Advisory never_began_warning(std::string_view option, std::string_view what, Time due, Time end) {
+  return {"never_began",
+          fmt::format("{} never began: {}", what, due_after_end(due, end)),
+          {{"option", option}, {"due_ns", due}, {"end_ns", end}}};
+}
+
+FaultCoverage::FaultCoverage(const Scenario& scenario, const ResultDetail& detail)
+    : scenario_(scenario),
+      counts_deliveries_(detail.asks_for(kDeliveriesKey)),
+      first_reports_(scenario.fault_wholes.size()),
+      counts_(first_reports_.size()) {
+  if (const Value* faults = scenario.resolved.find("faults")) collect_phases(*faults, named_phases_);
+}
+
+EventKinds FaultCoverage::interests() const {
+  return EventKinds{EventKind::emitted, EventKind::dropped} |
+         (named_phases_.empty() ? EventKinds{} : EventKinds{EventKind::sent}) |
+         (counts_deliveries_ ? EventKinds{EventKind::delivered} : EventKinds{});
+}
+
+Advisories FaultCoverage::unknown_phases() const {
+  Advisories found;
+  const std::vector<std::string> sent(sent_phases_.begin(), sent_phases_.end());
+  for (const std::string& phase : named_phases_) {
+    Moment moment;
+    moment.phase = phase;
+    if (sent.empty() ||
+        std::ranges::any_of(sent, [&](const std::string& one) { return moment.covers({.phase = one}); }))
+      continue;
+
+    const std::string near = nearest(phase, sent);
+    const std::string problem =
+        fmt::format("a fault names the phase `{}`, which no message had: {}", phase, suggestion(phase, sent));
+    const NamedValues values{{"option", "faults.when.phase"}, {"name", phase}, {"nearest", near}};
+    if (near.empty()) {
+      found.note("unknown_name", problem, values);
+    } else {
+      found.warn("unknown_name", problem, values);
+    }
+  }
+  return found;
+}
+
+bool FaultCoverage::reads_record(const RecordType& kind) const {
+  return is_kind_among<FaultInjected>(kind);
+}
+
+void FaultCoverage::observe(const Event& event) {
+  if (event.kind == EventKind::sent) {
+    for (const Record* part = event.record.get(); part; part = part->enclosed())
+      if (const std::string_view phase = part->meaning().phase; !phase.empty() && !sent_phases_.contains(phase))
+        sent_phases_.emplace(phase);
+    return;
+  }
+
+  const FaultInjected* fault = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;
+  for (const std::size_t entry : event.faults) {
+    if (fault) first_reports_.at(entry).try_emplace(event.agent, event.time);
+    counts_.at(entry).messages += fault ? affected_messages(*fault) : event.kind == EventKind::dropped;
+    counts_.at(entry).crashes += fault && effect_of(fault->what) == FaultEffect::crashed;
+    counts_.at(entry).deliveries += event.kind == EventKind::delivered;
+  }
+}
+
+nlohmann::ordered_json FaultCoverage::counts_value(const RunResult& result) const {
+  auto all = nlohmann::ordered_json::array();
+  for (const WholeFault& whole : whole_faults(result)) {
+    if (whole.first.type == ListedFault::Type::outage) continue;
+    all.push_back({{"entry", whole.first.entry},
+                   {"messages", whole.counts.messages},
+                   {"crashes", whole.counts.crashes},
+                   {kDeliveriesKey, nullptr}});
+    if (counts_deliveries_) all.back()[kDeliveriesKey] = whole.counts.deliveries;
+    if (!whole.leaders.empty()) all.back()["leaders"] = whole.leaders;
+  }
+  return all;
+}
+
+std::map<AgentId, Time> FaultCoverage::first_effects(const BehaviourFault& fault, const RunResult& result) const {
+  std::map<AgentId, Time> effects;
+  for (const auto& [agent, reported] : first_reports_.at(fault.entry)) {
+    const auto watched = result.first_changes.find({fault.entry, agent});
+    const Time changed = watched == result.first_changes.end() ? kStartOfRun : watched->second;
+    if (changed == kNever) continue;
+    effects.emplace(agent, std::max({reported - report_delay(fault.behaviour), changed, fault.behaviour.window.from}));
+  }
+  return effects;
+}
+
+bool FaultCoverage::has_stopped_before(AgentId agent, Time time, const RunResult& result) const {
+  for (const BehaviourFault& fault : scenario_.faults) {
+    if (benign_fault(fault.behaviour.name) != BenignFault::stop) continue;
+    const std::map<AgentId, Time> stops = first_effects(fault, result);
+    if (const auto stop = stops.find(agent); stop != stops.end() && stop->second < time) return true;
+  }
+  return false;
+}
+
+bool FaultCoverage::selects_only_stopped_leaders(const LinkFault& fault, const RunResult& result) const {
+  if (!result.leaders_found.contains(fault.entry)) return false;
+
+  LinkFault among_living = fault;
+  bool has_stopped_leader = false;
+  for (const auto& [entry, leader] : result.leaders_found) {
+    if (entry != fault.entry) continue;
+    const bool has_stopped = has_stopped_before(leader, fault.from, result);
+    name_leader(among_living, scenario_.roster.group_of(leader).agents, has_stopped ? kNobody : leader);
+    has_stopped_leader = has_stopped_leader || has_stopped;
+  }
+  return has_stopped_leader && selects_no_link(among_living);
+}
+
+std::vector<FaultOnset> FaultCoverage::onsets(const RunResult& result) const {
+  std::vector<FaultOnset> all;
+  const auto add = [&](Time time, AgentId agent, Time until) {
+    if (time <= result.end.at) all.push_back({time, agent, until > Time(scenario_.stop_at), until});
+  };
+
+  for (const BehaviourFault& fault : scenario_.faults) {
+    const TimeWindow window = fault.behaviour.window;
+    for (const auto& [agent, time] : first_effects(fault, result)) add(time, agent, window.until);
+    if (slows_beyond(fault.behaviour, result.end.at))
+      for (const AgentId agent : fault.agents) add(window.from, agent, window.until);
+  }
+
+  for (std::size_t i = 0; i < scenario_.link_faults.size(); i++)
+    for (const Time time : result.first_link_effects.at(i)) add(time, kNobody, scenario_.link_faults[i].until);
+  for (const OutageSection& outage : scenario_.outages)
+    add(Time(outage.at), kNobody, outage.until ? Time(*outage.until) : kNever);
+
+  std::ranges::stable_sort(all, {}, &FaultOnset::time);
+  return all;
+}
+
+std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResult& result) const {
+  const auto has_triggered = [&](const ListedFault& fault, std::size_t i) -> bool {
+    if (fault.type == ListedFault::Type::outage) return fault.window.from <= result.end.at;
+    if (fault.type == ListedFault::Type::link)
+      return !result.first_link_effects.at(i).empty() &&
+             !selects_only_stopped_leaders(scenario_.link_faults[i], result);
+    // A second instance can be noticed before its period, because it sends messages to its own agent.
+    return !first_effects(scenario_.faults[i], result).empty() &&
+           result.last_event >= scenario_.faults[i].behaviour.window.from;
+  };
+
+  std::vector<WholeFault> wholes;
+  std::map<ListedFault::Type, std::size_t> counts;
+  std::size_t entry = 0;  // Outages follow the entries of `faults`.
+  for (ListedFault& fault : list_faults(scenario_.resolved)) {
+    const std::size_t position = counts[fault.type]++;
+    const bool triggered = has_triggered(fault, position);
+    const std::string name = entry < counts_.size() ? scenario_.fault_wholes[entry] : "";
+    const std::vector<std::string> leaders =
+        found_leader_names(static_cast<std::uint32_t>(entry), result, scenario_.roster);
+    const Counts own = entry < counts_.size() ? counts_[entry++] : Counts();
+
+    auto whole = name.empty() ? wholes.end() : std::ranges::find(wholes, name, &WholeFault::name);
+    if (whole == wholes.end()) whole = wholes.insert(whole, {std::move(fault), position, name, false});
+    whole->triggered |= triggered;
+    whole->counts.messages += own.messages;
+    whole->counts.crashes += own.crashes;
+    whole->counts.deliveries += own.deliveries;
+    whole->leaders.insert(whole->leaders.end(), leaders.begin(), leaders.end());
+  }
+
+  std::size_t samples = scenario_.drawn.size();  // they are the last entries of `faults`
+  for (auto whole = wholes.rbegin(); whole != wholes.rend() && samples > 0; ++whole) {
+    whole->sampled = whole->first.type != ListedFault::Type::outage;
+    if (whole->sampled) samples--;
+  }
+  return wholes;
+}
+
+Time FaultCoverage::first_effect(const WholeFault& whole, const RunResult& result) const {
+  if (whole.first.type == ListedFault::Type::outage) return whole.first.window.from;
+  if (whole.first.type == ListedFault::Type::link)
+    return std::ranges::min(result.first_link_effects.at(whole.position));
+
+  Time first = kNever;
+  for (const auto& [agent, time] : first_effects(scenario_.faults[whole.position], result))
+    first = std::min(first, time);
+  return first;
+}
+
+/// The loader gives this probability to a link fault that is switched off. A user's behaviour can state it.
+bool FaultCoverage::has_zero_probability(const WholeFault& whole) const {
+  if (whole.first.type == ListedFault::Type::behaviour)
+    return option_in<Probability>(&scenario_.faults[whole.position].behaviour.options, "probability") == Probability();
+  return whole.first.type == ListedFault::Type::link &&
+         scenario_.link_faults[whole.position].probability == Probability();
+}
+
+Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult& result) const {
+  const BehaviourFault& fault = scenario_.faults[whole.position];
+  std::vector<std::string> kinds;
+  if (const Value* named = fault.behaviour.options.find("kinds"))
+    for (const Value& kind : named->items) kinds.push_back(kind.text);
+  const std::string_view unmet = kinds.empty() ? "nothing that it applies to happened while it was active"
+                                               : "no such message was sent by these agents while it was active";
+
+  std::string why = reason(kinds, result.metrics.sent_by_kind.by_name(),
+                           no_failure_text(BehaviourKind::kName, fault.behaviour.name, unmet));
+  if (!first_reports_.at(fault.entry).empty()) why = "its agents did just what they would have done without it";
+  if (fault.leader_only && !result.leaders_found.contains(fault.entry))
+    why = no_leader_text(fault.behaviour.window.from);
+  if (!fault.has_suspects && standing_under(fault.behaviour.name) == Standing::byzantine)
+    why += "; its agents still count as Byzantine";
+  if (const Time due = whole.first.window.from; due > result.end.at) why = due_after_end(due, result.end.at);
+
+  const std::string& selection = whole.name.empty() ? fault.written : whole.name;
+  const std::string finding = slows_beyond(fault.behaviour, result.end.at)
+                                  ? "outlasts the run: an agent that it slows is stalled until the end; lower `by`"
+                                  : "never triggered: " + why;
+  return {kIdleBehaviour,
+          fmt::format("`behaviour: {}` of {} {}", fault.behaviour.name, selection, finding),
+          {{"behaviour", fault.behaviour.name}, {"selection", selection}}};
+}
+
+Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult& result) const {
+  const LinkFault& fault = scenario_.link_faults[whole.position];
+  std::vector<std::string> kinds;
+  kinds.reserve(fault.kinds.size());
+  for (const RecordType* kind : fault.kinds) kinds.emplace_back(kind->name);
+  const std::string unmet =
+      no_failure_text(LinkKind::kName, fault.rule.name, "it selected no message while it was active");
+  std::string why = reason(kinds, result.metrics.sent_by_kind.by_name(), unmet);
+  if (result.leaders_found.count(fault.entry) < groups_with_unnamed_leader(fault).size())
+    why = no_leader_text(fault.from);
+  if (selects_only_stopped_leaders(fault, result))
+    why = fmt::format("the latest leader at {} was {}, which had crashed", rounded(fault.from - kStartOfRun),
+                      join_text(found_leader_names(fault.entry, result, scenario_.roster), " and "));
+  return {kIdleLinkFault,
+          fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
+                      fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
+                      fault.from > result.end.at ? due_after_end(fault.from, result.end.at) : why),
+          {{"link", fault.rule.name}, {"line", fault.line}}};
+}
+
+std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {
+  std::vector<Advisory> behaviours, others;
+  for (const WholeFault& whole : whole_faults(result)) {
+    if (whole.triggered || whole.sampled || has_zero_probability(whole)) continue;
+    if (whole.first.type == ListedFault::Type::behaviour) behaviours.push_back(idle_behaviour(whole, result));
+    if (whole.first.type == ListedFault::Type::link) others.push_back(idle_link_fault(whole, result));
+    if (const ListedFault& fault = whole.first; fault.type == ListedFault::Type::outage && !result.end.interrupted)
+      others.push_back(never_began_warning(fault.entry, "the " + fault.what, fault.window.from, result.end.at));
+  }
+  behaviours.insert(behaviours.end(), others.begin(), others.end());
+  return behaviours;
+}
+
+std::vector<Advisory> FaultCoverage::idle_samples(const RunResult& result) const {
+  std::vector<Advisory> notes;
+  for (const WholeFault& whole : whole_faults(result)) {
+    if (whole.triggered || !whole.sampled || has_zero_probability(whole)) continue;
+    const bool is_link = whole.first.type == ListedFault::Type::link;
+    const Advisory idle = is_link ? idle_link_fault(whole, result) : idle_behaviour(whole, result);
+    notes.push_back({"idle_sampled_fault", "the sampled " + idle.text, {{"fault", whole.first.name}}});
+  }
+  return notes;
+}
+
+std::vector<TriggeredFault> FaultCoverage::triggered_entries(const RunResult& result) const {
+  std::vector<TriggeredFault> entries;
+  for (const WholeFault& whole : whole_faults(result))
+    if (whole.triggered && whole.name.empty()) entries.push_back({whole.first, first_effect(whole, result)});
+  return entries;
+}
+
+std::vector<std::string> FaultCoverage::injected(const RunResult& result) const {
+  std::vector<std::string> all;
+  for (const auto& [first, position, name, triggered, sampled, counts, leaders] : whole_faults(result)) {
+    std::string what = name.empty() ? first.what : fmt::format("{}: {}", first.name, name);
+    if (what.starts_with(first.name + " of ")) what.replace(first.name.size(), 3, ":");
+    if (first.type != ListedFault::Type::outage) {
+      const std::uint32_t entry = first.type == ListedFault::Type::link ? scenario_.link_faults[position].entry
+                                                                        : scenario_.faults[position].entry;
+      what = with_found_leaders(what, entry, result, scenario_.roster);
+    }
+    what += first.when + first.amounts;
+
+    if (counts.crashes > 1) what += fmt::format(", {} crashes", counts.crashes);
+    if (counts.messages > 0) what += ", " + counted(counts.messages, "message");
+    if (triggered) all.push_back(what);
+  }
+  return all;
+}
+
+}  // namespace conclave

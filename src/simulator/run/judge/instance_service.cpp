@@ -1,0 +1,132 @@
+#include "simulator/run/judge/instance_service.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/component.hpp"
+#include "core/faults/agent_excuses.hpp"
+#include "observers/ledgers/served_work.hpp"
+#include "observers/ledgers/service_stop.hpp"
+#include "simulator/run/judge/evidence.hpp"
+#include "simulator/run/results/instance_outcomes.hpp"
+#include "simulator/run/results/work/work_summary.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Returns kNever unless all agents are down for good.
+Time all_down_since(std::span<const AgentRange> groups, const FaultTimeline& faults, Time end) {
+  Time since = kStartOfRun;
+  for (const AgentRange agents : groups)
+    for (const AgentId id : agents) {
+      if (!faults.is_down_for_good(id, end)) return kNever;
+      since = std::max(since, faults.downtimes(id).back().window.from);
+    }
+  return since;
+}
+
+std::size_t position_of_agents_group(const Roster& roster, AgentId id) {
+  return static_cast<std::size_t>(&roster.group_of(id) - roster.groups().data());
+}
+
+/// Without a promise of liveness, work may be lost during a fault, so only lasting faults count.
+std::vector<TimeWindow> fault_periods_of_service(const OwedService& owed, std::span<const FaultOnset> onsets,
+                                                 const Roster& roster) {
+  std::vector<TimeWindow> periods;
+  for (const FaultOnset& onset : onsets) {
+    const bool is_apart = onset.agent != kNobody && owed.is_apart[position_of_agents_group(roster, onset.agent)];
+    if (!is_apart && (owed.has_liveness || onset.lasts)) periods.push_back({onset.time, onset.until});
+  }
+  return periods;
+}
+
+/// True if attackers withhold messages, and a copy between two other agents that are up has not arrived.
+bool lacks_copy_between_others(const WorkAccount& copies, const AgentExcuses& withholding, Time end) {
+  if (copies.kind().parties != WorkParties::owner_and_peer || &copies.owed() == &copies) return false;
+
+  const auto takes_part = [&](AgentId id) { return !withholding.for_event(id, end) && !copies.faults().down(id, end); };
+  bool found = false;
+  copies.owed().each_listed(end, [&](const WorkUnit& copy) {
+    found = found || (!copy.served() && copy.peer != kNobody && takes_part(copy.owner) && takes_part(copy.peer));
+  });
+  return found;
+}
+
+void count_service_stop(const OwedService& owed, std::span<const FaultOnset> onsets, const WorkAccount& all,
+                        const Roster& roster, Time end, Verdict& verdict) {
+  const FaultTimeline& faults = all.faults();
+  const AgentExcuses withholding(faults.roster(), Standing::withholding);
+  const bool do_others_wait = lacks_copy_between_others(all, withholding, end);
+  const WorkAccount account({}, faults, [&](Time at, const WorkAccount::Visit& visit) {
+    all.owed().each_listed(at, [&](const WorkUnit& unit) {
+      // A silent sequencer still receives everything, which is no service to the agents that wait.
+      if (do_others_wait && unit.served() && withholding.for_event(unit.peer, unit.ended).is_permanent) return;
+
+      if (unit.owner == kNobody || owed.groups.size() == roster.groups().size()) return visit(unit);
+      if (std::ranges::binary_search(owed.groups, position_of_agents_group(roster, unit.owner))) visit(unit);
+    });
+  });
+  const WorkCount count = account.count(end);
+  CaseCounts cases = cases_of(verdict).value_or(CaseCounts());
+
+  ServiceFacts facts{.servers_down_since = all_down_since(owed.servers, faults, end),
+                     .fault_periods = fault_periods_of_service(owed, onsets, roster)};
+  facts.is_excused = [&](const WorkUnit& unit) {
+    if (count.completed == 0) return false;
+    if (unit.unfunded && unit.state == WorkState::failed) return true;
+    // Nothing is owed to a client that was down, but an owner that leads its instance is part of the service.
+    return faults.down(unit.owner, std::min(unit.ended, end)) &&
+           !traits_of(ProtocolKind::kName, roster.group_of(unit.owner).protocol).instance.leads;
+  };
+  if (owed.has_liveness && cases.held > count.completed) facts.partly_served = cases.held - count.completed;
+
+  if (count.offered == 0 && all.kind().declared && all.count(end).offered == 0) {
+    verdict.detail =
+        fmt::format("no {} were counted, and those of Byzantine agents never are", kind_in_words(all.kind().name));
+    verdict.values.emplace_back(kNothingCounted, count.offered);
+    cases.unserved_since = all.kind().declared->from;
+  } else if (const auto stop = count.completed < count.offered ? service_stop(account, end, facts) : std::nullopt) {
+    cases.unserved_since = stop->since;
+    if (stop->shed > 0) cases.decided_at = kStartOfRun;  // the open units may fail too, which decides nothing
+  }
+  if (cases.unserved_since != kNever) verdict.cases = cases;
+}
+
+/// True if a protocol without the trait `serves` has marked the requests of its workload as this kind.
+bool is_undeclared_service(const WorkAccount& account, const Roster& roster, Time end) {
+  if (!account.kind().declared || !is_marked_by_work_events(account.kind().name)) return false;
+
+  bool found = false;
+  account.each_listed(end, [&](const WorkUnit& unit) {
+    if (found || unit.owner == kNobody) return;
+    const ComponentInfo* protocol = find_component(ProtocolKind::kName, roster.group_of(unit.owner).protocol);
+    found = protocol && !protocol->built_in && protocol->traits.serves.empty();
+  });
+  return found;
+}
+
+}  // namespace
+
+Verdict InstanceService::with_stop(Verdict verdict, std::size_t check, const Roster& part, Time end) const {
+  for (const OwedService& owed : owed_) {
+    if (owed.check != check || evidence_of(verdict) >= Evidence::service_stopped) continue;
+    if (std::ranges::count(part.groups(), part.whole().groups()[owed.owner].name, &Group::name) == 0) continue;
+
+    if (owed.kind.empty()) {
+      for (const WorkAccount* account : totals_)
+        if (is_undeclared_service(*account, part.whole(), end))
+          count_service_stop(owed, onsets_, *account, part.whole(), end, verdict);
+      continue;
+    }
+
+    std::vector<const WorkAccount*> accounts = instances_.accounts(owed.family, owed.groups.front());
+    accounts.insert(accounts.end(), totals_.begin(), totals_.end());
+    const auto own = std::ranges::find_if(accounts, [&](const auto* each) { return each->kind().name == owed.kind; });
+    if (own != accounts.end()) count_service_stop(owed, onsets_, **own, part.whole(), end, verdict);
+  }
+  return verdict;
+}
+
+}  // namespace conclave

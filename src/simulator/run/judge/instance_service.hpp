@@ -1,0 +1,37 @@
+// Applies service_stop() to the work that each instance owes, and adds a stop to the counts of the answering check.
+#pragma once
+
+#include <utility>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "observers/ledgers/work_account.hpp"
+#include "simulator/run/judge/fault_coverage.hpp"
+#include "simulator/scenario/expectations/owed_service.hpp"
+
+namespace conclave {
+
+/// A verdict has this value, as 0, if its instance shows no service only because none of its work was counted.
+inline constexpr const char* kNothingCounted = "counted";
+
+class InstanceOutcomes;
+
+class InstanceService {
+ public:
+  /// Borrows the instances, and the accounts of the whole run.
+  InstanceService(const Scenario& scenario, const InstanceOutcomes& instances, std::vector<const WorkAccount*> totals,
+                  std::vector<FaultOnset> onsets)
+      : owed_(owed_services(scenario)), instances_(instances), totals_(std::move(totals)), onsets_(std::move(onsets)) {}
+
+  /// Adds a stop of service to the verdict of the check at this position, for one part of the run. Call it before the
+  /// check's state is derived from the verdict.
+  Verdict with_stop(Verdict verdict, std::size_t check, const Roster& part, Time end) const;
+
+ private:
+  std::vector<OwedService> owed_;
+  const InstanceOutcomes& instances_;
+  std::vector<const WorkAccount*> totals_;
+  std::vector<FaultOnset> onsets_;
+};
+
+}  // namespace conclave

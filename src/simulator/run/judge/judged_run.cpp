@@ -1,0 +1,137 @@
+#include "simulator/run/judge/judged_run.hpp"
+
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "simulator/process/interrupt.hpp"
+#include "simulator/run/causes/cause_tester.hpp"
+#include "simulator/run/judge/liveness_bounds.hpp"
+#include "simulator/run/judge/run_observers.hpp"
+#include "simulator/run/judge/streamed_run.hpp"
+#include "simulator/run/judge/strict_check.hpp"
+#include "simulator/run/results/files/kept_outputs.hpp"
+#include "simulator/run/results/files/trace_recorder.hpp"
+#include "simulator/run/results/usage/resource_names.hpp"
+#include "simulator/run/results/work/work_table.hpp"
+#include "simulator/run/trials/code_gate.hpp"
+#include "simulator/run/waits/slowest_paths.hpp"
+#include "simulator/run/waits/wait_demand.hpp"
+#include "simulator/scenario/python/application_outputs.hpp"
+#include "simulator/trace/output.hpp"
+#include "simulator/trace/results/run_folder.hpp"
+
+namespace conclave {
+
+namespace {
+
+void choose_result_detail(const Scenario& scenario, const Expect& expect, const OutcomeFiles& files,
+                          ResultDetail& detail) {
+  detail.auxiliary_work = scenario.over_time || files.work_table;
+  if (scenario.results.lists == ListLength::brief) detail.shorten();
+  for (const ExpectedValue& value : expect.values)
+    for (const std::string* path : {&value.path, &value.share_of}) {
+      detail.cover(*path);
+      if (depends_on_waits(*path)) ask_for_waits(detail);
+    }
+}
+
+/// The members that verdict.json has beside those of `run --json`. `kept_outputs` may be null.
+nlohmann::ordered_json folder_only_results(const Report& report, const Run& run,
+                                           const nlohmann::ordered_json& kept_outputs, const SlowestPaths& slowest) {
+  nlohmann::ordered_json members = nlohmann::ordered_json::object();
+  if (!kept_outputs.is_null()) members[std::string(kOutputCopies)] = kept_outputs;
+
+  const std::optional<DiskUse>& disk = report.measurements.disk;
+  members[kBusiestResources] = busiest_resources_value(report.result.metrics, disk ? disk->resource() : ResourceUse(),
+                                                       run.placement(), report.scenario.roster);
+  if (!slowest.value().is_null() && !report.result.trace_omitted) members[kSlowestPaths] = slowest.value();
+  return members;
+}
+
+/// `detail` and `files` are read again after the run, because an observer may give up the work table.
+Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail& detail,
+                  const OutcomeFiles& files) {
+  Expect expect = expect_in(scenario.resolved).value_or(Expect());
+  choose_result_detail(scenario, expect, files, detail);
+  RunObservers observers(scenario, run, detail, options);
+
+  FinishedRun finished = observers.close(run.start(options), detail, std::move(expect));
+  Verdicts verdicts = observers.conclude_checks(finished);
+  MeasuredWork measured = observers.measure(finished, verdicts, files);
+  RunExplanation explanation = observers.explain(finished, verdicts, measured);
+
+  Report report{std::move(finished), std::move(verdicts), std::move(measured.figures), std::move(explanation)};
+  if (scenario.strict) add_strict_check(report);
+  return report;
+}
+
+/// Streams the outcome unless `streamed` is null.
+Report record_into(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
+                   std::ifstream* streamed) {
+  RunFolder folder(recording.folder, &interrupt_asked);
+  ApplicationOutputs application_outputs;  // filled when the run is judged, and written with its results
+  std::optional<TraceRecorder> trace;
+  if (recording.trace != Recording::Trace::none)
+    options.observers.push_back(&trace.emplace(folder.path(), recording.trace == Recording::Trace::compressed,
+                                               trace_header(scenario, run.plan()), scenario.roster));
+  std::optional<Output> work_table;
+  if (trace || recording.work_table) work_table.emplace(folder.path() / kWorkTableFile);
+  SlowestPaths slowest;
+  if (work_table) options.observers.push_back(&slowest);
+  std::optional<Output> outcome;
+  if (streamed) outcome.emplace(folder.path() / kOutcomeFile);
+  OutcomeFiles files{work_table ? &*work_table : nullptr, outcome ? &*outcome : nullptr};
+  ResultDetail detail = recording.detail;
+
+  bool omitted = false, interests_shrunk = false;
+  if (trace && recording.trace == Recording::Trace::small) {
+    options.aside = false;
+    options.interests_shrunk = &interests_shrunk;
+    trace->limit(kSmallTraceEventsMax, [&] {
+      omitted = interests_shrunk = true;
+      if (recording.work_table) return;
+      files.work_table = nullptr;
+      work_table.reset();
+      detail.auxiliary_work = scenario.over_time.has_value();
+    });
+  }
+
+  Report report = judge_into(scenario, run, std::move(options), detail, files);
+  report.result.trace_omitted = omitted;
+
+  if (outcome) outcome->close();
+  if (streamed) streamed->open(folder.path() / kOutcomeFile, std::ios::binary);
+  if (work_table) work_table->close();
+  if (recording.amend) recording.amend(report);
+  if (trace) trace->close();
+
+  const Value resolved = LivenessBounds(scenario, run.estimate()).recorded_in(run.resolved());
+  if (recording.causes) report.explanation.cause_test = recording.causes->test(report, run, resolved);
+
+  if (!streamed) write_outcome(report, folder);
+  report.provenance = write_inputs(scenario, resolved, folder, report.amendments.notes);
+  const nlohmann::ordered_json kept_outputs = write_kept_outputs(folder.path(), report.amendments.notes);
+  write_results(report, folder_only_results(report, run, kept_outputs, slowest), folder);
+  folder.publish(report.result.end.interrupted ? RunEnding::interrupted : RunEnding::finished);
+  report.provenance.folder = folder.target().string();
+  if (scenario.python_inputs || has_compiled_platform(scenario)) remember_own_folder(folder.target());
+  return report;
+}
+
+}  // namespace
+
+Report judge_run(const Scenario& scenario, Run& run, RunOptions options, ResultDetail detail, Output* work_table) {
+  return judge_into(scenario, run, std::move(options), detail, {work_table, nullptr});
+}
+
+Report record_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options) {
+  return record_into(scenario, run, recording, std::move(options), nullptr);
+}
+
+Report record_streamed_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
+                           std::ifstream& outcome) {
+  return record_into(scenario, run, recording, std::move(options), &outcome);
+}
+
+}  // namespace conclave

@@ -1,0 +1,129 @@
+#include "simulator/run/judge/rule_coverage.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/messages/message_selected.hpp"
+#include "core/messages/record_path.hpp"
+#include "core/messages/rule_stack.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A value of `after` is a user's data, which can be long and need not be text.
+std::string shown_message_id(std::string id) {
+  constexpr std::size_t kShownMost = 40;
+  if (id.size() > kShownMost) id = id.substr(0, kShownMost) + "...";
+  std::ranges::replace_if(
+      id, [](char c) { return c < ' ' || c > '~'; }, '?');
+  return id;
+}
+
+}  // namespace
+
+RuleCoverage::RuleCoverage(const Scenario& scenario, std::vector<Observer*>& observers) : scenario_(scenario) {
+  const auto applies_rules = [&scenario](const GroupSection& group) {
+    return rule_layer_position(scenario.resolved, group.stack).has_value();
+  };
+  if (std::ranges::none_of(scenario.groups, applies_rules)) return;
+
+  rules_ = message_rules_in(scenario.resolved);
+  uses_.resize(rules_.size());
+  observers.push_back(this);
+}
+
+EventKinds RuleCoverage::interests() const {
+  const bool names_phase =
+      std::ranges::any_of(rules_, [](const MessageRule& rule) { return rule.when && rule.when->phase; });
+  return names_phase ? EventKinds{EventKind::emitted, EventKind::sent} : EventKinds{EventKind::emitted};
+}
+
+bool RuleCoverage::reads_record(const RecordType& kind) const {
+  return is_kind_among<MessageSelected>(kind);
+}
+
+void RuleCoverage::observe(const Event& event) {
+  if (event.kind == EventKind::sent) {
+    for (const Record* part = event.record.get(); part; part = part->enclosed())
+      if (const std::string_view phase = part->meaning().phase; !phase.empty() && !sent_phases_.contains(phase))
+        sent_phases_.emplace(phase);
+    return;
+  }
+
+  const auto* selected = event.kind == EventKind::emitted ? event.record->as<MessageSelected>() : nullptr;
+  if (!selected || selected->rule >= uses_.size()) return;
+  Use& use = uses_[selected->rule];
+  use.messages++;
+
+  if (selected->lacking && use.missing.empty()) use.present_fields = readable_fields(selected->lacking->innermost());
+  for (const std::string& key : selected->missing) use.missing[key]++;
+
+  if (!selected->unknown.empty() && use.unknown == 0)
+    use.first_unknown = fmt::format("{} named `{}` at {:.6f} s", scenario_.roster.name(event.agent),
+                                    shown_message_id(selected->unknown.front()), seconds(event.time));
+  use.unknown += selected->unknown.size();
+}
+
+Advisories RuleCoverage::advisories() const {
+  Advisories found;
+  for (std::size_t i = 0; i < rules_.size(); i++) {
+    const std::string path = message_rule_path(i);
+    const Use& use = uses_[i];
+    if (use.messages == 0)
+      found.warn("unused_rule", fmt::format("`{}` selected no message{}", path, unused_rule_hint(rules_[i])),
+                 {{"option", path}});
+
+    warn_of_missing_fields(i, found);
+    if (use.unknown > 0)
+      found.warn("unknown_dependency",
+                 fmt::format("`{}.after` ignored {} on an `id` that no earlier ordered message of the same sender and "
+                             "conversation had; first, {}",
+                             path, counted(use.unknown, "dependency", "dependencies"), use.first_unknown),
+                 {{"option", path + ".after"}, {"count", use.unknown}});
+  }
+  return found;
+}
+
+std::string RuleCoverage::unused_rule_hint(const MessageRule& rule) const {
+  if (rule.when && rule.when->phase && !sent_phases_.empty()) {
+    const Moment of_phase{.phase = rule.when->phase};
+    const std::vector<std::string> sent(sent_phases_.begin(), sent_phases_.end());
+    if (std::ranges::none_of(sent, [&](const std::string& phase) { return of_phase.covers({.phase = phase}); }))
+      return fmt::format(", because none had the phase `{}`: {}", *of_phase.phase, suggestion(*of_phase.phase, sent));
+  }
+
+  std::vector<std::string> plain;
+  for (const GroupSection& group : scenario_.groups)
+    if (!rule_layer_position(scenario_.resolved, group.stack)) plain.push_back(group.name);
+
+  std::string hint = &rule == rules_.data() ? "" : "; only the first rule that selects a message applies";
+  if (!plain.empty())
+    hint += fmt::format("; rules do not apply to `{}`, whose stack has no delivery layer", join_text(plain, "` or `"));
+  return hint;
+}
+
+/// A field that only some messages lack is no mistake, because that is how a message says that it has no value.
+void RuleCoverage::warn_of_missing_fields(std::size_t position, Advisories& found) const {
+  const Use& use = uses_[position];
+  const Value& written = message_rules_section(scenario_.resolved)->items[position];
+  for (const auto& [key, messages] : use.missing) {
+    const Value* field = written.find(key);
+    if (!field || messages < use.messages) continue;
+
+    const std::string option = fmt::format("{}.{}", message_rule_path(position), key);
+    const std::string first = field->text.substr(0, field->text.find('.'));
+    const bool has_first = std::ranges::count(use.present_fields, first) > 0;
+    const std::string hint = has_first || use.present_fields.empty() ? "" : suggestion(first, use.present_fields);
+    found.warn(
+        "unknown_name",
+        fmt::format("`{}` names the field `{}`, which none of its {} had{}{}", option, field->text,
+                    counted(messages, "message"), hint.empty() ? "" : ": ", hint),
+        {{"option", option}, {"name", field->text}, {"nearest", has_first ? "" : nearest(first, use.present_fields)}});
+  }
+}
+
+}  // namespace conclave

@@ -1,0 +1,214 @@
+#include "simulator/run/judge/run_observers.hpp"
+
+#include <algorithm>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "core/component.hpp"
+#include "simulator/import/file_report.hpp"
+#include "simulator/run/causes/run_causes.hpp"
+#include "simulator/run/judge/application_warnings.hpp"
+#include "simulator/run/judge/instance_service.hpp"
+#include "simulator/run/judge/liveness_bounds.hpp"
+#include "simulator/run/judge/plan_coverage.hpp"
+#include "simulator/run/results/usage/group_zones.hpp"
+#include "simulator/run/results/usage/measurement_period.hpp"
+#include "simulator/run/results/work/work_summary.hpp"
+#include "simulator/run/results/work/work_table.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// The files of an application do not pass through its disk.
+bool stores_on_disk(const GroupSection& group) {
+  return group.disk && !traits_of(ProtocolKind::kName, group.protocol.name).own_files;
+}
+
+void add_advisories(const Advisories& added, Advisories& all) {
+  all.warnings.insert(all.warnings.end(), added.warnings.begin(), added.warnings.end());
+  all.notes.insert(all.notes.end(), added.notes.begin(), added.notes.end());
+}
+
+/// Adds the checks of the scenario's families. Those that end in the same word as the `listed` one come first.
+void name_applicable_checks(const Scenario& scenario, std::string_view listed, Advisory& warning) {
+  constexpr std::size_t kChecksNamedMost = 12;
+  std::vector<std::string> names;
+  for (const ComponentInfo& info : all_components())
+    if (info.kind == CheckerKind::kName && info.family != "any" && has_family(scenario, info.family))
+      names.emplace_back(info.name);
+  const std::string_view last_word = listed.substr(listed.rfind('_') + 1);
+  std::ranges::sort(names, {}, [&](const std::string& name) { return std::pair(!name.ends_with(last_word), name); });
+
+  if (!names.empty())
+    warning.text += "; the checks for this scenario's families are " + listed_names(names, kChecksNamedMost);
+  warning.values.emplace_back("applicable", names);
+}
+
+void add_vacuity_warnings(const Scenario& scenario, std::span<const CheckResult> checks, Advisories& advisories) {
+  for (const CheckResult& check : checks)
+    if (auto warning = vacuity_warning(check)) {
+      if (check.vacuity == Vacuity::family_absent) name_applicable_checks(scenario, check.name, *warning);
+      advisories.warnings.push_back(std::move(*warning));
+    }
+}
+
+void add_scope_notes(const AgentScope& scope, std::span<const CheckResult> checks, const NamedOutcomes& outcomes,
+                     Advisories& advisories) {
+  const auto add = [&](std::string_view kind, const std::string& name) {
+    const ComponentInfo* component = find_component(kind, name);
+    if (auto note = component ? scope.narrower_scope_note(*component) : std::nullopt) advisories.notes.push_back(*note);
+  };
+  for (const CheckResult& check : checks) add(CheckerKind::kName, check.name);
+  for (const auto& [name, outcome] : outcomes) add(OutcomeKind::kName, name);
+}
+
+void note_limited_bounds(const LivenessBounds& bounds, std::span<const CheckResult> checks, Advisories& advisories) {
+  for (std::size_t i = 0; i < checks.size(); i++)
+    if (auto note = checks[i].violated() ? bounds.limit_note(i) : std::nullopt) advisories.notes.push_back(*note);
+}
+
+}  // namespace
+
+RunObservers::RunObservers(const Scenario& scenario, Run& run, ResultDetail& detail, RunOptions& options)
+    : scenario_(scenario),
+      run_(run),
+      scope_(scenario),
+      coverage_(scenario, detail),
+      faults_(scope_.roster()),
+      facts_{scope_.roster(),
+             scenario.seed,
+             Time(scenario.heal_at),
+             Time(scenario.stop_at),
+             scenario.crypto.signatures,
+             run.estimate(),
+             &faults_,
+             &work_},
+      checkers_(scenario, facts_, scope_.planned_roster()),
+      outcomes_(make_outcomes(scenario, checkers_.instances().observer_facts(), detail)),
+      instances_(checkers_.instances(), detail) {
+  // The scope and the recorders go before the caller's observers. They must see each event before their readers do.
+  std::vector<Observer*>& observers = options.observers;
+  if (!scenario.faults.empty() || !scenario.link_faults.empty()) observers.push_back(&coverage_);
+  observers.insert(observers.begin(), {&faults_, &work_});
+  scope_.subscribe(observers);
+
+  // The checkers also subscribe the routers of the instances, which need all their outcomes by then.
+  for (const auto& [name, outcome] : outcomes_) instances_.add(name, *outcome);
+  checkers_.subscribe(observers);
+  for (const auto& [name, outcome] : outcomes_) observers.push_back(outcome.get());
+
+  warning_sources_ = std::make_unique<const WarningSources>(scenario, observers);
+  user_work_ = &work_.source<UserWork>(facts_);
+  event_work_ = make_event_work(scenario, facts_);
+  rule_coverage_ = std::make_unique<RuleCoverage>(scenario, observers);
+  advice_ = std::make_unique<RunAdvice>(scenario, facts_, observers);
+  if (std::ranges::any_of(scenario.groups, stores_on_disk)) {
+    disks_ = std::make_unique<DiskObserver>();
+    observers.push_back(disks_.get());
+  }
+  performance_ = std::make_unique<PerformanceMeter>(scenario, detail, observers);
+  waits_ = WaitMeter::subscribe(detail, scenario.roster.size(), observers);
+  early_ends_ = std::make_unique<EarlyEnds>(scenario, facts_, checkers_, outcomes_, *user_work_, options);
+}
+
+FinishedRun RunObservers::close(RunResult result, const ResultDetail& detail, Expect expect) {
+  scope_.finish(result.end.at);
+  const std::vector<const WorkAccount*> accounts = all_accounts(outcomes_, *user_work_, event_work_);
+  for (const WorkAccount* account : accounts) account->close();
+
+  // The resources keep the history of their use, which the metrics lose when they get their period.
+  resources_ = std::make_unique<const PartResources>(result.metrics, run_.placement(), disks_.get());
+  apply_measurement_period(accounts, result);
+
+  Advisories advisories{scenario_.warnings, scenario_.notes};
+  add_advisories({run_.option_warnings(), run_.option_notes()}, advisories);
+  add_advisories({coverage_.missed(result), result.notes}, advisories);
+  PlacementSummary placement = summarise_placement(scenario_, run_.placement());
+  add_advisories({.notes = coverage_.idle_samples(result)}, advisories);
+  add_advisories(coverage_.unknown_phases(), advisories);
+  if (!result.end.interrupted) add_advisories(rule_coverage_->advisories(), advisories);
+
+  std::vector<std::string> injected_faults = coverage_.injected(result);
+  nlohmann::ordered_json fault_counts = coverage_.counts_value(result);
+  return {.scenario = scenario_,
+          .plan = run_.plan(),
+          .result = std::move(result),
+          .detail = detail,
+          .expect = std::move(expect),
+          .injected_faults = std::move(injected_faults),
+          .fault_counts = std::move(fault_counts),
+          .placement = std::move(placement),
+          .setup_advisories = std::move(advisories)};
+}
+
+Verdicts RunObservers::conclude_checks(const FinishedRun& finished) {
+  // The verdicts come first, because users' checkers can cause warnings. Only outcomes get the measurement period.
+  const RunEnd end{finished.result.end.at, finished.result.end.interrupted};
+  const InstanceService service(scenario_, instances_, all_accounts(outcomes_, *user_work_),
+                                coverage_.onsets(finished.result));
+  std::vector<CheckResult> checks = checkers_.conclude(end, &service);
+
+  Advisories advisories;
+  warning_sources_->advise(facts_, advisories.warnings, advisories.notes);
+  promote_application_notes(faults_.timeline(), finished, advisories);
+  note_limited_bounds(LivenessBounds(scenario_, run_.estimate()), checks, advisories);
+  add_vacuity_warnings(scenario_, checks, advisories);
+  add_scope_notes(scope_, checks, outcomes_, advisories);
+  add_checker_advisories(checkers_, checks, advisories.warnings, advisories.notes);
+  return {std::move(checks), std::move(advisories)};
+}
+
+MeasuredWork RunObservers::measure(const FinishedRun& finished, const Verdicts& verdicts, const OutcomeFiles& files) {
+  const RunResult& result = finished.result;
+  Measurements figures;
+  Advisories& advisories = figures.advisories;
+
+  // Some totals are sums over the instances.
+  InstanceFigures instances = instances_.conclude(*resources_, finished, verdicts, advisories);
+  figures.outcomes = conclude_outcomes(outcomes_, instances.results, finished, files.outcome, advisories);
+  figures.instances = std::move(instances.results);
+
+  WorkLedger ledger =
+      collect_work(outcomes_, *user_work_, event_work_, instances.work, {*resources_, facts_}, finished, advisories);
+  if (waits_) ledger.set_waits(waits_->conclude(scenario_, facts_, ledger));
+  if (disks_)
+    figures.disk = disks_->conclude(facts_, result.last_event, result.end, ledger.open_periods(), result.metrics);
+  figures.bottleneck = busiest_resource(result.metrics, figures.disk ? figures.disk->resource() : ResourceUse());
+  if (scenario_.over_time) figures.over_time = ledger.series_value(*scenario_.over_time);
+  if (files.work_table) write_work_table(ledger, scope_.roster(), *files.work_table);
+  figures.never_offered = compare_plan_with_run(ledger, run_.estimate(), finished, advisories);
+
+  const std::vector<const Outcome*> outcomes = without_names(outcomes_);
+  WorkAssessment work = assess_work(ledger, outcomes, result.end, [&] { return figures.bottleneck; });
+  add_instance_findings(instances.work, work);
+  std::vector<Advisory> outcome_notes = notes_of_outcomes(outcomes, result.end, verdicts, advisories);
+  figures.undone = summarise_work(work, finished, figures.over_time, advisories);
+  figures.work = std::move(work.counts);
+  figures.work_timing = std::move(work.timing);
+  if (!result.end.interrupted)
+    for (const EventWork* source : event_work_) add_advisories({.warnings = source->warnings()}, advisories);
+
+  for (const auto& [name, outcome] : outcomes_) performance_->add_cost(name, *outcome, result.end);
+  figures.performance = performance_->conclude(ledger, finished, figures.work_timing, figures.over_time, advisories);
+  return {std::move(figures), std::move(ledger), std::move(instances.work), std::move(outcome_notes)};
+}
+
+RunExplanation RunObservers::explain(const FinishedRun& finished, const Verdicts& verdicts,
+                                     const MeasuredWork& measured) {
+  const RunEvidence evidence{finished, verdicts, measured.figures, measured.ledger};
+  const ExplainingOutcomes outcomes{without_names(outcomes_),
+                                    instances_.outcomes(true, measured.of_instances, verdicts),
+                                    instances_.outcomes(false, measured.of_instances, verdicts)};
+
+  RunExplanation explanation{.advisories = {.notes = measured.outcome_notes}};
+  explanation.causes = find_run_causes(facts_, evidence, outcomes, explanation.advisories);
+  explanation.long_timers =
+      advice_->conclude(run_, evidence, coverage_.triggered_entries(finished.result), explanation.advisories);
+  early_ends_->add_notes(measured.ledger, finished.result, explanation.advisories.notes);
+  return explanation;
+}
+
+}  // namespace conclave

@@ -1,0 +1,113 @@
+// Owns the observers of one run: its checkers and outcomes, and the recorders, advisers and end rules beside them.
+//
+// An observer can also derive from the optional interfaces below, which the run finds by `dynamic_cast`.
+//
+//   interface              the observer ...                                        found in
+//   TimeDemand             keeps the run going while it is undecided               DecidedEnd, SettledEnd
+//   LimitedDemand          does so only until a time that it names                 demanded_until()
+//   OwnDeadlines           has deadlines that depend on the work                   DecidedEnd
+//   DelayedEffects         knows when the effects of an ended fault are due        DecidedEnd
+//   EndForecastReader      learns how long a run without `stop_at` will last       DecidedEnd
+//   TemporaryFaultsReader  gets the periods of the temporary faults                LivenessBounds
+//   StagedHealingReader    gets the stages of its `heal_at`                        LivenessBounds
+//   WarmUpReader           gets the end of the warm-up                             make_outcomes()
+//   StreamedOutcome        writes its value without holding it in memory           conclude_outcomes()
+//   ComputationBorrower    looks computations up in the outcome of the whole run   InstanceOutcomes
+//   CauseSource            gives the kind of evidence for each of its causes       run/causes/run_causes.cpp
+//   LayerWarningSource     is told about the layers of the groups                  WarningSources
+//   ComputationReader      learns how long computations have used a core           engine/run.cpp
+//   MovementReader         gets the log of the agents' movement                    engine/run.cpp
+//   LinkContentionReader   learns about contention on links                        engine/run.cpp
+//   StepLogReader          gets the log of the steps with effects                  engine/run.cpp
+//   PathReader             gets the critical paths of the work                     WaitMeter
+//   LinkCutsReader         gets the scheduled cuts of links                        engine/network/scheduled_cuts.cpp
+//   IdleRunReader          learns that a longer run would have had no more events  engine/ending/idle_run.cpp
+//   SendSampler            needs only a sample of the sent messages                trace/event_stream.cpp
+//
+// If a family has several instances, their observers are hidden behind an EventRouter and a SplitChecker. The router
+// forwards ComputationReader, LinkCutsReader and IdleRunReader by hand, and the checker forwards TimeDemand,
+// LimitedDemand and OwnDeadlines. A new interface may have to be added there too.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "observers/ledgers/fault_recorder.hpp"
+#include "observers/ledgers/work_recorder.hpp"
+#include "simulator/engine/run.hpp"
+#include "simulator/run/advice/run_advice.hpp"
+#include "simulator/run/judge/advisers.hpp"
+#include "simulator/run/judge/agent_scope.hpp"
+#include "simulator/run/judge/checker_set.hpp"
+#include "simulator/run/judge/early_ends.hpp"
+#include "simulator/run/judge/fault_coverage.hpp"
+#include "simulator/run/judge/rule_coverage.hpp"
+#include "simulator/run/judge/run_outcomes.hpp"
+#include "simulator/run/judge/run_work.hpp"
+#include "simulator/run/results/instance_outcomes.hpp"
+#include "simulator/run/results/phases/run_evidence.hpp"
+#include "simulator/run/results/phases/run_explanation.hpp"
+#include "simulator/run/results/usage/bottleneck.hpp"
+#include "simulator/run/results/usage/disk_use.hpp"
+#include "simulator/run/results/work/performance.hpp"
+#include "simulator/run/waits/wait_meter.hpp"
+
+namespace conclave {
+
+/// Files that are written while the outcomes still exist. Either may be null.
+struct OutcomeFiles {
+  Output* work_table;
+  Output* outcome;
+};
+
+/// The figures of a run, and the details behind them that its explanation needs. It borrows from the RunObservers.
+struct MeasuredWork {
+  Measurements figures;
+  WorkLedger ledger;
+  std::vector<WorkAssessment> of_instances;
+  std::vector<Advisory> outcome_notes;  ///< They are advice, so they become part of the explanation.
+};
+
+/// Each phase after the run takes the values of the earlier ones, and is called once. The order of the steps within a
+/// phase is the order of its warnings and notes.
+class RunObservers {
+ public:
+  /// Adds the observers and the end rule to the options. Borrows the scenario, the run and `detail`.
+  RunObservers(const Scenario& scenario, Run& run, ResultDetail& detail, RunOptions& options);
+  RunObservers(const RunObservers&) = delete;
+  RunObservers& operator=(const RunObservers&) = delete;
+
+  /// Closes the accounts of work, sets the measurement period, and reports on the scenario's setup and its faults.
+  FinishedRun close(RunResult result, const ResultDetail& detail, Expect expect);
+  Verdicts conclude_checks(const FinishedRun& finished);
+  /// Also writes the files.
+  MeasuredWork measure(const FinishedRun& finished, const Verdicts& verdicts, const OutcomeFiles& files);
+  RunExplanation explain(const FinishedRun& finished, const Verdicts& verdicts, const MeasuredWork& measured);
+
+ private:
+  const Scenario& scenario_;
+  Run& run_;
+  AgentScope scope_;
+  FaultCoverage coverage_;
+  FaultRecorder faults_;
+  WorkRecorder work_;
+  const RunFacts facts_;
+  CheckerSet checkers_;
+  const NamedOutcomes outcomes_;
+  InstanceOutcomes instances_;
+
+  // The constructor's body creates these members, because most of them subscribe as they are created.
+  std::unique_ptr<const WarningSources> warning_sources_;
+  const UserWork* user_work_ = nullptr;
+  std::vector<const EventWork*> event_work_;
+  std::unique_ptr<RuleCoverage> rule_coverage_;
+  std::unique_ptr<RunAdvice> advice_;
+  std::unique_ptr<DiskObserver> disks_;  ///< It is null unless a group stores on a disk.
+  std::unique_ptr<PerformanceMeter> performance_;
+  std::unique_ptr<WaitMeter> waits_;  ///< It is null if nothing reads the waits.
+  std::unique_ptr<EarlyEnds> early_ends_;
+
+  std::unique_ptr<const PartResources> resources_;  ///< close() sets it.
+};
+
+}  // namespace conclave

@@ -1,0 +1,205 @@
+#include "simulator/run/judge/split_checker.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "core/text/join_text.hpp"
+#include "simulator/run/judge/advisers.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A text names this many parts, and counts the others.
+constexpr std::size_t kPartsNamed = 4;
+
+struct PartVerdict {
+  std::string name;
+  Verdict verdict;
+  bool required = false;  ///< If it is set and this part's verdict is vacuous, the whole check is vacuous.
+
+  Evidence evidence() const {
+    const Evidence own = evidence_of(verdict);
+    return own == Evidence::sufficient && !required && verdict.judged == 0 ? Evidence::nothing : own;
+  }
+  CheckState state() const {
+    if (evidence() == Evidence::counterexample) return CheckState::violated;
+    return evidence() == Evidence::sufficient ? CheckState::holds : CheckState::vacuous;
+  }
+  /// An optional part without cases leaves the verdict to the others.
+  bool matters() const { return required || state() != CheckState::vacuous || evidence() == Evidence::service_stopped; }
+};
+using PartVerdicts = std::vector<const PartVerdict*>;
+
+std::string listed_parts(std::span<const std::string> names) {
+  const std::span<const std::string> named = names.first(std::min(names.size(), kPartsNamed));
+  const std::string text = fmt::format("`{}`", join_text(std::vector(named.begin(), named.end()), "`, `"));
+  return named.size() == names.size() ? text : fmt::format("{} and {} more", text, names.size() - named.size());
+}
+
+std::string labelled_text(const PartVerdict& part, bool reworded) {
+  std::string_view text = reworded && !part.verdict.reworded.empty() ? part.verdict.reworded : part.verdict.detail;
+  if (text.starts_with(kVacuousPrefix)) text.remove_prefix(kVacuousPrefix.size());
+  return fmt::format("`{}`: {}", part.name, text);
+}
+
+/// The verdict of the first part, with the names of all.
+Verdict verdict_of_first(const PartVerdicts& parts) {
+  std::vector<std::string> names;
+  for (const PartVerdict* part : parts) names.push_back(part->name);
+  const std::string others = names.size() > 1 ? "; likewise " + listed_parts(std::span(names).subspan(1)) : "";
+
+  Verdict verdict = parts.front()->verdict;
+  verdict.detail = labelled_text(*parts.front(), false) + others;
+  if (!verdict.reworded.empty()) verdict.reworded = labelled_text(*parts.front(), true) + others;
+  verdict.values.emplace_back("instances", std::move(names));
+  return verdict;
+}
+
+/// A part whose verdict has a subject has something to show, such as whom it convicts, so it comes first.
+Verdict verdict_of_all(PartVerdicts parts) {
+  std::stable_partition(parts.begin(), parts.end(),
+                        [](const PartVerdict* part) { return !part->verdict.subject.events.empty(); });
+  const auto text = [&](bool reworded) {
+    std::vector<std::string> texts;
+    for (std::size_t i = 0; i < std::min(parts.size(), kPartsNamed); i++)
+      texts.push_back(labelled_text(*parts[i], reworded));
+    if (parts.size() > kPartsNamed) texts.push_back(fmt::format("holds in {} more", parts.size() - kPartsNamed));
+    return join_text(texts, " · ");
+  };
+
+  Verdict verdict = parts.front()->verdict;
+  verdict.detail = text(false);
+  verdict.reworded = text(true) == verdict.detail ? "" : text(true);
+  if (verdict.subject.events.empty()) verdict.values.clear();
+  return verdict;
+}
+
+/// Requires a part. Unless `named`, the verdict of the only part that matters stays as it is.
+Verdict combined_verdict(const std::vector<PartVerdict>& parts, bool named) {
+  Evidence worst = Evidence::sufficient;
+  std::optional<std::uint64_t> judged;
+  CaseCounts cases;
+  for (const PartVerdict& part : parts) {
+    if (part.matters()) worst = std::max(worst, part.evidence());
+    if (part.verdict.judged) judged = judged.value_or(0) + *part.verdict.judged;
+    add_cases(cases, cases_of(part.verdict).value_or(CaseCounts()));
+  }
+
+  PartVerdicts deciding;
+  for (const PartVerdict& part : parts)
+    if (part.matters() && part.evidence() == worst) deciding.push_back(&part);
+  if (deciding.empty()) return std::ranges::min_element(parts, {}, &PartVerdict::evidence)->verdict;
+
+  Verdict verdict = !named && deciding.size() == 1  ? deciding.front()->verdict
+                    : worst == Evidence::sufficient ? verdict_of_all(deciding)
+                                                    : verdict_of_first(deciding);
+  if (judged && deciding.front()->state() != CheckState::vacuous) {
+    verdict.judged = judged;
+    verdict.cases = cases;
+  }
+  return verdict;
+}
+
+}  // namespace
+
+SplitChecker::SplitChecker(const CheckerCatalog::Chosen& check, const FamilyInstances& instances,
+                           std::span<RunPart* const> parts)
+    : name_(check.name),
+      instances_(instances),
+      is_own_check_(std::ranges::any_of(
+          instances.all, [&](const FamilyInstance& instance) { return instance.own_checks.contains(check.name); })) {
+  for (RunPart* part : parts) {
+    const RunFacts& facts = part->observer_facts().of(CheckerKind::kName, check.name);
+    part->add(*pieces_.emplace_back(Piece{part, check.make(facts)}).checker);
+  }
+}
+
+bool SplitChecker::applies_to(const FamilyInstance* instance) const {
+  return instance && (instance->own_checks.contains(name_) || (!is_own_check_ && !instance->only_own_checks));
+}
+
+Verdict SplitChecker::combine(const std::function<Verdict(Checker&, const Roster& part)>& conclude_part) {
+  const bool several = instances_.has_several();
+  const bool needs_faults = traits_of(CheckerKind::kName, name_).instance.examines_faults;
+
+  std::vector<PartVerdict> instances;
+  for (auto piece = pieces_.begin(); piece != pieces_.end();) {
+    const FamilyInstance* instance = piece->part->instance();
+    std::vector<PartVerdict> groups;
+    for (; piece != pieces_.end() && (!several || piece->part->instance() == instance); ++piece)
+      groups.push_back({piece->part->facts().roster.groups().front().name,
+                        conclude_part(*piece->checker, piece->part->facts().roster)});
+    if (!several) return combined_verdict(groups, false);
+
+    PartVerdict own{instance ? instance->name : "other groups", combined_verdict(groups, false), applies_to(instance)};
+    if (!own.required && own.state() == CheckState::holds && !own.verdict.judged) continue;
+    if (instance && own.matters()) verdicts_.push_back({own.name, own.state(), own.verdict.judged, own.verdict.detail});
+    own.required = own.required && !(needs_faults && own.state() == CheckState::vacuous);
+    instances.push_back(std::move(own));
+  }
+  return instances.empty() ? Verdict{.detail = "it applies to no instance", .judged = 0}
+                           : combined_verdict(instances, true);
+}
+
+Advisories SplitChecker::advisories() const {
+  using Sources = std::vector<std::pair<Advisory, std::vector<std::string>>>;
+  Sources warnings, notes;
+  for (const auto& [part, checker] : pieces_) {
+    const Advisories own = advisories_of(*checker);
+    for (const auto& [list, sources] : {std::pair(&own.warnings, &warnings), std::pair(&own.notes, &notes)})
+      for (const Advisory& advisory : *list) {
+        auto same = std::ranges::find(*sources, advisory.text, [](const auto& each) { return each.first.text; });
+        if (same == sources->end()) same = sources->insert(same, {advisory, {}});
+        if (instances_.has_several() && part->instance()) same->second.push_back(part->instance()->name);
+      }
+  }
+
+  const auto labelled = [](Sources& sources) {
+    std::vector<Advisory> all;
+    for (auto& [advisory, names] : sources) {
+      if (!names.empty()) {
+        advisory.text = fmt::format("{}: {}", listed_parts(names), advisory.text);
+        advisory.values.emplace_back("instances", std::move(names));
+      }
+      all.push_back(std::move(advisory));
+    }
+    return all;
+  };
+  return {labelled(warnings), labelled(notes)};
+}
+
+bool SplitChecker::needs_time(Time stop_at) const {
+  return std::ranges::any_of(pieces_, [&](const Piece& piece) {
+    const auto* demand = dynamic_cast<const TimeDemand*>(piece.checker.get());
+    return demand && applies_to(piece.part->instance()) && demand->needs_time(stop_at);
+  });
+}
+
+Time SplitChecker::waits_until(Time faults_end, Time stop_at) const {
+  Time latest = kStartOfRun;
+  for (const Piece& piece : pieces_)
+    if (const auto* demand = dynamic_cast<const TimeDemand*>(piece.checker.get()))
+      latest = std::max(latest, demanded_until(*demand, faults_end, stop_at));
+  return latest;
+}
+
+Time SplitChecker::latest_deadline(Time now) const {
+  Time latest = kStartOfRun;
+  for (const Piece& piece : pieces_)
+    if (const auto* own = dynamic_cast<const OwnDeadlines*>(piece.checker.get()))
+      latest = std::max(latest, own->latest_deadline(now));
+  return latest;
+}
+
+bool SplitChecker::has_failed(Time now) const {
+  return std::ranges::any_of(pieces_, [now](const Piece& piece) {
+    const auto* own = dynamic_cast<const OwnDeadlines*>(piece.checker.get());
+    return own && own->has_failed(now);
+  });
+}
+
+}  // namespace conclave

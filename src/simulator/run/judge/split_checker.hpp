@@ -1,0 +1,60 @@
+// One check of a run whose family has several parts: a checker for each part, and the combination of their verdicts.
+//
+// The check is violated if one instance violates it. Otherwise it is vacuous if one instance to which it applies gave
+// it no evidence, because the others say nothing about that one. Otherwise it holds.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "core/component.hpp"
+#include "core/work/derived_end.hpp"
+#include "core/work/run_end.hpp"
+#include "observers/ledgers/limited_demand.hpp"
+#include "simulator/run/judge/checker_set.hpp"
+#include "simulator/run/judge/run_instances.hpp"
+
+namespace conclave {
+
+class SplitChecker final : public Checker, public LimitedDemand, public OwnDeadlines {
+ public:
+  /// Adds a checker to each part. Borrows the instances and the parts. The parts of one instance must be adjacent.
+  SplitChecker(const CheckerCatalog::Chosen& check, const FamilyInstances& instances, std::span<RunPart* const> parts);
+
+  /// The checkers of the parts get their events from the router.
+  EventKinds interests() const override { return {}; }
+  void observe(const Event&) override {}
+  Verdict conclude(const RunEnd& end) override {
+    return combine([&end](Checker& checker, const Roster&) { return checker.conclude(end); });
+  }
+  /// Combines the verdicts that this function gives for the checkers of the parts.
+  Verdict combine(const std::function<Verdict(Checker&, const Roster& part)>& conclude_part);
+  Advisories advisories() const override;
+  bool needs_time(Time stop_at) const override;
+  Time waits_until(Time faults_end, Time stop_at) const override;
+  Time latest_deadline(Time now) const override;
+  bool has_failed(Time now) const override;
+  /// The verdict of each instance, which is valid after conclude(). It is empty if the family has one instance.
+  const std::vector<InstanceVerdict>& verdicts() const { return verdicts_; }
+
+ private:
+  struct Piece {
+    const RunPart* part;
+    std::unique_ptr<Checker> checker;
+  };
+
+  /// False for groups outside every instance, and for an instance whose protocols cannot give the check a case.
+  bool applies_to(const FamilyInstance* instance) const;
+
+  const std::string name_;
+  const FamilyInstances& instances_;
+  const bool is_own_check_;  ///< some instance lists it in `own_checks`
+  std::vector<Piece> pieces_;
+  std::vector<InstanceVerdict> verdicts_;
+};
+
+}  // namespace conclave

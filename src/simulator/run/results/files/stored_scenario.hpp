@@ -1,0 +1,51 @@
+// The scenario as a run folder holds it: resolved, and with copies of its small inputs under relative paths.
+//
+// Files that find each other by relative paths are a bundle: Python modules with their data, or a platform with its
+// profiles. A bundle keeps its layout, and is copied whole or not at all.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "simulator/scenario/scenario.hpp"
+#include "simulator/trace/results/input_copy.hpp"
+
+namespace conclave {
+
+inline constexpr std::uint64_t kCopiedBundleBytesMax = std::uint64_t{8} << 20;
+
+class StoredScenario {
+ public:
+  /// Reads the inputs with read_input(), so inside an InputRecord the copies have the content that the run used.
+  StoredScenario(const Scenario& scenario, Value resolved);
+
+  /// The text of scenario.yaml, without the last line end.
+  const std::string& text() const { return text_; }
+  const std::vector<InputCopy>& copies() const { return copies_; }
+  /// The notes about inputs that the folder lacks.
+  const std::vector<Advisory>& notes() const { return notes_; }
+  /// Throws OutputError.
+  void write_copies(const std::filesystem::path& folder) const;
+
+ private:
+  using Bundle = std::set<std::filesystem::path>;
+
+  Bundle python_bundle(const Scenario& scenario);
+  void add(const Bundle& bundle);
+  void note_missing(const std::filesystem::path& file, const std::string& reason);
+
+  std::string text_;
+  std::vector<InputCopy> copies_;
+  std::map<std::filesystem::path, std::shared_ptr<const std::string>> contents_;  ///< The key is InputCopy::copy.
+  std::vector<Advisory> notes_;
+};
+
+/// The text of a scenario.yaml with the original files in place of the copies.
+std::string with_original_inputs(const std::string& text, const std::vector<InputCopy>& copies);
+
+}  // namespace conclave

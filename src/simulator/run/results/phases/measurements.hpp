@@ -1,0 +1,53 @@
+// The third phase of a run's results: its figures. RunObservers::measure() computes them.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/advisory.hpp"
+#include "core/outcome.hpp"
+#include "simulator/run/results/usage/disk_use.hpp"
+
+namespace conclave {
+
+struct OutcomeResult {
+  std::string family;
+  nlohmann::ordered_json value;  ///< null when there was nothing to report
+  SummaryFigures summary;
+};
+
+/// The figures of one instance. Instances of different families that have the same name share an entry.
+struct InstanceResult {
+  std::string name;
+  nlohmann::ordered_json value;           ///< its member of `instances` in the results
+  std::vector<OutcomeResult> outcomes{};  ///< only their summaries
+};
+
+struct UndoneWork {
+  std::vector<std::string> incomplete_kinds{};  ///< Some work of each of these kinds has failed or is overdue.
+  bool is_overdue = false;
+  bool is_saturated = false;  ///< The backlog of some work kept growing.
+
+  bool is_incomplete() const { return !incomplete_kinds.empty(); }
+};
+
+struct Measurements {
+  std::vector<OutcomeResult> outcomes{};
+  std::vector<InstanceResult> instances{};  ///< empty unless a family has several
+  std::vector<WorkCount> work{};
+  UndoneWork undone{};
+  /// The requests of workloads that the run did not reach, by the kind of work that they were for.
+  std::map<std::string, std::uint64_t> never_offered{};
+  nlohmann::ordered_json work_timing{};  ///< by kind of work: its period, rate and latencies
+  nlohmann::ordered_json over_time{};    ///< null unless the scenario asks for it
+  nlohmann::ordered_json performance{};  ///< see run/results/work/performance.hpp; may be null
+  std::optional<DiskUse> disk{};         ///< if a group has disks
+  ResourceUse bottleneck{};              ///< the busiest resource of the whole run
+  Advisories advisories{};
+};
+
+}  // namespace conclave

@@ -1,0 +1,60 @@
+// Ranks the links, processors and disks of a run by their utilisation. Every text that names a bottleneck asks here.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/roster.hpp"
+#include "simulator/trace/counters/metrics.hpp"
+
+namespace conclave {
+
+class DiskObserver;
+struct Placement;
+
+struct ResourceUse {
+  enum class Kind : std::uint8_t { uplink, downlink, handling, cpu, core_link, disk };
+
+  Kind kind = Kind::disk;
+  std::string owner{};  ///< a host, a core link, or the agent of a disk
+  /// From 0 to 1. If the agents of a host have several links or processors, this is their mean.
+  double utilisation = 0;
+  Duration waited{};  ///< the total queueing delay at the host, divided by the number of those resources
+
+  std::string_view kind_text() const;
+  /// True if the resource was busy nearly all the time.
+  bool is_saturated() const;
+  /// True if it was saturated in at least a part of the measured period.
+  bool is_saturated_at_times(TimeWindow period) const;
+};
+
+/// Returns the busiest of the metrics' eligible resources and this disk, which wins a tie. Its utilisation is 0 if none
+/// was used.
+ResourceUse busiest_resource(const Metrics& metrics, ResourceUse disk = {},
+                             const std::function<bool(const ResourceUse&)>& is_eligible = {});
+
+/// Ranks the resources of a part of a run, as busiest_resource() does for a whole run.
+class PartResources {
+ public:
+  /// Requires metrics that still have their usage history. Borrows the other arguments; `disks` may be null.
+  PartResources(const Metrics& metrics, const Placement& placement, const DiskObserver* disks)
+      : usage_(metrics.usage), placement_(placement), disks_(disks) {}
+
+  /// Returns the busiest of the resources that the roster's groups use, in a period within the run.
+  ResourceUse busiest(const Roster& roster, TimeWindow period) const;
+  /// Returns the use of these groups' hosts. The period is cut at the run's last event.
+  std::vector<HostUse> hosts(std::span<const Group* const> groups, TimeWindow period) const;
+  const Placement& placement() const { return placement_; }
+
+ private:
+  std::shared_ptr<const UsageHistory> usage_;
+  const Placement& placement_;
+  const DiskObserver* disks_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,19 @@
+// The one period that all shares and bottlenecks of a run refer to.
+#pragma once
+
+#include <span>
+
+#include "observers/ledgers/work_account.hpp"
+#include "simulator/engine/run.hpp"
+
+namespace conclave {
+
+/// Returns the period from the first offer to the end of the last unit of a workload, or to the end of `whole` if one
+/// is still open. It is `whole` if there is no such work, or if the work takes no time. A unit whose receiver stays
+/// down counts until the receiver went down.
+TimeWindow period_of_work(std::span<const WorkAccount* const> accounts, Time end, TimeWindow whole);
+
+/// Sets the period of the work in the result's end, and makes the usage in its metrics refer to it.
+void apply_measurement_period(std::span<const WorkAccount* const> accounts, RunResult& result);
+
+}  // namespace conclave

@@ -1,0 +1,308 @@
+#include "simulator/run/results/work/backlog.hpp"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cmath>
+#include <optional>
+#include <set>
+#include <span>
+#include <vector>
+
+namespace conclave {
+
+namespace {
+
+/// The period of the offers is sampled at this many instants.
+constexpr std::size_t kBacklogSteps = 4096;
+/// Work must be offered in at least this many steps.
+constexpr std::ptrdiff_t kOfferingStepsLeast = 20;
+
+/// Sums of latencies in seconds.
+struct LatencySample {
+  double count = 0, sum = 0, squares = 0;
+
+  void add(const LatencySample& other) {
+    count += other.count;
+    sum += other.sum;
+    squares += other.squares;
+  }
+  double mean() const { return sum / count; }
+  double variance_of_mean() const { return std::max(0.0, squares / count - mean() * mean()) / (count - 1); }
+};
+
+struct BacklogStep {
+  double offered = 0;
+  double ended = 0;
+  double backlog = 0;     ///< The backlog at the end of the step.
+  LatencySample latency;  ///< The latencies of the completed units that were offered in the step.
+};
+
+bool has_enough_offers(std::span<const BacklogStep> steps) {
+  return std::ranges::count_if(steps, [](const BacklogStep& step) { return step.offered > 0; }) >= kOfferingStepsLeast;
+}
+
+/// The rise of the mean backlog from the first quarter of the steps to the last. It is 0 unless it exceeds the standard
+/// deviation of the number of arrivals, and each quarter adds a twelfth of it, which a single jump does not.
+double steady_rise(std::span<const BacklogStep> steps) {
+  if (!has_enough_offers(steps)) return 0;
+
+  const std::size_t quarter = steps.size() / 4;
+  std::array<double, 4> means{};
+  double variance = 0;  // units that arrive together count as one large arrival
+  for (std::size_t i = 0; i < steps.size(); i++) {
+    means.at(i / quarter) += steps[i].backlog / static_cast<double>(quarter);
+    variance += steps[i].offered * steps[i].offered;
+  }
+
+  const double rise = means[3] - means[0];
+  const double least = std::min({means[1] - means[0], means[2] - means[1], means[3] - means[2]});
+  return rise > std::sqrt(variance) && 12 * least >= rise ? rise : 0;
+}
+
+/// The middles of the first and the last quarter are three quarters of the steps' `length` apart.
+double rise_per_s(double rise, Duration length) {
+  return rise / (0.75 * seconds(length));
+}
+
+/// While an empty pipeline fills, later units take no longer than earlier ones. This needs few units, but recognises
+/// only a queue that is served roughly in order.
+bool later_units_took_longer(std::span<const BacklogStep> steps) {
+  LatencySample all, earlier, later;
+  for (const BacklogStep& step : steps) all.add(step.latency);
+  for (const BacklogStep& step : steps) {
+    LatencySample& half = 2 * earlier.count < all.count ? earlier : later;
+    half.add(step.latency);
+  }
+
+  if (earlier.count < 2 || later.count < 2) return false;
+  const double standard_error = std::sqrt(earlier.variance_of_mean() + later.variance_of_mean());
+  return later.mean() - earlier.mean() > std::max(0.1 * earlier.mean(), 2 * standard_error);
+}
+
+/// By how much the backlog grew in these steps.
+double backlog_gain(std::span<const BacklogStep> steps) {
+  double gain = 0;
+  for (const BacklogStep& step : steps) gain += step.offered - step.ended;
+  return gain;
+}
+
+/// By least squares, how much the rate of endings rose over the steps, in units per their whole time. That is twice the
+/// number of endings if the rate rose evenly from zero.
+double rise_of_endings(std::span<const BacklogStep> steps) {
+  double moment = 0;
+  for (std::size_t i = 0; i < steps.size(); i++)
+    moment += steps[i].ended * ((static_cast<double>(i) + 0.5) / static_cast<double>(steps.size()) - 0.5);
+  return 12 * moment;
+}
+
+/// Whether units ended at a rate that a capacity has set, in whatever order they were served. While a pipeline fills,
+/// that rate rises from zero towards the offered one. If some units merely take long, it falls when the offers stop.
+/// The steps last for `length` and end at `until`, with the offers.
+bool ended_at_capacity(const WorkAccount& account, Time end, std::span<const BacklogStep> steps, Duration length,
+                       Time until) {
+  constexpr double kEndedLeast = 10, kDrainShareLeast = 0.6, kDrainedLeast = 4;
+  double ended = 0;
+  for (const BacklogStep& step : steps) ended += step.ended;
+  if (ended < kEndedLeast || rise_of_endings(steps) > ended) return false;
+
+  // At its pace since the first ending, the rate must not reach the offered one within as long again.
+  const std::span flowing(std::ranges::find_if(steps, [](const BacklogStep& step) { return step.ended > 0; }),
+                          steps.end());
+  if (rise_of_endings(flowing) >= 2 * backlog_gain(flowing.last(flowing.size() / 2))) return false;
+
+  const double wanted = std::min(steps.back().backlog, ended) / 2;
+  const double drain_s = std::min(wanted / ended * seconds(length), seconds(end - until));
+  const double expected = ended * drain_s / seconds(length);
+  double drained = 0;
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.ended >= until && unit.ended != kNever && seconds(unit.ended - until) <= drain_s)
+      drained += static_cast<double>(unit.count);
+  });
+  return expected < kDrainedLeast || drained >= kDrainShareLeast * expected;
+}
+
+/// Returns the highest backlog that was cleared again in the second half of the steps, or nothing if the backlog was
+/// never that low there. A small part of it may remain, because a sound system has work in flight too.
+std::optional<double> cleared_backlog(std::span<const BacklogStep> steps) {
+  constexpr double kRemainingShareMost = 0.1;
+  std::optional<double> cleared;
+  double peak = 0;
+  for (std::size_t i = 0; i < steps.size(); i++) {
+    peak = std::max(peak, steps[i].backlog);
+    if (2 * i >= steps.size() && steps[i].backlog <= kRemainingShareMost * peak) cleared = peak;
+  }
+  return cleared;
+}
+
+/// The growth of the backlog per second; 0 unless it shows an overload.
+double overload_per_s(const WorkAccount& account, Time end, std::span<const BacklogStep> steps, TimeWindow offers) {
+  const Duration length = offers.until - offers.from;
+  const std::span<const BacklogStep> first = steps.first(kBacklogSteps / 2), second = steps.last(kBacklogSteps / 2);
+
+  // Repeated stalls can make the means rise, but the system catches up between them. An overload that begins after
+  // that must exceed the backlog that was cleared.
+  const std::optional<double> cleared = cleared_backlog(steps);
+  const double whole = cleared ? 0 : steady_rise(steps);
+  const double late_rise = steady_rise(second), second_half = late_rise > cleared.value_or(0) ? late_rise : 0;
+  if (whole == 0 && second_half == 0) return 0;
+
+  // The second half alone shows an overload only if that began late. A pipeline fills fastest at the start.
+  const bool began_late = second_half > 0 && backlog_gain(second) > 2 * backlog_gain(first);
+  const bool overloaded = later_units_took_longer(steps) ||
+                          (whole > 0 && ended_at_capacity(account, end, steps, length, offers.until)) ||
+                          (began_late && ended_at_capacity(account, end, second, length / 2, offers.until));
+  return overloaded ? rise_per_s(whole > 0 ? whole : 2 * second_half, length) : 0;
+}
+
+/// The start of the longest sequence of steps in which no unit ended.
+Time start_of_longest_gap(std::span<const BacklogStep> steps, TimeWindow offers) {
+  std::size_t start = 0, longest = 0, length = 0;
+  for (std::size_t i = 0; i < steps.size(); i++) {
+    length = steps[i].ended > 0 ? 0 : length + 1;
+    if (length <= longest) continue;
+    longest = length;
+    start = i + 1 - length;
+  }
+
+  const double share = static_cast<double>(start) / static_cast<double>(steps.size());
+  return offers.from + std::chrono::duration_cast<Duration>((offers.until - offers.from) * share);
+}
+
+/// The period from `from` in which nothing completed, if it is a stall and no overload: it lasted twice as long as any
+/// earlier unit, and the units that were offered in it were then served much faster than they had arrived.
+std::optional<TimeWindow> cleared_stall(const WorkAccount& account, Time end, Time from) {
+  constexpr int kLatenciesLeast = 2, kSpeedUpLeast = 2;
+  TimeWindow stall{from, kNever};
+  std::optional<Duration> worst_before;
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.state != WorkState::completed) return;
+    if (unit.ended >= from)
+      stall.until = std::min(stall.until, unit.ended);
+    else
+      worst_before = std::max(worst_before.value_or(Duration()), unit.ended - unit.offered);
+  });
+  if (!worst_before || stall.until == kNever || stall.until - from < kLatenciesLeast * *worst_before) return {};
+
+  Time last_offer = from, cleared = stall.until;
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.deferred || !stall.contains(unit.offered)) return;
+    last_offer = std::max(last_offer, unit.offered);
+    cleared = std::max(cleared, unit.ended);
+  });
+  if (cleared - stall.until > (last_offer - from) / kSpeedUpLeast) return {};
+  return stall;
+}
+
+/// Such a unit waits for its receiver to return, and not for capacity. One that was offered before the receiver went
+/// down has waited for capacity until then.
+bool awaits_dead_receiver(const WorkUnit& unit, const FaultTimeline& faults, Time end) {
+  return unit.state != WorkState::completed && faults.down(unit.peer, unit.offered) &&
+         faults.down(unit.peer, std::min(unit.ended, end));
+}
+
+/// Divides the period of the offers into steps. It leaves out the units that were offered in `stall`. It also leaves
+/// out the open units that were offered before `lost_before`, unless they wait unstarted while their owner starts later
+/// ones.
+std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, TimeWindow offers, Time lost_before,
+                                       Time oldest_open, std::optional<TimeWindow> stall) {
+  std::set<AgentId> active;  // the owners that have started a recent unit
+  if (oldest_open < lost_before)
+    account.each(end, [&](const WorkUnit& unit) {
+      if (unit.started != kNever && unit.offered >= lost_before) active.insert(unit.owner);
+    });
+
+  std::vector<BacklogStep> steps(kBacklogSteps);
+  const double per_step = seconds(offers.until - offers.from) / static_cast<double>(kBacklogSteps);
+  const auto step_at = [&](Time at) -> BacklogStep& {
+    const double position = std::max(0.0, seconds(at - offers.from) / per_step);
+    return steps[std::min(static_cast<std::size_t>(position), kBacklogSteps - 1)];
+  };
+
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.deferred || !offers.contains(unit.offered) || awaits_dead_receiver(unit, account.faults(), end)) return;
+    if (stall && stall->contains(unit.offered)) return;
+    const bool is_old = unit.state == WorkState::open && unit.offered < lost_before;
+    if (is_old && (unit.started != kNever || !unit.taken_up || !active.contains(unit.owner))) return;
+
+    const auto count = static_cast<double>(unit.count);
+    BacklogStep& first = step_at(unit.offered);
+    first.offered += count;
+    if (unit.ended < offers.until) step_at(unit.ended).ended += count;
+    if (unit.state != WorkState::completed) return;
+    const double latency = seconds(unit.ended - unit.offered);
+    first.latency.add({1, latency, latency * latency});
+  });
+
+  double backlog = 0;
+  for (BacklogStep& step : steps) {
+    backlog += step.offered - step.ended;
+    step.backlog = backlog;
+  }
+  return steps;
+}
+
+/// In a severe overload, votes or acknowledgements queue behind the new work. Almost nothing then completes until the
+/// offers stop, so the completions look like a stall or a pipeline that fills, and only the resource shows the cause.
+void add_congestion(BacklogTrend& trend, const WorkAccount& account, Time end, const WorkResources& resources) {
+  const TimeWindow offers = account.offer_period(end);
+  if (offers.until <= offers.from) return;
+  const double rise = steady_rise(backlog_steps(account, end, offers, kStartOfRun, kNever, std::nullopt));
+  if (rise > 0) trend.bottleneck = resources.congested(account, end);
+
+  if (!trend.bottleneck || trend.saturated == true) return;
+  trend.saturated = true;
+  trend.growth_per_s = rise_per_s(rise, offers.until - offers.from);
+}
+
+}  // namespace
+
+BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResources& resources) {
+  TimeWindow offers = account.offer_period(end);
+  Duration worst{};
+  Time last = offers.from, oldest_open = kNever;
+  std::int64_t units = 0;
+  account.each(end, [&](const WorkUnit& unit) {
+    units++;
+    if (unit.state == WorkState::open) oldest_open = std::min(oldest_open, unit.offered);
+    if (unit.state != WorkState::completed) return;
+    worst = std::max(worst, unit.ended - unit.offered);
+    last = std::max(last, unit.ended);
+  });
+
+  // After the last completion the system has stalled, which says nothing about its capacity.
+  offers.until = std::min(offers.until, last);
+  // An open unit that is much older than any latency is lost or stuck, and waits in no queue.
+  const Duration usual = 2 * worst;
+
+  BacklogTrend trend{.loaded = last - offers.from};
+  const bool has_period = offers.until > offers.from && units >= kOfferingStepsLeast;
+  const auto judge_without = [&](std::optional<TimeWindow> stall) {
+    std::vector<BacklogStep> steps = backlog_steps(account, end, offers, last - usual, oldest_open, stall);
+    const bool can_tell = has_enough_offers(steps);
+    trend.growth_per_s = can_tell ? overload_per_s(account, end, steps, offers) : 0;
+    trend.saturated = can_tell ? std::optional(trend.growth_per_s > 0) : std::nullopt;
+    return steps;
+  };
+  if (has_period)
+    if (const auto steps = judge_without(std::nullopt); trend.saturated == true)
+      if (const auto stall = cleared_stall(account, end, start_of_longest_gap(steps, offers))) judge_without(stall);
+
+  // This saves the sound runs a further pass over their units.
+  const bool all_were_quick = oldest_open == kNever && 16 * worst < offers.until - offers.from;
+  if (units >= kOfferingStepsLeast && !all_were_quick) add_congestion(trend, account, end, resources);
+
+  // Uplinks that stay busy until the backlog is cleared outrank a resource that is full only while work is offered.
+  if (const auto uplinks = trend.saturated == true ? resources.rotating_uplinks(account, end) : std::nullopt)
+    if (!trend.bottleneck || uplinks->utilisation > std::min(trend.bottleneck->utilisation, kBottleneckLeast))
+      trend.bottleneck = uplinks;
+
+  if (oldest_open == kNever) return trend;
+  // A few events without a workload, such as failures to detect, have no usual number in flight.
+  const bool is_flow = trend.saturated ? !*trend.saturated : account.kind().declared.has_value();
+  trend.only_in_flight =
+      is_flow && worst > Duration::zero() && end - oldest_open <= std::min(usual, (end - offers.from) / 4);
+  return trend;
+}
+
+}  // namespace conclave

@@ -1,0 +1,33 @@
+// Decides whether work is incomplete or saturated. The whole run and each instance get the same assessment, and a run
+// is incomplete or saturated if one of its instances is.
+#pragma once
+
+#include <functional>
+#include <nlohmann/json.hpp>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/outcome.hpp"
+#include "simulator/run/results/usage/bottleneck.hpp"
+#include "simulator/run/results/work/work_ledger.hpp"
+
+namespace conclave {
+
+struct WorkAssessment {
+  std::string instance;  ///< empty for the whole run
+  std::vector<WorkCount> counts;
+  nlohmann::ordered_json timing;  ///< the object `work_timing` of the results
+  /// Each list has at most one advisory for each kind of work, which its value `work` names.
+  std::vector<Advisory> incomplete, saturated;
+  bool has_overdue = false;  ///< some work waited for longer than in a sound run
+};
+
+/// `find_busiest` is called only for saturated work.
+WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const RunEnd& end,
+                           const std::function<ResourceUse()>& find_busiest);
+
+/// Adds what the totals have hidden, and names the instances in the advisories.
+void add_instance_findings(std::span<const WorkAssessment> instances, WorkAssessment& totals);
+
+}  // namespace conclave

@@ -1,0 +1,263 @@
+#include "simulator/run/trials/recorded_runs.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <fstream>
+#include <stdexcept>
+
+#include "core/text/join_text.hpp"
+#include "core/text/json.hpp"
+#include "core/units.hpp"
+#include "core/user_error.hpp"
+#include "simulator/process/jobs.hpp"
+#include "simulator/run/judge/judged_run.hpp"
+#include "simulator/run/judge/streamed_run.hpp"
+#include "simulator/run/results/files/stored_scenario.hpp"
+#include "simulator/run/results/usage/resource_names.hpp"
+#include "simulator/run/trials/given_scenario.hpp"
+#include "simulator/run/waits/slowest_paths.hpp"
+#include "simulator/run/waits/wait_demand.hpp"
+#include "simulator/scenario/files/input_files.hpp"
+#include "simulator/scenario/python/python_confinement.hpp"
+
+namespace conclave {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+/// Returns an empty object if the folder is not that of a run.
+nlohmann::json stored_verdict(const fs::path& folder) {
+  if (!is_run_folder(folder)) return nlohmann::json::object();
+  std::ifstream stream(folder / kVerdictFile);
+  return parse_json<nlohmann::json>(stream);
+}
+
+/// Throws std::runtime_error with what `conclave run` would say. Reports plot the lists, so these are long.
+Scenario for_report(Loaded loaded) {
+  if (!loaded.scenario) throw std::runtime_error(loaded.errors);
+  loaded.scenario->results.lists = ListLength::extended;
+  return std::move(*loaded.scenario);
+}
+
+/// Returns the fingerprint. Throws std::runtime_error.
+std::string record_events(const Scenario& scenario, const fs::path& folder, CauseTester* causes,
+                          const TraceSubstitute::Make& substitute) {
+  try {
+    Run run(scenario);
+    const auto events = substitute ? substitute(trace_header(scenario, run.plan()), scenario.roster) : nullptr;
+    RunOptions options;
+    if (events) options.observers.push_back(events.get());
+    const Recording recording{.folder = folder,
+                              .trace = events ? Recording::Trace::none : Recording::Trace::compressed,
+                              .work_table = true,
+                              .causes = causes};
+
+    std::ifstream outcome;
+    const Report report = record_streamed_run(scenario, run, recording, std::move(options), outcome);
+    if (events) events->write(folder);
+    return report.result.fingerprint.text();
+  } catch (const PlatformError& error) {
+    throw std::runtime_error(fmt::format("{}: error: platform: {}", scenario.file.string(), error.what()));
+  }
+}
+
+void record_source(const RunSource& source, const fs::path& folder, const std::optional<CauseBudget>& causes,
+                   const TraceSubstitute::Make& substitute) {
+  const Scenario scenario = for_report(load_scenario(source.path, source.overrides));
+  std::optional<CauseTester> tester;
+  if (causes) tester.emplace(scenario, *causes);
+  record_events(scenario, folder, tester ? &*tester : nullptr, substitute);
+}
+
+enum class RepeatedWith : std::uint8_t { copies, originals };
+
+Loaded load_stored(const fs::path& original, RepeatedWith inputs) {
+  const fs::path file = original / "scenario.yaml";
+  std::string text = *read_input(file, InputKind::yaml).text;
+  if (inputs == RepeatedWith::originals) text = with_original_inputs(text, input_copies_in(stored_verdict(original)));
+  return load_scenario_text(text, file, {});
+}
+
+CodeAdmission pass_code_gate(const RunSource& source, RepeatedWith inputs, Duration time_limit) {
+  return admit_code(source.path, source.code, time_limit, [&] { return load_stored(source.path, inputs); });
+}
+
+/// Gives the folder of a repetition the verdict of the original, which has the tested causes. The measurements for the
+/// page stay, because a large or an older run lacks them.
+void adopt_verdict(const fs::path& original, const fs::path& folder) {
+  const auto read = [](const fs::path& file) {
+    std::ifstream stream(file);
+    return parse_json<nlohmann::ordered_json>(stream);
+  };
+  nlohmann::ordered_json verdict = read(original / kVerdictFile);
+  const nlohmann::ordered_json repeated = read(folder / kVerdictFile);
+
+  for (const char* key : {kBusiestResources, kSlowestPaths})
+    if (repeated.contains(key)) verdict[key] = repeated.at(key);
+
+  const std::string waits(kWaitsKey);
+  const nlohmann::ordered_json timings = repeated.value("work_timing", nlohmann::ordered_json::object());
+  for (const auto& [kind, timing] : timings.items())
+    if (timing.contains(waits) && verdict.contains("work_timing") && verdict["work_timing"].contains(kind))
+      verdict["work_timing"][kind][waits] = timing.at(waits);
+  write_file(folder / kVerdictFile, json_line(verdict));
+}
+
+std::string obstacle_of_other_fingerprint(const nlohmann::json& stored, const nlohmann::json& repeated) {
+  const nlohmann::json known = stored.value("advisories", nlohmann::json::array());
+  for (const nlohmann::json& advisory : repeated.at("advisories"))
+    if (advisory.at("kind") == "refused_operation" && std::find(known.begin(), known.end(), advisory) == known.end())
+      return fmt::format("viewing it must not change real files\n      = {}", advisory.value("text", ""));
+
+  if (stored.value("version", "") != CONCLAVE_VERSION) return "this version runs it differently";
+  return fmt::format(
+      "it now runs differently: the repetition has the fingerprint {}, and the run had {}\n"
+      "      = its scenario.yaml, a file that this names, or the program has changed",
+      repeated.value("fingerprint", ""), stored.value("fingerprint", ""));
+}
+
+/// Returns the obstacle for an UnrepeatableRun, or an empty text if `folder` now stands for the original. Call it in a
+/// child process. Throws std::runtime_error.
+std::string repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs, bool with_code,
+                       const TraceSubstitute::Make& substitute) {
+  const nlohmann::json stored = stored_verdict(original);
+  if (stored.value("verdict", "") == "interrupted") return "its run was interrupted";
+
+  python_confinement = folder.string() + "-temporary";
+  fs::create_directory(python_confinement);
+  const auto load = [&] { return load_stored(original, inputs); };
+  Loaded loaded = with_code ? load() : load_without_code(load);
+  if (!loaded.scenario) return "its scenario.yaml no longer loads:\n" + loaded.errors;
+  Scenario scenario = for_report(std::move(loaded));
+  if (has_external_programs(scenario)) return "it has external programs, which are not started to view a folder";
+
+  scenario.name = fs::path(stored.value("scenario", scenario.name)).stem().string();
+  const std::string fingerprint = record_events(scenario, folder, nullptr, substitute);
+  if (fingerprint != stored.value("fingerprint", ""))
+    return obstacle_of_other_fingerprint(stored, stored_verdict(folder));
+
+  adopt_verdict(original, folder);
+  return {};
+}
+
+/// Takes the result of a job that has called repeat_run().
+std::string obstacle_of_job(const JobResult& job, Duration time_limit) {
+  if (job.timed_out) return fmt::format("its repetition takes longer than {}", rounded(time_limit));
+  return job.crash.empty() ? job.output : "its repetition failed: " + job.crash;
+}
+
+/// Python code can read files that a run does not see, as a compiled library does. The copies then lack them. Returns
+/// the obstacle that remains.
+std::string retry_with_originals(const RunSource& source, const fs::path& folder, const std::string& obstacle,
+                                 const JobOptions& options, const TraceSubstitute::Make& substitute) {
+  if (input_copies_in(stored_verdict(source.path)).empty()) return obstacle;
+  const CodeAdmission code = pass_code_gate(source, RepeatedWith::originals, options.time_limit);
+  if (!code.refusal.empty()) return code.refusal;
+
+  const auto job = [&] { return repeat_run(source.path, folder, RepeatedWith::originals, code.admitted, substitute); };
+  const std::optional<JobResult> result = run_job(job, options);
+  return result && obstacle_of_job(*result, options.time_limit).empty() ? "" : obstacle;
+}
+
+/// Whether the source is a folder whose run must be repeated. Prints the notice. Throws UserError.
+bool needs_repetition(const RunSource& source) {
+  if (!source.is_folder()) return false;
+  if (source.always_repeated && !is_run_folder(source.path))
+    throw UserError(fmt::format("{} is not the folder of a run: it has no {}", source.path.string(), kVerdictFile));
+  if (source.always_repeated) return true;
+
+  if (!is_run_folder(source.path) || has_trace_file(source.path)) return false;
+  fmt::print(stderr, "conclave: {} has no trace, so its run is repeated\n", source.path.string());
+  return true;
+}
+
+RecordedRun left_as_stored(const RunSource& source, const std::string& obstacle) {
+  return {source.path, UnrepeatableRun(source.path, obstacle)};
+}
+
+/// Takes the result of a job that has called record_source(). Throws UserError.
+void require_success(const RunSource& source, const JobResult& job, Duration time_limit) {
+  if (job.timed_out)
+    throw UserError(fmt::format("the run of {} takes longer than {}", source.path.string(), rounded(time_limit)));
+  if (!job.crash.empty()) throw UserError(fmt::format("the run of {} failed: {}", source.path.string(), job.crash));
+}
+
+}  // namespace
+
+bool RunSource::is_folder() const {
+  std::error_code ignored;
+  return fs::is_directory(path, ignored);
+}
+
+bool has_omitted_trace(const fs::path& folder) {
+  const nlohmann::json verdict = stored_verdict(folder);
+  return verdict.contains("trace_omitted") && verdict.value("verdict", nlohmann::json()) != "interrupted";
+}
+
+std::vector<RecordedRun> recorded_runs(const std::vector<RunSource>& sources, const fs::path& scratch,
+                                       Duration time_limit, const std::optional<CauseBudget>& causes,
+                                       const TraceSubstitute::Make& substitute) {
+  std::vector<RecordedRun> runs;
+  std::vector<std::size_t> to_run;
+  std::vector<bool> with_code;
+  for (const RunSource& source : sources) {
+    if (!source.is_folder()) require_scenario(source.path);
+    const bool repeated = needs_repetition(source);
+    const CodeAdmission code = repeated ? pass_code_gate(source, RepeatedWith::copies, time_limit) : CodeAdmission();
+    with_code.push_back(code.admitted);
+
+    if (!code.refusal.empty()) {
+      runs.push_back(left_as_stored(source, code.refusal));
+    } else if (repeated || !source.is_folder()) {
+      to_run.push_back(runs.size());
+      runs.push_back({scratch / fmt::format("{}", runs.size())});
+    } else {
+      runs.push_back({source.path});
+    }
+  }
+
+  const auto job = [&](std::size_t number) {
+    const RunSource& source = sources[to_run[number]];
+    const fs::path& folder = runs[to_run[number]].folder;
+    if (source.is_folder())
+      return repeat_run(source.path, folder, RepeatedWith::copies, with_code[to_run[number]], substitute);
+    record_source(source, folder, causes, substitute);
+    return std::string();
+  };
+
+  const bool tests_causes = causes && !std::ranges::all_of(sources, &RunSource::is_folder);
+  const JobOptions options{static_cast<unsigned>(sources.size()),
+                           time_limit + (tests_causes ? causes->time : Duration()), OnInterrupt::ignore};
+  std::vector<JobResult> results(to_run.size());
+  run_jobs(to_run.size(), options, job, [&](JobResult&& result) {
+    const std::size_t number = result.tag;
+    results[number] = std::move(result);
+  });
+
+  for (const JobResult& result : results) {
+    const RunSource& source = sources[to_run[result.tag]];
+    if (!source.is_folder()) {
+      require_success(source, result, time_limit);
+      continue;
+    }
+
+    RecordedRun& run = runs[to_run[result.tag]];
+    std::string obstacle = obstacle_of_job(result, time_limit);
+    if (!obstacle.empty() && !result.timed_out)
+      obstacle = retry_with_originals(source, run.folder, obstacle, options, substitute);
+    if (!obstacle.empty()) run = left_as_stored(source, obstacle);
+  }
+  return runs;
+}
+
+void require_events(const std::vector<RecordedRun>& runs) {
+  std::vector<std::string> messages;
+  for (const RecordedRun& run : runs)
+    if (run.unrepeatable) messages.push_back(run.unrepeatable->message());
+  if (!messages.empty()) throw UserError(join_text(messages, "\n"));
+}
+
+}  // namespace conclave

@@ -1,0 +1,76 @@
+// The four rules that correct a plain path where it would mislead. They rename segments, and never change their sum.
+//
+//   backlog  On a path with over twice the hops of the shortest, travel beyond that many hops is `earlier_work`. The
+//            shortest is one of the paths with the fewest timers, because a timer skips the hops that it waits for.
+//   busy     A timer that set itself again, and ran while its agent's uplink was 90% busy, is `link`.
+//   polls    If a timer over twice as long was running already, and then sent something while the unit was open, the
+//            time up to its expiry is that timer's. Its agent's group must be on the path. A timer of the unit's owner
+//            takes no time from another agent's.
+//   blame    A fault that met the timer stands beside it (fault_finder.hpp).
+//
+// The last two leave out the routine waits, such as the delay of a batch, which no fault has caused.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <span>
+#include <vector>
+
+#include "core/roster.hpp"
+#include "simulator/run/waits/fault_finder.hpp"
+#include "simulator/run/waits/step_graph.hpp"
+#include "simulator/run/waits/timer_catalog.hpp"
+
+namespace conclave {
+
+/// The usual shape of the paths of one kind of work, against which the rules judge each path.
+struct UsualPath {
+  std::uint64_t hops = 1;  ///< The steps with a message or with work on the shortest path, and at least 1.
+  std::set<std::uint32_t> routine_timers{};
+  bool waits_for_later_work = false;
+};
+
+class PathRules {
+ public:
+  /// Borrows all arguments.
+  PathRules(const Roster& roster, StepGraph& graph, TimerCatalog& timers, FaultFinder& faults)
+      : roster_(roster), graph_(graph), timers_(timers), faults_(faults) {}
+
+  /// Examines the paths of every `stride`-th unit.
+  UsualPath survey(std::span<const EndedUnit> units, std::size_t stride);
+  /// `segments` is the unit's plain path, the latest first.
+  void apply(const EndedUnit& unit, const UsualPath& usual, std::vector<PathSegment>& segments);
+  /// True if the agent hardly ever cancels or postpones this timer, and mostly sets it when it expires.
+  bool is_tick(std::uint32_t timer, AgentId agent);
+
+ private:
+  /// The expiry of a component's timer, whose step has sent something.
+  struct Expiry {
+    Time at;
+    Duration length;
+    StepId step;
+    std::uint32_t timer;
+  };
+  struct Expiries {
+    std::vector<Expiry> by_time;
+    Duration longest{};
+  };
+
+  bool mostly_expires(std::uint32_t timer, AgentId agent);
+  void mark_backlog(std::uint64_t usual_hops, std::span<PathSegment> segments) const;
+  bool ran_on_busy_link(const PathSegment& segment);
+  /// Returns the first agent of each group that has a step on the path.
+  std::set<AgentId> groups_on(std::span<const PathSegment> segments) const;
+  /// Returns null if the rule `polls` finds no timer for the segment in these groups.
+  const Expiry* longer_timer(const EndedUnit& unit, const PathSegment& segment, const std::set<AgentId>& groups);
+  void collect_expiries();
+
+  const Roster& roster_;
+  StepGraph& graph_;
+  TimerCatalog& timers_;
+  FaultFinder& faults_;
+  bool has_expiries_ = false;
+  std::vector<Expiries> expiries_;  ///< The index is the timer.
+};
+
+}  // namespace conclave

@@ -1,0 +1,97 @@
+// The pieces of a unit's critical path. docs/reference/waits.md defines the parts.
+#pragma once
+
+#include <array>
+#include <compare>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+#include "core/ids.hpp"
+#include "core/time.hpp"
+#include "simulator/engine/steps/step_log.hpp"
+
+namespace conclave {
+
+enum class WaitPart : std::uint8_t {
+  travel,
+  link,
+  fault_delay,
+  tcp,
+  handling,
+  stopped,
+  computation,
+  transfer,
+  disk,
+  timer,
+  later_work,
+  earlier_work,
+};
+
+/// The keys of the parts in the results, in the order of the enumeration.
+inline constexpr std::array<std::string_view, 12> kWaitPartNames{"travel",   "link",    "fault_delay", "tcp",
+                                                                 "handling", "stopped", "computation", "transfer",
+                                                                 "disk",     "timer",   "later_work",  "earlier_work"};
+
+constexpr std::string_view name_of(WaitPart part) {
+  return kWaitPartNames[static_cast<std::size_t>(part)];
+}
+
+/// A step in the StepLog.
+struct StepId {
+  AgentId agent = kNobody;  ///< It is kNobody if there is no such step.
+  std::uint32_t position = 0;
+
+  explicit operator bool() const { return agent != kNobody; }
+  auto operator<=>(const StepId&) const = default;
+};
+
+/// A fault that acted during a wait. Beside a timer it is an estimate, and need not have caused the wait.
+struct Circumstance {
+  enum class What : std::uint8_t {
+    none,
+    down,
+    paused,
+    slow,        ///< The agent's steps took longer.
+    slow_disk,   ///< The agent's disk was slow or stalled.
+    misbehaved,  ///< A behaviour withheld or changed the agent's messages.
+    lost,        ///< The network lost messages.
+    cut,         ///< A partition, an outage of a link or the radio range stopped messages.
+    delayed,     ///< A fault delayed the message.
+  };
+
+  What what = What::none;
+  AgentId agent = kNobody;              ///< It is kNobody for a fault of the network.
+  std::uint32_t fault = kNoFaultEntry;  ///< The position in `faults` of the resolved scenario.
+
+  explicit operator bool() const { return what != What::none; }
+  auto operator<=>(const Circumstance&) const = default;
+};
+
+inline constexpr std::uint32_t kNoTimer = UINT32_MAX;
+
+/// A period of a path with one part.
+struct PathSegment {
+  Time from;
+  Time until;
+  StepId step;  ///< The step whose input was on its way, or which was being handled.
+  WaitPart part{};
+  std::uint32_t timer = kNoTimer;  ///< The position in the TimerCatalog, if the part is `timer`.
+  Circumstance beside{};
+
+  Duration length() const { return until - from; }
+};
+
+/// A completed unit of work, with the step that ended it.
+struct EndedUnit {
+  AgentId owner = kNobody;
+  AgentId peer = kNobody;
+  std::uint64_t number = 0;
+  Time offered;
+  Time ended;
+  StepId last;  ///< A unit without latency needs no step.
+
+  Duration latency() const { return ended - offered; }
+};
+
+}  // namespace conclave

@@ -1,0 +1,194 @@
+#include "simulator/run/waits/path_walker.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace conclave {
+
+/// Takes segments off the end of a period.
+class PathWalker::Cutter {
+ public:
+  Cutter(const EndedUnit& unit, std::vector<PathSegment>& segments)
+      : offered_(unit.offered), now_(unit.ended), segments_(segments) {}
+
+  /// The following segments belong to this step, and begin no earlier than the end of its parent.
+  void begin_step(StepId step, Time parent_done) {
+    step_ = step;
+    floor_ = std::max(offered_, parent_done);
+  }
+  AgentId agent() const { return step_.agent; }
+  Time now() const { return now_; }
+  TimeWindow rest() const { return {floor_, now_}; }
+  bool has_reached_offer() const { return now_ <= offered_; }
+
+  [[gnu::always_inline]] void take_from(Time from, WaitPart part, const Circumstance& beside = {},
+                                        std::uint32_t timer = kNoTimer) {
+    from = std::max(from, floor_);
+    if (from >= now_) return;
+    segments_.push_back({from, now_, step_, part, timer, beside});
+    now_ = from;
+  }
+  [[gnu::always_inline]] void take(Duration length, WaitPart part, const Circumstance& beside = {},
+                                   std::uint32_t timer = kNoTimer) {
+    take_from(now_ - std::min(length, now_ - floor_), part, beside, timer);
+  }
+  [[gnu::always_inline]] void take_rest(WaitPart part, const Circumstance& beside = {}) {
+    take_from(floor_, part, beside);
+  }
+
+ private:
+  const Time offered_;
+  Time now_;
+  Time floor_;
+  StepId step_;
+  std::vector<PathSegment>& segments_;
+};
+
+PathWalker::PathWalker(StepGraph& graph, TimerCatalog& timers, const FaultTimeline& faults, const LossLog& losses,
+                       std::set<std::uint32_t> partitions)
+    : graph_(graph),
+      timers_(timers),
+      faults_(faults),
+      losses_(losses),
+      partitions_(std::move(partitions)),
+      is_impaired_(graph.log().agents.size()) {
+  for (std::uint32_t each = 0; each < is_impaired_.size(); each++)
+    is_impaired_[each] = !faults.downtimes(AgentId{each}).empty() || !faults.impairments(AgentId{each}).empty() ? 1 : 0;
+}
+
+void PathWalker::walk(const EndedUnit& unit, std::vector<PathSegment>& segments) {
+  segments.clear();
+  Cutter cutter(unit, segments);
+  for (StepId id = unit.last; !cutter.has_reached_offer();) {
+    const LoggedStep& step = graph_[id];
+    const StepGraph::Origin origin = step.arrived > unit.offered ? graph_.origin(id) : StepGraph::Origin();
+    cutter.begin_step(id, origin.parent ? graph_[origin.parent].done : unit.offered);
+    add_time_at_agent(step, cutter);
+    if (cutter.has_reached_offer()) return;
+
+    // Each case takes the time up to the end of the parent, or up to the offer if there is none.
+    switch (step.input) {
+      case LoggedStep::Input::message: add_message(id, origin.parent, cutter); break;
+      case LoggedStep::Input::timer: add_timer(id, origin, cutter); break;
+      case LoggedStep::Input::work: {
+        const bool is_transfer = origin.start && origin.start->kind == LoggedStart::Kind::transfer;
+        cutter.take_rest(is_transfer ? WaitPart::transfer : WaitPart::computation);
+        break;
+      }
+      case LoggedStep::Input::request: cutter.take_rest(WaitPart::later_work); break;
+      case LoggedStep::Input::boot:
+      case LoggedStep::Input::host:
+        cutter.take_rest(WaitPart::stopped, stop_at(id.agent, step.arrived - Duration(1)));
+        break;
+    }
+    id = origin.parent;
+  }
+}
+
+/// Covers the time from the arrival of the input to the end of the step.
+void PathWalker::add_time_at_agent(const LoggedStep& step, Cutter& cutter) const {
+  if (step.arrived >= cutter.now()) return;
+  const AgentId agent = cutter.agent();
+  if (is_impaired_[index(agent)] == 0) return cutter.take_from(step.arrived, WaitPart::handling);
+
+  const Circumstance slow = impairment_of(agent, BenignFault::slowness, {step.arrived, step.done});
+  const std::span<const Downtime> downtimes = faults_.downtimes(agent);
+  for (auto downtime = downtimes.rbegin(); downtime != downtimes.rend(); ++downtime) {
+    if (downtime->window.until <= step.arrived || downtime->began >= cutter.now()) continue;
+    cutter.take_from(downtime->window.until, WaitPart::handling, slow);
+    cutter.take_from(std::max(downtime->began, step.arrived), WaitPart::stopped, stop_of(agent, *downtime));
+  }
+  cutter.take_from(step.arrived, WaitPart::handling, slow);
+}
+
+void PathWalker::add_message(StepId id, StepId sender, Cutter& cutter) {
+  const LoggedStep& step = graph_[id];
+  const AgentId from{step.source};
+  const Duration latency = graph_.log().route_latency(from, id.agent);
+  const StepDetails& of_sender = graph_.details(from);
+  if (!of_sender.transfers.empty() && std::ranges::binary_search(of_sender.transfers, step.number)) {
+    cutter.take(latency, WaitPart::travel);
+    return cutter.take_rest(WaitPart::transfer);
+  }
+
+  const auto delayed_by = [](std::uint32_t fault) { return Circumstance{Circumstance::What::delayed, kNobody, fault}; };
+  if (const std::vector<LoggedDelay>& delays = graph_.details(id.agent).delays; !delays.empty())
+    for (auto delay = std::ranges::lower_bound(delays, id.position, {}, &LoggedDelay::step);
+         delay != delays.end() && delay->step == id.position; ++delay)
+      cutter.take(delay->length, WaitPart::fault_delay, delayed_by(delay->fault));
+
+  const LoggedTcpCopy* copy = sender && !of_sender.tcp_copies.empty() ? tcp_copy_of(id) : nullptr;
+  if (copy) cutter.take(copy->delay, WaitPart::fault_delay, delayed_by(copy->delayed_by));
+  cutter.take(latency, WaitPart::travel);
+
+  // The message has waited for TCP whenever its sender's link was idle.
+  if (copy) {
+    const LoggedStep& sending = graph_[sender];
+    const Duration waited = copy->leaves - sending.done;
+    const Duration idle = waited - std::clamp(copy->uplink_busy - sending.uplink_busy, Duration::zero(),
+                                              std::max(waited, Duration::zero()));
+    cutter.take_from(copy->leaves, WaitPart::link);
+
+    // Segments that no fault has lost have met the outage of a link.
+    const bool was_cut = copy->lost_to == kNoFaultEntry || partitions_.contains(copy->lost_to);
+    const auto what = was_cut ? Circumstance::What::cut : Circumstance::What::lost;
+    cutter.take(copy->repair, WaitPart::tcp, {what, kNobody, copy->lost_to});
+    cutter.take(idle - copy->repair, WaitPart::tcp);
+  }
+  cutter.take_rest(WaitPart::link);
+}
+
+void PathWalker::add_timer(StepId id, const StepGraph::Origin& origin, Cutter& cutter) {
+  const LoggedStep& step = graph_[id];
+  const LoggedStart unknown_start{.key = step.key(), .after = Duration::max(), .step = id.position};
+  const LoggedStart& start = origin.start ? *origin.start : unknown_start;
+
+  const TimerCatalog::Role role = timers_.role_of(id.agent, start);
+  if (role.part == WaitPart::fault_delay)
+    return cutter.take_rest(role.part, {Circumstance::What::delayed, id.agent, role.fault});
+  if (role.part == WaitPart::disk)
+    return cutter.take_rest(role.part, impairment_of(id.agent, BenignFault::storage, cutter.rest()));
+
+  // A timer can first wait until the agent's link has sent its messages.
+  cutter.take(start.after, WaitPart::timer, {}, role.timer);
+  cutter.take_rest(WaitPart::link);
+}
+
+Circumstance PathWalker::stop_at(AgentId agent, Time time) const {
+  if (is_impaired_[index(agent)] == 0) return {};
+  for (const Downtime& downtime : faults_.downtimes(agent))
+    if (downtime.began <= time && time < downtime.window.until) return stop_of(agent, downtime);
+  return {};
+}
+
+Circumstance PathWalker::stop_of(AgentId agent, const Downtime& downtime) const {
+  const auto what = downtime.cause == Downtime::Cause::pause ? Circumstance::What::paused : Circumstance::What::down;
+  const bool is_outage = downtime.cause == Downtime::Cause::host_off;
+  return {what, agent, is_outage ? kNoFaultEntry : losses_.fault_behind(what, agent, downtime.window.from)};
+}
+
+Circumstance PathWalker::impairment_of(AgentId agent, BenignFault kind, TimeWindow during) const {
+  if (is_impaired_[index(agent)] == 0) return {};
+  const auto what = kind == BenignFault::storage ? Circumstance::What::slow_disk : Circumstance::What::slow;
+  for (const Impairment& impairment : faults_.impairments(agent))
+    if (impairment.kind == kind && impairment.window.overlaps(during))
+      return {what, agent, losses_.fault_behind(what, agent, during.until)};
+  return {};
+}
+
+/// Returns the last departure of the step's message to its agent, or null if TCP did not hold it back.
+const LoggedTcpCopy* PathWalker::tcp_copy_of(StepId id) {
+  const LoggedStep& step = graph_[id];
+  const auto identity = [](const LoggedTcpCopy& copy) { return std::pair(copy.message, copy.to); };
+  std::vector<LoggedTcpCopy>& sorted = tcp_copies_[AgentId{step.source}];
+  if (sorted.empty()) {
+    sorted = graph_.details(AgentId{step.source}).tcp_copies;
+    std::ranges::stable_sort(sorted, {}, identity);
+  }
+
+  const std::pair wanted(step.number, id.agent);
+  const auto after = std::ranges::upper_bound(sorted, wanted, {}, identity);
+  return after != sorted.begin() && identity(*(after - 1)) == wanted ? &*(after - 1) : nullptr;
+}
+
+}  // namespace conclave

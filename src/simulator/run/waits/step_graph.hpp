@@ -1,0 +1,64 @@
+// The parent of each logged step: the step that sent its message, last set its timer, or began its work.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "simulator/engine/steps/step_log.hpp"
+#include "simulator/run/waits/path_segment.hpp"
+
+namespace conclave {
+
+/// It finds a parent when it is first asked for, because most steps lie on no path.
+class StepGraph {
+ public:
+  struct Origin {
+    StepId parent;                       ///< A request, a start and a restart have none.
+    const LoggedStart* start = nullptr;  ///< The setting of the timer or the beginning of the work, or null.
+  };
+
+  /// Borrows a complete log.
+  explicit StepGraph(const StepLog& log);
+
+  const StepLog& log() const { return log_; }
+  const LoggedStep& operator[](StepId id) const { return log_.agents[index(id.agent)].steps[id.position]; }
+  [[gnu::always_inline]] const StepDetails& details(AgentId agent) const {
+    const StepDetails* own = log_.agents[index(agent)].details.get();
+    return own ? *own : no_details_;
+  }
+
+  /// Each path is walked several times, and most of its steps have a message whose sender is known by then.
+  [[gnu::always_inline]] Origin origin(StepId id) {
+    const LoggedStep& step = (*this)[id];
+    const std::uint32_t known = origins_[first_of_agent_[index(id.agent)] + id.position];
+    if (step.input == LoggedStep::Input::message && known < kNone) return {{AgentId{step.source}, known}};
+    return find_origin(id);
+  }
+  StepId sender_of(AgentId from, std::uint64_t message) const;
+  /// Returns the step that has emitted this event at this time, if it is in the log.
+  StepId emitter_of(AgentId agent, std::uint64_t event, Time time) const;
+  /// Returns the step that has emitted events at this time: the only such step of the agent, or else the only one of
+  /// all agents. The agent may be kNobody.
+  StepId only_emitter_at(Time time, AgentId agent);
+
+ private:
+  static constexpr std::uint32_t kUnknown = UINT32_MAX, kNone = UINT32_MAX - 1;
+
+  Origin find_origin(StepId id);
+  std::uint32_t find_start(StepId id);
+  /// The positions of an agent's starts, ordered by their keys and then by time.
+  std::span<const std::uint32_t> starts_by_key(AgentId agent);
+
+  const StepLog& log_;
+  const StepDetails no_details_{};
+  std::vector<std::size_t> first_of_agent_;  ///< The position of each agent's first step in `origins_`.
+  /// The position of the parent of a step with a message, or of the start of a step with a timer or work.
+  std::vector<std::uint32_t> origins_;
+  std::map<AgentId, std::vector<std::uint32_t>> starts_by_key_;
+  std::vector<std::pair<Time, StepId>> emitters_;  ///< It is sorted, and empty until it is needed.
+};
+
+}  // namespace conclave

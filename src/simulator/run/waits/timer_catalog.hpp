@@ -1,0 +1,63 @@
+// Says what a logged timer is: a named timer of a component, a sync of a disk, or a delay by a behaviour.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "core/estimate.hpp"
+#include "core/roster.hpp"
+#include "simulator/run/waits/step_graph.hpp"
+
+namespace conclave {
+
+/// The timers of one group's component that have the same name.
+struct KnownTimer {
+  std::string name;  ///< An example is `raft.election_timeout`.
+  /// An example is `agents.replica.raft.election_timeout`. It is empty if no option has the timer's name.
+  std::string option;
+  std::optional<Duration> value;  ///< The value of that option.
+  Duration length{};              ///< The length of the first such timer that was looked up.
+  bool is_named = true;           ///< Otherwise `name` has only the number from the timer's key.
+  const Group* group = nullptr;
+  std::string component;
+};
+
+class TimerCatalog {
+ public:
+  struct Role {
+    WaitPart part = WaitPart::timer;
+    std::uint32_t timer = kNoTimer;       ///< It is set if the part is `timer`.
+    std::uint32_t fault = kNoFaultEntry;  ///< The entry of the behaviour whose timer it is.
+  };
+
+  /// Borrows all three. The estimate has the derived options.
+  TimerCatalog(StepGraph& graph, const Roster& roster, const NetworkEstimate& estimate)
+      : graph_(graph), roster_(roster), estimate_(estimate) {}
+
+  /// Returns the role of a timer that this agent has set.
+  Role role_of(AgentId agent, const LoggedStart& start);
+  const KnownTimer& operator[](std::uint32_t timer) const { return timers_[timer]; }
+  std::size_t size() const { return timers_.size(); }
+
+ private:
+  static constexpr std::uint32_t kNoLabel = UINT32_MAX;
+
+  std::uint32_t label_of(AgentId agent, TimerKey key);
+  Role find_role(AgentId agent, const LoggedStart& start, std::uint32_t label, bool repeats);
+  std::uint32_t add(KnownTimer timer);
+
+  StepGraph& graph_;
+  const Roster& roster_;
+  const NetworkEstimate& estimate_;
+  std::vector<KnownTimer> timers_;
+  std::map<std::pair<AgentId, std::string>, std::uint32_t> positions_;  ///< The key has a group's first agent.
+  /// The key has the agent, the layer, the name, the label, and whether the timer has set itself again.
+  std::map<std::tuple<AgentId, std::uint32_t, std::uint32_t, std::uint32_t, bool>, Role> roles_;
+  std::map<AgentId, std::vector<LoggedLabel>> labels_;  ///< Each list is ordered by the ids of its keys.
+};
+
+}  // namespace conclave

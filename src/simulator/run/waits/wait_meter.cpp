@@ -1,0 +1,62 @@
+#include "simulator/run/waits/wait_meter.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/faults/fault_events.hpp"
+#include "simulator/run/results/work/work_ledger.hpp"
+#include "simulator/run/waits/wait_demand.hpp"
+
+namespace conclave {
+
+std::unique_ptr<WaitMeter> WaitMeter::subscribe(const ResultDetail& detail, std::uint32_t agents,
+                                                std::vector<Observer*>& observers) {
+  std::vector<PathReader*> readers;
+  for (Observer* observer : observers)
+    if (auto* reader = dynamic_cast<PathReader*>(observer)) readers.push_back(reader);
+  const bool is_asked = std::ranges::any_of(readers, &PathReader::demands_paths) || detail.asks_for(kWaitsKey);
+  if (!is_asked && (detail.omits_unread() || detail.asks_for(kNoWaitsKey))) return nullptr;
+
+  auto meter = std::make_unique<WaitMeter>();
+  meter->readers_ = std::move(readers);
+
+  // So many agents would soon pass the limit of steps, and the log would only add to their peak memory.
+  constexpr std::uint32_t kMeasuredAgentsMax = 5'000;
+  if (!is_asked) meter->steps_.steps_max = agents > kMeasuredAgentsMax ? 0 : kMeasuredStepsMax;
+
+  observers.push_back(meter.get());
+  return meter;
+}
+
+bool WaitMeter::reads_record(const RecordType& kind) const {
+  return is_kind_among<FaultInjected>(kind) || WorkEndLog::reads_record(kind);
+}
+
+void WaitMeter::observe(const Event& event) {
+  if (steps_.is_dropped.load(std::memory_order_relaxed)) return;
+  if (event.kind == EventKind::dropped || (event.kind == EventKind::emitted && event.record->as<FaultInjected>())) {
+    losses_.observe(event);
+  } else if (event.kind == EventKind::emitted) {
+    ends_.observe(event);
+  }
+}
+
+std::shared_ptr<const MeasuredWaits> WaitMeter::conclude(const Scenario& scenario, const RunFacts& facts,
+                                                         const WorkLedger& ledger) {
+  auto waits = std::make_shared<MeasuredWaits>();
+  if (steps_.is_dropped) return waits;
+
+  ends_.close();
+  paths_ = std::make_unique<RunPaths>(scenario, facts, steps_, ends_, losses_);
+  for (const WorkLedger::Entry& entry : ledger.entries())
+    if (entry.account->kind().role != WorkRole::auxiliary) paths_->add_kind(entry.name, *entry.account, ledger.end());
+
+  for (PathReader* reader : readers_) reader->read_paths(*paths_);
+
+  waits->paths = paths_.get();
+  waits->timer_stalls = find_timer_stalls(*paths_, ledger.end());
+  waits->costly_timer = costly_timer_note(waits->timer_stalls, facts.estimate);
+  return waits;
+}
+
+}  // namespace conclave

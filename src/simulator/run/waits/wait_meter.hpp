@@ -1,0 +1,40 @@
+// Collects during a run what its critical paths need: the engine's steps, the ends of units, and the lost messages.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "core/results/result_detail.hpp"
+#include "simulator/run/waits/measured_waits.hpp"
+
+namespace conclave {
+
+class WorkLedger;
+
+class WaitMeter final : public Observer, public StepLogReader {
+ public:
+  /// Returns a meter that it has added to the observers, or null if nothing reads the waits. Searches do not come here,
+  /// and the runs of sweeps and tests omit the results that no path names.
+  static std::unique_ptr<WaitMeter> subscribe(const ResultDetail& detail, std::uint32_t agents,
+                                              std::vector<Observer*>& observers);
+
+  EventKinds interests() const override { return {EventKind::emitted, EventKind::dropped}; }
+  bool reads_record(const RecordType& kind) const override;
+  bool follows_agent(AgentId) const override { return false; }
+  void observe(const Event& event) override;
+  StepLog& step_log() override { return steps_; }
+
+  /// Finds the paths of the ledger's work, and shows them to the PathReaders. The paths belong to the meter, and borrow
+  /// the scenario, the facts and the ledger's accounts.
+  std::shared_ptr<const MeasuredWaits> conclude(const Scenario& scenario, const RunFacts& facts,
+                                                const WorkLedger& ledger);
+
+ private:
+  StepLog steps_;
+  WorkEndLog ends_;
+  LossLog losses_;
+  std::vector<PathReader*> readers_;
+  std::unique_ptr<RunPaths> paths_;
+};
+
+}  // namespace conclave

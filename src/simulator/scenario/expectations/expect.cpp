@@ -1,0 +1,132 @@
+#include "simulator/scenario/expectations/expect.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <fstream>
+#include <iterator>
+
+#include "simulator/scenario/document/include.hpp"
+#include "simulator/scenario/expectations/known_results.hpp"
+#include "simulator/scenario/schema/choices.hpp"
+
+namespace conclave {
+
+namespace {
+
+struct CheckTerms {
+  ExpectedVerdict verdict = ExpectedVerdict::pass;
+  std::string says;
+};
+
+const ParamTable& check_params() {
+  static const auto table = Params<CheckTerms>()
+                                .add("verdict", &CheckTerms::verdict, "expected verdict of the checker")
+                                .add("says", &CheckTerms::says, "text that the checker's message must contain");
+  return table;
+}
+
+void read_check(const Value::Entry& entry, Expect& expect, Diagnostics& diagnostics) {
+  CheckTerms terms;
+  if (entry.value.is_map()) {
+    check_params().read(entry.value, &terms, diagnostics);
+  } else if (const auto verdict = ParamType<ExpectedVerdict>::read(entry.value, diagnostics)) {
+    terms.verdict = *verdict;
+  }
+  expect.checks.push_back({entry.key, terms.verdict == ExpectedVerdict::pass, terms.says});
+}
+
+Expect read_expect(const ExpectSection& section, Diagnostics& diagnostics) {
+  Expect expect{.because = section.because, .warnings = section.warnings, .variations = section.variations.value_or(0)};
+  if (section.verdict) expect.passes = *section.verdict == ExpectedVerdict::pass;
+  for (const Value::Entry& entry : section.checks.written.entries) read_check(entry, expect, diagnostics);
+  for (const Value::Entry& entry : section.values.written.entries)
+    expect.values.push_back(read_expected_value(entry, diagnostics));
+  return expect;
+}
+
+}  // namespace
+
+const ParamTable& ExpectSection::params() {
+  static const auto table =
+      Params<ExpectSection>()
+          .add("verdict", &ExpectSection::verdict, "expected overall verdict")
+          .add("because", &ExpectSection::because,
+               "reason for an expected failure; required if a check is expected to fail")
+          .add("checks", &ExpectSection::checks,
+               "expected verdicts: `NAME: pass`, `NAME: fail`, or `NAME: { verdict: fail, says: TEXT }`, where the "
+               "checker's message must contain TEXT")
+          .add("values", &ExpectSection::values,
+               "expected results as `PATH: VALUE`, where VALUE is a number, a quantity, a text, a bound such as "
+               "`\"< 3s\"`, a range such as `1ms..2ms` or `10..`, or `{ value: 1450, tolerance: 2% }`")
+          .add("warnings", &ExpectSection::warnings,
+               "the kinds of all warnings of the run, which `strict` then accepts; `optional KIND` need not occur, and "
+               "`[]` expects none")
+          .add("lost_from", &ExpectSection::lost_from,
+               "point of no return of a failing run; `conclave explore` writes it, and reports show the events at that "
+               "time")
+          .add("good", &ExpectSection::good,
+               "an almost identical scenario in the same folder that passes; `conclave explore` writes it")
+          .add("causes", &ExpectSection::causes,
+               "what each fault of a failing run does and causes; `conclave explore` and `conclave shrink` write it, "
+               "and reports show it")
+          .add("variations", &ExpectSection::variations,
+               "number of variations of the faults under which `conclave test` also requires that no check is "
+               "violated; `--regression` writes it");
+  return table;
+}
+
+bool Expect::names_failure_of(const std::string& check) const {
+  return std::ranges::any_of(checks, [&](const ExpectedCheck& each) { return each.name == check && !each.holds; });
+}
+
+void check_expect(Draft& draft) {
+  if (!draft.section.expect) return;
+  const Expect expect = read_expect(*draft.section.expect, draft.diagnostics);
+  const Value& written = *draft.document.find("expect");
+  std::vector<std::string> names;
+  for (const auto& check : draft.scenario.checks) names.push_back(check.name);
+  bool fails = expect.passes == false;
+  for (const ExpectedCheck& check : expect.checks) {
+    fails = fails || !check.holds;
+    if (check.holds) draft.scenario.expected_to_pass.push_back(check.name);
+    if (std::find(names.begin(), names.end(), check.name) != names.end()) continue;
+    draft.diagnostics.error(place_of(*written.find("checks"), check.name),
+                            fmt::format("`{}` is not among the checks of this scenario", check.name),
+                            suggestion(check.name, names));
+  }
+  for (const ExpectedValue& value : expect.values)
+    if (const auto absence = absence_of(look_up_result(value.path), draft.scenario); absence && absence->misspelt)
+      draft.diagnostics.error(place_of(*written.find("values"), value.path), absence->problem, absence->hint);
+  if (fails && expect.passes == true)
+    draft.diagnostics.error(place_of(written, "verdict"), "`pass` can never match, because a check is expected to fail",
+                            "expected `fail`");
+  if (fails && expect.variations > 0)
+    draft.diagnostics.error(place_of(written, "variations"), "`variations` must pass, but the scenario expects to fail",
+                            "remove it, or expect `verdict: pass`");
+  if (fails && draft.section.explore && draft.section.explore->enabled)
+    draft.diagnostics.error(written.at, "the search of `explore` must pass, but the scenario expects to fail",
+                            "write `explore: false`, or expect `verdict: pass`");
+  if (fails && expect.because.empty())
+    draft.diagnostics.error(written.at, "an expected failure needs a reason",
+                            "add one, such as `because: no quorum is left`");
+}
+
+std::optional<Expect> load_expect(const std::filesystem::path& file) {
+  std::ifstream stream(file, std::ios::binary);
+  const std::string text{std::istreambuf_iterator<char>(stream), {}};
+  Diagnostics diagnostics;
+  const std::optional<Value> document = read_document(text, file, diagnostics);
+  return document && document->is_map() ? expect_in(*document) : std::nullopt;
+}
+
+std::optional<Expect> expect_in(const Value& document) {
+  const Value* written = document.find("expect");
+  if (!written) return std::nullopt;
+  Diagnostics diagnostics;
+  ExpectSection section;
+  ExpectSection::params().read(*written, &section, diagnostics);
+  return read_expect(section, diagnostics);
+}
+
+}  // namespace conclave

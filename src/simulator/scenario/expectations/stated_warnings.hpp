@@ -1,0 +1,19 @@
+// The entries of `expect.warnings`. `KIND` must occur in the run, and `optional KIND` may.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "simulator/scenario/expectations/expect.hpp"
+
+namespace conclave {
+
+inline constexpr std::string_view kOptionalWarning = "optional ";
+
+bool states_warning(const Expect& expect, const std::string& kind);
+
+/// The entries that all these runs would meet. Each run is the list of its warnings' kinds. Optional entries stay.
+std::vector<std::string> warnings_to_state(const Expect& expect, const std::vector<std::vector<std::string>>& runs);
+
+}  // namespace conclave

@@ -1,0 +1,163 @@
+#include "simulator/scenario/faults/leader_rows.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <numeric>
+#include <utility>
+#include <vector>
+
+#include "core/faults/fault_traits.hpp"
+#include "core/leader_order.hpp"
+#include "simulator/scenario/faults/link_leaders.hpp"
+#include "simulator/scenario/planned_times.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Successive view changes take 2, 4, 8 and so on, up to 64, timeouts.
+FailedViews doubling_views(std::uint64_t changes) {
+  constexpr std::uint64_t kDoublingsMost = 6;
+  std::uint64_t timeouts = 0;
+  for (std::uint64_t change = 1; change <= changes; change++) timeouts += 1U << std::min(change, kDoublingsMost);
+  return {.count = changes, .timeouts = timeouts};
+}
+
+/// The replicas of one group that may fail as leaders.
+class FaultyLeaders {
+ public:
+  FaultyLeaders(const Scenario& scenario, const Group& group, const ReplicaTraits& traits)
+      : group_(group), traits_(traits), by_rank_(group.agents.count) {
+    for (const AgentId id : group.agents) by_rank_[group.agents.rank(id)] = !scenario.roster.honest(id);
+    for (const OutageSection& outage : scenario.outages) unidentified_ += !outage.until;
+  }
+
+  /// Adds the leaders that a fault selects during the run, and any minority whose links have a lasting fault.
+  void add_unmarked(const Scenario& scenario) {
+    for (const BehaviourFault& fault : scenario.faults)
+      unidentified_ += fault.leader_only && group_.agents.contains(fault.agents.front());
+    for (const LinkFault& fault : scenario.link_faults) {
+      if (fault.until < Time(scenario.stop_at)) continue;
+      for (const LinkDirection& direction : fault.directions) add_if_tolerated(direction.senders);
+      const bool selects_leader = std::ranges::count(groups_with_unnamed_leader(fault), group_.agents) > 0;
+      if (selects_leader && is_tolerated(count() + 1)) unidentified_++;
+    }
+
+    // If a quorum needs nearly all other replicas, a few lost votes end the view of an honest leader too.
+    const auto is_random = [](const LinkFault& fault) { return fault.probability.value() < 1; };
+    if (!is_tolerated(2 * count()) && std::ranges::any_of(scenario.link_faults, is_random)) unlucky_leaders_ = 3;
+  }
+
+  std::uint64_t count() const { return static_cast<std::uint64_t>(std::ranges::count(by_rank_, true)) + unidentified_; }
+  std::uint64_t unlucky_leaders() const { return unlucky_leaders_; }
+  bool exceed_fault_model() const { return !group_.stake && !is_tolerated(count()); }
+
+  /// The most view changes that faulty leaders cause between two decisions.
+  std::uint64_t longest_row(const LeaderOrder& order) const {
+    const std::vector<Turn> turns = turns_of(order);
+    if (turns.empty()) return count();
+
+    // One view change skips the rest of a reign, and the length of every turn is a multiple of the reign.
+    std::uint64_t reign = 0, honest_views = 0;
+    for (const Turn& turn : turns) reign = std::gcd(reign, turn.views);
+    if (traits_.honest_views == 1) reign = 1;
+
+    std::vector<std::uint64_t> rows{0};
+    for (const Turn& turn : turns) {
+      honest_views = turn.is_faulty ? 0 : honest_views + turn.views;
+      if (turn.is_faulty) rows.back() += turn.views / std::max<std::uint64_t>(reign, 1);
+      if (honest_views >= traits_.honest_views && rows.back() > 0) rows.push_back(0);
+    }
+
+    // Each further leader that fails can join two rows.
+    const std::uint64_t joins = unidentified_ + unlucky_leaders_;
+    std::ranges::sort(rows, std::greater());
+    rows.resize(joins + 1);
+    // With short reigns, the view before a faulty leader fails too, because its votes go to that leader.
+    const std::uint64_t changes_per_leader = reign < traits_.honest_views ? 2 : 1;
+    return changes_per_leader * std::min(count(), std::accumulate(rows.begin(), rows.end(), unidentified_));
+  }
+
+  /// A crashed replica is never elected, so all that crash at one time cost one election.
+  std::uint64_t most_elections(const Scenario& scenario) const {
+    std::vector<bool> electable = by_rank_;
+    std::uint64_t elections = unidentified_;
+    for (const BehaviourFault& fault : scenario.faults) {
+      if (benign_fault(fault.behaviour.name) != BenignFault::stop || fault.leader_only) continue;
+      elections++;
+      for (const AgentId id : fault.agents)
+        if (group_.agents.contains(id)) electable[group_.agents.rank(id)] = false;
+    }
+    return std::min(count(), elections + static_cast<std::uint64_t>(std::ranges::count(electable, true)));
+  }
+
+ private:
+  /// Successive views with the same leaders.
+  struct Turn {
+    bool is_faulty;
+    std::uint64_t views = 0;
+  };
+
+  bool is_tolerated(std::uint64_t faulty) const {
+    return (traits_.quorum == QuorumRule::majority ? 2U : 3U) * faulty < group_.agents.count;
+  }
+
+  void add_if_tolerated(const LinkSide& side) {
+    const std::vector<bool> before = by_rank_;
+    for (const AgentRange& range : side.agents)
+      for (const AgentId id : range)
+        if (group_.agents.contains(id)) by_rank_[group_.agents.rank(id)] = true;
+    if (!is_tolerated(count())) by_rank_ = before;
+  }
+
+  /// Returns the first turns of the order, or none if the leader hardly ever changes. Two rotations contain every row
+  /// of a round robin. For a random order these turns are a sample, and the bound's other terms cover a slightly longer
+  /// row.
+  std::vector<Turn> turns_of(const LeaderOrder& order) const {
+    constexpr std::uint64_t kTurnsLeast = 512, kViewsPerTurnMost = 64;
+    const std::uint64_t wanted = std::max(kTurnsLeast, 2 * std::uint64_t{group_.agents.count});
+    const auto is_faulty = [&](AgentId id) { return group_.agents.contains(id) && by_rank_[group_.agents.rank(id)]; };
+
+    std::vector<Turn> turns;
+    std::vector<AgentId> previous;
+    for (std::uint64_t view = 1; view <= wanted * kViewsPerTurnMost; view++) {
+      std::vector<AgentId> leaders = order.leaders(view, 1);
+      if (turns.empty() || leaders != previous) {
+        if (turns.size() == wanted) return turns;
+        turns.push_back({std::ranges::any_of(leaders, is_faulty)});
+      }
+      turns.back().views++;
+      previous = std::move(leaders);
+    }
+    return {};
+  }
+
+  const Group& group_;
+  const ReplicaTraits& traits_;
+  std::vector<bool> by_rank_;
+  std::uint64_t unidentified_ = 0;     ///< the number of further faulty leaders, whose ranks the scenario does not give
+  std::uint64_t unlucky_leaders_ = 0;  ///< the number of honest leaders that may fail between two decisions
+};
+
+}  // namespace
+
+FailedViews views_of_faulty_leaders(const Scenario& scenario, std::size_t group_position) {
+  const Group& group = scenario.roster.groups().at(group_position);
+  const ReplicaTraits& traits = traits_of(ProtocolKind::kName, group.protocol).replica;
+  FaultyLeaders faulty(scenario, group, traits);
+  if (faulty.exceed_fault_model()) return {};
+
+  faulty.add_unmarked(scenario);
+  if (faulty.count() > 1 && !group.plan)
+    if (const auto order = leader_order(group.protocol, scenario.groups.at(group_position).protocol.options, group))
+      return doubling_views(faulty.longest_row(*order) + faulty.unlucky_leaders());
+
+  // Randomised election timeouts do not back off.
+  if (!traits.leader_timeout_spread.empty()) {
+    const std::uint64_t elections = faulty.most_elections(scenario);
+    return {.count = elections, .timeouts = elections * doubling_views(1).timeouts};
+  }
+  return doubling_views(faulty.count() + faulty.unlucky_leaders());
+}
+
+}  // namespace conclave

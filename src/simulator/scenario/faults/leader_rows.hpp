@@ -1,0 +1,20 @@
+// The time that faulty leaders can cost a request, which is one term of the liveness bounds.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+
+#include "simulator/scenario/scenario.hpp"
+
+namespace conclave {
+
+struct FailedViews {
+  std::uint64_t count = 0;
+  std::uint64_t timeouts = 0;  ///< The leader timeouts that these views take if the timeout doubles.
+};
+
+/// The views that can fail before the group at this position decides again. There are none if the faulty replicas
+/// exceed the fault model, because no number of view changes would help.
+FailedViews views_of_faulty_leaders(const Scenario& scenario, std::size_t group_position);
+
+}  // namespace conclave

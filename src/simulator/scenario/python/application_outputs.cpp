@@ -1,0 +1,73 @@
+#include "simulator/scenario/python/application_outputs.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <fstream>
+#include <iterator>
+#include <utility>
+
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
+
+namespace conclave {
+
+namespace {
+
+ApplicationOutputs* current_application_outputs = nullptr;
+
+}  // namespace
+
+ApplicationOutputs::ApplicationOutputs() : outer_(std::exchange(current_application_outputs, this)) {}
+
+ApplicationOutputs::~ApplicationOutputs() {
+  current_application_outputs = outer_;
+}
+
+ApplicationOutputs* ApplicationOutputs::current() {
+  return current_application_outputs;
+}
+
+void ApplicationOutputs::collect(const std::vector<Written>& files) {
+  kept_.clear();  // a run asks for its advisories more than once
+  left_out_.clear();
+
+  std::multimap<std::uintmax_t, const Written*> by_size;
+  std::error_code unknown;  // the size is then the largest number, so the file is left out
+  for (const Written& file : files) by_size.emplace(std::filesystem::file_size(file.path, unknown), &file);
+
+  std::uint64_t bytes_left = kKeptOutputBytesMax;
+  for (const auto& [size, file] : by_size) {
+    std::ifstream stream;
+    if (size <= bytes_left && kept_.size() < kKeptOutputFilesMax) stream.open(file->path, std::ios::binary);
+    if (stream.is_open()) {
+      kept_[file->name].assign(std::istreambuf_iterator<char>(stream), {});
+      bytes_left -= size;
+    } else {
+      left_out_.push_back(file->name);
+    }
+  }
+}
+
+std::optional<Advisory> ApplicationOutputs::note(std::string_view subfolder) const {
+  if (kept_.empty() && left_out_.empty()) return std::nullopt;
+  std::vector<std::string> names;
+  names.reserve(kept_.size());
+  for (const auto& [name, content] : kept_) names.push_back(name);
+
+  std::string text = "applications wrote " + counted(kept_.size() + left_out_.size(), "file");
+  if (!names.empty()) text += fmt::format("; `{}/` in the result folder has {}", subfolder, first_file_names(names));
+  if (!left_out_.empty())
+    text += fmt::format("; a run keeps at most {} readable files and {} MiB, so it has discarded {}",
+                        kKeptOutputFilesMax, kKeptOutputBytesMax >> 20, first_file_names(left_out_));
+  return Advisory{"application_files", text, {{"kept", kept_.size()}, {"discarded", left_out_.size()}}};
+}
+
+std::string first_file_names(std::vector<std::string> names) {
+  constexpr std::size_t kShown = 3;
+  const std::string more = names.size() > kShown ? fmt::format(" and {} more", names.size() - kShown) : "";
+  names.resize(std::min(names.size(), kShown));
+  return fmt::format("`{}`{}", join_text(names, "`, `"), more);
+}
+
+}  // namespace conclave

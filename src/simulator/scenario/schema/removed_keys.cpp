@@ -1,0 +1,125 @@
+#include "simulator/scenario/schema/removed_keys.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "core/component.hpp"
+#include "core/params.hpp"
+#include "simulator/scenario/draft.hpp"
+#include "simulator/scenario/expectations/promised_checks.hpp"
+#include "simulator/scenario/schema/sections.hpp"
+
+namespace conclave {
+
+namespace {
+
+struct RemovedKey {
+  std::string_view name;
+  std::string_view beside;  ///< A present key that identifies the tables which had the removed one.
+  std::string_view value;   ///< The value that describes today's behaviour. If it is empty, both flags do.
+  std::string_view upgrade_step;
+};
+
+constexpr RemovedKey kRemovedKeys[] = {
+    {"merge_checks", "agents", "true", "remove it; to run only the listed checks, set `promised_checks: false`"},
+    {"inconclusive_checks", "agents", "fail",
+     "remove it, and name each check that may stay untested in `expect: { checks: { NAME: pass } }`"},
+    {"derived_waits", "agents", "actual", "remove it; for a longer wait, state the check's `within`, or `stop_at`"},
+    {"random_streams", "agents", "by_name", "remove it; the runs get other random numbers"},
+    {"marked_work", "deltas", "true", "remove it, and state a `within` that suits your protocol's own work too"},
+    {"derive_limits", "adapt_batches", "true", "remove it, and state the limits that you want, such as `batch`"},
+    {"follow_failover", "extend_retry", "true", "remove it, and state `retry`"},
+    {"adaptive_window", "shortest_window", "true", "remove it, and set `close_early: false` or state `bid_window`"},
+    {"exact_schedule", "congestion_control", "true", "remove it, and state `jitter` and `congestion_control`"},
+    {"demote_managers", "switch_roles", "true", "remove it; the root always demotes a manager that nobody can hear"},
+    {"single_computation", "switch_roles", "", ""},
+};
+
+/// Null unless the table has lost this key. A user's component can declare an option of the same name.
+const RemovedKey* removed_key_of(const ParamTable& table, std::string_view name) {
+  const auto* key = std::ranges::find(kRemovedKeys, name, &RemovedKey::name);
+  if (key == std::end(kRemovedKeys)) return nullptr;
+
+  const std::vector<std::string> present = table.names();
+  return contains(present, key->beside) && !contains(present, key->name) ? key : nullptr;
+}
+
+void check_removed_value(const RemovedKey& key, const Value::Entry& entry, Diagnostics& diagnostics) {
+  if (key.value.empty()) {
+    ParamType<bool>::read(entry.value, diagnostics);
+    return;
+  }
+
+  Diagnostics no_flag;
+  const bool is_true = ParamType<bool>::read(entry.value, no_flag) == true;
+  if (key.value == (is_true ? "true" : entry.value.text)) return;
+
+  diagnostics.error(
+      entry.at,
+      fmt::format("the key `{0}` has been removed, and every run behaves as with `{0}: {1}`", key.name, key.value),
+      std::string(key.upgrade_step));
+}
+
+void drop_keys_of_table(Value& options, const ParamTable& table, Diagnostics& diagnostics) {
+  std::erase_if(options.entries, [&](const Value::Entry& entry) {
+    const RemovedKey* key = removed_key_of(table, entry.key);
+    if (key) check_removed_value(*key, entry, diagnostics);
+    return key != nullptr;
+  });
+}
+
+/// Visits the keys that name a component of this kind, and the protocols that such a component embeds.
+void drop_keys_of_components(Value& map, std::string_view kind, Diagnostics& diagnostics) {
+  for (Value::Entry& entry : map.entries) {
+    const ComponentInfo* component = entry.value.is_map() ? find_component(kind, entry.key) : nullptr;
+    if (!component) continue;
+
+    drop_keys_of_table(entry.value, *component->params, diagnostics);
+    if (component->params->embeds()) drop_keys_of_components(entry.value, ProtocolKind::kName, diagnostics);
+  }
+}
+
+void drop_keys_of_list(Value* list, std::string_view kind, Diagnostics& diagnostics) {
+  if (!list) return;
+  for (Value& entry : list->items) drop_keys_of_components(entry, kind, diagnostics);
+}
+
+/// Edition 4 had today's defaults, so only the earlier ones get a note.
+void drop_edition(Value& document, Diagnostics& diagnostics) {
+  const auto entry = std::ranges::find(document.entries, "edition", &Value::Entry::key);
+  if (entry == document.entries.end()) return;
+
+  Diagnostics no_number;
+  const std::uint32_t edition = ParamType<std::uint32_t>::read(entry->value, no_number).value_or(0);
+  if (edition < 1 || edition > 4)
+    diagnostics.error(entry->value.at, fmt::format("unknown edition: found {}", entry->value.describe()),
+                      "remove the key `edition`, because all scenarios have the same defaults");
+  else if (edition < 4)
+    diagnostics.note(
+        "ignored_edition",
+        fmt::format("`edition: {}` has no effect: all scenarios have the same defaults, so the results can "
+                    "differ from those of that edition; remove the key",
+                    edition),
+        {{"edition", edition}});
+
+  document.entries.erase(entry);
+}
+
+}  // namespace
+
+void drop_removed_keys(Value& document, Diagnostics& diagnostics) {
+  drop_edition(document, diagnostics);
+  drop_keys_of_table(document, ScenarioSection::params(), diagnostics);
+
+  drop_keys_of_list(document.find("agents"), ProtocolKind::kName, diagnostics);
+  drop_keys_of_list(document.find("agents"), LayerKind::kName, diagnostics);
+  drop_keys_of_list(document.find("checks"), CheckerKind::kName, diagnostics);
+  drop_keys_of_list(document.find(kPromisedChecksKey), CheckerKind::kName, diagnostics);
+}
+
+}  // namespace conclave

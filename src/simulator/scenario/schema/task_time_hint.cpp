@@ -1,0 +1,76 @@
+#include "simulator/scenario/schema/task_time_hint.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+#include <variant>
+
+#include "simulator/scenario/files/named_file.hpp"
+#include "simulator/scenario/platform_graph.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr std::string_view kTaskTimeKeys[] = {"duration", "lasts",        "length", "run_time", "runtime",
+                                              "seconds",  "service_time", "time",   "work"};
+
+template <class Generated>
+std::set<ComputeSpeed> written_host_speeds(const Generated& platform) {
+  return {platform.speed};
+}
+
+/// Only the engine parses a SimGrid file, so this searches its text. A host starts at the first speed of its list.
+std::set<ComputeSpeed> written_host_speeds(const PlatformFile& file) {
+  if (file.graph) return {file.graph->section.speed};
+
+  std::set<ComputeSpeed> speeds;
+  const std::string xml = file.path.empty() ? std::string() : text_of_file(file.path);
+  constexpr std::string_view kAttribute = "speed=";
+  for (std::size_t at = xml.find(kAttribute); at != xml.npos; at = xml.find(kAttribute, at + 1)) {
+    const std::string_view value = std::string_view(xml).substr(std::min(at + kAttribute.size() + 1, xml.size()));
+    if (ComputeSpeed speed; !parse(value.substr(0, value.find_first_of("\"',")), speed)) speeds.insert(speed);
+  }
+  return speeds;
+}
+
+/// Work and speeds have the same units, so only the name tells them apart.
+bool is_work_option(const ParamTable::Param& option) {
+  return option.type == ParamType<ComputeSpeed>::name() && !option.name.ends_with("speed");
+}
+
+std::string work_for_time(const std::string& key, const std::string& option, Duration time, const Platform& platform) {
+  const auto speeds = std::visit([](const auto& kind) { return written_host_speeds(kind); }, platform);
+  const ComputeSpeed speed = speeds.empty() ? StarPlatform().speed : *speeds.rbegin();
+  __extension__ const auto work = static_cast<unsigned __int128>(time.count()) * speed.flops / 1'000'000'000;
+  if (work > UINT64_MAX) return {};
+
+  return fmt::format("replace `{}` with `{}: {}`, which takes {} on {} of {}", key, option,
+                     text(ComputeSpeed{static_cast<std::uint64_t>(work)}), text(time),
+                     speeds.size() > 1 ? "the fastest hosts, with cores" : "a core", text(speed));
+}
+
+}  // namespace
+
+std::string task_time_hint(const Diagnostic& error, const Value& document, const KeyHome& home,
+                           const Platform& platform) {
+  if (!home.missing.empty()) return {};
+  for (const ParamTable::Param& option : home.table->params()) {
+    if (!is_work_option(option)) continue;
+    for (const Value::Entry& entry : value_at_path(document, home.written).entries) {
+      const bool is_mistake = entry.key == option.name
+                                  ? error.at == entry.value.at
+                                  : error.at == entry.at && error.message == unknown_key(entry.key) &&
+                                        std::ranges::count(kTaskTimeKeys, entry.key) > 0;
+      Duration time{};
+      if (is_mistake &&
+          (!parse(entry.value.text, time) || (entry.key == "seconds" && !parse(entry.value.text + "s", time))))
+        return work_for_time(entry.key, option.name, time, platform);
+    }
+  }
+  return {};
+}
+
+}  // namespace conclave

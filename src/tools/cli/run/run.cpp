@@ -1,0 +1,346 @@
+// conclave run FILE: one scenario, from file to verdict.
+
+#include "simulator/engine/run.hpp"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <charconv>
+#include <chrono>
+#include <limits>
+#include <optional>
+
+#include "core/estimates/protocol_growth.hpp"
+#include "core/hash.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/json.hpp"
+#include "core/units.hpp"
+#include "core/user_error.hpp"
+#include "simulator/engine/system/cores.hpp"
+#include "simulator/process/jobs.hpp"
+#include "simulator/process/shell_word.hpp"
+#include "simulator/run/advice/cost_notes.hpp"
+#include "simulator/run/judge/expectations.hpp"
+#include "simulator/run/judge/judged_run.hpp"
+#include "simulator/run/judge/streamed_run.hpp"
+#include "simulator/run/results/files/output_guard.hpp"
+#include "simulator/run/trials/determinism_check.hpp"
+#include "simulator/run/trials/flow_estimate.hpp"
+#include "simulator/run/trials/given_scenario.hpp"
+#include "simulator/run/trials/memory_estimate.hpp"
+#include "simulator/run/waits/wait_demand.hpp"
+#include "simulator/scenario/files/file_kind.hpp"
+#include "simulator/trace/output.hpp"
+#include "tools/cli/allocator.hpp"
+#include "tools/cli/commands.hpp"
+#include "tools/cli/run/failure_preview.hpp"
+#include "tools/cli/run/node_logs.hpp"
+#include "tools/cli/run/run_progress.hpp"
+#include "tools/cli/run/run_seeds.hpp"
+#include "tools/cli/run/run_summary.hpp"
+#include "tools/cli/run_sources.hpp"
+#include "tools/cli/style.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Of one command: all their results are held in memory.
+constexpr std::uint64_t kSeedsMax = 100'000;
+
+struct RunCommand {
+  std::string file;
+  std::optional<std::uint64_t> seed;
+  std::string out;
+  std::vector<std::string> set;
+  bool json = false;
+  bool verbose = false;
+  bool with_trace = false;
+  bool no_trace = false;
+  bool tables = false;
+  bool waits = false;
+  bool no_waits = false;
+  bool compress = false;
+  bool swarm = false;
+  bool any_memory = false;
+  bool twice = false;
+  bool strict = false;
+  unsigned threads = 1;
+  std::uint64_t seeds = 1;
+  unsigned jobs = 1;
+  Duration time_limit = kNoTimeLimit;
+  CauseRunsOption cause_runs;
+};
+
+/// A run of external programs is not repeated for a report, so its trace is never too large.
+Recording::Trace trace_by_default(const Scenario& scenario) {
+  const TraceKept kept = scenario.results.trace;
+  if (kept == TraceKept::never) return Recording::Trace::none;
+  const bool limited = kept == TraceKept::small && !has_external_programs(scenario);
+  return limited ? Recording::Trace::small : Recording::Trace::plain;
+}
+
+Recording::Trace trace_of(const RunCommand& command, const Scenario& scenario) {
+  if (command.no_trace) return Recording::Trace::none;
+  if (command.compress) return Recording::Trace::compressed;
+  if (command.with_trace) return Recording::Trace::plain;
+  return trace_by_default(scenario);
+}
+
+/// This note depends on the command's flags, so it is no part of the run folder.
+void add_cost_note(const RunCommand& command, Report& report) {
+  if (command.json) return;
+  if (std::optional<Advisory> note = trace_size_note(report)) report.amendments.notes.push_back(std::move(*note));
+}
+
+/// Only `conclave test` fails on these, because a run may have another seed or other settings than they assume.
+void note_unmet_values(std::ifstream& outcome, Report& report) {
+  nlohmann::json results;
+  if (!report.expect.values.empty() && !report.result.end.interrupted) {
+    results = report_value(report);
+    results["outcome"] = parse_json<nlohmann::json>(outcome);
+    outcome.clear();
+    outcome.seekg(0);
+  }
+  report.expectations = judge_expectations(report, results);
+  for (const ExpectationResult& each : report.expectations)
+    if (!each.met() && each.name.starts_with(kValueExpectation))
+      report.amendments.notes.push_back({"unmet_expectation",
+                                         each.detail() + "; `conclave test` fails on this",
+                                         {{"path", each.name.substr(kValueExpectation.size())}}});
+}
+
+std::string repeat_command(const RunCommand& command, const Scenario& scenario) {
+  std::string text = fmt::format("{} run {} --seed {}", program_name(), shell_word(command.file), scenario.seed);
+  if (command.swarm) text += " --swarm";
+  for (const std::string& change : command.set) text += " --set " + shell_word(change);
+  return text;
+}
+
+/// Runs of one name and seed that differ by `--set` have folders of their own, and the same changes the same one.
+std::filesystem::path results_folder(const RunCommand& command, const Scenario& scenario) {
+  if (!command.out.empty()) return command.out;
+  std::string name = fmt::format("{}-{}", scenario.name, scenario.seed);
+  if (!command.set.empty()) name += "-" + hash128(join_text(command.set, "\n")).text().substr(0, 8);
+  return std::filesystem::path("results") / name;
+}
+
+/// A full disk behind the standard output is an error like any other.
+void print_or_throw(const std::string& text) {
+  const bool written = std::fwrite(text.data(), 1, text.size(), stdout) == text.size();
+  if (!written || std::fflush(stdout) != 0) throw OutputError("standard output", "cannot write the results", errno);
+}
+
+/// Prints what the user should know before a long run begins.
+void announce_growth(const RunCommand& command, const Run& run) {
+  for (const Advisory& note : run.option_notes())
+    if (note.kind == kProtocolGrowth) fmt::print(stderr, "{}: note: {}\n", command.file, note.text);
+}
+
+Recording recording_of(const RunCommand& command, const Scenario& scenario) {
+  Recording recording{results_folder(command, scenario), trace_of(command, scenario)};
+  if (command.tables) recording.keep_tables();
+  if (command.waits) ask_for_waits(recording.detail);
+  if (command.no_waits) decline_waits(recording.detail);
+  return recording;
+}
+
+/// Also warns if `--threads` has no effect.
+RunOptions run_options_of(const RunCommand& command, const RunPlan& plan, const Recording& recording) {
+  if (command.threads > 1 && plan.executor == "exact")
+    fmt::print(stderr, "conclave: warning: --threads has no effect, because the exact executor runs ({})\n",
+               plan.executor_reason);
+
+  RunOptions options{.threads = command.threads};
+  options.aside = recording.trace != Recording::Trace::none && usable_cores() > command.threads;
+  return options;
+}
+
+/// The parts of a run that are still needed after it has been recorded.
+struct RecordedRunParts {
+  CauseTester& causes;
+  NodeLogs& logs;
+  std::optional<std::string> second{};  ///< With `--twice`, this is the fingerprint of the other run.
+  std::ifstream outcome{};
+};
+
+/// Runs and records the scenario. Meanwhile it shows the progress, and then a failure whose causes are being tested.
+Report record_with_progress(const RunCommand& command, const Scenario& scenario, Run& run, RecordedRunParts& parts) {
+  Recording recording = recording_of(command, scenario);
+  RunOptions options = run_options_of(command, run.plan(), recording);
+  RunProgressLine progress(scenario, run, options);
+  if (!parts.logs.empty()) options.observers.push_back(&parts.logs);
+
+  FailurePreview preview;
+  recording.causes = &parts.causes;
+  recording.amend = [&](Report& report) {
+    if (parts.second) check_determinism(report, *parts.second);
+    progress.finish(report.result.end.at);
+    if (parts.causes.will_repeat(report, run)) preview.show(report);
+  };
+
+  Report report = record_streamed_run(scenario, run, recording, std::move(options), parts.outcome);
+  preview.clear();
+  parts.logs.publish(report.provenance.folder);
+  return report;
+}
+
+void print_report(const RunCommand& command, const Report& report, const Run& run, std::istream& outcome) {
+  if (!command.json) {
+    print_or_throw(report_text(report, run.placement(), colour_allowed(stdout), command.verbose));
+    return;
+  }
+
+  for (const Advisory& warning : report.result.warnings)
+    fmt::print(stderr, "{}: warning: {}\n", command.file, warning.text);
+  Output out = Output::to_standard_output();
+  print_streamed_report(report, outcome, out);
+  out.close();
+}
+
+/// Runs a valid scenario on a valid platform. Throws PlatformError and OutputError.
+int run_and_print(const RunCommand& command, const GivenScenario& given, const Scenario& scenario, NodeLogs& logs) {
+  CauseTester causes(scenario, command.cause_runs.budget(CauseBudget()));
+  auto wall_start = std::chrono::steady_clock::now();
+  Run run(scenario);
+  announce_growth(command, run);
+
+  RecordedRunParts parts{causes, logs};
+  if (command.twice) {
+    parts.second = second_fingerprint(scenario.seed, given.input());
+    if (!parts.second) return kExitInterrupted;
+    wall_start = std::chrono::steady_clock::now();
+  }
+
+  Report report = record_with_progress(command, scenario, run, parts);
+  const std::chrono::duration<double> wall_time = std::chrono::steady_clock::now() - wall_start;
+  report.provenance.wall_time_s = wall_time.count() - causes.wall_time_s();
+  report.provenance.command = repeat_command(command, scenario);
+  note_unmet_values(parts.outcome, report);
+  add_cost_note(command, report);
+
+  print_report(command, report, run, parts.outcome);
+  if (report.result.end.interrupted) return kExitInterrupted;
+  if (parts.second) print_determinism(report, *parts.second, command.json);
+  is_about_to_exit = true;
+  return report.passed() ? kExitOk : kExitCheckFailed;
+}
+
+/// False after saying that the machine's memory will not do.
+bool fits_memory(const RunCommand& command, const Scenario& scenario) {
+  const std::uint64_t connections = least_connection_bytes(scenario);
+  const std::uint64_t needed = least_voting_bytes(scenario.roster) + connections;
+  if (command.any_memory || needed == 0) return true;
+  const std::uint64_t free = free_memory();
+  if (needed <= free) return true;
+  fmt::print(stderr,
+             "{}: error: this run needs about {} of memory or more for its all-to-all votes{}, but only {} is free\n"
+             "      = use fewer agents, or run it anyway with `--any-memory`\n",
+             command.file, rounded_bytes(needed), connections > 0 ? " and their TCP connections" : "",
+             rounded_bytes(free));
+  return false;
+}
+
+int execute(const RunCommand& command) {
+  if (command.seeds > 1 && !command.out.empty())
+    throw UserError("`--seeds` writes no results: omit `--out`, or use `conclave sweep`");
+  if (command.seeds > 1 && command.twice) throw UserError("`--twice` is for one seed: omit `--seeds`");
+  if (command.seeds > 1 && command.tables) throw UserError("`--seeds` writes no results: omit `--tables`");
+  if (command.seeds > 1 && command.waits) throw UserError("`--waits` is for one seed: omit `--seeds`, or use a sweep");
+  if (command.seeds > 1 && command.no_waits) throw UserError("`--seeds` measures no waits: omit `--no-waits`");
+  if (command.waits && command.no_waits) throw UserError("`--waits` and `--no-waits` contradict each other: omit one");
+  if (command.seeds > 1 && command.with_trace) throw UserError("`--seeds` writes no results: omit `--trace`");
+  if (command.seeds == 1 && command.time_limit != kNoTimeLimit)
+    throw UserError("`--time-limit` needs `--seeds` above 1");
+  if (command.no_trace && command.with_trace) throw UserError("give either `--trace` or `--no-trace`");
+  if (command.verbose && command.json) fmt::print(stderr, "conclave: warning: --verbose has no effect with --json\n");
+  if (command.no_trace && command.compress)
+    fmt::print(stderr, "conclave: warning: --compress has no effect with --no-trace\n");
+  if (command.seeds > 1 && (command.compress || command.threads > 1))
+    fmt::print(stderr, "conclave: warning: --compress and --threads have no effect with --seeds\n");
+  if (command.seeds > 1 && command.cause_runs.given())
+    fmt::print(stderr, "conclave: warning: --cause-runs has no effect with --seeds\n");
+  if (command.seed) warn_about_set_seed(command.set, "--seed");
+  const std::optional<SecondRun> second = command.twice ? SecondRun::requested() : std::nullopt;
+  const InputRecord inputs;
+  require_scenario(command.file);
+  const GivenScenario given(command.file);
+  const Loaded loaded = given.load({.set = command.set, .seed = command.seed, .swarm = command.swarm});
+  // The command that reproduces one run of a sweep has a seed.
+  if (!command.seed && !second && file_kind(command.file) == FileKind::sweep)
+    fmt::print(stderr, "{}: note: this is a sweep, and `run` takes only its `scenario`; use `{} sweep run {}`\n",
+               command.file, program_name(), shell_word(command.file));
+  if (!loaded.scenario) {
+    fmt::print(stderr, "{}", loaded.errors);
+    return kExitUsage;
+  }
+  if (second) return second->perform(*loaded.scenario), kExitOk;
+  if (!fits_memory(command, *loaded.scenario)) return kExitUsage;
+  if (const auto warning =
+          flow_warning(given, {.set = command.set, .seed = command.seed, .swarm = command.swarm}, *loaded.scenario))
+    fmt::print(stderr, "{}: warning: {}\n", command.file, *warning);
+  if (command.seeds > 1)
+    return run_seeds({.scenario = {command.file, command.set, command.swarm},
+                      .json = command.json,
+                      .verbose = command.verbose,
+                      .first = loaded.scenario->seed,
+                      .count = command.seeds,
+                      .jobs = command.jobs,
+                      .time_limit = command.time_limit},
+                     given);
+  const InputPaths paths = scenario_inputs(*loaded.scenario, inputs);
+  check_run_folder(results_folder(command, *loaded.scenario), *loaded.scenario, paths);
+  NodeLogs logs(*loaded.scenario, results_folder(command, *loaded.scenario), paths);
+  try {
+    return run_and_print(command, given, *loaded.scenario, logs);
+  } catch (const PlatformError& error) {
+    fmt::print(stderr, "{}: error: platform: {}\n", command.file, error.what());
+    return kExitUsage;
+  }
+}
+
+}  // namespace
+
+void add_run(const Command& app) {
+  auto command = std::make_shared<RunCommand>();
+  const Command run = app.add("run", "run a scenario and write its trace, metrics, verdict and fingerprint");
+  run.option("FILE", command->file, "the scenario; `-` reads it from standard input").shipped().required();
+  run.seed(command->seed, "use this seed instead of the scenario's");
+  run.option("-o,--out", command->out, "the run folder (default: results/NAME-SEED, plus a hash of any --set)")
+      .of("DIR");
+  run.changes("--set", command->set, "override one value, as in agents.replica.count=7");
+  run.flag("--json", command->json, "print one JSON object instead of the summary");
+  run.flag("--verbose", command->verbose, "print every result");
+  run.flag("--trace", command->with_trace, "write the trace even if it is large");
+  run.flag("--no-trace", command->no_trace, "do not write the trace; the fingerprint is the same");
+  run.flag("--tables", command->tables,
+           "keep every list in the results whole, and write work_units.csv even without a trace");
+  run.flag("--waits", command->waits, "divide the latency into its parts even if the run is large");
+  run.flag("--no-waits", command->no_waits, "do not divide the latency into its parts, unless `expect` reads them");
+  run.flag("--strict", command->strict,
+           "fail on any warning that `expect` does not state; short for --set strict=true");
+  run.flag("--swarm", command->swarm, "generate random faults for this seed from the scenario's `swarm` section");
+  run.flag("--compress", command->compress, "write the trace, compressed with zstd");
+  run.option("--threads", command->threads, "threads for the windowed executor; the result does not depend on it")
+      .between(1, kThreadsMax);
+  run.flag("--twice", command->twice, "run again in a new process, and fail if the fingerprints differ");
+  run.flag("--any-memory", command->any_memory, "run even if the memory estimate exceeds the free memory");
+  command->cause_runs.declare(run);
+  const Option seeds =
+      run.option("--seeds", command->seeds,
+                 "run N consecutive seeds and print means with confidence intervals; writes no run folder")
+          .between(1, kSeedsMax);
+  run.jobs(command->jobs).needs(seeds);
+  run.time_limit(command->time_limit).needs(seeds);
+  run.examples(R"(conclave run scenarios/gallery/pbft.yaml
+conclave run FILE --seed 8 --set stop_at=10s      with another seed and an override
+conclave run FILE --seeds 20                      means and confidence intervals over 20 seeds)");
+  run.runs([command] {
+    if (command->strict) command->set.emplace_back("strict=true");
+    return execute(*command);
+  });
+}
+
+}  // namespace conclave

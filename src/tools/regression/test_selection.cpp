@@ -1,0 +1,144 @@
+#include "tools/regression/test_selection.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/user_error.hpp"
+#include "simulator/run/trials/given_scenario.hpp"
+#include "simulator/scenario/document/include.hpp"
+#include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/files/file_kind.hpp"
+#include "simulator/scenario/files/folder_entries.hpp"
+#include "simulator/scenario/files/named_file.hpp"
+#include "tools/regression/foreign_yaml.hpp"
+#include "tools/regression/test_expectations.hpp"
+
+namespace conclave {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+/// Run folders hold copies of scenarios, and virtual environments the shipped ones. A folder `results` can hold
+/// counterexamples that serve as tests.
+bool may_hold_tests(const fs::path& folder) {
+  if (folder.filename() == "results") return !fs::exists(folder / "verdict.json");
+  return role_in_folder(folder) == EntryRole::input;
+}
+
+bool is_scenario(const fs::path& file) {
+  return (file.extension() == ".yaml" || file.extension() == ".yml") && file_kind(file) != FileKind::sweep;
+}
+
+/// Whether a test has saved the file in a folder for counterexamples that lies below `root`.
+bool is_saved_finding(const fs::path& file, const fs::path& root, const fs::path& found_folder) {
+  std::error_code missing;
+  for (fs::path folder = file.parent_path(); folder != root && folder.has_relative_path();
+       folder = folder.parent_path())
+    if (is_found_folder(folder) || fs::equivalent(folder, found_folder, missing)) return was_found_by_test(file);
+  return false;
+}
+
+void select_folder(const fs::path& folder, std::set<fs::path>& scenarios, std::set<fs::path>& searched) {
+  searched.insert(folder);
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
+    if (entry.path().filename().native().starts_with('.')) continue;
+    if (entry.is_directory()) {
+      if (may_hold_tests(entry.path())) select_folder(entry.path(), scenarios, searched);
+    } else if (is_scenario(entry.path())) {
+      scenarios.insert(entry.path());
+    }
+  }
+}
+
+/// The files that a scenario includes itself.
+std::vector<fs::path> included_by(const fs::path& file) {
+  const std::string text = text_of_file(file);
+  std::vector<fs::path> included;
+  if (text.find("include") == std::string::npos) return included;
+  Diagnostics ignored;
+  const std::optional<Value> document = parse_yaml(text, ignored);
+  const Value* names = document && document->is_map() ? document->find("include") : nullptr;
+  if (!names) return included;
+  for (const Value& name : names->is_list() ? names->items : std::vector<Value>{*names})
+    included.push_back((file.parent_path() / name.text).lexically_normal());
+  return included;
+}
+
+bool is_complete(const fs::path& file) {
+  Diagnostics problems;
+  const std::optional<Value> document = read_document(text_of_file(file), file, problems);
+  return !document || document->find("agents");
+}
+
+/// Leaves out what is only there for others to include: it lacks what a scenario must say.
+void leave_out_parts(std::set<fs::path>& scenarios) {
+  std::set<fs::path> included;
+  for (const fs::path& scenario : scenarios)
+    for (fs::path& file : included_by(scenario)) included.insert(std::move(file));
+  std::erase_if(scenarios,
+                [&](const fs::path& file) { return included.contains(file.lexically_normal()) && !is_complete(file); });
+}
+
+/// A file that expected.txt lists is a scenario, whatever it now holds.
+bool belongs_to_other_tool(const fs::path& file) {
+  std::vector<std::string> ignored;
+  return is_foreign_yaml(text_of_file(file)) &&
+         !read_expectations(file.parent_path(), ignored).contains(file.filename());
+}
+
+std::set<fs::path> scenarios_below(const fs::path& folder, const fs::path& found_folder, std::set<fs::path>& searched,
+                                   std::set<fs::path>& skipped) {
+  std::set<fs::path> found;
+  select_folder(folder, found, searched);
+  std::erase_if(found, [&](const fs::path& file) { return is_saved_finding(file, folder, found_folder); });
+  leave_out_parts(found);
+  for (const fs::path& file : found)
+    if (belongs_to_other_tool(file)) skipped.insert(file);
+  for (const fs::path& file : skipped) found.erase(file);
+  return found;
+}
+
+}  // namespace
+
+std::set<fs::path> ScenarioSelection::folders() const {
+  std::set<fs::path> all = searched;
+  for (const fs::path& scenario : scenarios) all.insert(scenario.parent_path());
+  return all;
+}
+
+ScenarioSelection select_scenarios(const std::vector<std::string>& paths, const fs::path& found_folder) {
+  std::set<fs::path> scenarios, searched, skipped;
+  for (const std::string& written : paths) {
+    fs::path path = fs::path(written).lexically_normal();
+    if (!path.has_filename()) path = path.parent_path();  // `scenarios/` is `scenarios`
+    try {
+      if (!fs::exists(path)) throw UserError(fmt::format("{}: there is no such file or folder", written));
+      if (!fs::is_directory(path)) {
+        require_scenario(path);
+        scenarios.insert(path);
+      } else {
+        std::set<fs::path> found = scenarios_below(path, found_folder, searched, skipped);
+        for (const fs::path& file : found) require_scenario(file);
+        if (found.empty())
+          throw UserError(fmt::format("{}: there is no scenario (*.yaml, *.yml) in this folder", written));
+        scenarios.merge(found);
+      }
+    } catch (const fs::filesystem_error& error) {
+      throw UserError(fmt::format("{}: cannot look for scenarios: {}", written, error.code().message()));
+    }
+  }
+  return {{scenarios.begin(), scenarios.end()}, std::move(searched), std::move(skipped)};
+}
+
+bool holds_scenarios(const fs::path& folder, const fs::path& found_folder) {
+  try {
+    std::set<fs::path> searched, skipped;
+    return !scenarios_below(folder, found_folder, searched, skipped).empty();
+  } catch (const fs::filesystem_error& error) {
+    throw UserError(fmt::format("{}: cannot look for scenarios: {}", error.path1().string(), error.code().message()));
+  }
+}
+
+}  // namespace conclave

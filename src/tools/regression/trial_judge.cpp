@@ -1,0 +1,357 @@
+#include "tools/regression/trial_judge.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstring>
+
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
+#include "simulator/process/shell_word.hpp"
+#include "simulator/run/judge/strict_check.hpp"
+#include "simulator/scenario/document/include.hpp"
+#include "simulator/scenario/expectations/expect_advice.hpp"
+#include "simulator/scenario/expectations/stated_warnings.hpp"
+#include "simulator/scenario/files/named_file.hpp"
+#include "tools/regression/test_difference.hpp"
+#include "tools/regression/verdict_change.hpp"
+
+namespace conclave {
+
+namespace {
+
+// In this file, each line of a function named `..._line` or `..._lines` begins with a line end.
+
+std::string command_line(std::string_view label, std::string_view name, const std::filesystem::path& scenario,
+                         bool strict) {
+  return fmt::format("\n{}: {} {} {}{}", label, program_name(), name, shell_word(scenario.native()),
+                     strict ? " --strict" : "");
+}
+
+std::string failed_check_lines(const RunVerdict& verdict) {
+  std::string lines;
+  for (const CheckVerdict& check : verdict.failures()) lines += fmt::format("\n  {}: {}", check.name, check.shown());
+  return lines;
+}
+
+std::string missed_expectation_lines(const RunVerdict& verdict) {
+  std::string lines;
+  for (const ExpectationResult& expectation : verdict.expectations)
+    for (const std::string& problem : expectation.problems) lines += "\n  " + problem;
+  return lines;
+}
+
+std::vector<std::string> warning_kinds_of(const RunVerdict& verdict) {
+  std::vector<std::string> kinds;
+  for (const RunAdvisory& advisory : verdict.advisories)
+    if (advisory.level == AdvisoryLevel::warning) kinds.push_back(advisory.kind);
+  return kinds;
+}
+
+/// Returns the checks in this state, without `strict`, which `expect` cannot name.
+std::vector<std::string> checks_in_state(const RunVerdict& verdict, CheckState state) {
+  std::vector<std::string> names;
+  for (const CheckVerdict& check : verdict.checks)
+    if (check.state == state && check.name != kStrictCheck) names.push_back(check.name);
+  return names;
+}
+
+bool has_wrong_warnings(const RunVerdict& verdict) {
+  return verdict.violation_of(kStrictCheck) ||
+         std::ranges::count(verdict.missed_expectations(), "warnings", &ExpectationResult::name) > 0;
+}
+
+/// Earlier releases failed `strict` even on the warnings that `expect` states. Such a record now stands for a pass.
+std::optional<Expectation> record_for(const Expectations& recorded, const std::string& name, const RunVerdict& run) {
+  if (!recorded.contains(name)) return std::nullopt;
+
+  Expectation record = recorded.at(name);
+  const bool only_strict = record.failed.size() == 1 && record.failed.begin()->first == kStrictCheck;
+  if (only_strict && run.status == RunStatus::passed && !warning_kinds_of(run).empty()) {
+    record.verdict = "pass";
+    record.failed.clear();
+  }
+  return record;
+}
+
+Value tested_document(const std::filesystem::path& scenario) {
+  Diagnostics none;
+  return read_document(text_of_file(scenario), scenario, none).value_or(Value::map());
+}
+
+/// An outcome can gain main figures, in a release or by a user's edit.
+bool is_unrecorded(const FigureChange& change) {
+  return change.figure.is_of_outcome() && !change.before;
+}
+
+class TrialJudge {
+ public:
+  /// Requires a trial with a result. Borrows the arguments.
+  TrialJudge(const std::filesystem::path& scenario, const Trial& trial, const Expectations& recorded,
+             const SuiteOptions& options)
+      : scenario_(scenario),
+        trial_(trial),
+        options_(options),
+        is_new_folder_(recorded.empty()),
+        document_(tested_document(scenario)),
+        expect_(expect_in(document_)),
+        record_(record_for(recorded, scenario.filename(), trial.verdict)),
+        wanted_(record_ ? &*record_ : nullptr),
+        found_(recorded_form(trial.verdict)),
+        change_(wanted_, found_, expect_, options.strict) {
+    for (const auto& [seeds, figures] : trial.figures) {
+      if (!wanted_ || !wanted_->figures.contains(seeds)) continue;
+      compared_seeds_ = seeds;
+      figures_ = changed_figures(wanted_->figures.at(seeds), figures);
+    }
+    if (is_same_run()) std::erase_if(figures_, is_unrecorded);
+  }
+  TrialJudge(const TrialJudge&) = delete;
+  TrialJudge& operator=(const TrialJudge&) = delete;
+
+  TrialJudgement judge() const {
+    TrialJudgement judged = !trial_.verdict.missed_expectations().empty() ? missed()
+                            : options_.update                             ? updated()
+                                                                          : compared();
+    if (const std::string further = further_seeds_failure(); !further.empty())
+      judged.failure += (judged.failure.empty() ? "" : "\n") + further;
+
+    judged.figures = figures_;
+    if (judged.failure.empty()) judged.warnings = warnings();
+    return judged;
+  }
+
+ private:
+  TrialJudgement missed() const {
+    std::string lines = missed_expectation_lines(trial_.verdict);
+    if (expect_ && !expect_->because.empty()) lines += "\n  what it should show: " + expect_->because;
+    TrialJudgement judged{"the scenario expects something else" + lines + finding_lines() +
+                          warning_advice_line(trial_.verdict) + suite_line("reproduce", "test")};
+
+    const bool same_verdicts = !wanted_ || (change_.text().empty() && !change_.is_unknown());
+    if (same_verdicts && excess().empty()) judged.record = new_record();
+    return judged;
+  }
+
+  TrialJudgement updated() const {
+    if (wanted_ && change_.is_regression()) return refused("not recorded: " + change_.text());
+    if (!excess().empty()) return {"not recorded: " + excess() + record_lines() + update_line() + run_line()};
+
+    std::string what = change_.text();
+    if (!found_.failed.empty() && (!wanted_ || change_.is_unknown()))
+      what = wanted_ ? "its failed checks are recorded for the first time" : "new, and recorded as failing";
+    return {.change = what.empty() ? accepted_change() : what + finding_lines(), .record = new_record()};
+  }
+
+  TrialJudgement compared() const {
+    // the scenario then has no record to meet, only these sections
+    if (is_new_folder_ && (expect_ || explore_in(document_))) {
+      if (change_.is_regression()) return refused("a check fails, and `expect` does not say so");
+    } else if (!wanted_) {
+      return {fmt::format("{} does not mention it{}{}{}", (scenario_.parent_path() / kExpectedFile).string(),
+                          finding_lines(), trial_.verdict.violation_of(kStrictCheck) ? advice_line() : update_line(),
+                          run_line())};
+    } else if (!meets(*wanted_)) {
+      return {mismatch(*wanted_)};
+    }
+    return {.change = accepted_change()};
+  }
+
+  TrialJudgement refused(const std::string& reason) const {
+    return {reason + finding_lines() + advice_line() + run_line()};
+  }
+
+  bool meets(const Expectation& wanted) const {
+    if (!change_.text().empty() || !excess().empty()) return false;
+    if (!options_.tolerance) return wanted.is_met_by(found_, options_.decisions);
+    if (compared_seeds_ != options_.seeds) return wanted.is_met_by(found_, false);
+    return options_.decisions ? wanted.is_met_by(found_, true) : wanted.verdict == found_.verdict;
+  }
+
+  std::string mismatch(const Expectation& wanted) const {
+    std::string what = change_.text().empty() ? excess() : change_.text();
+    if (what.empty() && lacks_baseline()) what = "the fingerprint changed, and " + missing_baseline();
+    if (what.empty() && !wanted.decisions.empty() && wanted.is_met_by(found_, true))
+      what = "the fingerprint changed, but the decisions did not";
+
+    const std::string difference =
+        is_same_run() ? "" : first_difference(scenario_, wanted.fingerprint, options_.against, options_.time_limit);
+    return fmt::format("the result is not the expected one{}\n  expected  {}\n  found     {}{}{}{}{}",
+                       what.empty() ? "" : ": " + what, wanted.text(), found_.text(), finding_lines(), difference,
+                       change_.is_regression() ? advice_line() : update_line(), run_line());
+  }
+
+  /// Fingerprints are recorded for one seed. Each other seed must have a result, meet `expect`, and fail no check that
+  /// the scenario's own seed passes, unless `expect` allows it.
+  std::string further_seeds_failure() const {
+    std::uint64_t failed = 0, seed = trial_.verdict.seed;
+    std::string first;
+    for (const RunVerdict& run : trial_.further_seeds) {
+      seed++;
+      const std::string problems = run.has_result()
+                                       ? missed_expectation_lines(run)
+                                       : fmt::format("\n  {}: {}", name_of(run.status), indented(run.reason, 2));
+      const VerdictChange change(&found_, recorded_form(run), expect_, options_.strict);
+      if (problems.empty() && !change.is_regression()) continue;
+      if (failed++ == 0)
+        first = fmt::format("first with seed {}{}{}{}{} --seed {}", seed, problems, failed_check_lines(run),
+                            warning_advice_line(run), run_line(), seed);
+    }
+
+    if (failed == 0) return {};
+    return fmt::format("{} of {} further seeds fail, {}", failed, trial_.further_seeds.size(), first);
+  }
+
+  /// Says where a passing test has shown less than it seems to.
+  std::vector<std::string> warnings() const {
+    std::vector<std::string> all;
+    if (has_failure_for_warnings())
+      all.push_back("an expected failure covers the warnings of this run; " + advice_line().substr(1));
+    if (options_.tolerance && !lacks_baseline())
+      for (std::string& noisy : noise_warnings(figures_, *options_.tolerance, options_.seeds))
+        all.push_back(std::move(noisy));
+
+    if (options_.update) {
+      if (!wanted_ || is_same_run()) return all;
+      for (const auto& [seeds, figures] : wanted_->figures)
+        if (!trial_.figures.contains(seeds))
+          all.push_back(fmt::format(
+              "the figures of {0} seeds were outdated and are removed; record them with --update --seeds {0}", seeds));
+      return all;
+    }
+
+    if (lacks_baseline()) all.push_back(missing_baseline() + "; record them with --update" + seeds_option());
+    if (options_.tolerance && has_partial_record() && !is_same_run())
+      all.push_back("the record has only some of the main figures; add the others with --update" + seeds_option());
+    for (const std::string& check : checks_in_state(trial_.verdict, CheckState::violated))
+      if (!wanted_ && expect_ && !expect_->names_failure_of(check))
+        all.push_back(fmt::format("`{}` fails, and `expect.checks` does not name it", check));
+    return all;
+  }
+
+  bool is_same_run() const { return wanted_ && wanted_->fingerprint == found_.fingerprint; }
+  bool has_partial_record() const {
+    return compared_seeds_ > 0 &&
+           (wanted_->figures.at(compared_seeds_).partial || std::ranges::any_of(figures_, is_unrecorded));
+  }
+  bool lacks_baseline() const { return options_.tolerance && compared_seeds_ != options_.seeds; }
+  std::string missing_baseline() const {
+    return fmt::format("--tolerance has no figures{} to compare",
+                       options_.seeds > 1 ? " of " + counted(options_.seeds, "seed") : "");
+  }
+
+  /// Requires a passing test. True if a failure that is expected or recorded stands in for the run's warnings.
+  bool has_failure_for_warnings() const {
+    const bool stands_for_stated = trial_.verdict.status == RunStatus::passed && expect_ && expect_->passes == false;
+    return stands_for_stated || trial_.verdict.violation_of(kStrictCheck);
+  }
+
+  /// Names the figures that are worse than the tolerance allows; empty if there are none.
+  std::string excess() const {
+    if (!options_.tolerance || lacks_baseline()) return {};
+    const double tolerance = *options_.tolerance;
+    std::vector<std::string> labels;
+    bool is_rare = true;
+    for (const FigureChange& figure : figures_) {
+      if (!figure.exceeds(tolerance)) continue;
+      labels.push_back(figure.label());
+      is_rare = is_rare && figure.noise.rests_on_few_pairs();
+    }
+
+    if (labels.empty()) return {};
+    return fmt::format(
+        "{} got more than {:g}% worse{}", join_text(labels, ", "), 100 * tolerance,
+        is_rare
+            ? ", through only a few seeds; if the edit changed the draws of a rare fault, record and compare more seeds"
+            : "");
+  }
+
+  Expectation new_record() const {
+    Expectation record = found_;
+    record.release = CONCLAVE_VERSION;
+    record.figures = trial_.figures;
+    if (is_same_run()) record.figures.insert(wanted_->figures.begin(), wanted_->figures.end());
+    return record;
+  }
+
+  std::string accepted_change() const {
+    if (!wanted_ || (is_same_run() && figures_.empty())) return {};
+    return (is_same_run() ? "the figures changed" : "the fingerprint changed") + record_lines();
+  }
+
+  std::string figure_lines() const {
+    if (!wanted_) return {};
+    if (compared_seeds_ == 0) return is_same_run() ? "" : "\n  the old record has no figures to compare";
+    std::string lines = compared_seeds_ > 1 ? fmt::format("\n  as means of {} seeds:", compared_seeds_) : "";
+    for (const FigureChange& figure : figures_) lines += "\n  " + figure.text();
+    return figures_.empty() ? lines + "\n  the recorded figures are equal" : lines;
+  }
+
+  /// Names the release of a record that the run differs from, unless it is this one.
+  std::string release_line() const {
+    if (!wanted_ || wanted_->release == CONCLAVE_VERSION) return {};
+    if (is_same_run() && change_.text().empty() && figures_.empty()) return {};
+
+    const std::string& release = wanted_->release;
+    const bool is_later = ::strverscmp(release.c_str(), CONCLAVE_VERSION) > 0;
+    return fmt::format("\n  {} release{} recorded it, and {} may run it differently: see the changelog",
+                       is_later ? "a later" : "an earlier", release.empty() ? "" : " (" + release + ")",
+                       CONCLAVE_VERSION);
+  }
+
+  std::string record_lines() const { return figure_lines() + release_line(); }
+  std::string finding_lines() const { return failed_check_lines(trial_.verdict) + record_lines(); }
+
+  std::string advice_line() const {
+    ExpectAdvice advice(document_);
+    advice.set_checks(checks_in_state(trial_.verdict, CheckState::violated),
+                      checks_in_state(trial_.verdict, CheckState::vacuous));
+
+    std::vector<std::vector<std::string>> runs{warning_kinds_of(trial_.verdict)};
+    for (const RunVerdict& run : trial_.further_seeds)
+      if (run.has_result()) runs.push_back(warning_kinds_of(run));
+    if (has_wrong_warnings(trial_.verdict) || std::ranges::any_of(trial_.further_seeds, has_wrong_warnings))
+      advice.set_warnings(warnings_to_state(expect_.value_or(Expect()), runs));
+    return "\n" + advice.text();
+  }
+
+  /// Returns the advice if the run's warnings are wrong and all its failed checks are expected, and otherwise an empty
+  /// text.
+  std::string warning_advice_line(const RunVerdict& run) const {
+    const auto is_expected = [&](const CheckVerdict& check) {
+      return check.name == kStrictCheck || (expect_ && expect_->names_failure_of(check.name));
+    };
+    return has_wrong_warnings(run) && std::ranges::all_of(run.failures(), is_expected) ? advice_line() : "";
+  }
+
+  std::string seeds_option() const { return options_.seeds > 1 ? fmt::format(" --seeds {}", options_.seeds) : ""; }
+  std::string suite_line(std::string_view label, std::string_view name) const {
+    return command_line(label, name, scenario_, options_.strict) + seeds_option();
+  }
+  std::string update_line() const { return suite_line("if this is intended", "test --update"); }
+  std::string run_line() const { return command_line("reproduce", "run", scenario_, options_.strict); }
+
+  const std::filesystem::path& scenario_;
+  const Trial& trial_;
+  const SuiteOptions& options_;
+  const bool is_new_folder_;
+  const Value document_;
+  const std::optional<Expect> expect_;
+  const std::optional<Expectation> record_;
+  const Expectation* const wanted_;  ///< `record_`, or null
+  const Expectation found_;
+  const VerdictChange change_;
+  /// the largest number of seeds for which both the record and the trial have figures
+  std::uint64_t compared_seeds_ = 0;
+  std::vector<FigureChange> figures_;
+};
+
+}  // namespace
+
+TrialJudgement judge_trial(const std::filesystem::path& scenario, const Trial& trial, const Expectations& recorded,
+                           const SuiteOptions& options) {
+  if (!trial.failure.empty()) return {trial.failure + command_line("reproduce", "run", scenario, options.strict)};
+  return TrialJudge(scenario, trial, recorded, options).judge();
+}
+
+}  // namespace conclave

@@ -1,0 +1,69 @@
+// A whole trace in memory, with the cause of each event. A row is small; the text of bodies and records is stored apart
+// from the rows, and is abbreviated if it is large.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/faults/fault_events.hpp"
+#include "core/value.hpp"
+#include "simulator/trace/format/trace_reader.hpp"
+#include "tools/report/causality/causal_events.hpp"
+
+namespace conclave {
+
+class CausalTrace {
+ public:
+  /// Reads a trace, in canonical order. Throws TraceError with the line that is damaged.
+  explicit CausalTrace(const std::filesystem::path& trace);
+  CausalTrace(const TraceReader& header, CausalEvents events);
+
+  /// A trace does not name its protocols, so they are taken from the scenario of its run.
+  void name_protocols(const Value& scenario);
+  /// The innermost protocol of an agent; empty if it has not been named.
+  std::string_view protocol_of(AgentId id) const;
+
+  const Roster& roster() const { return roster_; }
+  /// See TraceReader::has_fault_classes().
+  bool has_fault_classes() const { return has_fault_classes_; }
+  /// False for a trace of a release whose events did not name their faults.
+  bool names_sources() const { return names_sources_; }
+  const CausalRows& rows() const { return events_.rows; }
+  /// The kinds of messages and the names of records; the first is empty. An envelope has the kind of the message inside
+  /// it.
+  const std::vector<std::string>& names() const { return events_.names; }
+  const std::string& subject(const CausalTraceRow& row) const { return names()[row.subject]; }
+  /// The phrase that the header has for the kind of an emitted record; empty if it has none.
+  std::string_view phrase(const CausalTraceRow& row) const;
+  /// The body of a message or an emitted record, as JSON. An arrival has the body of its departure.
+  std::string_view text(const CausalTraceRow& row) const;
+  /// Like text(), but valid only until the next glance() or effect(). Use it in a pass over all rows, because text()
+  /// keeps the texts around the row unpacked.
+  std::string_view glance(const CausalTraceRow& row) const;
+  /// What the row does to its agent's process.
+  FaultEffect effect(const CausalTraceRow& row) const;
+  /// The positions of the only rows that can have an effect(), in ascending order.
+  const std::vector<std::uint32_t>& process_faults() const { return events_.process_faults; }
+  /// The time of the last event.
+  std::int64_t end_ns() const { return rows().empty() ? 0 : rows()[rows().size() - 1].time_ns; }
+
+  static constexpr std::size_t kNone = static_cast<std::size_t>(-1);
+  /// The row of that event; kNone if there is none.
+  std::size_t find(std::int64_t time_ns, std::uint32_t agent, std::uint64_t number) const;
+
+ private:
+  CausalTrace(const TraceReader& header, const std::filesystem::path& trace);
+
+  Roster roster_;
+  bool has_fault_classes_ = false, names_sources_ = false;
+  CausalEvents events_;
+  std::map<std::string, std::string> phrases_;
+  std::map<std::string, std::string> protocols_;  ///< The protocol of each group.
+};
+
+}  // namespace conclave

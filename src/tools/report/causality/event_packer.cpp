@@ -1,0 +1,85 @@
+#include "tools/report/causality/event_packer.hpp"
+
+#include <algorithm>
+#include <fstream>
+#include <limits>
+#include <utility>
+
+#include "simulator/run/waits/run_paths.hpp"
+#include "simulator/trace/format/trace_writer.hpp"
+#include "tools/report/causality/raw_stream.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// This file holds the header of a trace, and then the CausalEvents.
+constexpr std::string_view kPackedEventsFile = "packed_events";
+
+/// Sets only the fields that TraceWriter writes for this kind of event.
+CausalTraceRow row_of_event(const Event& event) {
+  CausalTraceRow row{.time_ns = nanoseconds(event.time),
+                     .number = event.number,
+                     .message = event.message,
+                     .amount = event.amount,
+                     .agent = index(event.agent),
+                     .kind = event.kind,
+                     .faults = event.faults};
+  if (row.kind == EventKind::sent || row.arrival()) row.peer = index(event.peer);
+  if (row.kind == EventKind::dropped) row.reason = static_cast<std::uint8_t>(event.amount);
+  if (row.arrival()) {
+    row.amount = static_cast<std::uint64_t>(std::max(event.held_back, Duration::zero()).count());
+    row.copy = static_cast<std::uint8_t>(std::min(event.copy, 255u));
+  }
+  return row;
+}
+
+/// It is a PathReader so that a run of any size measures its waits for the page.
+class EventPacker final : public TraceSubstitute, public PathReader {
+ public:
+  EventPacker(std::string header, const Roster& roster)
+      : header_(std::move(header)), roster_(roster), builder_(roster.size()) {}
+
+  EventKinds interests() const override { return EventKinds::all(); }
+
+  void observe(const Event& event) override {
+    CausalTraceRow row = row_of_event(event);
+    const std::string_view subject = event.type ? event.type->name : row.arrival() ? "unknown" : "";
+    builder_.add(row, subject, event.record ? json_.of(*event.record) : std::string_view());
+  }
+
+  void read_paths(RunPaths&) override {}
+
+  void write(const std::filesystem::path& folder) override {
+    Output out(folder / kPackedEventsFile);
+    const TraceWriter header(out, header_, roster_);
+    CausalEvents events = std::move(builder_).finish();
+    RawWriter{out}(events);
+    out.close();
+  }
+
+ private:
+  const std::string header_;
+  const Roster& roster_;
+  CausalEventsBuilder builder_;
+  RecordJson json_;
+};
+
+}  // namespace
+
+std::unique_ptr<TraceSubstitute> make_event_packer(std::string header, const Roster& roster) {
+  return std::make_unique<EventPacker>(std::move(header), roster);
+}
+
+CausalTrace packed_trace(const std::filesystem::path& folder) {
+  const TraceReader header(folder / kPackedEventsFile);
+  std::ifstream in(folder / kPackedEventsFile, std::ios::binary);
+  in.exceptions(std::ios::failbit | std::ios::badbit);
+  in.ignore(std::numeric_limits<std::streamsize>::max(), '\n');
+
+  CausalEvents events;
+  RawReader{in}(events);
+  return {header, std::move(events)};
+}
+
+}  // namespace conclave

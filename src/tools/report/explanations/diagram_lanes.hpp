@@ -1,0 +1,20 @@
+// The lanes of an explanation's diagram. With many agents, those that the text does not mention share lanes.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "tools/report/explanations/explanation.hpp"
+
+namespace conclave {
+
+struct DiagramLane {
+  std::vector<std::uint32_t> agents;  ///< ascending, of one group and one fault class
+  std::string label;
+};
+
+/// Returns the lanes in the order of their first agents.
+std::vector<DiagramLane> diagram_lanes(const CausalTrace& trace, const Explanation& story);
+
+}  // namespace conclave

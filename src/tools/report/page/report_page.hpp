@@ -1,0 +1,42 @@
+// The page that `conclave report` writes: one file with all that it needs, which opens from the disk.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/time.hpp"
+#include "simulator/trace/output.hpp"
+
+namespace conclave {
+
+struct ReportPage {
+  std::string title;
+  std::string sentence;  ///< shown to a reader who opens the page without scripts
+  std::string data;      ///< as Columns::pack() makes it
+};
+
+/// Throws OutputError.
+void write_page(const ReportPage& page, Output& out);
+
+struct RunResults {
+  std::filesystem::path folder;
+  std::string scenario;        ///< for a command that repeats the run: the file, with what was changed
+  bool packed = false;         ///< a child of this process has just written the folder, with an event packer
+  std::string not_repeated{};  ///< why a repetition could not supply the trace, if one was tried
+};
+
+/// The page of a run, with its trace if it has one. Throws UserError.
+ReportPage report_of_run(const RunResults& run);
+struct TimeFrame {
+  Duration from{};
+  Duration until = Duration::max();
+};
+/// The story of a run as an SVG drawing; in a time frame, all messages that left in it instead. Throws UserError.
+std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>& frame);
+/// The page of two runs side by side, with the first event that differs. Both need traces. Throws UserError.
+ReportPage report_of_two(const RunResults& a, const RunResults& b);
+
+}  // namespace conclave

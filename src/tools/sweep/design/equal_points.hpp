@@ -1,0 +1,26 @@
+// Points are equal if their values are, however these are spelt: `1s` and `1000ms`, or `5%` and `1/20`.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "tools/sweep/design/design.hpp"
+
+namespace conclave {
+
+class ValueKeys {
+ public:
+  /// Returns a key that is the same for equal values of a parameter, also within lists and maps.
+  const std::string& of(const std::string& value);
+  /// Returns a key that is the same for equal points, in whatever order their parameters are.
+  std::string of(const Point& point);
+
+ private:
+  std::map<std::string, std::string> known_;
+};
+
+/// Keeps the first of equal points. Returns a warning if some were spelt differently, and otherwise an empty text.
+std::string remove_equal_points(std::vector<Point>& points);
+
+}  // namespace conclave

@@ -1,0 +1,115 @@
+#include "tools/sweep/settings/point_settings.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <utility>
+
+#include "core/options/agent_defaults.hpp"
+#include "core/text/json.hpp"
+#include "simulator/engine/platform/placement.hpp"
+#include "simulator/engine/run.hpp"
+#include "simulator/scenario/schema/sections.hpp"
+#include "tools/sweep/campaign.hpp"
+#include "tools/sweep/sensitivity/settings.hpp"
+
+namespace conclave {
+
+namespace {
+
+std::vector<PointSetting> listed_at_point(const Campaign& campaign, std::size_t point, const Value& loaded,
+                                          const Value& derived) {
+  const auto list = [&](bool with_held) {
+    const Value written = campaign.stated(point, with_held);
+    return list_settings({&written, &loaded, &derived});
+  };
+
+  std::vector<PointSetting> settings;
+  for (VariedSetting& each : list(true))
+    settings.push_back({std::move(each.path), std::move(each.value), std::move(each.origin)});
+  if (!campaign.sweep.hold) return settings;
+
+  std::set<std::string> stated;
+  for (const VariedSetting& each : list(false))
+    if (each.origin == kStatedOrigin) stated.insert(each.path);
+  for (PointSetting& setting : settings)
+    if (setting.origin == kStatedOrigin && !stated.contains(setting.path)) setting.origin = kHeldOrigin;
+  return settings;
+}
+
+/// Gives the unset options of a group the defaults that its agents compute, as a range if those differ.
+void add_agent_defaults(const Roster& roster, const Group& group, const Run& run, std::vector<PointSetting>& settings) {
+  for (const AgentDefault& each : agent_defaults()) {
+    const std::string path = fmt::format("agents.{}.{}.{}", group.name, each.layer, each.option);
+    const auto setting = std::ranges::find(settings, path, &PointSetting::path);
+    if (setting == settings.end() || !setting->value.empty()) continue;
+
+    const Value& options = *run.estimate().options(group.name, each.layer);
+    std::set<std::uint32_t> values;
+    for (const AgentId agent : group.agents)
+      values.insert(each.value(options, {.roster = roster, .group = group, .self = agent, .estimate = run.estimate()}));
+
+    setting->value = std::to_string(*values.begin());
+    if (values.size() > 1) setting->value += fmt::format("..{}", *values.rbegin());
+    setting->origin = kDerivedOrigin;
+  }
+}
+
+}  // namespace
+
+bool PointSetting::is_of_stack() const {
+  constexpr std::string_view kGroups = "agents.";
+  if (!path.starts_with(kGroups)) return false;
+
+  const std::size_t start = path.find('.', kGroups.size()) + 1;
+  const std::string key = path.substr(start, path.find_first_of(".[", start) - start);
+  return key == "stack" || std::ranges::count(GroupSection::params().params(), key, &ParamTable::Param::name) == 0;
+}
+
+std::string PointSettings::text() const {
+  nlohmann::json rows = nlohmann::json::array();
+  for (const auto& [path, value, origin] : settings) rows.push_back(nlohmann::json::array({path, value, origin}));
+  return json_line(
+      nlohmann::json{{"agents", agents}, {"agents_per_host_max", agents_per_host_max}, {"settings", std::move(rows)}});
+}
+
+PointSettings PointSettings::from_text(const std::string& text) {
+  const auto object = parse_json<nlohmann::json>(text);
+  PointSettings point{{}, object.at("agents"), object.at("agents_per_host_max")};
+  for (const nlohmann::json& row : object.at("settings")) point.settings.push_back({row.at(0), row.at(1), row.at(2)});
+  return point;
+}
+
+PointSettings settings_of_point(const Campaign& campaign, std::size_t point, const Scenario& scenario, const Run& run) {
+  std::vector<std::uint32_t> agents_on_host(run.placement().hosts.size());
+  for (const std::uint32_t host : run.placement().host_of_agent) agents_on_host[host]++;
+
+  std::vector<PointSetting> settings = listed_at_point(campaign, point, scenario.resolved, run.resolved());
+  for (const Group& group : scenario.roster.groups()) add_agent_defaults(scenario.roster, group, run, settings);
+  return {std::move(settings), scenario.roster.size(), std::ranges::max(agents_on_host)};
+}
+
+PointSettings with_origins_at(const Campaign& campaign, std::size_t point, PointSettings stored) {
+  const Loaded loaded = campaign.load(point, 0);
+  if (!loaded.scenario) return stored;
+  const Value& resolved = loaded.scenario->resolved;
+  const std::vector<PointSetting> listed = listed_at_point(campaign, point, resolved, resolved);
+
+  // Some settings of the environment are listed only where they are stated.
+  std::erase_if(stored.settings, [&](const PointSetting& setting) {
+    return !setting.is_of_stack() && std::ranges::count(listed, setting.path, &PointSetting::path) == 0;
+  });
+  for (const PointSetting& own : listed) {
+    const auto setting = std::ranges::find(stored.settings, own.path, &PointSetting::path);
+    if (setting == stored.settings.end()) {
+      if (!own.is_of_stack()) stored.settings.push_back(own);
+    } else if (setting->origin != kDerivedOrigin) {
+      setting->origin = own.origin;
+    }
+  }
+  return stored;
+}
+
+}  // namespace conclave

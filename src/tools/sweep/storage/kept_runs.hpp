@@ -1,0 +1,29 @@
+// A database shows one campaign, so the runs of one release would disappear behind the plan of the next. A copy keeps
+// them readable.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+
+#include "tools/sweep/storage/store.hpp"
+
+namespace conclave {
+
+struct KeptRuns {
+  std::size_t runs = 0;
+  std::string version;  ///< the release that did them
+  std::filesystem::path copy;
+
+  /// Returns a text such as "3 runs of 0.14.0 are kept in results/loss.before-0.15.0.sqlite".
+  std::string text() const;
+  /// The text for a command that goes on to do the runs of its own release.
+  std::string text_before_running() const;
+};
+
+/// If the database shows runs of another release than `version`, makes sure that `NAME.before-VERSION.sqlite` has them.
+/// An existing file is never replaced: if it lacks some of these runs, the new copy's name gets a number. Throws
+/// StoreError.
+std::optional<KeptRuns> keep_runs_of_other_release(const Store& store, const std::string& version);
+
+}  // namespace conclave

@@ -1,9 +1,0 @@
-#include "source_dir.hpp"
-
-namespace conclave {
-
-std::string source_dir() {
-  return CONCLAVE_SOURCE_DIR;
-}
-
-}  // namespace conclave
