@@ -61,6 +61,13 @@ conclave_program(mine_conclave mine.cpp)
 enable_testing()
 conclave_mutant(mine_conclave tests/lowest_price_wins.cmake)
 """
+HEADERS_PROJECT = """cmake_minimum_required(VERSION 3.24)
+project(headers LANGUAGES CXX)
+find_package(Conclave REQUIRED)
+file(GLOB sources *.cpp)
+add_library(headers OBJECT ${sources})
+target_link_libraries(headers PRIVATE Conclave::Library)
+"""
 QUORUM = "byzantine_quorum(n_, options.f.value_or(most_faulty(n_)))"
 # Mistakes that show only in another shape of deployment: the scenario, the check that fails, the right code and the wrong code.
 MISTAKES = {
@@ -86,6 +93,10 @@ def call(*command, cwd, code=0, **environment):
     return result.stdout
 
 
+def files_below(folder):
+    return sorted(file.relative_to(folder).as_posix() for file in folder.rglob("*") if file.is_file())
+
+
 class Prefix(unittest.TestCase):
     """An installed Conclave that was moved, and an empty folder to be in."""
 
@@ -103,6 +114,18 @@ class Prefix(unittest.TestCase):
     @classmethod
     def tearDownClass(cls):
         cls.scratch.cleanup()
+
+    def headers(self):
+        return files_below(self.prefix / "include/conclave")
+
+    def compile_units(self, units):
+        """Each unit is a list of headers, which one source file includes."""
+        project = self.home / "headers"
+        project.mkdir()
+        (project / "CMakeLists.txt").write_text(HEADERS_PROJECT)
+        for number, headers in enumerate(units):
+            (project / f"unit_{number}.cpp").write_text("".join(f'#include "{header}"\n' for header in headers))
+        build(project, self.prefix)
 
 
 class Installed(Prefix):
@@ -137,6 +160,11 @@ class Installed(Prefix):
     def test_has_the_manual(self):
         for page in ("README.md", "CHANGELOG.md", "docs/tutorial.md", "docs/pictures/fork.svg", "platforms/README.md"):
             self.assertEqual(pathlib.Path(SOURCE, page).read_bytes(), (self.prefix / "share/doc/conclave" / page).read_bytes())
+
+    def test_has_exactly_the_public_headers_and_they_compile_together(self):
+        public = files_below(pathlib.Path(SOURCE, "src/include/conclave"))
+        self.assertCountEqual([*public, "core/headers_fit.hpp"], self.headers())
+        self.compile_units([public])
 
     def test_offers_the_api_to_a_program_with_its_own_main(self):
         project = self.home / "api"
@@ -182,6 +210,12 @@ class Installed(Prefix):
 def build(project, prefix):
     call(CMAKE, "-S", project, "-B", project / "build", f"-DCMAKE_PREFIX_PATH={prefix}", cwd=project)
     call(CMAKE, "--build", project / "build", "--parallel", os.cpu_count(), cwd=project)
+
+
+class Headers(Prefix):
+    def test_each_compiles_alone(self):
+        self.assertIn("core/protocol.hpp", self.headers())
+        self.compile_units([header] for header in self.headers())
 
 
 class Outside(Prefix):
