@@ -8,7 +8,7 @@ import subprocess
 import sys
 import tempfile
 
-PAGES = pathlib.Path(__file__).resolve().parents[1] / "docs/pages.py"
+PAGES = pathlib.Path(__file__).resolve().parents[1] / "project/docs/pages.py"
 DOCS = pathlib.Path(__file__).resolve().parents[2] / "docs"
 
 

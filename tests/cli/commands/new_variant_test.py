@@ -6,13 +6,13 @@ import unittest
 import yaml
 
 from sizes import count, in_both_sizes
+from source_tree import PUBLIC_HEADERS, files_in
 from support import OK, PROJECT, USAGE, CliTest, limit_files
 
 PROTOCOLS = PROJECT / "src/protocols"
 CONSENSUS = PROTOCOLS / "consensus"
 # The sources of a small Conclave, whose component needs a private part, a private function and a public record.
 SOURCES = {
-    "cmake/public_headers.txt": "words/shown.hpp\n",
     "protocols/relay/node/node.cpp": '#include "protocols/detail/part.hpp"\n#include "words/shown.hpp"\n'
                                      'class Node {\n  Part part_;\n  Shown shown_;\n};\n'
                                      'const bool registered = ProtocolCatalog::add<Node>({.name = "node"});\n',
@@ -21,7 +21,7 @@ SOURCES = {
     "words/size.hpp": "[[nodiscard]] int size_of(int items);\n",
     "words/measures.cpp": "int size_of(int items) {\n  return items;\n}\n",
     "words/size.cpp": '#include "words/size.hpp"\nconst int kUnrelated = size_of(1);\n',
-    "words/shown.hpp": "struct Shown {};\n"}
+    "include/conclave/words/shown.hpp": "struct Shown {};\n"}
 
 
 def defined_types(files):
@@ -42,11 +42,9 @@ class NewVariant(CliTest):
 
     @in_both_sizes
     def test_a_copy_depends_only_on_public_headers(self):
-        public = (PROJECT / "src/packaging/cmake/public_headers.txt").read_text().split()
         library = defined_types((PROJECT / "src").rglob("*.hpp"))
-        parts = defined_types(PROTOCOLS.rglob("detail/*.hpp"))
-        observers = " ".join(file.read_text() for folder in ("behaviours", "checkers", "engine", "observe", "outcomes")
-                             for file in (PROJECT / "src" / folder).rglob("*.?pp"))
+        parts = defined_types(file for file in files_in("protocols") if file.match("detail/*.hpp"))
+        observers = " ".join(file.read_text() for file in files_in("behaviours", "checkers", "engine", "ledgers", "outcomes"))
         sources = [file for file in PROTOCOLS.rglob("*.cpp") if "Catalog::add<" in file.read_text()]
         every = sorted({*sources, *(file.parent for file in sources)})
         some = [CONSENSUS / "tendermint", *PROTOCOLS.rglob("bidder.cpp"), *PROTOCOLS.rglob("auctioned.cpp")]
@@ -56,13 +54,14 @@ class NewVariant(CliTest):
             files = list((self.folder / f"variants/v{number}").rglob("*.?pp"))
             self.assertEqual(set(), defined_types(files) & library, original)
             for file in (self.folder / f"variants/v{number}/support").rglob("*.hpp"):
-                header = PROJECT / "src" / file.relative_to(self.folder / f"variants/v{number}/support")
+                path = file.relative_to(self.folder / f"variants/v{number}/support")
+                header = PUBLIC_HEADERS / path if (PUBLIC_HEADERS / path).exists() else PROJECT / "src" / path
                 shared = [kind for kind in re.findall(r"RecordOf<(\w+)>", header.read_text()) if f"<{kind}>" in observers]
                 self.assertEqual([], shared, f"{header} must be public, because the library reads its records")
             for file in files:
                 self.assertEqual(set(), parts & set(re.findall(r"\w+", re.sub(r"//.*", "", file.read_text()))), original)
                 for header in re.findall(r'#include "(.*)"', file.read_text()):
-                    self.assertTrue((file.parent / header).exists() or header in public, f"{original}: {header}")
+                    self.assertTrue((file.parent / header).exists() or (PUBLIC_HEADERS / header).exists(), f"{original}: {header}")
 
     def write_sources(self):
         self.write("conclave/docs/templates/searches/none.txt", "")
@@ -81,6 +80,12 @@ class NewVariant(CliTest):
                           "support/protocols/detail/part.cpp": "MinePart::~MinePart() {}\n",
                           "support/words/size.hpp": "[[nodiscard]] int mine_size_of(int items);\n",
                           "support/words/measures.cpp": "int mine_size_of(int items) {\n  return items;\n}\n"}, copied)
+
+    def test_a_folder_is_copied_with_its_public_headers(self):
+        self.expect(OK, self.conclave("new", "variant", "mine", "--of", PROTOCOLS / "gossip"))
+        self.assertTrue((PUBLIC_HEADERS / "protocols/gossip/dissemination.hpp").exists())
+        self.assertEqual(["dissemination.cpp", "dissemination.hpp"],
+                         sorted(file.name for file in self.folder.glob("variants/mine/dissemination.*")))
 
     def test_the_searches_of_the_original_share_one_budget(self):
         self.write("scenarios/ferry/raft_reads.yaml", "# edited")

@@ -6,6 +6,7 @@ import re
 import unittest
 
 from sizes import only_in_full
+from source_tree import files_in
 from support import OK, PROJECT, CliTest
 
 SALE = """\
@@ -60,8 +61,7 @@ class RecordFields(CliTest):
     @only_in_full
     def test_every_enumeration_and_amount_has_its_legend(self):
         """Amounts are the only signed integers, and enumerations have 8 bits."""
-        source = "".join(file.read_text() for part in ("words", "protocols", "core/messages")
-                         for file in (PROJECT / "src" / part).rglob("*.?pp"))
+        source = "".join(file.read_text() for file in files_in("words", "protocols", "core/messages"))
         declared = [re.findall(r"\w+", body)
                     for body in re.findall(r"enum class [^{;]*\{(.*?)\}", re.sub("//.*", "", source), re.S)]
         unexplained = []

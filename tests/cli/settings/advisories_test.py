@@ -6,6 +6,7 @@ import sqlite3
 import unittest
 
 from model_support import client, model, provider, scenario
+from source_tree import module_path
 from support import CHECK_FAILED, OK, PROJECT, SMALL, USAGE, CliTest
 from sweep_support import Sweeps
 
@@ -41,7 +42,7 @@ class Source(unittest.TestCase):
         # DataFiles gives a kind to the texts in the report of a file that has been read. A sweep prints those of its references.
         found = [f"{file.relative_to(PROJECT)}: {match[0]}" for file in sorted((PROJECT / "src").rglob("*.[ch]pp"))
                  for match in bare.finditer(file.read_text(encoding="utf-8"))
-                 if match[3] != "report" or file.relative_to(PROJECT).parts[1] not in ("scenario", "import", "sweep")]
+                 if match[3] != "report" or not module_path(file).startswith(("scenario/", "import/", "sweep/"))]
         self.assertEqual([], found, "give each a kind, and list it in src/tools/cli/explain/advisory_kinds.cpp")
 
 

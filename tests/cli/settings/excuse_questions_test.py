@@ -3,15 +3,14 @@
 import re
 import unittest
 
-from support import PROJECT
+from source_tree import files_in, module_path
 
 # These select agents by their standing, which never improves, so a check that used them would excuse an agent for good.
 STANDINGS = re.compile(r"\b(cooperative|cooperative_at|excused_since)\(|(\.|->)live\(\w")
 
 
 def files_with(pattern, folder):
-    source = PROJECT / "src"
-    return {str(file.relative_to(source)) for file in (source / folder).rglob("*.[ch]pp") if pattern.search(file.read_text())}
+    return {module_path(file) for file in files_in(folder) if pattern.search(file.read_text())}
 
 
 class ExcuseQuestions(unittest.TestCase):

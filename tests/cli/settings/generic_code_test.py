@@ -4,9 +4,10 @@ import json
 import re
 import unittest
 
-from support import CliTest, OK, PROJECT
+from source_tree import SOURCES, files_in, module_path
+from support import CliTest, OK
 
-GENERIC = ("checkers", "core", "engine", "explorer", "host", "import", "observe", "outcomes", "process", "regression", "report",
+GENERIC = ("checkers", "core", "engine", "explorer", "host", "import", "ledgers", "outcomes", "process", "regression", "report",
            "run", "scenario", "sweep", "trace")
 
 # These files write scenarios, so they choose components by name as a user does.
@@ -16,7 +17,7 @@ WRITERS = {"explorer/act_traits.hpp", "explorer/deviation.cpp", "explorer/shrink
 # These checkers restate the published rule of a component, independently of its code. They find the rule by the name that
 # the component's own events give: a behaviour that only withholds messages.
 SPECIFICATIONS = {"checkers/consensus/safety_scope.hpp"}
-OBSERVERS = ("checkers", "observe", "outcomes")
+OBSERVERS = ("checkers", "ledgers", "outcomes")
 
 # Texts that equal the name of a component and mean something else.
 OTHER_MEANINGS = {
@@ -42,7 +43,7 @@ OTHER_MEANINGS = {
     "scenario/explore_section.hpp twins": "a search method",
     "explorer/execution/search_scenario.cpp replay": "a key of workloads",
     "host/disk_section.cpp jitter": "a key of disks",
-    "observe/auction/reporting.cpp auctioneer": "a field of events",
+    "ledgers/auction/reporting.cpp auctioneer": "a field of events",
     "outcomes/auction/auction.cpp auctioneer": "a key of the results",
     "outcomes/auction/auction.cpp bidder": "a key of the results",
     "outcomes/consensus/leader_slots.hpp committed": "the decision on a leader",
@@ -104,11 +105,6 @@ SENTENCE_TEST = re.compile(r'(?:\b(?:r?find|starts_with|ends_with|contains)\(|[!
                            r'|= causes?\b[\w.()]*\.text;')
 
 
-def generic_files():
-    for folder in GENERIC:
-        yield from (PROJECT / "src" / folder).rglob("*.[ch]pp")
-
-
 def code_of(file):
     """Without comments, and without the names under which components register."""
     return re.sub(r'//.*|\{\.name = "\w+"', "", file.read_text())
@@ -125,8 +121,8 @@ class GenericCodeTest(CliTest):
         # In a verdict or a result, these words mean the property or the figure, not the checker that is named after it.
         checkers = {each["name"] for each in self.components if each["kind"] == "checker"}
         found = set()
-        for file in generic_files():
-            path = file.relative_to(PROJECT / "src").as_posix()
+        for file in files_in(*GENERIC):
+            path = module_path(file)
             literals = set(re.findall(r'"(\w+)"', code_of(file)))
             if path.startswith(OBSERVERS):
                 literals -= checkers
@@ -137,8 +133,7 @@ class GenericCodeTest(CliTest):
     def test_observers_compare_no_name_of_a_protocol(self):
         """A constant hides a name from the test above, as a family's name does."""
         comparison = r'\.protocol *[!=]= *["k]|\.protocol\.starts_with|options\([^,()]*(?:\([^()]*\))?[^,()]*, *["k]'
-        found = [f"{file.name}: {match}" for folder in OBSERVERS
-                 for file in (PROJECT / "src" / folder).rglob("*.[ch]pp") for match in re.findall(comparison, code_of(file))]
+        found = [f"{file.name}: {match}" for file in files_in(*OBSERVERS) for match in re.findall(comparison, code_of(file))]
         self.assertEqual([], found)
 
     def test_no_code_branches_on_a_sentence(self):
@@ -146,8 +141,7 @@ class GenericCodeTest(CliTest):
                      'text.ends_with("`stop_at`)")', 'line.find(": ")', "line.ends_with(shown)", "detail.ends_with(warning.text)",
                      "report.limit_cause = causes.back().text;"):
             self.assertRegex(line, SENTENCE_TEST)
-        paths = {file.relative_to(PROJECT / "src").as_posix() for file in (PROJECT / "src").rglob("*.[ch]pp")
-                 if SENTENCE_TEST.search(code_of(file))}
+        paths = {module_path(file) for file in SOURCES.rglob("*.[ch]pp") if SENTENCE_TEST.search(code_of(file))}
         self.assertEqual(sorted(SENTENCE_READERS), sorted(path for path in paths if not path.startswith("import/")))
 
     def test_built_in_components_declare_their_traits(self):
