@@ -17,7 +17,7 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates make curl bzip2 zstd
       - uses: actions/checkout@v7
-        with: { fetch-depth: 0 }  # the lint and the tests of compatibility read earlier releases
+        with: { fetch-depth: 0 }  # the lint and some tests read earlier commits
       - uses: mamba-org/setup-micromamba@v3
       - uses: actions/cache@v6
         with:

@@ -1,5 +1,6 @@
-"""The top folder holds only what a newcomer expects, and each folder of tests is described."""
+"""The top folder holds only what a newcomer expects, and each folder of sources and tests is described."""
 
+import re
 import subprocess
 import unittest
 
@@ -21,6 +22,11 @@ class Layout(unittest.TestCase):
         page = (PROJECT / "tests/README.md").read_text()
         for folder in {path[1] for path in self.paths if path[0] == "tests" and len(path) > 2}:
             self.assertRegex(page, rf"\n\| \[?`{folder}`")
+
+    def test_each_folder_of_sources_is_described(self):
+        page = (PROJECT / "docs/architecture.md").read_text()
+        described = re.findall(r"^\| \[?`src/(\w+)", page.split("\n#")[1], re.MULTILINE)
+        self.assertCountEqual({path[1] for path in self.paths if path[0] == "src"}, described)
 
 
 if __name__ == "__main__":

@@ -28,8 +28,8 @@ CPP_TUTORIAL = PROJECT / "docs/tutorial-cpp.md"  # compiles against the installe
 
 def all_pages() -> list[pathlib.Path]:
     """The pages of a folder come before the page of the same name, which may summarise them."""
-    patterns = ("*.md", "docs/**/*.md", "platforms/*.md", "scenarios/*.md", "tests/campaigns/envelope/*.md", "tests/project/docs/*.md",
-                "src/*/README.md", "src/*/*/README.md", "src/protocols/*/*/README.md")
+    patterns = ("*.md", "docs/**/*.md", "platforms/*.md", "scenarios/*.md", "tests/*.md", "tests/campaigns/envelope/*.md",
+                "tests/project/docs/*.md", "src/*/README.md", "src/*/*/README.md", "src/protocols/*/*/README.md")
     return sorted(page for pattern in patterns for page in PROJECT.glob(pattern))
 
 
