@@ -8,6 +8,7 @@ import unittest
 
 from support import PROJECT, CliTest
 
+TIMES = PROJECT / "tests/project/times"
 MAKE = """#!/bin/sh
 case " $BROKEN " in *" $1 "*) exit 2;; esac
 echo "make $*"
@@ -100,12 +101,12 @@ class Ci(CliTest):
 
 class Times(CliTest):
     def test_a_time_that_is_missing_or_far_too_low_is_listed(self):
-        longest, next_longest = (line.split(" ", 1) for line in (PROJECT / "tests/project/times/seconds.txt").read_text().splitlines()[1:3])
+        longest, next_longest = (line.split(" ", 1) for line in (TIMES / "seconds.txt").read_text().splitlines()[1:3])
         times = {longest[1]: 4 * int(longest[0]), next_longest[1]: 2 * int(next_longest[0]), "new and long": 16, "new and short": 9}
         self.write(".ninja_log", "# ninja log v5\n")
         for target, (name, seconds) in enumerate(times.items()):
             self.write(f"Testing/{target}.xml", f'<testsuite><testcase name="{name}" time="{seconds}"/></testsuite>')
-        printed = subprocess.run([sys.executable, PROJECT / "tests/project/times/slowest.py", self.folder], capture_output=True, text=True)
+        printed = subprocess.run([sys.executable, TIMES / "slowest.py", self.folder], capture_output=True, text=True)
         listed = [line.split(" s  ")[1] for line in printed.stdout.partition("far too low")[2].splitlines()[1:]]
         self.assertEqual([f"{longest[1]} (recorded: {longest[0]} s)", "new and long (not recorded)"], listed)
 

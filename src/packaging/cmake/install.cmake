@@ -50,8 +50,9 @@ install(FILES THIRD_PARTY_NOTICES.md DESTINATION share/doc/conclave-dev)
 install(DIRECTORY ${CONCLAVE_API} DESTINATION include)
 install(FILES ${HEADERS_FIT}.hpp DESTINATION include/conclave/core)
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake COMPATIBILITY SameMajorVersion)
-install(FILES src/packaging/cmake/ConclaveConfig.cmake src/packaging/cmake/ConclaveProgram.cmake src/packaging/cmake/apply_mutation.cmake src/packaging/cmake/mutant_test.py
-        src/packaging/cmake/load_order.cmake ${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake
+install(FILES src/packaging/cmake/ConclaveConfig.cmake src/packaging/cmake/ConclaveProgram.cmake
+        src/packaging/cmake/apply_mutation.cmake src/packaging/cmake/mutant_test.py src/packaging/cmake/load_order.cmake
+        ${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake
         DESTINATION lib/cmake/Conclave)
 
 # `import conclave` and `import conclave_results`: where Python looks for modules below the prefix, which is known when

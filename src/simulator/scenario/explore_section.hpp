@@ -28,16 +28,12 @@ inline constexpr auto kSearchMethods =
     std::to_array<std::string_view>({"all", "single", "varied", "by_view", "twins", "timed", "random", "walk",
                                      "crashes", "outages", "splits", "writes", "segments", "repeats", "attacks"});
 /// The names of the generators, in the order of the table in explorer/generation/generators.cpp.
-inline constexpr auto kSearchGenerators =
-    std::to_array<std::string_view>({"noise",         "fault_sequence",   "race",
-                                     "fault_at_step", "late_delivery",    "variation",
-                                     "link_fault",    "disk_fault",       "twin_at_message",
-                                     "views",         "later_views",      "isolated_leaders",
-                                     "fork",          "twin_partitions",  "concealment",
-                                     "hidden_step",      "forgery",
-                                     "collusion",     "clock_skew",       "permanent_crash",
-                                     "long_outage",   "consistent_split", "kill_at_write",
-                                     "segmentation",  "repetition"});
+inline constexpr auto kSearchGenerators = std::to_array<std::string_view>(
+    {"noise",       "fault_sequence",   "race",          "fault_at_step",   "late_delivery",
+     "variation",   "link_fault",       "disk_fault",    "twin_at_message", "views",
+     "later_views", "isolated_leaders", "fork",          "twin_partitions", "concealment",
+     "hidden_step", "forgery",          "collusion",     "clock_skew",      "permanent_crash",
+     "long_outage", "consistent_split", "kill_at_write", "segmentation",    "repetition"});
 
 struct CountsByGroup {
   std::vector<std::pair<std::string, std::uint32_t>> counts;

@@ -1,4 +1,4 @@
-"""`conclave explore` is quiet about the protocols as they are shipped; tests/campaigns/bugs/explore_test.py sees it find something."""
+"""`conclave explore` is quiet about the shipped protocols; tests/campaigns/bugs/explore_test.py sees it find something."""
 
 import json
 import unittest

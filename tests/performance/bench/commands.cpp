@@ -60,9 +60,9 @@ Measurement load_shards(int shards) {
 }
 
 Case replayed_jobs_case(std::string name, std::string_view table) {
-  return default_run_case(
-      std::move(name), "wide_jobs",
-      {fmt::format("agents.owner.workload.replay.file={}/tests/performance/bench/scenarios/{}.csv", CONCLAVE_SOURCE_DIR, table)});
+  return default_run_case(std::move(name), "wide_jobs",
+                          {fmt::format("agents.owner.workload.replay.file={}/tests/performance/bench/scenarios/{}.csv",
+                                       CONCLAVE_SOURCE_DIR, table)});
 }
 
 }  // namespace

@@ -25,17 +25,17 @@ Measurement peer_model_in_conclave(std::string_view scenario, const char* counte
   unsetenv("PYTHONDONTWRITEBYTECODE");  // SimPy has cached bytecode too
   const conclave::Scratch scratch;
   const std::filesystem::path folder = scratch.path() / "run";
-  Measurement measured =
-      cpu_time_of({CONCLAVE_PROGRAM, "run",
-                   fmt::format("{}/tests/performance/bench/scenarios/{}.yaml", CONCLAVE_SOURCE_DIR, scenario), "--out", folder});
+  Measurement measured = cpu_time_of(
+      {CONCLAVE_PROGRAM, "run",
+       fmt::format("{}/tests/performance/bench/scenarios/{}.yaml", CONCLAVE_SOURCE_DIR, scenario), "--out", folder});
   measured.work = nlohmann::json::parse(std::ifstream(folder / "metrics.json")).at(counted).get<double>();
   return measured;
 }
 
 Measurement three_phases_in_simpy() {
   std::string printed;
-  Measurement measured =
-      cpu_time_of({kPeersPython, CONCLAVE_SOURCE_DIR "/tests/performance/bench/python/simpy_three_phases.py"}, &printed);
+  Measurement measured = cpu_time_of(
+      {kPeersPython, CONCLAVE_SOURCE_DIR "/tests/performance/bench/python/simpy_three_phases.py"}, &printed);
   const nlohmann::json result = nlohmann::json::parse(printed);
   check_three_phases_latency(result.at("latency").get<double>());
   measured.work = result.at("messages").get<double>();
@@ -79,9 +79,9 @@ constexpr double kSameWorkTolerance = 0.02;
 Measurement same_work_in_conclave(const std::string& model, double mean_bytes) {
   const conclave::Scratch scratch;
   const std::filesystem::path folder = scratch.path() / "run";
-  Measurement measured =
-      cpu_time_of({CONCLAVE_SAME_WORK_PROGRAM, "run",
-                   fmt::format("{}/tests/performance/bench/same_work/{}.yaml", CONCLAVE_SOURCE_DIR, model), "--out", folder});
+  Measurement measured = cpu_time_of(
+      {CONCLAVE_SAME_WORK_PROGRAM, "run",
+       fmt::format("{}/tests/performance/bench/same_work/{}.yaml", CONCLAVE_SOURCE_DIR, model), "--out", folder});
   const auto metrics = nlohmann::ordered_json::parse(std::ifstream(folder / "metrics.json"));
   const auto outcome = nlohmann::json::parse(std::ifstream(folder / "outcome.json"));
   case_state().events = events_in(metrics);

@@ -28,8 +28,8 @@ std::string output_of(const std::vector<std::string>& arguments);
 /// Its standard output goes to `output`, unless that is null.
 Measurement cpu_time_of(const std::vector<std::string>& arguments, std::string* output = nullptr);
 
-/// A whole `conclave run` of a scenario in tests/performance/bench/scenarios, on one thread and without a trace. The work is the
-/// number of delivered messages. A failed check fails the row.
+/// A whole `conclave run` of a scenario in tests/performance/bench/scenarios, on one thread and without a trace.
+/// The work is the number of delivered messages. A failed check fails the row.
 Measurement messages_of_run(std::string_view scenario, const std::vector<std::string>& settings = {});
 
 }  // namespace conclave::bench

@@ -54,7 +54,8 @@ Measurement simulations() {
 
 /// The CPU time of many short runs, against one run with the requests of them all.
 Row short_runs_row(const std::string& family, int requests, int runs, double guarded_ratio) {
-  const std::string file = fmt::format("{}/tests/performance/bench/scenarios/short/{}.yaml", CONCLAVE_SOURCE_DIR, family);
+  const std::string file =
+      fmt::format("{}/tests/performance/bench/scenarios/short/{}.yaml", CONCLAVE_SOURCE_DIR, family);
   const auto in_sweep = [=] {
     const conclave::Scratch scratch;
     std::ofstream(scratch.path() / "sweep.yaml")

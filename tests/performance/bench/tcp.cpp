@@ -36,8 +36,8 @@ Row with_and_without_tcp(std::string title, const std::string& scenario, std::ve
 }
 
 Row voting_over_tcp(std::string_view name, double limit, const std::string& setting) {
-  return with_and_without_tcp(fmt::format("tcp/{}: 200 replicas", name), "tests/performance/bench/scenarios/pbft_200.yaml",
-                              {times_the_time(1, limit)}, {setting});
+  return with_and_without_tcp(fmt::format("tcp/{}: 200 replicas", name),
+                              "tests/performance/bench/scenarios/pbft_200.yaml", {times_the_time(1, limit)}, {setting});
 }
 
 Measurement fan_out_over_tcp(const FanOut& fan_out) {

@@ -32,7 +32,8 @@ Target at_most(double limit, std::string unit, double Measurement::*figure) {
           .figure = [figure](const Medians& medians) { return medians[0].*figure; }};
 }
 
-/// A whole run of a scenario in tests/performance/bench/scenarios/thousand/. Its work is the number of delivered messages.
+/// A whole run of a scenario in tests/performance/bench/scenarios/thousand/. Its work is the number of delivered
+/// messages.
 Case loaded_run(std::string name, std::string_view scenario, std::vector<std::string> settings = {}) {
   return {std::move(name), [file = fmt::format("thousand/{}", scenario), settings = std::move(settings)] {
             return messages_of_run(file, settings);

@@ -14,8 +14,8 @@ delivery layers, the traces, the decisions of 1,000 replicas, and the rounds on 
 runs `--repeats 3`.
 
 The benchmark and the record have more rows than the manual shows. Without ROWS, `make bench` also runs
-tests/performance/bench/python/compare.py, which compares agents in Python with SimPy and with C++. There SimPy models only a delay: no link
-queues, encoding or fingerprint.
+tests/performance/bench/python/compare.py, which compares agents in Python with SimPy and with C++. There SimPy models only a delay:
+no link queues, encoding or fingerprint.
 
 Aims and guards
 

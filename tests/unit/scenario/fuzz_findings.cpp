@@ -1,5 +1,5 @@
-// What the fuzzers have found stays found: every file that they broke something with is kept in tests/campaigns/fuzz, and tried
-// here together with the seeds that they start from.
+// What the fuzzers have found stays found: every file that they broke something with is kept in
+// tests/campaigns/fuzz, and tried here together with the seeds that they start from.
 
 #include <doctest/doctest.h>
 

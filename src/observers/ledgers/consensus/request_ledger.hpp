@@ -13,8 +13,8 @@
 #include <set>
 #include <utility>
 
-#include "core/offers.hpp"
 #include "core/checker.hpp"
+#include "core/offers.hpp"
 #include "observe/fault_timeline.hpp"
 
 namespace conclave {

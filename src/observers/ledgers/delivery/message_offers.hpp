@@ -6,12 +6,12 @@
 #include <utility>
 #include <vector>
 
-#include "words/delivery/events.hpp"
-#include "observe/fault_timeline.hpp"
-#include "core/faults/fault_events.hpp"
 #include "core/containers/packed_table.hpp"
+#include "core/faults/fault_events.hpp"
+#include "observe/fault_timeline.hpp"
 #include "observers/ledgers/delivery/traffic_offers.hpp"
 #include "observers/ledgers/offer_log.hpp"
+#include "words/delivery/events.hpp"
 
 namespace conclave {
 
