@@ -24,6 +24,14 @@ class StreamedOutcome : public Outcome {
     return json_tree([&](JsonSink& sink) { write(end, sink); });
   }
 
+  bool write_member(std::string_view name, const RunEnd& end, JsonSink& sink) const final {
+    if (!empty()) {
+      sink.key(name);
+      write(end, sink);
+    }
+    return true;
+  }
+
  protected:
   /// As put_list(), for a list whose `listed` entries the caller then gives to the sink, followed by end(). `before`
   /// holds the members that precede the list in its object.

@@ -15,24 +15,4 @@ struct RunEndRequested : RecordOf<RunEndRequested> {
   static void fields(auto&, auto&) {}
 };
 
-/// An observer that also derives from this class learns whether a longer run would have had more events.
-class IdleRunReader {
- public:
-  /// Called after the last event, if no message, timer, request, computation or restart is pending.
-  virtual void note_idle_run() = 0;
-
- protected:
-  ~IdleRunReader() = default;
-};
-
-/// A checker or outcome that also derives from this class can keep a run going after all its work has ended.
-class TimeDemand {
- public:
-  /// True if the observer waits for an event. It is called between events.
-  virtual bool needs_time(Time stop_at) const = 0;
-
- protected:
-  ~TimeDemand() = default;
-};
-
 }  // namespace conclave

@@ -7,8 +7,8 @@ namespace conclave {
 
 class Outcome;
 
-/// An outcome that also derives from this class gets no such notes when it is made for one instance. It looks its
-/// computations up in the outcome that makes the totals.
+/// An outcome that also derives from this class stops following such notes when it is made for one instance. It looks
+/// its computations up in the outcome that makes the totals.
 class ComputationBorrower {
  public:
   /// Borrows `totals`, which must be of the same class.

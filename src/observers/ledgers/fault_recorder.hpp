@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <optional>
+#include <utility>
 
 #include "core/checker.hpp"
 #include "observe/fault_timeline.hpp"
@@ -35,11 +36,20 @@ class FaultRecorder final : public Observer {
   /// Requires the facts that point to this recorder.
   StallTimeline& stalls(const RunFacts& facts);
 
+  /// Asks for schedule(), which also has the cuts that drop no message. It needs no events.
+  void keep_schedule() { keeps_schedule_ = true; }
+  bool keeps_schedule() const { return keeps_schedule_; }
+  void set_schedule(std::shared_ptr<const CutSchedule> schedule) { schedule_ = std::move(schedule); }
+  /// Requires keep_schedule(). Returns null before the run begins, and if it has no cuts.
+  const CutSchedule* schedule() const { return schedule_.get(); }
+
  private:
   FaultTimeline timeline_;
   Connectivity connectivity_{timeline_};
   std::optional<CutTimeline> cuts_;
   std::unique_ptr<StallTimeline> stalls_;
+  bool keeps_schedule_ = false;
+  std::shared_ptr<const CutSchedule> schedule_;
 };
 
 /// Returns null if the driver has no recorder.

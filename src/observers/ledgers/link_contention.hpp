@@ -18,13 +18,4 @@ struct ContendedPeriod {
 /// The periods of each link, by its name. They are in the order of time.
 using LinkContention = std::map<std::string, std::vector<ContendedPeriod>>;
 
-/// An observer that also derives from this class is told after the last event.
-class LinkContentionReader {
- public:
-  virtual void set_link_contention(const LinkContention& contention) = 0;
-
- protected:
-  ~LinkContentionReader() = default;
-};
-
 }  // namespace conclave

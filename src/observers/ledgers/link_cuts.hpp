@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <memory>
 #include <optional>
 
 #include "core/ids.hpp"
@@ -28,14 +27,6 @@ class LinkCuts {
   };
   /// Returns nothing if no radio range applies to the agent. The time must be in the past.
   virtual std::optional<Reach> reach(AgentId /*id*/, Time /*at*/) const { return std::nullopt; }
-};
-
-/// This class is kept for checkers written against earlier releases. New ones read the CutTimeline of RunFacts::faults.
-/// An observer that also derives from LinkCutsReader gets the cuts before the first event, if the run has any.
-class LinkCutsReader {
- public:
-  virtual ~LinkCutsReader() = default;
-  virtual void set_link_cuts(std::shared_ptr<const LinkCuts> cuts) = 0;
 };
 
 }  // namespace conclave

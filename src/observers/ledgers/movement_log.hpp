@@ -24,14 +24,4 @@ struct MovementLog {
   std::uint64_t out_of_range = 0;  ///< The number of those receivers that were out of range.
 };
 
-/// An observer that also derives from this class gets the log after the last event, if any agent has a position.
-class MovementReader {
- public:
-  void set_movement(std::shared_ptr<const MovementLog> log) { movement_ = std::move(log); }
-
- protected:
-  ~MovementReader() = default;
-  std::shared_ptr<const MovementLog> movement_;
-};
-
 }  // namespace conclave

@@ -20,6 +20,8 @@ class StagedHealing {
   }
 
   Time time() const { return time_; }
+  /// The time once all faults have been applied. Requires that they do not overlap.
+  Time last_stage() const { return faults_.empty() ? time_ : std::max(time_, faults_.back().until); }
 
   /// Applies the faults that have begun by `now`, except those at whose start `has_failed` is true.
   template <class HasFailed>
@@ -34,16 +36,6 @@ class StagedHealing {
   Time time_;
   std::vector<TimeWindow> faults_;
   std::size_t begun_ = 0;
-};
-
-/// A checker that computes its own bound and also derives from this class gets the stages of its `heal_at`.
-class StagedHealingReader {
- public:
-  /// Called before the first event, and only if the run derives the checker's `heal_at`.
-  virtual void set_healing(StagedHealing healing) = 0;
-
- protected:
-  ~StagedHealingReader() = default;
 };
 
 }  // namespace conclave

@@ -14,9 +14,9 @@
 #include "core/text/wording.hpp"
 #include "core/traits.hpp"
 #include "core/units.hpp"
-#include "core/work/run_end.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observers/ledgers/lossy_agents.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "python/context.hpp"
 #include "python/cpython/native.hpp"
 #include "python/guards/failures.hpp"
@@ -31,16 +31,15 @@ namespace {
 int warning_readers = 0;
 
 /// Probable mistakes in Python code that raise no exception. The package's module `_warnings` collects them.
-class CodeAdvisories : public IdleRunReader {
- public:
-  /// The agents of a search's execution are gone when it is judged, so their tasks are read now. An exception explains
-  /// why others wait.
-  void note_idle_run() override {
-    if (is_python_execution() && !has_raised()) waits_ = runtime("waiting_tasks")();
-  }
-
+class CodeAdvisories {
  protected:
   ~CodeAdvisories() = default;
+
+  /// The agents of a search's execution are gone when it is judged, so their tasks are read now. An exception explains
+  /// why others wait.
+  void read_waiting_tasks() {
+    if (is_python_execution() && !has_raised()) waits_ = runtime("waiting_tasks")();
+  }
 
   /// True if a fault may have kept a message from being sent or from arriving. Any answer can depend on that message,
   /// so the fault explains an `ask` that never returns. Delays, duplicates and pauses that have ended explain nothing.
@@ -101,6 +100,7 @@ class PythonWarnings final : public WarningSource, public CodeAdvisories {
     note_event(event);
     if (event.kind == EventKind::requested) requests_[event.agent]++;
   }
+  void note_idle_end() override { read_waiting_tasks(); }
   Advisories advisories(const RunFacts& facts) const override {
     Advisories found = collect(facts);
     if (is_python_execution() && !has_raised() &&
@@ -146,7 +146,8 @@ class PythonWarnings final : public WarningSource, public CodeAdvisories {
 class PythonWarningCheck final : public Checker, public CodeAdvisories {
  public:
   using Options = NoOptions;
-  PythonWarningCheck(const Options&, const RunFacts& facts) : facts_(facts) {}
+  PythonWarningCheck(const Options&, const RunFacts& facts)
+      : facts_(facts), idle_end_(on_idle_end(facts, [this] { read_waiting_tasks(); })) {}
   static void check(const Options&, const RunFacts&, const Value&, Diagnostics&) {}
 
   EventKinds interests() const override { return kInterests; }
@@ -168,9 +169,10 @@ class PythonWarningCheck final : public Checker, public CodeAdvisories {
 
  private:
   const RunFacts facts_;
+  Subscription idle_end_;
 };
 
-class MainCheck final : public Checker, public TimeDemand {
+class MainCheck final : public Checker, public EndDemand {
  public:
   struct Options {
     std::optional<std::string> group;
@@ -182,7 +184,7 @@ class MainCheck final : public Checker, public TimeDemand {
   };
 
   MainCheck(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), faults_(facts), group_(options.group) {
+      : roster_(facts.roster), faults_(facts), group_(options.group), demand_(hold_open(facts, *this)) {
     instances().push_back(this);
   }
   MainCheck(const MainCheck&) = delete;
@@ -208,7 +210,7 @@ class MainCheck final : public Checker, public TimeDemand {
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
   void observe(const Event& event) override { faults_.observe(event); }
-  bool needs_time(Time stop_at) const override { return !running(stop_at).empty(); }
+  Time waits_until(Time, Time stop_at) const override { return running(stop_at).empty() ? kStartOfRun : kNever; }
 
   Verdict conclude(const RunEnd& end) override {
     if (returned_.empty()) return {.detail = "no agent has a main()", .judged = 0};
@@ -265,6 +267,7 @@ class MainCheck final : public Checker, public TimeDemand {
   const std::optional<std::string> group_;
   /// whether the latest incarnation's `main` has returned, for each agent that has one
   std::map<AgentId, bool> returned_;
+  Subscription demand_;
 };
 
 template <class Check>

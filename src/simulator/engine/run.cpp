@@ -13,12 +13,13 @@
 
 #include "core/estimates/transparent_estimate.hpp"
 #include "core/units.hpp"
-#include "observers/ledgers/movement_log.hpp"
+#include "observers/ledgers/run_logs.hpp"
 #include "simulator/engine/agents/agent_clocks.hpp"
 #include "simulator/engine/agents/late_starts.hpp"
 #include "simulator/engine/ending/idle_run.hpp"
 #include "simulator/engine/ending/pausing_executor.hpp"
 #include "simulator/engine/exact.hpp"
+#include "simulator/engine/network/link_rate_reader.hpp"
 #include "simulator/engine/network/scheduled_cuts.hpp"
 #include "simulator/engine/network/usage.hpp"
 #include "simulator/engine/platform/ignored_declarations.hpp"
@@ -312,32 +313,29 @@ void record_leaders(const Simulation& simulation, const NamedLeaders* named, Run
     if (selects_no_link(scenario.link_faults[i])) result.first_link_effects[i].clear();
 }
 
-/// Gives the observers with optional interfaces what they need before the first event.
-void connect_readers(Simulation& simulation, const Placement& placement, const std::vector<Observer*>& observers) {
-  share_link_cuts(simulation, placement.hosts, observers);
-  for (Observer* observer : observers)
-    if (auto* reader = dynamic_cast<ComputationReader*>(observer)) simulation.computation_readers.push_back(reader);
-}
-
-/// Returns null unless an observer reads the log of steps.
-std::unique_ptr<StepRecorder> make_step_recorder(Simulation& simulation, const std::vector<Observer*>& observers) {
-  for (Observer* observer : observers)
-    if (auto* reader = dynamic_cast<StepLogReader*>(observer))
-      return std::make_unique<StepRecorder>(simulation, reader->step_log());
-  return nullptr;
-}
-
-/// Gives the observers with optional interfaces what is known only after the last event.
-void inform_readers(Simulation& simulation, const Executor& executor,
-                    const std::shared_ptr<const MovementLog>& movement, const std::vector<Observer*>& observers) {
-  for (Observer* observer : observers) {
-    if (auto* reader = dynamic_cast<MovementReader*>(observer)) reader->set_movement(movement);
-    if (auto* reader = dynamic_cast<LinkContentionReader*>(observer))
-      reader->set_link_contention(simulation.flow_meter.contention());
+/// Gives the readers in the options what they need before the first event of a run or a rehearsal.
+void connect_link_readers(Simulation& simulation, const Placement& placement, const RunOptions& options) {
+  if (options.faults) share_link_cuts(simulation, placement.hosts, *options.faults);
+  if (options.link_rates) {
+    options.link_rates->set_link_faults(simulation.link_faults);
+    simulation.multicasts = options.link_rates->multicast_log();
   }
+}
 
-  if (simulation.early_end.by == kNobody && !executor.interrupted() && !executor.has_activities())
-    report_idle_run(simulation, observers);
+/// Sets RunEnd::idle, and calls RunOptions::on_idle if it is true.
+void record_idleness(const Simulation& simulation, const Executor& executor, const RunOptions& options, RunEnd& end) {
+  end.idle = simulation.early_end.by == kNobody && !end.interrupted && !executor.has_activities() &&
+             has_nothing_pending(simulation);
+  if (!end.idle) return;
+  for (const auto& listener : options.on_idle) listener();
+}
+
+/// Requires the result's end.
+void record_logs(const Simulation& simulation, RunResult& result) {
+  RunLogs logs{.contention = simulation.flow_meter.contention()};
+  if (simulation.mobility) logs.movement = simulation.mobility->log();
+  result.logs = std::make_shared<const RunLogs>(std::move(logs));
+  result.end.logs = result.logs.get();
 }
 
 void record_end(const Simulation& simulation, const Executor& executor, const RunOptions& options, RunResult& result) {
@@ -477,8 +475,9 @@ std::uint64_t Run::events() const {
 
 RunResult Run::start(const RunOptions& options) {
   Simulation& simulation = *parts_->simulation;
-  connect_readers(simulation, parts_->placement, options.observers);
-  const std::unique_ptr<StepRecorder> recorder = make_step_recorder(simulation, options.observers);
+  connect_link_readers(simulation, parts_->placement, options);
+  if (options.computations) simulation.computation_readers.push_back(options.computations);
+  const auto recorder = options.step_log ? std::make_unique<StepRecorder>(simulation, *options.step_log) : nullptr;
   LateStarts subscribed(simulation, options.observers);
   std::optional<TellerThread> aside;  // ends here at the latest, before the observers do
   if (options.aside && !parts_->one_thread) simulation.stream.tell_on(aside.emplace(simulation.stream.teller()));
@@ -495,10 +494,10 @@ RunResult Run::start(const RunOptions& options) {
   RunResult result;
   result.notes = parts_->notes;
   for (const std::string& warning : parts_->warnings) result.warnings.emplace_back("platform_file", warning);
-  if (simulation.mobility) result.movement = simulation.mobility->log();
-  inform_readers(simulation, *executor, result.movement, options.observers);
 
   record_end(simulation, *executor, options, result);
+  record_idleness(simulation, *executor, options, result.end);
+  record_logs(simulation, result);
   record_events(simulation, result);
   record_fault_effects(simulation, parts_->placement, result);
   record_leaders(simulation, parts_->named.get(), result);
@@ -511,7 +510,7 @@ RunEnd Run::Parts::rehearse(const Scenario& variant, const RunOptions& options,
                             const std::function<void(const Simulation&)>& inspect) const {
   const std::unique_ptr<Simulation> rebuilt = rebuild_simulation(*simulation, variant, profiles, hosts);
   rebuilt->behaviour_changes.stop_watching();
-  share_link_cuts(*rebuilt, placement.hosts, options.observers);
+  connect_link_readers(*rebuilt, placement, options);
   LateStarts subscribed(*rebuilt, options.observers);
   const std::unique_ptr<Executor> made =
       with_pauses(std::make_unique<ExactExecutor>(*rebuilt, options.poll), *rebuilt, options, nullptr, nullptr);
@@ -519,10 +518,10 @@ RunEnd Run::Parts::rehearse(const Scenario& variant, const RunOptions& options,
   rebuilt->core_speeds = simulation->core_speeds;
   run_without_sharing(*rebuilt, executor);
   rebuilt->stream.settle(kNever);
-  if (rebuilt->early_end.by == kNobody && !executor.interrupted() && !executor.has_activities())
-    report_idle_run(*rebuilt, options.observers);
+  RunEnd end = end_of_run(*rebuilt, executor);
+  record_idleness(*rebuilt, executor, options, end);
   if (inspect) inspect(*rebuilt);
-  return end_of_run(*rebuilt, executor);
+  return end;
 }
 
 RunEnd Run::rehearse(const Scenario& variant, const RunOptions& options) const {

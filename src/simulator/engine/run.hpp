@@ -21,8 +21,12 @@ namespace conclave {
 /// Threads that a run may have at most.
 inline constexpr unsigned kThreadsMax = 64;
 
-struct MovementLog;
+class ComputationReader;
+class EndForecastReader;
+class LinkRateReader;
+class PathReader;
 struct Placement;
+struct StepLog;
 
 struct RunOptions {
   std::vector<Observer*> observers;  ///< borrowed; see the events in canonical order
@@ -34,6 +38,16 @@ struct RunOptions {
   /// An observer sets it when it has no more interests, so that the events that only it wanted are no longer built.
   /// Borrowed; not with `aside`.
   bool* interests_shrunk = nullptr;
+
+  // These readers take what no event shows. They are borrowed, and each pointer may be null.
+  FaultRecorder* faults = nullptr;  ///< It gets the scheduled cuts, and must be among the observers.
+  LinkRateReader* link_rates = nullptr;
+  ComputationReader* computations = nullptr;  ///< A rehearsal does not call it.
+  StepLog* step_log = nullptr;                ///< A rehearsal does not fill it.
+  EndForecastReader* end_forecast = nullptr;  ///< Only a judged run informs it.
+  std::vector<PathReader*> path_readers{};    ///< Only a judged run informs them.
+  /// They are called if the run ends idle (RunEnd::idle), while its agents still exist.
+  std::vector<std::function<void()>> on_idle{};
 };
 
 /// How long the `limit` of a fault kept each direction of an access link below its own rate.
@@ -56,8 +70,8 @@ struct RunResult {
   bool trace_omitted = false;      ///< for its size; set by whoever records the run
   /// The agents that `[leader]` at a given time has selected, by entry of `faults`. A group without a leader has none.
   std::multimap<std::uint32_t, AgentId> leaders_found{};
-  std::shared_ptr<const MovementLog> movement{};  ///< null if no agent has a position
-  bool end_moved = false;                         ///< by RunOptions::end_rule, so `end` is before `stop_at`
+  std::shared_ptr<const RunLogs> logs{};  ///< It owns `end.logs`.
+  bool end_moved = false;                 ///< by RunOptions::end_rule, so `end` is before `stop_at`
   /// By entry of the scenario's link faults; see LinkFaults::first_effects().
   std::vector<std::vector<Time>> first_link_effects{};
   /// When a behaviour first changed what an agent does, or kNever. Benign behaviours are not listed.

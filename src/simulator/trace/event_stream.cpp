@@ -18,11 +18,8 @@ void EventStream::subscribe(Observer& observer) {
 void EventStream::build_only(EventKinds kinds) {
   wanted_ = kinds;
   small_bytes_ = UINT64_MAX;
-  for (const Observer* observer : observers_) {
-    if (small_bytes_ == 0 || !observer->interests().contains(EventKind::sent)) continue;
-    const auto* sampler = dynamic_cast<const SendSampler*>(observer);
-    small_bytes_ = sampler ? std::min(small_bytes_, sampler->small_bytes()) : 0;
-  }
+  for (const Observer* observer : observers_)
+    if (observer->interests().contains(EventKind::sent)) small_bytes_ = std::min(small_bytes_, observer->small_bytes());
   for (const auto& other : others_) other->wanted_ = kinds, other->small_bytes_ = small_bytes_;
   if (!followed_.empty()) route_steps(followed_.size());
 }

@@ -75,7 +75,7 @@ std::string path_of_named_unit(RunPaths& paths, const std::vector<const KindPath
 }
 
 /// Runs in the process that repeats the run, and leaves its text in that run's folder.
-class WaitsPrinter final : public TraceSubstitute, public PathReader {
+class WaitsPrinter final : public TraceSubstitute {
  public:
   explicit WaitsPrinter(const WaitsCommand& command) : command_(command) {}
 

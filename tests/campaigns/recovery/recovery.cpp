@@ -241,7 +241,7 @@ class RecoveryTest {
         run_.estimate()};
     CheckerSet checkers(variant, facts);
     RunOptions options{.observers = {&seen}};
-    checkers.subscribe(options.observers);
+    checkers.subscribe(options);
     for (const CheckResult& check : checkers.conclude(run_.rehearse(variant, options)))
       if (!check.verdict.holds) return fmt::format("{}: {}", check.name, check.verdict.detail);
     return {};

@@ -1,14 +1,17 @@
-// Components that a user's project could have: a checker, a protocol and a message with built-in names, and a behaviour
-// that records no fault.
+// Components that a user's project could have: a checker, a protocol and a message with built-in names, a behaviour
+// that records no fault, and components that hold shipped ones.
 
 #undef CONCLAVE_OWN_BUILD  // A user's project does not define it.
 
 #include <algorithm>
 #include <array>
+#include <memory>
+#include <nlohmann/json.hpp>
 
 #include "core/behaviour.hpp"
 #include "core/catalog.hpp"
 #include "core/checker.hpp"
+#include "core/outcome.hpp"
 #include "core/promises.hpp"
 #include "words/auction/messages.hpp"
 #include "words/consensus/congestion.hpp"
@@ -105,6 +108,57 @@ class KeepPayments final : public Behaviour {
     if (!message || !message->body->innermost().as<ContractPayment>() || !acts(view)) out.put(wanted);
   }
 };
+
+/// Holds the shipped checker of this name at its default options, and passes on what the manual asks for.
+template <const std::string_view& Name>
+class HeldChecker final : public Checker {
+ public:
+  HeldChecker(const NoOptions&, const RunFacts& facts) {
+    Diagnostics diagnostics;
+    inner_ = CheckerCatalog::configure(Name, Value(), diagnostics).make(facts);
+  }
+  EventKinds interests() const override { return inner_->interests(); }
+  void observe(const Event& event) override { inner_->observe(event); }
+  Verdict conclude(const RunEnd& end) override { return inner_->conclude(end); }
+
+ private:
+  std::unique_ptr<Checker> inner_;
+};
+
+template <const std::string_view& Name>
+bool add_holder(std::string_view name, std::string_view family) {
+  return CheckerCatalog::add<HeldChecker<Name>>({.name = name,
+                                                 .family = family,
+                                                 .summary = "holds a shipped checker",
+                                                 .traits = {.checker = {.property = PropertyKind::liveness},
+                                                            .idle_when_silent = true,
+                                                            .instance = {.part = JudgedPart::instance}}});
+}
+
+constexpr std::string_view kRecovery = "delivery_recovery", kCompletion = "completion", kCatchUp = "catch_up";
+
+class HeldMovement final : public Outcome {
+ public:
+  HeldMovement(const NoOptions&, const RunFacts& facts) {
+    Diagnostics diagnostics;
+    inner_ = OutcomeCatalog::configure("movement", Value(), diagnostics).make(facts);
+  }
+  EventKinds interests() const override { return inner_->interests(); }
+  void observe(const Event& event) override { inner_->observe(event); }
+  nlohmann::ordered_json value(const RunEnd& end) const override { return inner_->value(end); }
+  std::string summary(const RunEnd& end) const override { return inner_->summary(end); }
+
+ private:
+  std::unique_ptr<Outcome> inner_;
+};
+
+const bool registered_holders = add_holder<kRecovery>("held_recovery", "delivery") &&
+                                add_holder<kCompletion>("held_completion", "hierarchy") &&
+                                add_holder<kCatchUp>("held_catch_up", "consensus") &&
+                                OutcomeCatalog::add<HeldMovement>({.name = "held_movement",
+                                                                   .family = "any",
+                                                                   .summary = "holds a shipped outcome",
+                                                                   .traits = {.idle_when_silent = true}});
 
 const bool registered =
     ProtocolCatalog::add<OwnRaft>({.name = "raft", .family = "any", .summary = "exchanges hints"}) &&

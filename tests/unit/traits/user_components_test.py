@@ -1,4 +1,4 @@
-"""A user's compiled code keeps a name that Conclave has taken since, and a user's behaviour need not record its faults."""
+"""A user's compiled code keeps a name that Conclave has taken since, need not record its faults, and can hold shipped code."""
 
 import json
 import unittest
@@ -66,6 +66,65 @@ class UserComponents(AllocationTest):
         self.assertEqual(1, self.unsent)
         self.trust({**KEEP, "from": "3s"}, {"behaviour": "crash", "agents": "auctioneer", "at": "3500ms"})
         self.assertEqual(1, self.unsent)
+
+
+class HeldComponents(AllocationTest):
+    """A component that a user's one holds learns as much of the run as it does by itself."""
+
+    def assert_same_run(self, document, shipped, held, code=OK):
+        reports = [self.run_document({**document, "promised_checks": False, "checks": [check]}, code=code)
+                   for check in (shipped, held)]
+        own, holder = ([report["fingerprint"], report["checks"][0]["state"], report["checks"][0]["detail"]] for report in reports)
+        self.assertEqual(own, holder)
+        return reports[1]
+
+    def test_temporary_faults_excuse_messages(self):
+        for names in ["a"], ["a", "b"]:
+            with self.subTest(groups=names):
+                document = {"edition": 4, "seed": 3, "stop_at": "20s",
+                            "agents": [{"group": name, "count": 3, "stack": ["at_most_once", "traffic"],
+                                        "workload": {"requests": 100, "every": "100ms"}} for name in names],
+                            "faults": [{"link": "loss", "probability": "50%", "from": "2s", "until": "3s"}]}
+                report = self.assert_same_run(document, "delivery_recovery", "held_recovery")
+                self.assertIn("temporary faults excuse", report["checks"][0]["detail"])
+
+    def blocked_job(self, **sections):
+        """The loss lasts longer than the 60 s that `completion` gives the job."""
+        return short_hierarchy(4, {}, {"tasks": 6, "layers": 2}, {"requests": 1},
+                               faults=[{"link": "loss", "probability": "100%", "until": "100s"}], **sections)
+
+    def test_an_own_bound_counts_from_the_end_of_a_fault(self):
+        self.assert_same_run(self.blocked_job(), "completion", "held_completion")
+
+    def lagging_replica(self, protocol):
+        agents = []
+        for name in "a", "b":
+            agents += [{"group": name, "count": 4, "stack": [protocol]},
+                       {"group": f"{name}_client", "stack": ["consensus_client"], "consensus_client": {"replicas": name},
+                        "workload": {"requests": 3, "every": "100ms"}}]
+        document = {"edition": 4, "agents": agents,
+                    "faults": [{"link": "loss", "probability": "100%", "receivers": "b[3]", "from": "150ms"}]}
+        report = self.assert_same_run(document, {"catch_up": {"within": "5s"}}, "held_catch_up", code=CHECK_FAILED)
+        self.assertEqual("violated", report["checks"][0]["state"])
+        return report
+
+    def test_the_run_waits_for_the_deadline_of_one_instance(self):
+        self.assertGreater(self.lagging_replica("raft")["sim_time_s"], 5)
+
+    def test_an_idle_run_decides_before_the_deadline(self):
+        self.assertLess(self.lagging_replica("pbft")["sim_time_s"], 5)
+
+    def test_each_execution_of_a_search_makes_the_holder_again(self):
+        document = self.blocked_job(stop_at="200s", promised_checks=False, checks=["held_completion"])
+        result = self.conclave("explore", self.write("a.yaml", json.dumps(document)), "--schedules=3", "--method=random")
+        self.assertIn("checks: held_completion", self.expect(OK, result).stdout)
+
+    def test_an_outcome_reads_the_logs(self):
+        outcomes = self.run_document({"edition": 4, "stop_at": "10s", "network": {"range": {"within": 150}}, "agents": [
+            {"group": "peer", "count": 4, "stack": ["flood", "gossip_peer"], "workload": {"requests": 1},
+             "places": {"area": [100, 100], "speed": 5, "random_waypoints": True}}]})["outcome"]
+        self.assertGreater(outcomes["movement"]["distance"]["total"], 0)
+        self.assertEqual(outcomes["movement"], outcomes["held_movement"])
 
 
 if __name__ == "__main__":

@@ -19,7 +19,9 @@
 namespace conclave {
 
 class FaultRecorder;
+class RunContext;
 class WorkRecorder;
+struct RunLogs;
 
 /// What a checker or an outcome may know before the run.
 struct RunFacts {
@@ -33,6 +35,8 @@ struct RunFacts {
   FaultRecorder* faults = nullptr;
   /// Holds the sources of the run's work ledger (ledgers/work_recorder.hpp). Without it, each reader keeps its own.
   WorkRecorder* work = nullptr;
+  /// What shipped components ask the run (ledgers/run_context.hpp). It is null if there is no run.
+  RunContext* run = nullptr;
 };
 
 /// How the run came to its end.
@@ -41,6 +45,10 @@ struct RunEnd {
   bool interrupted;  ///< by the user: promises about the whole run cannot be judged
   /// The period that every share refers to: from the first offer to the end of the last work. It is set for outcomes.
   TimeWindow measured{};
+  /// No message, timer, request, computation or restart is pending, so a longer run would have had no more events.
+  bool idle = false;
+  /// What the engine records beside the events (ledgers/run_logs.hpp). It is null in a search.
+  const RunLogs* logs = nullptr;
 };
 
 /// An event by its place in the stream, which is also how the trace calls it.

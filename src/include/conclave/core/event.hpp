@@ -86,13 +86,15 @@ class Observer {
   virtual EventKinds interests() const = 0;
   virtual void observe(const Event& event) = 0;
 
-  // These two narrow the interests, which saves time. An observer may still get other events, and must ignore them.
+  // These three narrow the interests, which saves time. An observer may still get other events, and must ignore them.
   // Their answers must not change during a run. A class that others may derive from should not override them.
 
   /// False if the observer needs no `emitted` event with a record of this kind.
   virtual bool reads_record(const RecordType& /*kind*/) const { return true; }
   /// False if the observer needs no `delivered` and no `timer` event of this agent.
   virtual bool follows_agent(AgentId /*agent*/) const { return true; }
+  /// The observer needs only a sample of the `sent` events with fewer bytes than this (trace/counters/send_sample.hpp).
+  virtual std::uint64_t small_bytes() const { return 0; }
 };
 
 }  // namespace conclave

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/advisory.hpp"
@@ -13,8 +14,11 @@
 
 namespace conclave {
 
+class JsonSink;
 class ResultDetail;
 class WorkAccount;
+struct CauseOption;
+struct RunCause;
 
 /// Units of work of one kind, each counted once from the moment the workload offers it.
 struct WorkCount {
@@ -52,7 +56,7 @@ class Outcome : public Observer {
   virtual std::vector<WorkCount> work(const RunEnd&) const { return {}; }
   /// Evidence of why work is undone or late, one clause each, with the option concerned: "160 of 199 bids arrived after
   /// `bid_window`". Asked for if any family has undone work or a check fails. Empty if there is no such evidence.
-  virtual std::vector<std::string> causes(const RunEnd&) const { return {}; }
+  virtual std::vector<std::string> causes(const RunEnd& end) const;
   /// The same as summary(), with the key figures marked for the short summary. By default, all are key figures.
   virtual SummaryFigures summary_figures(const RunEnd& end) const {
     SummaryFigures figures;
@@ -62,7 +66,17 @@ class Outcome : public Observer {
   /// Advice about the results. It does not fail `--strict`.
   virtual std::vector<Advisory> notes(const RunEnd&) const { return {}; }
   /// Evidence that explains a delay and no other failure. It precedes causes() if work is overdue or liveness fails.
-  virtual std::vector<std::string> delay_causes(const RunEnd&) const { return {}; }
+  virtual std::vector<std::string> delay_causes(const RunEnd& end) const;
+
+  // Shipped outcomes override the next three. The defaults of causes() and delay_causes() are the texts of the first
+  // two, and a run asks for texts only if those are empty.
+
+  /// The causes with the kind of their evidence (core/results/run_cause.hpp). `dissemination` lists the settings of the
+  /// dissemination layers, such as `fanout` and `overlay`.
+  virtual std::vector<RunCause> find_causes(const RunEnd& end, const std::vector<CauseOption>& dissemination) const;
+  virtual std::vector<RunCause> find_delay_causes(const RunEnd& end) const;
+  /// Gives value() to the sink as a member, without holding it in memory. Returns false if the outcome cannot do that.
+  virtual bool write_member(std::string_view /*name*/, const RunEnd&, JsonSink&) const { return false; }
 
   /// Called by the run before the first event. Borrows the argument.
   void set_result_detail(const ResultDetail& wanted) { result_detail_ = &wanted; }

@@ -65,6 +65,8 @@ inline constexpr std::string_view kStateChanges = "state_changes";
 class WarningSource : public Observer {
  public:
   EventKinds interests() const override { return {EventKind::emitted}; }
+  /// Called after the last event if the run ends idle (RunEnd::idle), while its agents still exist.
+  virtual void note_idle_end() {}
   virtual Advisories advisories(const RunFacts&) const { return {}; }
   /// The texts of advisories(). A source can override these instead, and its texts get the kind kOtherAdvisory.
   virtual std::vector<std::string> warnings(const RunFacts& facts) const {

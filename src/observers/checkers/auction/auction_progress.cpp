@@ -18,13 +18,13 @@
 #include "core/component.hpp"
 #include "core/faults/agent_excuses.hpp"
 #include "core/options/liveness_options.hpp"
-#include "core/work/derived_end.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
 #include "observers/checkers/auction_book.hpp"
 #include "observers/checkers/busy_workers.hpp"
 #include "observers/ledgers/auction/task_work.hpp"
 #include "observers/ledgers/cancellations.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 #include "words/auction/missed.hpp"
 #include "words/auction/task_queued.hpp"
@@ -32,7 +32,7 @@
 namespace conclave {
 namespace {
 
-class AuctionProgress final : public Checker, public OwnDeadlines {
+class AuctionProgress final : public Checker, public EndDemand {
  public:
   struct Options {
     Probability done;
@@ -58,7 +58,8 @@ class AuctionProgress final : public Checker, public OwnDeadlines {
         options_(options),
         recovered_at_(options.recovery ? facts.heal_at + *options.recovery : kNever),
         work_(facts),
-        tally_(facts, work_->timeline()) {}
+        tally_(options.within || options.recovery ? facts : facts_for_own_bound(facts, "auction"), work_->timeline()),
+        demand_(hold_open(facts, *this)) {}
 
   EventKinds interests() const override { return work_->interests(); }
 
@@ -294,6 +295,7 @@ class AuctionProgress final : public Checker, public OwnDeadlines {
   std::uint64_t failed_ = 0;
   Subject first_not_done_;
   Violation violation_;
+  Subscription demand_;
 };
 
 const bool registered = CheckerCatalog::add<AuctionProgress>(

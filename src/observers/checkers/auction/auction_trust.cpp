@@ -30,9 +30,9 @@
 #include "core/groups/group_stack.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
-#include "core/work/run_end.hpp"
 #include "observers/checkers/auction/open_auctions.hpp"
 #include "observers/checkers/auction_replay.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/bidding_shortened.hpp"
 #include "words/auction/messages.hpp"
@@ -226,10 +226,14 @@ class SentPayments {
   std::map<Parties, Time> last_discarded_;   ///< When a layer last gave up a message that it had never sent.
 };
 
-class AuctionTrust final : public Checker, public TimeDemand {
+class AuctionTrust final : public Checker, public EndDemand {
  public:
   AuctionTrust(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), faults_(facts), sent_(facts), open_(facts, Auctioneers::all) {}
+      : roster_(facts.roster),
+        faults_(facts),
+        sent_(facts),
+        open_(facts, Auctioneers::all),
+        demand_(hold_open(facts, *this)) {}
 
   EventKinds interests() const override {
     return FaultTimeline::kInterests | EventKinds{EventKind::sent, EventKind::delivered};
@@ -269,7 +273,7 @@ class AuctionTrust final : public Checker, public TimeDemand {
       settle(ended_.extract(ended_.begin()).value().second);
   }
 
-  bool needs_time(Time) const override { return sent_.may_be_held(); }
+  Time waits_until(Time, Time) const override { return sent_.may_be_held() ? kNever : kStartOfRun; }
   Advisories advisories() const override { return advisories_; }
 
   Verdict conclude(const RunEnd& run_end) override {
@@ -511,6 +515,7 @@ class AuctionTrust final : public Checker, public TimeDemand {
   std::uint64_t judged_ = 0;
   std::uint64_t paid_ = 0;
   AuctionViolation violation_;
+  Subscription demand_;
 };
 
 const bool registered = CheckerCatalog::add<AuctionTrust>(

@@ -19,13 +19,11 @@
 #include "core/faults/agent_excuses.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/work/derived_end.hpp"
-#include "core/work/run_end.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observers/ledgers/consensus/lagging_replicas.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/fault_recorder.hpp"
-#include "observers/ledgers/limited_demand.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 #include "words/consensus/events.hpp"
 
@@ -64,7 +62,7 @@ class RequiredSlots {
   bool has_executions_ = false;
 };
 
-class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDeadlines, public IdleRunReader {
+class ReplicaCatchUp final : public Checker, public EndDemand {
  public:
   struct Options {
     Duration within = std::chrono::seconds(5);
@@ -84,7 +82,8 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
         cuts_(connectivity_of(facts)),
         timeline_(facts),
         changes_(facts),
-        lagging_(facts.roster, timeline_, *changes_) {}
+        lagging_(facts.roster, timeline_, *changes_),
+        demand_(hold_open(facts, *this)) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
   bool reads_record(const RecordType& kind) const override {
@@ -112,8 +111,8 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
     }
   }
 
-  bool needs_time(Time stop_at) const override { return earliest_deadline(heal_at_, stop_at) != kNever; }
   Time waits_until(Time faults_end, Time stop_at) const override {
+    if (earliest_deadline(heal_at_, stop_at) == kNever) return kStartOfRun;
     return earliest_deadline(std::max(heal_at_, faults_end), stop_at);
   }
 
@@ -128,8 +127,6 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
       }
     return latest;
   }
-
-  void note_idle_run() override { is_idle_ = true; }
 
   Verdict conclude(const RunEnd& end) override {
     CaseCounts cases;
@@ -243,7 +240,8 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
     }
 
     const EventPlace& decision = slots.first_event(member.first_missing);
-    if ((due > end.at && !is_idle_) || end.interrupted) {
+    // In an idle run, more time would not help a replica that is behind.
+    if ((due > end.at && !end.idle) || end.interrupted) {
       cases.undecided++;
       followers_ += slots.has_other_led(member.id, member.first_missing);
       if (end.interrupted || !has_lagged_long(member, decision.agent, end.at)) return;
@@ -274,7 +272,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
   Violation violation_;
   std::uint64_t followers_ = 0;  ///< The number of undecided replicas that have reached an earlier slot of another.
   std::string long_lag_;         ///< It describes an undecided replica that has long been behind, if there is one.
-  bool is_idle_ = false;         ///< Nothing is pending, so more time would not help a replica that is behind.
+  Subscription demand_;
 };
 
 const bool registered = CheckerCatalog::add<ReplicaCatchUp>(

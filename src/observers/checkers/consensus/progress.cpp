@@ -25,12 +25,12 @@
 #include "core/options/liveness_options.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
-#include "core/work/derived_end.hpp"
 #include "observers/checkers/met_bound.hpp"
 #include "observers/ledgers/consensus/member_changes.hpp"
 #include "observers/ledgers/consensus/request_work.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/older_work.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "observers/ledgers/user_work.hpp"
 #include "observers/ledgers/work_recorder.hpp"
@@ -45,7 +45,7 @@ bool may_mark_work(const Group& group, const RunFacts& facts) {
   return !std::ranges::all_of(stack, &ComponentInfo::built_in);
 }
 
-class Progress final : public Checker, public OwnDeadlines {
+class Progress final : public Checker, public EndDemand {
  public:
   struct Options {
     Duration within = std::chrono::seconds(5);
@@ -77,7 +77,8 @@ class Progress final : public Checker, public OwnDeadlines {
         tally_(facts, requests_->timeline()),
         changes_(facts),
         bundling_(facts.roster.size()),
-        marking_(facts.roster.size()) {
+        marking_(facts.roster.size()),
+        demand_(hold_open(facts, *this)) {
     for (const Group& group : roster_.groups()) {
       const bool bundles = bundles_its_work(group) && offered_load(facts.estimate, group.agents);
       const bool marks = may_mark_work(group, facts);
@@ -113,8 +114,6 @@ class Progress final : public Checker, public OwnDeadlines {
     changes_.observe(event);
     if (marked_) marked_->observe(event);
   }
-
-  Time latest_deadline(Time) const override { return kStartOfRun; }  // the run knows `within`
 
   /// Only an open request counts, because a system that answers late can still complete the work that depends on it.
   bool has_failed(Time now) const override {
@@ -339,6 +338,7 @@ class Progress final : public Checker, public OwnDeadlines {
   Violation violation_;
   Violation earliest_missed_;             ///< The late unit with the earliest deadline, which the summary names.
   std::pair<Time, Time> earliest_order_;  ///< Its deadline and the time of its offer.
+  Subscription demand_;
 };
 
 const bool registered =

@@ -17,13 +17,13 @@
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/delivery/message_work.hpp"
 #include "observers/ledgers/older_work.hpp"
-#include "observers/ledgers/temporary_faults_reader.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 
 namespace conclave {
 namespace {
 
-class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsReader {
+class DeliveryRecovery final : public DeliveryChecker {
  public:
   struct Options : DeliveryCheckerOptions {
     std::optional<Duration> recovery;
@@ -46,9 +46,8 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
         estimate_(facts.estimate),
         work_(facts),
         timeline_(work_->timeline()),
-        tally_(facts, timeline_) {}
-
-  void set_temporary_faults(std::span<const TimeWindow> periods) override {
+        tally_(facts, timeline_) {
+    const std::span<const TimeWindow> periods = temporary_faults_of(facts);
     fault_periods_.assign(periods.begin(), periods.end());
     Duration length{};
     for (const TimeWindow& period : periods) {

@@ -7,9 +7,8 @@
 #include "core/groups/group_stack.hpp"
 #include "core/setting_scope.hpp"
 #include "core/text/wording.hpp"
-#include "core/work/derived_end.hpp"
-#include "core/work/run_end.hpp"
 #include "observe/delivery/copy_book.hpp"
+#include "observers/ledgers/run_context.hpp"
 
 namespace conclave {
 namespace {
@@ -35,7 +34,7 @@ bool may_delay_delivery(const SettingScope& scope) {
   });
 }
 
-class SenderBelief final : public DeliveryChecker, public TimeDemand, public OwnDeadlines {
+class SenderBelief final : public DeliveryChecker, public EndDemand {
  public:
   struct Options : DeliveryCheckerOptions {
     Duration within{};
@@ -50,7 +49,7 @@ class SenderBelief final : public DeliveryChecker, public TimeDemand, public Own
     }
   };
   SenderBelief(const Options& options, const RunFacts& facts)
-      : DeliveryChecker(options, facts), within_(options.within) {
+      : DeliveryChecker(options, facts), within_(options.within), demand_(hold_open(facts, *this)) {
     for (const Group& group : facts.roster.groups()) {
       const auto options_of = [&](std::string_view layer) { return facts.estimate.options(group.name, layer); };
       if (within_ > Duration::zero() && can_hold_back(stack_layers(facts.estimate, group), options_of))
@@ -77,7 +76,7 @@ class SenderBelief final : public DeliveryChecker, public TimeDemand, public Own
     }
   }
 
-  bool needs_time(Time) const override { return awaited_ > 0; }
+  Time waits_until(Time, Time) const override { return awaited_ > 0 ? kNever : kStartOfRun; }
   Time latest_deadline(Time) const override { return awaited_ > 0 ? awaited_until_ : kStartOfRun; }
 
   Verdict conclude(const RunEnd& end) override {
@@ -163,6 +162,7 @@ class SenderBelief final : public DeliveryChecker, public TimeDemand, public Own
   std::uint64_t undecided_ = 0;
   std::uint64_t delivered_ = 0;
   std::uint64_t given_up_ = 0;
+  Subscription demand_;
 };
 
 const bool registered = CheckerCatalog::add<SenderBelief>(

@@ -43,13 +43,13 @@
 #include "core/faults/fault_events.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/work/derived_end.hpp"
 #include "observers/checkers/busy_workers.hpp"
 #include "observers/checkers/hierarchy/call_time.hpp"
 #include "observers/checkers/job_name.hpp"
 #include "observers/ledgers/cancellations.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/hierarchy/job_work.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/staged_healing.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 #include "words/hierarchy/events.hpp"
@@ -213,7 +213,7 @@ class ExpiredJobs {
   std::uint64_t earlier_ = 0;
 };
 
-class Completion final : public Checker, public OwnDeadlines, public StagedHealingReader {
+class Completion final : public Checker, public EndDemand {
  public:
   struct Options {
     std::optional<Duration> within;
@@ -237,12 +237,13 @@ class Completion final : public Checker, public OwnDeadlines, public StagedHeali
   Completion(const Options& options, const RunFacts& facts)
       : roster_(facts.roster),
         work_(facts),
-        tally_(facts, work_->timeline()),
+        tally_(options.within ? facts : facts_for_own_bound(facts, "hierarchy"), work_->timeline()),
         calls_(roster_, work_->timeline()),
-        healing_(facts.heal_at),
+        healing_(options.within ? StagedHealing(facts.heal_at) : staged_healing_of(facts, "hierarchy")),
         within_(options.within),
         failed_most_(options.failed_most),
-        has_unplanned_work_(may_exceed_estimates(facts)) {}
+        has_unplanned_work_(may_exceed_estimates(facts)),
+        demand_(hold_open(facts, *this)) {}
 
   EventKinds interests() const override { return work_->interests(); }
   bool reads_record(const RecordType& kind) const override {
@@ -251,8 +252,6 @@ class Completion final : public Checker, public OwnDeadlines, public StagedHeali
                          JobSubmitted, JobStarted, JobFinished, JobAccepted, JobStopped, PerformancePredicted,
                          EstimateExceeded, FallbackExecuted, ProfileDeclared, JobAbandoned, Suspected>(kind);
   }
-
-  void set_healing(StagedHealing healing) override { healing_ = std::move(healing); }
 
   void observe(const Event& event) override {
     advance_healing(event.time);
@@ -645,6 +644,7 @@ class Completion final : public Checker, public OwnDeadlines, public StagedHeali
   std::uint64_t failed_ = 0;
   bool reviewed_ = false;
   Violation violation_;
+  Subscription demand_;
 };
 
 const bool registered = CheckerCatalog::add<Completion>(

@@ -27,20 +27,19 @@
 #include "core/estimate.hpp"
 #include "core/faults/agent_excuses.hpp"
 #include "core/groups/group_stack.hpp"
-#include "core/work/derived_end.hpp"
-#include "core/work/run_end.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observers/checkers/tcp_stalls.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/fault_recorder.hpp"
 #include "observers/ledgers/hierarchy/electorate.hpp"
 #include "observers/ledgers/hierarchy/policies.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
 namespace {
 
-class Tree final : public Checker, public TcpStalls, public TimeDemand, public OwnDeadlines {
+class Tree final : public Checker, public TcpStalls, public EndDemand {
  public:
   struct Options {
     Duration orphaned = std::chrono::seconds(2);
@@ -67,7 +66,8 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand, public O
         tally_(facts, faults_),
         heal_at_(facts.heal_at),
         orphaned_(options.orphaned),
-        outside_most_(options.outside) {}
+        outside_most_(options.outside),
+        demand_(hold_open(facts, *this)) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests | EventKinds{EventKind::dropped}; }
   bool reads_record(const RecordType& kind) const override {
@@ -97,11 +97,11 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand, public O
   }
 
   /// A tree whose root is being replaced violates nothing, but gives no evidence either.
-  bool needs_time(Time stop_at) const override {
-    if (violation_) return false;
-    if (!judge_end({stop_at, false}).holds) return true;
+  Time waits_until(Time, Time stop_at) const override {
+    if (violation_) return kStartOfRun;
+    if (!judge_end({stop_at, false}).holds) return kNever;
     const CaseCounts counts = cases(stop_at);
-    return counts.held == 0 && counts.undecided > 0;
+    return counts.held == 0 && counts.undecided > 0 ? kNever : kStartOfRun;
   }
   /// A member whose messages are cut off gets a later deadline with each of them, so the run does not wait for it.
   Time latest_deadline(Time now) const override {
@@ -514,6 +514,7 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand, public O
   Time last_down_ = kNever;              ///< When an agent last went down.
   std::optional<FormerTree> last_tree_;  ///< The tree that stood when a root last went down.
   Violation violation_;
+  Subscription demand_;
 };
 
 const bool registered = CheckerCatalog::add<Tree>(

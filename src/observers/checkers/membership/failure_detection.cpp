@@ -6,14 +6,14 @@
 #include <optional>
 
 #include "core/faults/agent_excuses.hpp"
-#include "core/work/run_end.hpp"
 #include "observers/checkers/membership/membership_checker.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
+#include "observers/ledgers/run_context.hpp"
 
 namespace conclave {
 namespace {
 
-class FailureDetection final : public MembershipChecker, public TimeDemand {
+class FailureDetection final : public MembershipChecker, public EndDemand {
  public:
   struct Options {
     std::optional<Duration> within;
@@ -26,13 +26,15 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
     }
   };
   FailureDetection(const Options& options, const RunFacts& facts)
-      : MembershipChecker(facts, options.within), tally_(facts, timeline()) {}
+      : MembershipChecker(facts, options.within),
+        tally_(facts_for_bound(facts, options.within), timeline()),
+        demand_(hold_open(facts, *this)) {}
 
-  bool needs_time(Time) const override {
+  Time waits_until(Time, Time) const override {
     for (const auto& [member, crash] : crashes_)
       for (const AgentId observer : cluster_of(member).agents)
-        if (is_live(observer) && !lists_dead(observer, member)) return !violation_;
-    return false;
+        if (is_live(observer) && !lists_dead(observer, member)) return violation_ ? kStartOfRun : kNever;
+    return kStartOfRun;
   }
 
   Verdict conclude(const RunEnd& end) override {
@@ -232,6 +234,7 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
   std::uint64_t crashes_seen_ = 0;
   std::uint64_t detected_ = 0;
   Duration slowest_{};
+  Subscription demand_;
 };
 
 const bool registered = CheckerCatalog::add<FailureDetection>(

@@ -41,7 +41,9 @@ class MembershipAccuracy final : public MembershipChecker {
     }
   };
   MembershipAccuracy(const Options& options, const RunFacts& facts)
-      : MembershipChecker(facts, options.within), options_(options), tally_(facts, timeline()) {}
+      : MembershipChecker(facts, options.within),
+        options_(options),
+        tally_(facts_for_bound(facts, options.within), timeline()) {}
 
   Verdict conclude(const RunEnd& end) override {
     advance(end.at);

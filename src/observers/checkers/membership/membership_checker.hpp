@@ -20,6 +20,7 @@
 #include "core/component.hpp"
 #include "observers/ledgers/fault_recorder.hpp"
 #include "observers/ledgers/membership/model.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "words/membership/bounds.hpp"
 
 namespace conclave {
@@ -28,11 +29,16 @@ class MembershipChecker : public Checker, protected MembershipModel {
  public:
   MembershipChecker(const RunFacts& facts, std::optional<Duration> within)
       : MembershipModel(facts),
-        heal_at_(facts.heal_at),
+        heal_at_(facts_for_bound(facts, within).heal_at),
         within_(within),
         cuts_(facts),
         last_cut_(facts.roster.size(), kStartOfRun),
         cut_until_(facts.roster.size(), kStartOfRun) {}
+
+  /// Without `within`, the bound also waits for the temporary faults.
+  static RunFacts facts_for_bound(const RunFacts& facts, std::optional<Duration> within) {
+    return within ? facts : facts_for_own_bound(facts, "membership");
+  }
 
   EventKinds interests() const override { return kInterests | EventKinds{EventKind::dropped}; }
 

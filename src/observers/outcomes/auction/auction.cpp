@@ -15,16 +15,16 @@
 #include "core/hosting/work_control.hpp"
 #include "core/results/observer_list.hpp"
 #include "core/results/result_detail.hpp"
+#include "core/results/run_cause.hpp"
 #include "core/results/streamed_outcome.hpp"
 #include "core/statistics/percentile.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/work/derived_end.hpp"
 #include "observers/ledgers/agent_pages.hpp"
 #include "observers/ledgers/auction/auction_map.hpp"
 #include "observers/ledgers/auction/scored_bids.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/computation_borrower.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "observers/outcomes/auction/auction_ledger.hpp"
 #include "observers/outcomes/auction/auction_waste.hpp"
 #include "observers/outcomes/auction/old_records.hpp"
@@ -49,10 +49,9 @@ constexpr std::size_t kBidsListed = 50;
 using Name = std::pair<AgentId, std::uint64_t>;
 
 class AuctionOutcome final : public StreamedOutcome,
-                             public CauseSource,
                              public ComputationReader,
                              public ComputationBorrower,
-                             public OwnDeadlines {
+                             public EndDemand {
  public:
   AuctionOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -61,7 +60,9 @@ class AuctionOutcome final : public StreamedOutcome,
         waste_(facts.roster, ledger_.work(), executions_),
         welfare_(facts, ledger_.work()),
         scored_(facts),
-        old_records_(facts) {
+        old_records_(facts),
+        computations_(follow_computations(facts, *this)),
+        demand_(hold_open(facts, *this)) {
     task_routes_.add(task_observer_);
   }
 
@@ -102,6 +103,7 @@ class AuctionOutcome final : public StreamedOutcome,
   }
   void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
   void borrow_computations(const Outcome& totals) override {
+    computations_.cancel();
     executions_.borrow_usage(dynamic_cast<const AuctionOutcome&>(totals).executions_);
   }
 
@@ -614,6 +616,8 @@ class AuctionOutcome final : public StreamedOutcome,
   std::uint64_t awards_ = 0;
   TaskObserver task_observer_{*this};
   ObserverList task_routes_;
+  Subscription computations_;
+  Subscription demand_;
 };
 
 const bool registered =

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "core/outcome.hpp"
+#include "core/results/run_cause.hpp"
 #include "observers/ledgers/auction/auction_map.hpp"
 #include "observers/ledgers/auction/task_work.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 #include "observers/outcomes/auction/missing_rivals.hpp"
 #include "observers/outcomes/auction/reservation_waits.hpp"

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <functional>
 
+#include "core/results/run_cause.hpp"
 #include "observers/ledgers/auction/bundle_stream_log.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/offer_log.hpp"
 #include "observers/ledgers/served_work.hpp"
 

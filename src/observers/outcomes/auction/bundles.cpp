@@ -14,12 +14,13 @@
 #include "core/component.hpp"
 #include "core/hosting/work_control.hpp"
 #include "core/outcome.hpp"
+#include "core/results/run_cause.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observe/fault_timeline.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/computation_borrower.hpp"
 #include "observers/ledgers/keyed_units.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/work_account.hpp"
 #include "observers/outcomes/auction/bundle_stream_tasks.hpp"
 #include "observers/outcomes/auction/vanished_bids.hpp"
@@ -32,7 +33,7 @@
 namespace conclave {
 namespace {
 
-class Bundles final : public Outcome, public CauseSource, public ComputationReader, public ComputationBorrower {
+class Bundles final : public Outcome, public ComputationReader, public ComputationBorrower {
  public:
   Bundles(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -52,13 +53,15 @@ class Bundles final : public Outcome, public CauseSource, public ComputationRead
         bundles_({.name = "bundles",
                   .definition = "the bidding of one agent, completed when it first regards its bundle as agreed",
                   .role = WorkRole::auxiliary},
-                 faults_, [this](Time, const WorkAccount::Visit& visit) { biddings_.each(visit); }) {}
+                 faults_, [this](Time, const WorkAccount::Visit& visit) { biddings_.each(visit); }),
+        computations_(follow_computations(facts, *this)) {}
 
   EventKinds interests() const override { return OfferLog::kInterests; }
 
   void annotated(Time at, const Record& note) override { executions_.annotated(at, note); }
   void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
   void borrow_computations(const Outcome& totals) override {
+    computations_.cancel();
     executions_.borrow_usage(dynamic_cast<const Bundles&>(totals).executions_);
   }
 
@@ -351,6 +354,7 @@ class Bundles final : public Outcome, public CauseSource, public ComputationRead
   Time last_;
   KeyedUnits biddings_;
   WorkAccount tasks_, bundles_;
+  Subscription computations_;
 };
 
 const bool registered =

@@ -12,10 +12,10 @@
 #include "core/estimate.hpp"
 #include "core/outcome.hpp"
 #include "core/results/result_detail.hpp"
+#include "core/results/run_cause.hpp"
 #include "core/statistics/percentile.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "observers/outcomes/coded/reach.hpp"
 #include "observers/outcomes/values.hpp"
@@ -35,7 +35,7 @@ struct FragmentTraffic {
   OrderedJson value() const { return {{"messages", messages}, {"fragments", fragments}, {"bytes", bytes}}; }
 };
 
-class CodedOutcome final : public Outcome, public CauseSource {
+class CodedOutcome final : public Outcome {
  public:
   CodedOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster), estimate_(facts.estimate), reach_(facts.roster), uploads_(facts.roster.size()) {}

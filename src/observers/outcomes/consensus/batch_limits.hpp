@@ -10,7 +10,7 @@
 #include "core/advisory.hpp"
 #include "core/checker.hpp"
 #include "core/event.hpp"
-#include "observers/ledgers/cause_source.hpp"
+#include "core/results/run_cause.hpp"
 #include "words/consensus/congestion.hpp"
 
 namespace conclave {

@@ -13,9 +13,9 @@
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "core/quorum.hpp"
+#include "core/results/run_cause.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/consensus/broadcast_offers.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "observers/ledgers/work_account.hpp"
@@ -27,7 +27,7 @@
 namespace conclave {
 namespace {
 
-class BroadcastOutcome final : public Outcome, public CauseSource {
+class BroadcastOutcome final : public Outcome {
  public:
   BroadcastOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),

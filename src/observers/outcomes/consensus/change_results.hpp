@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "core/results/run_cause.hpp"
 #include "core/summary_figures.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/consensus/member_changes.hpp"
 
 namespace conclave {

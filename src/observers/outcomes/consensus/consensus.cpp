@@ -34,12 +34,12 @@
 #include "core/hosting/disk_events.hpp"
 #include "core/quorum.hpp"
 #include "core/results/result_detail.hpp"
+#include "core/results/run_cause.hpp"
 #include "core/results/streamed_outcome.hpp"
 #include "core/statistics/percentile.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/consensus/lagging_replicas.hpp"
 #include "observers/ledgers/consensus/short_digest.hpp"
 #include "observers/ledgers/group_table.hpp"
@@ -72,7 +72,7 @@ constexpr std::size_t kOpenListed = 1000;
 /// Accusations written out at most; the counts cover all.
 constexpr std::size_t kAccusationsListed = 1000;
 
-class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
+class ConsensusOutcome final : public StreamedOutcome {
  public:
   ConsensusOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),

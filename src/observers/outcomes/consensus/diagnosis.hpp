@@ -1,4 +1,4 @@
-// Collects the evidence of why consensus requests are late or incomplete. See CauseSource.
+// Collects the evidence of why consensus requests are late or incomplete. See Outcome::find_causes().
 #pragma once
 
 #include <cstdint>
@@ -11,9 +11,9 @@
 #include "core/checker.hpp"
 #include "core/containers/packed_table.hpp"
 #include "core/digest.hpp"
+#include "core/results/run_cause.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observers/ledgers/agent_table.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/connectivity.hpp"
 #include "observers/ledgers/consensus/member_changes.hpp"
 #include "observers/ledgers/work_account.hpp"

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/results/run_cause.hpp"
 #include "core/summary_figures.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/consensus/request_work.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 

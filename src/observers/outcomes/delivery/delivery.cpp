@@ -16,9 +16,9 @@
 #include "core/component.hpp"
 #include "core/estimate.hpp"
 #include "core/outcome.hpp"
+#include "core/results/run_cause.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/delivery/message_work.hpp"
 #include "observers/ledgers/delivery/restart_losses.hpp"
 #include "observers/ledgers/served_work.hpp"
@@ -102,7 +102,7 @@ struct SenderStack {
   }
 };
 
-class DeliveryOutcome final : public Outcome, public CauseSource {
+class DeliveryOutcome final : public Outcome {
  public:
   DeliveryOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "core/event.hpp"
+#include "core/results/run_cause.hpp"
 #include "core/roster.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/connectivity.hpp"
 #include "observers/ledgers/delivery/message_work.hpp"
 #include "words/delivery/events.hpp"

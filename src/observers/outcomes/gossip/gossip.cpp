@@ -10,12 +10,12 @@
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "core/results/result_detail.hpp"
+#include "core/results/run_cause.hpp"
 #include "core/statistics/percentile.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/work/run_end.hpp"
-#include "observers/ledgers/cause_source.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 #include "observers/outcomes/gossip/gossip_traffic.hpp"
 #include "observers/outcomes/gossip/gossip_work.hpp"
@@ -64,12 +64,16 @@ std::string coverage_text(double coverage) {
   return fmt::format("{:g}%", static_cast<double>(static_cast<std::int64_t>(coverage * 10'000)) / 100);
 }
 
-class GossipOutcome final : public Outcome, public TimeDemand, public CauseSource {
+class GossipOutcome final : public Outcome, public EndDemand {
  public:
   GossipOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), source_(facts), work_(facts, *source_, [this](Time end) -> const GossipSpread& {
-          return spread({end, false});
-        }) {}
+      : roster_(facts.roster),
+        source_(facts),
+        work_(facts, *source_,
+              [this](Time end) -> const GossipSpread& {
+                return spread({end, false});
+              }),
+        demand_(hold_open(facts, *this)) {}
 
   EventKinds interests() const override {
     return CoverageLedger::kInterests | EventKinds{EventKind::sent, EventKind::requested};
@@ -77,9 +81,9 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
   std::vector<const WorkAccount*> work_accounts() const override { return {&work_.messages(), &work_.receipts()}; }
 
   /// A message that has stalled counts as failed, but a later round can still repair it.
-  bool needs_time(Time stop_at) const override {
+  Time waits_until(Time, Time stop_at) const override {
     const GossipSpread& so_far = spread({stop_at, false});
-    return so_far.complete() < so_far.messages.size();
+    return so_far.complete() < so_far.messages.size() ? kNever : kStartOfRun;
   }
 
   void observe(const Event& event) override {
@@ -281,6 +285,7 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
   std::map<std::string, std::uint64_t> limits_;  ///< events, by the name of the limit
   bool observed_ = false;
   mutable std::optional<GossipSpread> spread_;  ///< computed on first use
+  Subscription demand_;
 };
 
 const bool registered = OutcomeCatalog::add<GossipOutcome>(

@@ -20,13 +20,14 @@
 #include "core/hosting/work_control.hpp"
 #include "core/outcome.hpp"
 #include "core/results/result_detail.hpp"
+#include "core/results/run_cause.hpp"
 #include "core/statistics/percentile.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/computation_borrower.hpp"
-#include "observers/ledgers/warm_up_reader.hpp"
+#include "observers/ledgers/run_context.hpp"
+#include "observers/ledgers/run_logs.hpp"
 #include "observers/outcomes/hierarchy/hierarchy_waste.hpp"
 #include "observers/outcomes/hierarchy/job_changes.hpp"
 #include "observers/outcomes/hierarchy/job_progress.hpp"
@@ -162,19 +163,16 @@ OrderedJson coordination_of(const Value* options, const RecordPtr& designed) {
 constexpr std::string_view kOverloadReason = "a manager is overloaded", kGivenSpanReason = "the span is given";
 constexpr std::string_view kNarrowedText = "the root halved the span, because a manager was overloaded (`overload`)";
 
-class HierarchyOutcome final : public Outcome,
-                               public CauseSource,
-                               public ComputationReader,
-                               public ComputationBorrower,
-                               public LinkContentionReader,
-                               public WarmUpReader {
+class HierarchyOutcome final : public Outcome, public ComputationReader, public ComputationBorrower {
  public:
   HierarchyOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
         estimate_(facts.estimate),
+        warm_up_end_(warm_up_end_of(facts)),
         progress_(facts),
         executions_(TaskExecutions::Of::jobs, facts.roster, progress_.timeline()),
-        waste_(facts) {}
+        waste_(facts),
+        computations_(follow_computations(facts, *this)) {}
 
   EventKinds interests() const override {
     return JobProgress::kInterests | EventKinds{EventKind::delivered, EventKind::sent, EventKind::dropped};
@@ -227,8 +225,6 @@ class HierarchyOutcome final : public Outcome,
                        });
   }
 
-  void set_link_contention(const LinkContention& contention) override { contention_ = contention; }
-
   void annotated(Time at, const Record& note) override {
     executions_.annotated(at, note);
     if (const auto* own = note.as<CoresNote>()) cores_[own->member] = own->cores;
@@ -237,10 +233,10 @@ class HierarchyOutcome final : public Outcome,
   }
   void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
   void borrow_computations(const Outcome& totals) override {
+    computations_.cancel();
     whole_ = &dynamic_cast<const HierarchyOutcome&>(totals);
     executions_.borrow_usage(whole_->executions_);
   }
-  void set_warm_up_end(Time end) override { warm_up_end_ = end; }
 
   OrderedJson value(const RunEnd& end) const override {
     if (jobs_.empty() && !designed_) return {};
@@ -249,9 +245,9 @@ class HierarchyOutcome final : public Outcome,
     OrderedJson jobs = OrderedJson::array();
     const std::size_t listed = result_detail().entries_most("jobs", jobs_.size());
     for (const auto& [id, job] : jobs_)
-      if (jobs.size() < listed) jobs.push_back(value_of_job(id, job, totals.busy_by_job[id]));
+      if (jobs.size() < listed) jobs.push_back(value_of_job(id, job, totals.busy_by_job[id], end));
     put_list(out, "jobs", std::move(jobs), jobs_.size());
-    progress_.add_ends(out, whole_->warm_up_end_, end.at);
+    progress_.add_ends(out, warm_up_end_, end.at);
     if (designed_) out["structure"] = value_of(designed_);
     if (is_narrowed_) out["structure"]["reason"] = kNarrowedText;
     if (!members_.empty()) out["coordination"] = coordination_of(member_options(), designed_);
@@ -307,7 +303,7 @@ class HierarchyOutcome final : public Outcome,
     const Job& first = jobs_.begin()->second;
     if (first.predicted && first.makespan && !progress_.policies().is_abandoned(jobs_.begin()->first))
       figures.add_key(fmt::format("the {}job took {} after the tree was built ({})", jobs_.size() > 1 ? "first " : "",
-                                  rounded(*first.makespan), prediction_text(jobs_.begin()->first, first)));
+                                  rounded(*first.makespan), prediction_text(jobs_.begin()->first, first, end)));
     figures.add_key(moves_text());
     if (const DurationSummary latency = progress_.jobs().latency(end.at); latency.count > 0)
       figures.add(fmt::format("job latency from offer to result {} median, {} worst", rounded(latency.p50),
@@ -365,7 +361,7 @@ class HierarchyOutcome final : public Outcome,
   }
 
   /// Requires a prediction.
-  std::vector<PredictionMark> marks_of(std::uint64_t id, const Job& job) const {
+  std::vector<PredictionMark> marks_of(std::uint64_t id, const Job& job, const RunEnd& end) const {
     const auto moved = whole_->moved_.lower_bound({id, 0});
     return marks_.of({.predicted = *job.predicted->as<PerformancePredicted>(),
                       .member_options = job.root_options,
@@ -375,7 +371,7 @@ class HierarchyOutcome final : public Outcome,
                       .makespan = job.makespan,
                       .interference = waste_.interference(id),
                       .began = job.began.value_or(kStartOfRun),
-                      .contention = whole_->contention_,
+                      .contention = logs_of(end).contention,
                       .speeds = misdeclared_speeds(job)});
   }
 
@@ -392,9 +388,9 @@ class HierarchyOutcome final : public Outcome,
     return speeds;
   }
 
-  std::string prediction_text(std::uint64_t id, const Job& job) const {
+  std::string prediction_text(std::uint64_t id, const Job& job, const RunEnd& end) const {
     std::string text = fmt::format("{} predicted", rounded(job.predicted->as<PerformancePredicted>()->makespan));
-    for (const PredictionMark& mark : marks_of(id, job)) text.append(" ").append(mark.summary);
+    for (const PredictionMark& mark : marks_of(id, job, end)) text.append(" ").append(mark.summary);
     return text;
   }
 
@@ -701,7 +697,8 @@ class HierarchyOutcome final : public Outcome,
     if (!task.task_name.empty()) jobs_[task.job].runs[{task.task, event.agent}].finished = event.time;
   }
 
-  OrderedJson value_of_job(std::uint64_t id, const Job& job, const std::map<AgentId, Duration>& busy) const {
+  OrderedJson value_of_job(std::uint64_t id, const Job& job, const std::map<AgentId, Duration>& busy,
+                           const RunEnd& end) const {
     OrderedJson out{{"job", id},
                     {"owner", job.owner == kNobody ? OrderedJson() : OrderedJson(roster_.name(job.owner))},
                     {"complexity", value_of(job.analysed)},
@@ -715,7 +712,7 @@ class HierarchyOutcome final : public Outcome,
     }
     std::vector<std::string> assumed;
     if (job.predicted)
-      for (const PredictionMark& mark : marks_of(id, job)) assumed.push_back(mark.assumption);
+      for (const PredictionMark& mark : marks_of(id, job, end)) assumed.push_back(mark.assumption);
     if (!assumed.empty()) out["predicted"]["assumes"] = join_text(assumed, "; ");
     if (job.turnaround) out["turnaround_ns"] = job.turnaround->count();
     if (const auto latency = progress_.latency(id)) out["latency_ns"] = latency->count();
@@ -876,8 +873,8 @@ class HierarchyOutcome final : public Outcome,
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
+  const Time warm_up_end_;
   const HierarchyOutcome* whole_ = this;  ///< the outcome of the whole run, which alone is told the next three
-  Time warm_up_end_ = kStartOfRun;
   std::map<AgentId, std::uint32_t> cores_;
   std::set<std::pair<std::uint64_t, std::uint32_t>> moved_;  ///< jobs and tasks
   std::set<std::uint64_t> overestimated_jobs_;
@@ -891,7 +888,6 @@ class HierarchyOutcome final : public Outcome,
   const Group* designer_ = nullptr;
   JobChanges job_changes_;
   PredictionMarks marks_;
-  LinkContention contention_;
   std::map<std::uint64_t, Job> jobs_;
   Places places_;
   RecordPtr designed_;
@@ -920,6 +916,7 @@ class HierarchyOutcome final : public Outcome,
   std::uint64_t joins_ = 0;
   std::uint64_t role_changes_ = 0;
   std::uint64_t stale_ = 0;
+  Subscription computations_;
 };
 
 const bool registered = OutcomeCatalog::add<HierarchyOutcome>(

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/outcome.hpp"
-#include "observers/ledgers/cause_source.hpp"
+#include "core/results/run_cause.hpp"
 #include "observers/ledgers/connectivity.hpp"
 #include "observers/ledgers/hierarchy/job_work.hpp"
 #include "observers/ledgers/work_recorder.hpp"

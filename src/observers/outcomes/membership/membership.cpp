@@ -14,13 +14,14 @@
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "core/results/result_detail.hpp"
+#include "core/results/run_cause.hpp"
 #include "core/statistics/percentile.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/work/derived_end.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/keyed_units.hpp"
 #include "observers/ledgers/membership/model.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/work_account.hpp"
 #include "observers/outcomes/membership/pending_suspicions.hpp"
 #include "observers/outcomes/optional_duration.hpp"
@@ -61,7 +62,7 @@ OrderedJson duration_statistics(const DurationSummary& summary) {
   return {{"count", all["count"]}, {"mean", all["mean"]}, {"median", all["p50"]}, {"max", all["max"]}};
 }
 
-class MembershipOutcome final : public Outcome, public CauseSource, public DelayedEffects, private MembershipModel {
+class MembershipOutcome final : public Outcome, public EndDemand, private MembershipModel {
  public:
   MembershipOutcome(const NoOptions&, const RunFacts& facts)
       : MembershipModel(facts),
@@ -79,7 +80,8 @@ class MembershipOutcome final : public Outcome, public CauseSource, public Delay
                             .definition = "one member's suspicion of another, completed by a declaration of death; it "
                                           "has failed if it is refuted",
                             .role = WorkRole::auxiliary},
-                           faults_, [this](Time, const WorkAccount::Visit& visit) { suspicions_.each(visit); }) {
+                           faults_, [this](Time, const WorkAccount::Visit& visit) { suspicions_.each(visit); }),
+        demand_(hold_open(facts, *this)) {
     const Duration period = (clusters().empty() ? SwimOptions{} : clusters().front().options).probe_interval;
     const Duration length = has_stop_at_ ? facts.stop_at - kStartOfRun : period;
     step_ = period * std::max<std::int64_t>(1, (length / period - 1) / kSeriesStepsMax + 1);
@@ -503,6 +505,7 @@ class MembershipOutcome final : public Outcome, public CauseSource, public Delay
   PendingSuspicions pending_;  ///< It has suspicions only if the run's end is derived.
   FaultTimeline faults_;
   WorkAccount detection_account_, rejoin_account_, suspicion_account_;
+  Subscription demand_;
 };
 
 // Its rates are those of the periodic probes, so it needs the whole run.

@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "observers/ledgers/cause_source.hpp"
+#include "core/results/run_cause.hpp"
 #include "observers/ledgers/models/providers.hpp"
 
 namespace conclave {

@@ -9,9 +9,9 @@
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "core/results/result_detail.hpp"
+#include "core/results/run_cause.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 #include "observers/outcomes/models/conversation_log.hpp"
 #include "observers/outcomes/models/correctness.hpp"
@@ -40,7 +40,7 @@ constexpr std::array<std::string_view, kCallResults> kFailureCauses{
     "",
     "the limit on `tokens` refused their last attempt"};
 
-class ModelsOutcome final : public Outcome, public CauseSource {
+class ModelsOutcome final : public Outcome {
  public:
   ModelsOutcome(const NoOptions&, const RunFacts& facts)
       : work_(facts), usage_(facts), conversations_(*work_), correctness_(facts), limit_options_(facts) {}

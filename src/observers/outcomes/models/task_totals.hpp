@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/advisory.hpp"
-#include "observers/ledgers/cause_source.hpp"
+#include "core/results/run_cause.hpp"
 #include "observers/ledgers/models/conversation_work.hpp"
 #include "observers/outcomes/models/call_totals.hpp"
 

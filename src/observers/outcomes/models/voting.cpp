@@ -10,8 +10,8 @@
 #include "core/component.hpp"
 #include "core/dispatch_to.hpp"
 #include "core/outcome.hpp"
+#include "core/results/run_cause.hpp"
 #include "core/text/wording.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "observers/ledgers/models/unfunded_tasks.hpp"
 #include "observers/ledgers/offer_log.hpp"
 #include "observers/ledgers/served_work.hpp"
@@ -23,7 +23,7 @@
 namespace conclave {
 namespace {
 
-class VotingOutcome final : public Outcome, public CauseSource {
+class VotingOutcome final : public Outcome {
  public:
   VotingOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),

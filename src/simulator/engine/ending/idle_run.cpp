@@ -1,9 +1,7 @@
 #include "simulator/engine/ending/idle_run.hpp"
 
 #include <algorithm>
-#include <vector>
 
-#include "core/work/run_end.hpp"
 #include "simulator/engine/agents/agent_process.hpp"
 #include "simulator/engine/simulation.hpp"
 
@@ -21,25 +19,17 @@ bool has_pending_input(const Simulation& simulation, const Agent& agent) {
                              [end](const Outage& outage) { return outage.until > end && outage.until != kNever; });
 }
 
-/// It does not look at the executors' queues, which differ in what they keep of the time after the end.
-bool is_idle(const Simulation& simulation) {
-  return !has_messages_in_flight(simulation.metrics) && std::ranges::none_of(simulation.agents, [&](const Agent& each) {
-    return has_pending_input(simulation, each);
-  });
-}
-
 }  // namespace
 
 bool has_messages_in_flight(const Metrics& metrics) {
   return metrics.messages_delivered + metrics.dropped() != metrics.messages_sent + metrics.messages_duplicated;
 }
 
-void report_idle_run(const Simulation& simulation, std::span<Observer* const> observers) {
-  std::vector<IdleRunReader*> readers;
-  for (Observer* observer : observers)
-    if (auto* reader = dynamic_cast<IdleRunReader*>(observer)) readers.push_back(reader);
-  if (readers.empty() || !is_idle(simulation)) return;
-  for (IdleRunReader* reader : readers) reader->note_idle_run();
+/// It does not look at the executors' queues, which differ in what they keep of the time after the end.
+bool has_nothing_pending(const Simulation& simulation) {
+  return !has_messages_in_flight(simulation.metrics) && std::ranges::none_of(simulation.agents, [&](const Agent& each) {
+    return has_pending_input(simulation, each);
+  });
 }
 
 }  // namespace conclave

@@ -6,6 +6,7 @@ namespace conclave {
 class LinkFaults;
 class MulticastLog;
 
+/// Name it as RunOptions::link_rates.
 class LinkRateReader {
  public:
   /// The engine calls it before the first event. The observer may borrow the argument until the last one.

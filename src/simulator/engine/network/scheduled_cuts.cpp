@@ -9,7 +9,6 @@
 #include "core/groups/geography.hpp"
 #include "observers/ledgers/fault_recorder.hpp"
 #include "observers/ledgers/movement_log.hpp"
-#include "simulator/engine/network/link_rate_reader.hpp"
 #include "simulator/engine/simulation.hpp"
 
 namespace conclave {
@@ -142,28 +141,16 @@ std::vector<LinkScope> blocked_links(const Simulation& simulation, const std::ve
 
 }  // namespace
 
-void share_link_cuts(Simulation& simulation, const std::vector<std::string>& hosts,
-                     std::span<Observer* const> observers) {
-  std::shared_ptr<const ScheduledCuts> cuts;
-  const auto schedule = [&] {
-    if (!cuts) cuts = std::make_shared<const ScheduledCuts>(simulation, simulation.link_faults.complete_partitions());
-    return cuts;
-  };
-
-  for (Observer* observer : observers) {
-    if (auto* recorder = dynamic_cast<FaultRecorder*>(observer)) {
-      if (recorder->records_cuts()) recorder->cuts().set_schedule(schedule());
-      std::vector<LinkScope> blocked = blocked_links(simulation, hosts);
-      if (!blocked.empty() || !simulation.outages.links.empty() || has_radio_range(simulation.scenario.roster))
-        recorder->connectivity().set_schedule(std::make_shared<const ScheduledCuts>(simulation, std::move(blocked)));
-    }
-    if (auto* reader = dynamic_cast<LinkCutsReader*>(observer); reader && schedule()->any())
-      reader->set_link_cuts(cuts);
-    if (auto* reader = dynamic_cast<LinkRateReader*>(observer)) {
-      reader->set_link_faults(simulation.link_faults);
-      simulation.multicasts = reader->multicast_log();
-    }
+void share_link_cuts(Simulation& simulation, const std::vector<std::string>& hosts, FaultRecorder& recorder) {
+  if (recorder.records_cuts() || recorder.keeps_schedule()) {
+    const auto cuts = std::make_shared<const ScheduledCuts>(simulation, simulation.link_faults.complete_partitions());
+    if (recorder.records_cuts()) recorder.cuts().set_schedule(cuts);
+    if (cuts->any()) recorder.set_schedule(cuts);
   }
+
+  std::vector<LinkScope> blocked = blocked_links(simulation, hosts);
+  if (!blocked.empty() || !simulation.outages.links.empty() || has_radio_range(simulation.scenario.roster))
+    recorder.connectivity().set_schedule(std::make_shared<const ScheduledCuts>(simulation, std::move(blocked)));
 }
 
 }  // namespace conclave

@@ -1,19 +1,15 @@
 // Gives observers the partitions and link outages of a simulation.
 #pragma once
 
-#include <span>
 #include <string>
 #include <vector>
 
-#include "core/event.hpp"
-
 namespace conclave {
 
+class FaultRecorder;
 struct Simulation;
 
-/// Gives the cuts to the FaultRecorder among the observers, and to each LinkCutsReader. They outlive the simulation.
-/// Each LinkRateReader borrows the simulation's link faults, and lends it a MulticastLog. There may be only one.
-void share_link_cuts(Simulation& simulation, const std::vector<std::string>& hosts,
-                     std::span<Observer* const> observers);
+/// Gives the recorder the cuts that its readers need. They outlive the simulation.
+void share_link_cuts(Simulation& simulation, const std::vector<std::string>& hosts, FaultRecorder& recorder);
 
 }  // namespace conclave

@@ -128,13 +128,4 @@ struct StepLog {
   std::function<StackElement(AgentId agent, std::uint32_t layer)> stack_element;
 };
 
-/// The engine fills the log of the first observer with this interface.
-class StepLogReader {
- public:
-  virtual StepLog& step_log() = 0;
-
- protected:
-  ~StepLogReader() = default;
-};
-
 }  // namespace conclave

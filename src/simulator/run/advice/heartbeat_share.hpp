@@ -13,7 +13,7 @@
 
 namespace conclave {
 
-class HeartbeatShare final : public SendSampler {
+class HeartbeatShare final : public Observer {
  public:
   /// Adds itself to the observers if a group can send heartbeats.
   HeartbeatShare(const Scenario& scenario, std::vector<Observer*>& observers);

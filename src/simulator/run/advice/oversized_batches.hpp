@@ -5,7 +5,7 @@
 
 #include "core/advisory.hpp"
 #include "core/estimate.hpp"
-#include "observers/ledgers/cause_source.hpp"
+#include "core/results/run_cause.hpp"
 #include "simulator/scenario/scenario.hpp"
 
 namespace conclave {

@@ -16,9 +16,10 @@
 
 namespace conclave {
 
-RunAdvice::RunAdvice(const Scenario& scenario, const RunFacts& facts, std::vector<Observer*>& observers)
-    : stall_(scenario, facts), heartbeats_(scenario, observers), signed_before_(ed25519_signatures_made()) {
-  observers.push_back(&stall_);
+RunAdvice::RunAdvice(const Scenario& scenario, const RunFacts& facts, RunOptions& options)
+    : stall_(scenario, facts), heartbeats_(scenario, options.observers), signed_before_(ed25519_signatures_made()) {
+  options.observers.push_back(&stall_);
+  options.link_rates = &stall_;
 }
 
 std::vector<std::string> RunAdvice::conclude(const Run& run, const RunEvidence& evidence,

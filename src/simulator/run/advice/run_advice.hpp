@@ -15,7 +15,7 @@ namespace conclave {
 class RunAdvice {
  public:
   /// Adds its own observers, so it must outlive the run.
-  RunAdvice(const Scenario& scenario, const RunFacts& facts, std::vector<Observer*>& observers);
+  RunAdvice(const Scenario& scenario, const RunFacts& facts, RunOptions& options);
 
   /// Adds the advice to that of the outcomes, and returns the long timers in words. `faults` are those that triggered.
   std::vector<std::string> conclude(const Run& run, const RunEvidence& evidence,

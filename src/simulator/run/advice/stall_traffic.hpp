@@ -23,7 +23,7 @@ namespace conclave {
 /// The longest time in which work was open and none ended.
 TimeWindow longest_stall(const WorkLedger& ledger);
 
-class StallTraffic final : public SendSampler, public LinkRateReader {
+class StallTraffic final : public Observer, public LinkRateReader {
  public:
   /// Watches only scenarios with faults, so that other runs need not build an event for each message.
   StallTraffic(const Scenario& scenario, const RunFacts& facts);

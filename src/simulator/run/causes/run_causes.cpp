@@ -135,13 +135,15 @@ RunCauses causes_of_outcomes(const std::vector<const Outcome*>& outcomes, bool i
   const CauseOptions dissemination = dissemination_settings(run.scenario);
   RunCauses causes;
   for (const Outcome* outcome : outcomes) {
-    if (const auto* source = dynamic_cast<const CauseSource*>(outcome)) {
-      if (is_late) std::ranges::move(source->find_delay_causes(end), std::back_inserter(causes));
-      std::ranges::move(source->find_causes(end, dissemination), std::back_inserter(causes));
-    } else {
-      if (is_late) add_causes(outcome->delay_causes(end), RunCause::limit, causes);
-      add_causes(outcome->causes(end), RunCause::reason, causes);
+    if (is_late) {
+      const RunCauses delays = outcome->find_delay_causes(end);
+      causes.insert(causes.end(), delays.begin(), delays.end());
+      if (delays.empty()) add_causes(outcome->delay_causes(end), RunCause::limit, causes);
     }
+
+    const RunCauses found = outcome->find_causes(end, dissemination);
+    causes.insert(causes.end(), found.begin(), found.end());
+    if (found.empty()) add_causes(outcome->causes(end), RunCause::reason, causes);
   }
   return causes;
 }

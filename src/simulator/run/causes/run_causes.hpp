@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "observers/ledgers/cause_source.hpp"
+#include "core/results/run_cause.hpp"
 #include "simulator/run/results/phases/run_evidence.hpp"
 
 namespace conclave {

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/results/layer_warning_source.hpp"
+#include "simulator/engine/run.hpp"
 #include "simulator/scenario/scenario.hpp"
 
 namespace conclave {
@@ -34,11 +35,15 @@ void show_layers(const Scenario& scenario, LayerWarningSource& source) {
 
 }  // namespace
 
-WarningSources::WarningSources(const Scenario& scenario, std::vector<Observer*>& observers) {
+WarningSources::WarningSources(const Scenario& scenario, RunOptions& options) {
   for (const WarningSourceInfo& source : warning_sources())
-    if (has_family(scenario, source.family)) observers.push_back(sources_.emplace_back(source.make()).get());
-  for (const auto& source : sources_)
+    if (has_family(scenario, source.family)) sources_.push_back(source.make());
+
+  for (const auto& source : sources_) {
+    options.observers.push_back(source.get());
+    options.on_idle.emplace_back([listener = source.get()] { listener->note_idle_end(); });
     if (auto* of_layers = dynamic_cast<LayerWarningSource*>(source.get())) show_layers(scenario, *of_layers);
+  }
 }
 
 void WarningSources::advise(const RunFacts& facts, std::vector<Advisory>& warnings,

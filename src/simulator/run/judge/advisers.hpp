@@ -14,8 +14,8 @@ namespace conclave {
 /// The warning sources of the scenario's families.
 class WarningSources {
  public:
-  /// Creates the sources, and adds them to the observers.
-  WarningSources(const Scenario& scenario, std::vector<Observer*>& observers);
+  /// Creates the sources, and adds them to the observers of a run.
+  WarningSources(const Scenario& scenario, RunOptions& options);
   /// Requires that the checkers have concluded, because users' checkers can cause warnings.
   void advise(const RunFacts& facts, std::vector<Advisory>& warnings, std::vector<Advisory>& notes) const;
   /// Requires that the checkers have concluded.

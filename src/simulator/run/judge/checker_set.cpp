@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "simulator/engine/run.hpp"
 #include "simulator/run/judge/instance_service.hpp"
 #include "simulator/run/judge/liveness_bounds.hpp"
 #include "simulator/run/judge/run_instances.hpp"
@@ -17,14 +18,15 @@ namespace {
 
 /// A check whose option `group` selects the agents that it examines is made once.
 std::unique_ptr<Checker> make_checker(const CheckerCatalog::Chosen& check, RunInstances& instances) {
-  const RunFacts& facts = instances.observer_facts().of(CheckerKind::kName, check.name);
   const ComponentInfo* info = find_component(CheckerKind::kName, check.name);
   const Value* selected = check.options.is_map() ? check.options.find("group") : nullptr;
-  if (!info || (selected && selected->is_scalar())) return check.make(facts);
+  const bool is_made_once = !info || (selected && selected->is_scalar());
+  const auto parts = is_made_once ? std::vector<RunPart*>() : instances.parts(info->family, judged_part(*info));
 
-  const std::vector<RunPart*> parts = instances.parts(info->family, judged_part(*info));
-  if (parts.empty()) return check.make(facts);
-  return std::make_unique<SplitChecker>(check, instances.of(info->family), parts);
+  RunContexts& contexts = instances.contexts();
+  if (!parts.empty()) return std::make_unique<SplitChecker>(check, instances.of(info->family), parts, contexts);
+  const RunFacts& facts = instances.observer_facts().of(CheckerKind::kName, check.name);
+  return check.make(contexts.add(facts, &contexts.add_demand()));
 }
 
 /// True for a liveness check that had work to examine, and saw none of it served. Nothing is owed for work that
@@ -104,9 +106,9 @@ bool has_family(const Scenario& scenario, std::string_view family) {
          });
 }
 
-CheckerSet::CheckerSet(const Scenario& scenario, const RunFacts& facts, const Roster& planned)
-    : scenario_(&scenario), instances_(std::make_shared<RunInstances>(InstanceFinder(scenario), facts, planned)) {
+CheckerSet::CheckerSet(const Scenario& scenario, const RunFacts& facts, const Roster& planned) : scenario_(&scenario) {
   const LivenessBounds bounds(scenario, facts.estimate);
+  instances_ = std::make_shared<RunInstances>(InstanceFinder(scenario), facts, planned, bounds.run_times());
   for (std::size_t i = 0; i < scenario.checks.size(); i++) {
     names_.push_back(scenario.checks[i].name);
     checkers_.push_back(make_checker(bounds.check(i), *instances_));
@@ -114,21 +116,27 @@ CheckerSet::CheckerSet(const Scenario& scenario, const RunFacts& facts, const Ro
 }
 
 CheckerSet::CheckerSet(std::span<const CheckerCatalog::Chosen> checks, const RunFacts& facts)
-    : instances_(std::make_shared<RunInstances>(InstanceFinder(facts.roster, facts.estimate), facts, facts.roster)) {
+    : instances_(std::make_shared<RunInstances>(InstanceFinder(facts.roster, facts.estimate), facts, facts.roster,
+                                                RunTimes())) {
   for (const CheckerCatalog::Chosen& check : checks) {
     names_.push_back(check.name);
     checkers_.push_back(make_checker(check, *instances_));
   }
 }
 
-void CheckerSet::subscribe(std::vector<Observer*>& observers) const {
+void CheckerSet::subscribe(RunOptions& options) const {
+  add_observers(options.observers);
+  instances_->contexts().connect(options);
+}
+
+void CheckerSet::add_observers(std::vector<Observer*>& observers) const {
   for (const auto& checker : checkers_) observers.push_back(checker.get());
   instances_->subscribe(observers);
 }
 
 void CheckerSet::replay(std::span<const Event> events) {
   std::vector<Observer*> observers;
-  subscribe(observers);
+  add_observers(observers);
   for (Observer* observer : observers) {
     const EventKinds interests = observer->interests();
     for (const Event& event : events)

@@ -17,6 +17,7 @@ namespace conclave {
 
 class InstanceService;
 class RunInstances;
+struct RunOptions;
 struct Scenario;
 
 /// A check is vacuous if it has neither evidence nor a counterexample. It fails unless there is a reason for it.
@@ -67,8 +68,8 @@ class CheckerSet {
   /// as expected.
   CheckerSet(std::span<const CheckerCatalog::Chosen> checks, const RunFacts& facts);
 
-  /// Adds the checkers to the observers of a run.
-  void subscribe(std::vector<Observer*>& observers) const;
+  /// Adds the checkers to the observers of a run, and connects the contexts of the checkers and outcomes to it.
+  void subscribe(RunOptions& options) const;
   /// Shows recorded events to the checkers that are interested in them.
   void replay(std::span<const Event> events);
   /// Returns the results in the order of the checks. Call it once.
@@ -81,6 +82,7 @@ class CheckerSet {
   RunInstances& instances() const { return *instances_; }
 
  private:
+  void add_observers(std::vector<Observer*>& observers) const;
   /// Derives the state of a check from its counts.
   void apply_evidence(CheckResult& result, bool is_promised, const RunEnd& end) const;
   /// Whether no agent can have emitted an event for this checker, even if it does not count its cases.

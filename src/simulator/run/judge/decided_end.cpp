@@ -6,7 +6,6 @@
 #include "core/faults/fault_traits.hpp"
 #include "core/offers.hpp"
 #include "observers/ledgers/fault_recorder.hpp"
-#include "observers/ledgers/limited_demand.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "simulator/run/judge/liveness_bounds.hpp"
 #include "simulator/scenario/planned_times.hpp"
@@ -37,8 +36,9 @@ bool has_later_restart(const FaultTimeline& faults, AgentId id, Time now) {
 
 }  // namespace
 
-DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts accounts)
+DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, const EndDemands& demands, Accounts accounts)
     : faults_(facts.faults->timeline()),
+      demands_(demands),
       accounts_(std::move(accounts)),
       heal_at_(facts.heal_at),
       faults_end_(last_planned_event(scenario)),
@@ -60,16 +60,9 @@ DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts
   }
 }
 
-void DecidedEnd::consult(const Observer& observer) {
-  if (const auto* demand = dynamic_cast<const TimeDemand*>(&observer)) demands_.push_back(demand);
-  if (const auto* deadlines = dynamic_cast<const OwnDeadlines*>(&observer)) deadlines_.push_back(deadlines);
-  if (const auto* effects = dynamic_cast<const DelayedEffects*>(&observer)) effects_.push_back(effects);
-}
-
-void DecidedEnd::report_to(std::span<Observer* const> observers) {
-  for (Observer* observer : observers)
-    if (auto* reader = dynamic_cast<EndForecastReader*>(observer)) forecast_reader_ = reader;
-  if (forecast_reader_) forecast_reader_->note_forecast({planned_until_, first_look()});
+void DecidedEnd::report_to(EndForecastReader& reader) {
+  forecast_reader_ = &reader;
+  reader.note_forecast({planned_until_, first_look()});
 }
 
 std::optional<Time> DecidedEnd::look(Time now, const PendingInputs& pending) {
@@ -108,17 +101,17 @@ Time DecidedEnd::end_after(const WorkSurvey& survey, Time now, const PendingInpu
   if (last_backlog_ >= end) end = std::min(last_backlog_ + catch_up_, survey.last_end + bound_);
 
   Time awaited = survey.due ? kNever : kStartOfRun;
-  for (const TimeDemand* demand : demands_)
-    if (end <= now && awaited != kNever)
-      awaited = std::max(awaited, demanded_until(*demand, faults_end_, Time(kNoStopAt)));
+  for (const EndDemand& demand : demands_)
+    if (end <= now && awaited != kNever) awaited = std::max(awaited, demand.waits_until(faults_end_, Time(kNoStopAt)));
   if (awaited > now)
     end = std::min(end_of_wait(survey, now), awaited);
   else if (end <= now && pending.activities)
     end = survey.last_end + bound_ + Duration(1);
 
   if (end > now) return end;
-  for (const DelayedEffects* effects : effects_)
-    end = std::max(end, effects->effects_due(faults_end_, now) + Duration(1));
+  for (const EndDemand& demand : demands_)
+    if (const Time due = demand.effects_due(faults_end_, now); due > kStartOfRun)
+      end = std::max(end, due + Duration(1));
   return end;
 }
 
@@ -152,12 +145,12 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
 }
 
 bool DecidedEnd::has_failed(Time now) const {
-  return std::ranges::any_of(deadlines_, [now](const OwnDeadlines* checker) { return checker->has_failed(now); });
+  return std::ranges::any_of(demands_, [now](const EndDemand& demand) { return demand.has_failed(now); });
 }
 
 Time DecidedEnd::latest_deadline(Time now) const {
   Time latest = kStartOfRun;
-  for (const OwnDeadlines* checker : deadlines_) latest = std::max(latest, checker->latest_deadline(now));
+  for (const EndDemand& demand : demands_) latest = std::max(latest, demand.latest_deadline(now));
   return latest;
 }
 
@@ -174,8 +167,8 @@ bool DecidedEnd::is_lost(const WorkSurvey& survey, Time now) const {
 
   if (latest_deadline(now) < now) return true;
   // The checks of dependent work get one more bound, so that the result can show what the failure has caused.
-  const auto is_due = [&](const OwnDeadlines* checker) { return has_passed(checker->latest_deadline(now)); };
-  return is_idle && (now - survey.last_completion - bound_ > bound_ || std::ranges::any_of(deadlines_, is_due));
+  const auto is_due = [&](const EndDemand& demand) { return has_passed(demand.latest_deadline(now)); };
+  return is_idle && (now - survey.last_completion - bound_ > bound_ || std::ranges::any_of(demands_, is_due));
 }
 
 Time DecidedEnd::end_of_wait(const WorkSurvey& survey, Time now) {

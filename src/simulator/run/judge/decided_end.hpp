@@ -19,14 +19,13 @@
 #include <functional>
 #include <map>
 #include <optional>
-#include <span>
 #include <string_view>
 #include <vector>
 
 #include "core/work/derived_end.hpp"
-#include "core/work/run_end.hpp"
 #include "observers/ledgers/work_account.hpp"
 #include "simulator/engine/ending/end_rule.hpp"
+#include "simulator/run/judge/run_contexts.hpp"
 #include "simulator/scenario/scenario.hpp"
 
 namespace conclave {
@@ -36,7 +35,7 @@ struct EndForecast {
   Time awaited;  ///< it waits until then for the work and the checks that are open
 };
 
-/// An observer that also derives from this class learns how long a run without `stop_at` will last.
+/// Learns how long a run without `stop_at` will last. Name it as RunOptions::end_forecast.
 class EndForecastReader {
  public:
   virtual void note_forecast(const EndForecast& forecast) = 0;
@@ -51,13 +50,11 @@ class DecidedEnd final : public EndRule {
   /// Returns the run's accounts so far.
   using Accounts = std::function<std::vector<const WorkAccount*>()>;
 
-  /// Requires `facts.faults`, which it borrows.
-  DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts accounts);
+  /// Requires `facts.faults`. Borrows it and the demands.
+  DecidedEnd(const Scenario& scenario, const RunFacts& facts, const EndDemands& demands, Accounts accounts);
 
-  /// Lets an observer keep the run going if it is a TimeDemand, or has OwnDeadlines or DelayedEffects. Borrows it.
-  void consult(const Observer& observer);
-  /// Keeps the EndForecastReader among these observers informed, if there is one. Borrows it.
-  void report_to(std::span<Observer* const> observers);
+  /// Keeps the reader informed from now on. Borrows it.
+  void report_to(EndForecastReader& reader);
 
   Time first_look() const override { return planned_until_ + catch_up_; }
   std::optional<Time> look(Time now, const PendingInputs& pending) override;
@@ -91,6 +88,7 @@ class DecidedEnd final : public EndRule {
   Time end_of_wait(const WorkSurvey& survey, Time now);
 
   const FaultTimeline& faults_;
+  const EndDemands& demands_;
   const Accounts accounts_;
   const Time heal_at_;
   Duration bound_{};
@@ -100,9 +98,6 @@ class DecidedEnd final : public EndRule {
   Time planned_until_;
   /// For each kind that a protocol serves, the number of its planned units, even if they are offered later.
   std::map<std::string_view, std::uint64_t> planned_units_;
-  std::vector<const TimeDemand*> demands_;
-  std::vector<const OwnDeadlines*> deadlines_;
-  std::vector<const DelayedEffects*> effects_;
   EndForecastReader* forecast_reader_ = nullptr;
   /// The next survey comes at this time, or once the run has this number of events.
   EventCount next_survey_;

@@ -4,15 +4,14 @@
 
 namespace conclave {
 
-EarlyEnds::EarlyEnds(const Scenario& scenario, const RunFacts& facts, CheckerSet& checkers,
+EarlyEnds::EarlyEnds(const Scenario& scenario, const RunFacts& facts, const EndDemands& demands,
                      const NamedOutcomes& outcomes, const UserWork& user_work, RunOptions& options)
-    : settled_(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); }),
+    : settled_(scenario, facts, demands, [&] { return has_work_settled(scenario, outcomes, user_work); }),
       idle_(scenario) {
   if (has_derived_end(scenario)) {
-    decided_ = std::make_unique<DecidedEnd>(scenario, facts, [&] { return all_accounts(outcomes, user_work); });
-    for (std::size_t i = 0; i < scenario.checks.size(); i++) decided_->consult(checkers[i]);
-    for (const auto& [name, outcome] : outcomes) decided_->consult(*outcome);
-    decided_->report_to(options.observers);
+    const auto accounts = [&] { return all_accounts(outcomes, user_work); };
+    decided_ = std::make_unique<DecidedEnd>(scenario, facts, demands, accounts);
+    if (options.end_forecast) decided_->report_to(*options.end_forecast);
     options.end_rule = decided_.get();
     return;
   }
@@ -20,7 +19,6 @@ EarlyEnds::EarlyEnds(const Scenario& scenario, const RunFacts& facts, CheckerSet
   // If a component has not declared that it is idle, the settled point is only found and reported.
   for (const auto& [name, outcome] : outcomes) idle_.add(OutcomeKind::kName, name);
   if (scenario.stop_early && !idle_.refused()) {
-    for (const auto& [name, outcome] : outcomes) settled_.consult(*outcome);
     options.observers.push_back(&settled_);
     options.end_rule = &settled_;
     options.end_rule_ends = idle_.all_idle();

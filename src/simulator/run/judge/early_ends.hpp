@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "simulator/engine/run.hpp"
-#include "simulator/run/judge/checker_set.hpp"
 #include "simulator/run/judge/decided_end.hpp"
 #include "simulator/run/judge/idle_declarations.hpp"
 #include "simulator/run/judge/run_work.hpp"
@@ -17,7 +16,7 @@ namespace conclave {
 class EarlyEnds {
  public:
   /// Adds the rules to the options. Borrows all other arguments.
-  EarlyEnds(const Scenario& scenario, const RunFacts& facts, CheckerSet& checkers, const NamedOutcomes& outcomes,
+  EarlyEnds(const Scenario& scenario, const RunFacts& facts, const EndDemands& demands, const NamedOutcomes& outcomes,
             const UserWork& user_work, RunOptions& options);
 
   /// Call it after the run.

@@ -78,7 +78,7 @@ Report record_into(const Scenario& scenario, Run& run, const Recording& recordin
   std::optional<Output> work_table;
   if (trace || recording.work_table) work_table.emplace(folder.path() / kWorkTableFile);
   SlowestPaths slowest;
-  if (work_table) options.observers.push_back(&slowest);
+  if (work_table) options.path_readers.push_back(&slowest);
   std::optional<Output> outcome;
   if (streamed) outcome.emplace(folder.path() / kOutcomeFile);
   OutcomeFiles files{work_table ? &*work_table : nullptr, outcome ? &*outcome : nullptr};

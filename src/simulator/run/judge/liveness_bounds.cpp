@@ -17,9 +17,8 @@
 #include "core/options/liveness_options.hpp"
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/served_work.hpp"
-#include "observers/ledgers/staged_healing.hpp"
-#include "observers/ledgers/temporary_faults_reader.hpp"
 #include "simulator/run/judge/lossy_quorum.hpp"
 #include "simulator/scenario/expectations/promised_checks.hpp"
 #include "simulator/scenario/faults/leader_rows.hpp"
@@ -181,32 +180,19 @@ Duration time_of_copies(const PathEstimate& path, double bits_per_second) {
 
 CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
   CheckerCatalog::Chosen chosen = scenario_.checks.at(position);
-  const TemporaryFaults faults = temporary_faults(scenario_);
-  chosen.make = [make = chosen.make, faults](const RunFacts& facts) {
-    std::unique_ptr<Checker> checker = make(facts);
-    if (auto* reader = dynamic_cast<TemporaryFaultsReader*>(checker.get()))
-      reader->set_temporary_faults(faults.periods);
-    return checker;
-  };
-
-  if (computes_own_bound(chosen) && chosen.options.find(kRecoveryOption)) return chosen;  // it counts from `heal_at`
-  if (computes_own_bound(chosen)) {
-    const Time healed = start_of_own_bound(find_component(CheckerKind::kName, chosen.name)->family);
-    chosen.make = [make = chosen.make, healed, faults](RunFacts facts) {
-      const StagedHealing stages(std::max(facts.heal_at, healed), faults.periods);
-      facts.heal_at = std::max(stages.time(), faults.end);
-
-      std::unique_ptr<Checker> checker = make(facts);
-      if (auto* reader = dynamic_cast<StagedHealingReader*>(checker.get())) reader->set_healing(stages);
-      return checker;
-    };
-    return chosen;
-  }
+  if (computes_own_bound(chosen)) return chosen;
 
   const Value options = with_queue_rule(position);
   if (!chosen.written || options.entries.size() == chosen.written->entries.size()) return chosen;
   Diagnostics reported_when_loaded;
   return CheckerCatalog::configure(chosen.name, options, reported_when_loaded);
+}
+
+RunTimes LivenessBounds::run_times() const {
+  return {
+      .temporary_faults = temporary_faults(scenario_).periods,
+      .warm_up_end = scenario_.over_time ? Time(scenario_.over_time->after) : kStartOfRun,
+      .start_of_own_bound = [bounds = *this](std::string_view family) { return bounds.start_of_own_bound(family); }};
 }
 
 Value LivenessBounds::recorded_in(Value resolved) const {

@@ -19,6 +19,8 @@
 
 namespace conclave {
 
+struct RunTimes;
+
 class LivenessBounds {
  public:
   /// Borrows both arguments. The estimate has the derived options.
@@ -29,6 +31,8 @@ class LivenessBounds {
   CheckerCatalog::Chosen check(std::size_t position) const;
   /// Writes these bounds into the scenario's resolved form.
   Value recorded_in(Value resolved) const;
+  /// The times that observers can ask for. They borrow the scenario and the estimate.
+  RunTimes run_times() const;
 
   /// The longest bound of any family or check.
   Duration longest() const;

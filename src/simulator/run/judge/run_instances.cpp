@@ -7,7 +7,7 @@
 #include "core/assert.hpp"
 #include "core/faults/fault_events.hpp"
 #include "core/groups/group_addressed.hpp"
-#include "observers/ledgers/computation_borrower.hpp"
+#include "core/work/run_end.hpp"
 
 namespace conclave {
 
@@ -50,14 +50,9 @@ void EventRouter::add_part(const FamilyInstance* instance, std::span<const std::
 }
 
 void EventRouter::prepare() {
-  computation_readers_.clear();
   for (RunPart& part : parts_) {
     part.routes_ = {};
-    for (Observer* observer : part.observers_) {
-      part.routes_.add(*observer);
-      auto* reader = dynamic_cast<ComputationReader*>(observer);
-      if (reader && !dynamic_cast<ComputationBorrower*>(observer)) computation_readers_.push_back(reader);
-    }
+    for (Observer* observer : part.observers_) part.routes_.add(*observer);
     interests_ = interests_ | part.routes_.interests();
   }
 }
@@ -104,26 +99,6 @@ bool EventRouter::route_of_guest(const Event& event, Guest& guest) {
   if (!emitted || !guest.next) return false;
   std::exchange(guest.next, nullptr)->routes_.notify(event);
   return true;
-}
-
-void EventRouter::set_link_cuts(std::shared_ptr<const LinkCuts> cuts) {
-  for (const RunPart& part : parts_)
-    for (Observer* observer : part.observers_)
-      if (auto* reader = dynamic_cast<LinkCutsReader*>(observer)) reader->set_link_cuts(cuts);
-}
-
-void EventRouter::annotated(Time at, const Record& note) {
-  for (ComputationReader* reader : computation_readers_) reader->annotated(at, note);
-}
-
-void EventRouter::computed(Time at, const Record& note, Duration core_time) {
-  for (ComputationReader* reader : computation_readers_) reader->computed(at, note, core_time);
-}
-
-void EventRouter::note_idle_run() {
-  for (const RunPart& part : parts_)
-    for (Observer* observer : part.observers_)
-      if (auto* reader = dynamic_cast<IdleRunReader*>(observer)) reader->note_idle_run();
 }
 
 JudgedPart judged_part(const ComponentInfo& component) {

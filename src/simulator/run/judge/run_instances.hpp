@@ -16,11 +16,9 @@
 #include <vector>
 
 #include "core/checker.hpp"
-#include "core/hosting/work_control.hpp"
 #include "core/results/observer_list.hpp"
-#include "core/work/run_end.hpp"
-#include "observers/ledgers/link_cuts.hpp"
 #include "observers/ledgers/work_recorder.hpp"
+#include "simulator/run/judge/run_contexts.hpp"
 #include "simulator/scenario/groups/instances.hpp"
 
 namespace conclave {
@@ -76,8 +74,8 @@ class RunPart {
 };
 
 /// Gives each event to the part of its agent, or to the part that the agent has addressed
-/// (core/groups/group_addressed.hpp). It also passes on what the engine tells its observers outside the events.
-class EventRouter final : public Observer, public LinkCutsReader, public ComputationReader, public IdleRunReader {
+/// (core/groups/group_addressed.hpp).
+class EventRouter final : public Observer {
  public:
   /// Borrows the family's name and `run`.
   EventRouter(const ObserverFacts& run, std::string_view family);
@@ -91,10 +89,6 @@ class EventRouter final : public Observer, public LinkCutsReader, public Computa
   EventKinds interests() const override { return interests_; }
   bool follows_agent(AgentId agent) const override;
   void observe(const Event& event) override;
-  void set_link_cuts(std::shared_ptr<const LinkCuts> cuts) override;
-  void annotated(Time at, const Record& note) override;
-  void computed(Time at, const Record& note, Duration core_time) override;
-  void note_idle_run() override;
 
  private:
   /// An agent that has addressed other parts than its own.
@@ -113,7 +107,6 @@ class EventRouter final : public Observer, public LinkCutsReader, public Computa
   std::vector<RunPart*> part_of_;  ///< The part of each agent, or null if it is in none.
   std::map<AgentId, Guest> guests_;
   EventKinds interests_{};
-  std::vector<ComputationReader*> computation_readers_;
 };
 
 /// Returns for which part of a run this checker or outcome is made. The result is never `undeclared`.
@@ -122,12 +115,14 @@ JudgedPart judged_part(const ComponentInfo& component);
 class RunInstances {
  public:
   /// Borrows the planned roster, and what the other arguments refer to.
-  RunInstances(InstanceFinder finder, const RunFacts& run, const Roster& planned)
-      : finder_(std::move(finder)), facts_(run, planned) {}
+  RunInstances(InstanceFinder finder, const RunFacts& run, const Roster& planned, RunTimes times)
+      : finder_(std::move(finder)), facts_(run, planned), contexts_(std::move(times)) {}
 
   const Roster& roster() const { return facts_.shared().roster; }
   /// The facts for the observers of the whole run.
   const ObserverFacts& observer_facts() const { return facts_; }
+  /// Each checker and outcome is made with facts that have passed through it.
+  RunContexts& contexts() { return contexts_; }
   /// Returns the instances of the family. Borrows its name.
   const FamilyInstances& of(std::string_view family);
   /// The parts for which a component of this family is made; empty if it is made once for the run.
@@ -146,6 +141,7 @@ class RunInstances {
 
   const InstanceFinder finder_;
   const ObserverFacts facts_;
+  RunContexts contexts_;
   std::map<std::string_view, FamilyInstances> families_;
   std::map<std::pair<std::string_view, JudgedPart>, std::unique_ptr<EventRouter>> routers_;  ///< null without parts
 };

@@ -87,31 +87,33 @@ RunObservers::RunObservers(const Scenario& scenario, Run& run, ResultDetail& det
              &faults_,
              &work_},
       checkers_(scenario, facts_, scope_.planned_roster()),
-      outcomes_(make_outcomes(scenario, checkers_.instances().observer_facts(), detail)),
+      outcomes_(make_outcomes(scenario, checkers_.instances(), detail)),
       instances_(checkers_.instances(), detail) {
   // The scope and the recorders go before the caller's observers. They must see each event before their readers do.
   std::vector<Observer*>& observers = options.observers;
   if (!scenario.faults.empty() || !scenario.link_faults.empty()) observers.push_back(&coverage_);
   observers.insert(observers.begin(), {&faults_, &work_});
+  options.faults = &faults_;
   scope_.subscribe(observers);
 
   // The checkers also subscribe the routers of the instances, which need all their outcomes by then.
   for (const auto& [name, outcome] : outcomes_) instances_.add(name, *outcome);
-  checkers_.subscribe(observers);
+  checkers_.subscribe(options);
   for (const auto& [name, outcome] : outcomes_) observers.push_back(outcome.get());
 
-  warning_sources_ = std::make_unique<const WarningSources>(scenario, observers);
+  warning_sources_ = std::make_unique<const WarningSources>(scenario, options);
   user_work_ = &work_.source<UserWork>(facts_);
   event_work_ = make_event_work(scenario, facts_);
   rule_coverage_ = std::make_unique<RuleCoverage>(scenario, observers);
-  advice_ = std::make_unique<RunAdvice>(scenario, facts_, observers);
+  advice_ = std::make_unique<RunAdvice>(scenario, facts_, options);
   if (std::ranges::any_of(scenario.groups, stores_on_disk)) {
     disks_ = std::make_unique<DiskObserver>();
     observers.push_back(disks_.get());
   }
   performance_ = std::make_unique<PerformanceMeter>(scenario, detail, observers);
-  waits_ = WaitMeter::subscribe(detail, scenario.roster.size(), observers);
-  early_ends_ = std::make_unique<EarlyEnds>(scenario, facts_, checkers_, outcomes_, *user_work_, options);
+  waits_ = WaitMeter::subscribe(detail, scenario.roster.size(), options);
+  const EndDemands& demands = checkers_.instances().contexts().demands();
+  early_ends_ = std::make_unique<EarlyEnds>(scenario, facts_, demands, outcomes_, *user_work_, options);
 }
 
 FinishedRun RunObservers::close(RunResult result, const ResultDetail& detail, Expect expect) {
@@ -146,7 +148,8 @@ FinishedRun RunObservers::close(RunResult result, const ResultDetail& detail, Ex
 
 Verdicts RunObservers::conclude_checks(const FinishedRun& finished) {
   // The verdicts come first, because users' checkers can cause warnings. Only outcomes get the measurement period.
-  const RunEnd end{finished.result.end.at, finished.result.end.interrupted};
+  RunEnd end = finished.result.end;
+  end.measured = {};
   const InstanceService service(scenario_, instances_, all_accounts(outcomes_, *user_work_),
                                 coverage_.onsets(finished.result));
   std::vector<CheckResult> checks = checkers_.conclude(end, &service);

@@ -1,32 +1,4 @@
 // Owns the observers of one run: its checkers and outcomes, and the recorders, advisers and end rules beside them.
-//
-// An observer can also derive from the optional interfaces below, which the run finds by `dynamic_cast`.
-//
-//   interface              the observer ...                                        found in
-//   TimeDemand             keeps the run going while it is undecided               DecidedEnd, SettledEnd
-//   LimitedDemand          does so only until a time that it names                 demanded_until()
-//   OwnDeadlines           has deadlines that depend on the work                   DecidedEnd
-//   DelayedEffects         knows when the effects of an ended fault are due        DecidedEnd
-//   EndForecastReader      learns how long a run without `stop_at` will last       DecidedEnd
-//   TemporaryFaultsReader  gets the periods of the temporary faults                LivenessBounds
-//   StagedHealingReader    gets the stages of its `heal_at`                        LivenessBounds
-//   WarmUpReader           gets the end of the warm-up                             make_outcomes()
-//   StreamedOutcome        writes its value without holding it in memory           conclude_outcomes()
-//   ComputationBorrower    looks computations up in the outcome of the whole run   InstanceOutcomes
-//   CauseSource            gives the kind of evidence for each of its causes       run/causes/run_causes.cpp
-//   LayerWarningSource     is told about the layers of the groups                  WarningSources
-//   ComputationReader      learns how long computations have used a core           engine/run.cpp
-//   MovementReader         gets the log of the agents' movement                    engine/run.cpp
-//   LinkContentionReader   learns about contention on links                        engine/run.cpp
-//   StepLogReader          gets the log of the steps with effects                  engine/run.cpp
-//   PathReader             gets the critical paths of the work                     WaitMeter
-//   LinkCutsReader         gets the scheduled cuts of links                        engine/network/scheduled_cuts.cpp
-//   IdleRunReader          learns that a longer run would have had no more events  engine/ending/idle_run.cpp
-//   SendSampler            needs only a sample of the sent messages                trace/event_stream.cpp
-//
-// If a family has several instances, their observers are hidden behind an EventRouter and a SplitChecker. The router
-// forwards ComputationReader, LinkCutsReader and IdleRunReader by hand, and the checker forwards TimeDemand,
-// LimitedDemand and OwnDeadlines. A new interface may have to be added there too.
 #pragma once
 
 #include <memory>

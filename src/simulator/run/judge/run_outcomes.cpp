@@ -3,9 +3,7 @@
 #include <string_view>
 
 #include "core/component.hpp"
-#include "core/results/streamed_outcome.hpp"
 #include "core/text/json_sink.hpp"
-#include "observers/ledgers/warm_up_reader.hpp"
 #include "simulator/run/judge/checker_set.hpp"
 #include "simulator/run/judge/expectations.hpp"
 #include "simulator/run/results/figure_values.hpp"
@@ -27,30 +25,26 @@ void write_outcomes(const NamedOutcomes& outcomes, std::span<const InstanceResul
                     JsonSink& sink) {
   sink.begin_object();
   for (const auto& [name, outcome] : outcomes) {
-    if (const auto* streamed = dynamic_cast<const StreamedOutcome*>(outcome.get())) {
-      if (streamed->empty()) continue;
-      sink.key(name);
-      streamed->write(end, sink);
-    } else if (nlohmann::ordered_json value = totals_of(name, *outcome, instances, end); !value.is_null()) {
+    if (outcome->write_member(name, end, sink)) continue;
+    if (nlohmann::ordered_json value = totals_of(name, *outcome, instances, end); !value.is_null())
       sink.member(name, std::move(value));
-    }
   }
   sink.end();
 }
 
 }  // namespace
 
-NamedOutcomes make_outcomes(const Scenario& scenario, const ObserverFacts& facts, const ResultDetail& detail) {
+NamedOutcomes make_outcomes(const Scenario& scenario, RunInstances& instances, const ResultDetail& detail) {
+  RunContexts& contexts = instances.contexts();
   NamedOutcomes outcomes;
   for (const std::string& name : OutcomeCatalog::names()) {
     if (!has_family(scenario, find_component(OutcomeKind::kName, name)->family)) continue;
 
     Diagnostics none;
-    outcomes.emplace_back(name,
-                          OutcomeCatalog::configure(name, Value(), none).make(facts.of(OutcomeKind::kName, name)));
+    const RunFacts& facts =
+        contexts.add(instances.observer_facts().of(OutcomeKind::kName, name), &contexts.add_demand());
+    outcomes.emplace_back(name, OutcomeCatalog::configure(name, Value(), none).make(facts));
     outcomes.back().second->set_result_detail(detail);
-    if (auto* reader = dynamic_cast<WarmUpReader*>(outcomes.back().second.get()); reader && scenario.over_time)
-      reader->set_warm_up_end(Time(scenario.over_time->after));
   }
   return outcomes;
 }

@@ -17,8 +17,8 @@ namespace conclave {
 
 using NamedOutcomes = std::vector<std::pair<std::string, std::unique_ptr<Outcome>>>;
 
-/// Creates the outcomes of the scenario's families. They borrow `detail`.
-NamedOutcomes make_outcomes(const Scenario& scenario, const ObserverFacts& facts, const ResultDetail& detail);
+/// Creates the outcomes of the scenario's families. They borrow from `instances`, and `detail`.
+NamedOutcomes make_outcomes(const Scenario& scenario, RunInstances& instances, const ResultDetail& detail);
 
 std::vector<const Outcome*> without_names(const NamedOutcomes& outcomes);
 

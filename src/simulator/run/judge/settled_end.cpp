@@ -46,10 +46,11 @@ Duration longest_duration_in(const Value& options) {
 
 }  // namespace
 
-SettledEnd::SettledEnd(const Scenario& scenario, const RunFacts& facts, const CheckerSet& checkers,
+SettledEnd::SettledEnd(const Scenario& scenario, const RunFacts& facts, const EndDemands& demands,
                        std::function<bool()> work_settled, const SettlingTimes& quiet)
     : scenario_(scenario),
       estimate_(facts.estimate),
+      demands_(demands),
       timeline_(facts),
       work_settled_(std::move(work_settled)),
       quiet_(quiet),
@@ -60,11 +61,6 @@ SettledEnd::SettledEnd(const Scenario& scenario, const RunFacts& facts, const Ch
     if (const OfferedLoad* load = offered_load(estimate_, group.agents))
       first_look_ = std::max(first_look_, load->last_offer());
   if (!estimate_.perfect_clocks()) first_look_ = kNever;  // their errors can grow for ever
-  for (std::size_t i = 0; i < scenario.checks.size(); i++) consult(checkers[i]);
-}
-
-void SettledEnd::consult(const Observer& observer) {
-  if (const auto* demand = dynamic_cast<const TimeDemand*>(&observer)) demands_.push_back(demand);
 }
 
 void SettledEnd::observe(const Event& event) {
@@ -120,7 +116,9 @@ bool SettledEnd::is_settled(Time now) const {
   };
   if (!quiet_.faults_end && std::ranges::any_of(scenario_.faults, awaits_trigger)) return false;
 
-  const auto needs_time = [&](const TimeDemand* demand) { return demand->needs_time(Time(scenario_.stop_at)); };
+  const auto needs_time = [&](const EndDemand& demand) {
+    return demand.waits_until(kStartOfRun, Time(scenario_.stop_at)) > kStartOfRun;
+  };
   return std::ranges::none_of(demands_, needs_time) && work_settled_();
 }
 

@@ -19,10 +19,9 @@
 #include <span>
 #include <vector>
 
-#include "core/work/run_end.hpp"
 #include "observe/fault_timeline.hpp"
 #include "simulator/engine/ending/end_rule.hpp"
-#include "simulator/run/judge/checker_set.hpp"
+#include "simulator/run/judge/run_contexts.hpp"
 #include "simulator/scenario/scenario.hpp"
 
 namespace conclave {
@@ -40,13 +39,10 @@ struct SettlingTimes {
 /// Subscribe it to the run, and name it as RunOptions::end_rule.
 class SettledEnd final : public Observer, public EndRule {
  public:
-  /// Borrows the scenario, the checkers and what `facts` refers to. `work_settled` says whether there was work, and all
+  /// Borrows the scenario, the demands and what `facts` refers to. `work_settled` says whether there was work, and all
   /// of it has ended. It is called once in a quiet period, so it may list the units.
-  SettledEnd(const Scenario& scenario, const RunFacts& facts, const CheckerSet& checkers,
+  SettledEnd(const Scenario& scenario, const RunFacts& facts, const EndDemands& demands,
              std::function<bool()> work_settled, const SettlingTimes& quiet = {});
-
-  /// Lets an observer keep the run going if it is a TimeDemand. Borrows it.
-  void consult(const Observer& observer);
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
   void observe(const Event& event) override;
@@ -75,13 +71,13 @@ class SettledEnd final : public Observer, public EndRule {
 
   const Scenario& scenario_;
   const NetworkEstimate& estimate_;
+  const EndDemands& demands_;
   FaultTimeline timeline_;
   const std::function<bool()> work_settled_;
   const SettlingTimes quiet_;
   const std::optional<Time> faults_end_;  ///< It is empty if the scenario has no faults.
   const bool unbounded_delays_;           ///< a message can take longer than the network's estimate
   Time first_look_;
-  std::vector<const TimeDemand*> demands_;
   Time last_event_{};
   Time last_look_{};
   std::optional<Silence> silence_;

@@ -107,13 +107,15 @@ Verdict combined_verdict(const std::vector<PartVerdict>& parts, bool named) {
 }  // namespace
 
 SplitChecker::SplitChecker(const CheckerCatalog::Chosen& check, const FamilyInstances& instances,
-                           std::span<RunPart* const> parts)
+                           std::span<RunPart* const> parts, RunContexts& contexts)
     : name_(check.name),
       instances_(instances),
       is_own_check_(std::ranges::any_of(
           instances.all, [&](const FamilyInstance& instance) { return instance.own_checks.contains(check.name); })) {
+  JointDemand& demand = contexts.add_demand();
   for (RunPart* part : parts) {
-    const RunFacts& facts = part->observer_facts().of(CheckerKind::kName, check.name);
+    const auto waits = applies_to(part->instance()) ? JointDemand::Waits::honoured : JointDemand::Waits::ignored;
+    const RunFacts& facts = contexts.add(part->observer_facts().of(CheckerKind::kName, check.name), &demand, waits);
     part->add(*pieces_.emplace_back(Piece{part, check.make(facts)}).checker);
   }
 }
@@ -170,36 +172,6 @@ Advisories SplitChecker::advisories() const {
     return all;
   };
   return {labelled(warnings), labelled(notes)};
-}
-
-bool SplitChecker::needs_time(Time stop_at) const {
-  return std::ranges::any_of(pieces_, [&](const Piece& piece) {
-    const auto* demand = dynamic_cast<const TimeDemand*>(piece.checker.get());
-    return demand && applies_to(piece.part->instance()) && demand->needs_time(stop_at);
-  });
-}
-
-Time SplitChecker::waits_until(Time faults_end, Time stop_at) const {
-  Time latest = kStartOfRun;
-  for (const Piece& piece : pieces_)
-    if (const auto* demand = dynamic_cast<const TimeDemand*>(piece.checker.get()))
-      latest = std::max(latest, demanded_until(*demand, faults_end, stop_at));
-  return latest;
-}
-
-Time SplitChecker::latest_deadline(Time now) const {
-  Time latest = kStartOfRun;
-  for (const Piece& piece : pieces_)
-    if (const auto* own = dynamic_cast<const OwnDeadlines*>(piece.checker.get()))
-      latest = std::max(latest, own->latest_deadline(now));
-  return latest;
-}
-
-bool SplitChecker::has_failed(Time now) const {
-  return std::ranges::any_of(pieces_, [now](const Piece& piece) {
-    const auto* own = dynamic_cast<const OwnDeadlines*>(piece.checker.get());
-    return own && own->has_failed(now);
-  });
 }
 
 }  // namespace conclave

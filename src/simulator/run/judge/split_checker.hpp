@@ -12,18 +12,16 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/work/derived_end.hpp"
-#include "core/work/run_end.hpp"
-#include "observers/ledgers/limited_demand.hpp"
 #include "simulator/run/judge/checker_set.hpp"
 #include "simulator/run/judge/run_instances.hpp"
 
 namespace conclave {
 
-class SplitChecker final : public Checker, public LimitedDemand, public OwnDeadlines {
+class SplitChecker final : public Checker {
  public:
   /// Adds a checker to each part. Borrows the instances and the parts. The parts of one instance must be adjacent.
-  SplitChecker(const CheckerCatalog::Chosen& check, const FamilyInstances& instances, std::span<RunPart* const> parts);
+  SplitChecker(const CheckerCatalog::Chosen& check, const FamilyInstances& instances, std::span<RunPart* const> parts,
+               RunContexts& contexts);
 
   /// The checkers of the parts get their events from the router.
   EventKinds interests() const override { return {}; }
@@ -34,10 +32,6 @@ class SplitChecker final : public Checker, public LimitedDemand, public OwnDeadl
   /// Combines the verdicts that this function gives for the checkers of the parts.
   Verdict combine(const std::function<Verdict(Checker&, const Roster& part)>& conclude_part);
   Advisories advisories() const override;
-  bool needs_time(Time stop_at) const override;
-  Time waits_until(Time faults_end, Time stop_at) const override;
-  Time latest_deadline(Time now) const override;
-  bool has_failed(Time now) const override;
   /// The verdict of each instance, which is valid after conclude(). It is empty if the family has one instance.
   const std::vector<InstanceVerdict>& verdicts() const { return verdicts_; }
 

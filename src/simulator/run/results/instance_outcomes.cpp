@@ -105,7 +105,8 @@ void InstanceOutcomes::add(const std::string& name, const Outcome& totals) {
   const OutcomeCatalog::Chosen chosen = OutcomeCatalog::configure(name, Value(), none);
   for (RunPart* part : parts) {
     if (!part->instance()) continue;
-    const RunFacts& facts = part->observer_facts().of(OutcomeKind::kName, name);
+    // The outcome of the whole run makes the demands on its end.
+    const RunFacts& facts = instances_.contexts().add(part->observer_facts().of(OutcomeKind::kName, name), nullptr);
     Outcome& outcome = *entry_of(info.family, *part).outcomes.emplace_back(Named{name, chosen.make(facts)}).outcome;
     outcome.set_result_detail(detail);
     if (auto* borrower = dynamic_cast<ComputationBorrower*>(&outcome)) borrower->borrow_computations(totals);

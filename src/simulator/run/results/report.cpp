@@ -7,6 +7,7 @@
 
 #include "core/text/json.hpp"
 #include "core/units.hpp"
+#include "observers/ledgers/run_logs.hpp"
 #include "simulator/run/causes/cause_summary.hpp"
 #include "simulator/run/judge/agent_scope.hpp"
 #include "simulator/run/judge/expectations.hpp"
@@ -306,7 +307,7 @@ void write_results(const Report& report, const Json& folder_only, const RunFolde
   write_file(folder.path() / "metrics.json", json_line(metrics_value(report, report.measurements)));
   if (!report.measurements.over_time.is_null())
     write_file(folder.path() / "over_time.json", json_line(report.measurements.over_time));
-  if (const auto& log = report.result.movement)
+  if (const auto& log = logs_of(report.result.end).movement)
     write_movement_file(*log, report.scenario.roster, report.result.end.at, folder.path() / kMovementFile);
 
   nlohmann::ordered_json verdict = verdict_value(report);

@@ -49,7 +49,10 @@ std::string record_events(const Scenario& scenario, const fs::path& folder, Caus
     Run run(scenario);
     const auto events = substitute ? substitute(trace_header(scenario, run.plan()), scenario.roster) : nullptr;
     RunOptions options;
-    if (events) options.observers.push_back(events.get());
+    if (events) {
+      options.observers.push_back(events.get());
+      options.path_readers.push_back(events.get());
+    }
     const Recording recording{.folder = folder,
                               .trace = events ? Recording::Trace::none : Recording::Trace::compressed,
                               .work_table = true,

@@ -13,6 +13,7 @@
 #include "simulator/run/causes/cause_tester.hpp"
 #include "simulator/run/trials/code_gate.hpp"
 #include "simulator/run/trials/unrepeatable_run.hpp"
+#include "simulator/run/waits/run_paths.hpp"
 #include "simulator/scenario/load.hpp"
 
 namespace conclave {
@@ -34,8 +35,8 @@ struct RecordedRun {
 /// True if the folder's run has ended, and its trace was not kept because it was large.
 bool has_omitted_trace(const std::filesystem::path& folder);
 
-/// Receives the events of a run in place of its trace.
-class TraceSubstitute : public Observer {
+/// Receives the events of a run in place of its trace, and then its paths. So a run of any size measures its waits.
+class TraceSubstitute : public Observer, public PathReader {
  public:
   /// `header` and `roster` are as for a TraceWriter. The roster outlives the substitute.
   using Make = std::function<std::unique_ptr<TraceSubstitute>(std::string header, const Roster& roster)>;

@@ -1,7 +1,7 @@
 // The cause of a missed deadline or of a missed latency of `expect`: the parts of the late units alone.
 #pragma once
 
-#include "observers/ledgers/cause_source.hpp"
+#include "core/results/run_cause.hpp"
 #include "simulator/run/results/phases/run_evidence.hpp"
 
 namespace conclave {

@@ -80,7 +80,7 @@ class RunPaths {
   std::vector<KindPaths> kinds_;
 };
 
-/// An observer with this interface is shown the paths of a run.
+/// Is shown the paths of a run. Name it among RunOptions::path_readers.
 class PathReader {
  public:
   /// It is called once after the run, before the results are written. The paths are valid only during the call.

@@ -6,7 +6,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/event.hpp"
 #include "simulator/run/waits/run_paths.hpp"
 
 namespace conclave {
@@ -14,12 +13,8 @@ namespace conclave {
 /// The member of verdict.json.
 inline constexpr const char* kSlowestPaths = "slowest_paths";
 
-class SlowestPaths final : public Observer, public PathReader {
+class SlowestPaths final : public PathReader {
  public:
-  EventKinds interests() const override { return {}; }
-  bool follows_agent(AgentId) const override { return false; }
-  void observe(const Event&) override {}
-
   bool demands_paths() const override { return false; }
   void read_paths(RunPaths& paths) override;
 

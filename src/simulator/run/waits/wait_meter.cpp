@@ -1,30 +1,28 @@
 #include "simulator/run/waits/wait_meter.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include "core/faults/fault_events.hpp"
+#include "simulator/engine/run.hpp"
 #include "simulator/run/results/work/work_ledger.hpp"
 #include "simulator/run/waits/wait_demand.hpp"
 
 namespace conclave {
 
-std::unique_ptr<WaitMeter> WaitMeter::subscribe(const ResultDetail& detail, std::uint32_t agents,
-                                                std::vector<Observer*>& observers) {
-  std::vector<PathReader*> readers;
-  for (Observer* observer : observers)
-    if (auto* reader = dynamic_cast<PathReader*>(observer)) readers.push_back(reader);
+std::unique_ptr<WaitMeter> WaitMeter::subscribe(const ResultDetail& detail, std::uint32_t agents, RunOptions& options) {
+  const std::vector<PathReader*>& readers = options.path_readers;
   const bool is_asked = std::ranges::any_of(readers, &PathReader::demands_paths) || detail.asks_for(kWaitsKey);
   if (!is_asked && (detail.omits_unread() || detail.asks_for(kNoWaitsKey))) return nullptr;
 
   auto meter = std::make_unique<WaitMeter>();
-  meter->readers_ = std::move(readers);
+  meter->readers_ = readers;
 
   // So many agents would soon pass the limit of steps, and the log would only add to their peak memory.
   constexpr std::uint32_t kMeasuredAgentsMax = 5'000;
   if (!is_asked) meter->steps_.steps_max = agents > kMeasuredAgentsMax ? 0 : kMeasuredStepsMax;
 
-  observers.push_back(meter.get());
+  options.observers.push_back(meter.get());
+  options.step_log = &meter->steps_;
   return meter;
 }
 

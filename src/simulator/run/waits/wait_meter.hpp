@@ -10,19 +10,18 @@
 namespace conclave {
 
 class WorkLedger;
+struct RunOptions;
 
-class WaitMeter final : public Observer, public StepLogReader {
+class WaitMeter final : public Observer {
  public:
-  /// Returns a meter that it has added to the observers, or null if nothing reads the waits. Searches do not come here,
+  /// Returns a meter that it has added to the options, or null if nothing reads the waits. Searches do not come here,
   /// and the runs of sweeps and tests omit the results that no path names.
-  static std::unique_ptr<WaitMeter> subscribe(const ResultDetail& detail, std::uint32_t agents,
-                                              std::vector<Observer*>& observers);
+  static std::unique_ptr<WaitMeter> subscribe(const ResultDetail& detail, std::uint32_t agents, RunOptions& options);
 
   EventKinds interests() const override { return {EventKind::emitted, EventKind::dropped}; }
   bool reads_record(const RecordType& kind) const override;
   bool follows_agent(AgentId) const override { return false; }
   void observe(const Event& event) override;
-  StepLog& step_log() override { return steps_; }
 
   /// Finds the paths of the ledger's work, and shows them to the PathReaders. The paths belong to the meter, and borrow
   /// the scenario, the facts and the ledger's accounts.

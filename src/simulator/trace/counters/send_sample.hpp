@@ -9,6 +9,7 @@
 namespace conclave {
 
 /// How many messages this one stands for; 0 if it is not in the sample. `bytes` are those of all its copies.
+/// An observer with Observer::small_bytes() may get the other messages too, so it must apply this itself.
 constexpr std::uint64_t send_weight(AgentId sender, std::uint64_t message, std::uint64_t bytes,
                                     std::uint64_t small_bytes) {
   constexpr int kBits = 4;
@@ -17,11 +18,5 @@ constexpr std::uint64_t send_weight(AgentId sender, std::uint64_t message, std::
   const std::uint64_t phase = message * 0x9e3779b97f4a7c15 + index(sender) * std::uint64_t{0x6a09e667f3bcc909};
   return phase >> (64 - kBits) == 0 ? 1 << kBits : 0;
 }
-
-/// An observer that needs only the sample. It may get the other messages too, so it must apply send_weight() itself.
-class SendSampler : public Observer {
- public:
-  virtual std::uint64_t small_bytes() const = 0;
-};
 
 }  // namespace conclave

@@ -39,7 +39,7 @@ RunProgressLine::RunProgressLine(const Scenario& scenario, const Run& run, RunOp
   PollPace::interrupt = &interrupt_asked;
   PollPace::is_overdue = is_interrupt_overdue;
 
-  options.observers.push_back(this);
+  options.end_forecast = this;
   options.poll = [this](Time now) {
     poll(now);
     return interrupt_asked.load();

@@ -11,16 +11,14 @@
 
 namespace conclave {
 
-class RunProgressLine final : public Observer, public EndForecastReader {
+class RunProgressLine final : public EndForecastReader {
  public:
   /// Adds itself to the options, and takes over the interrupts from SimGrid. Only one may exist at a time.
   RunProgressLine(const Scenario& scenario, const Run& run, RunOptions& options);
   RunProgressLine(const RunProgressLine&) = delete;
   RunProgressLine& operator=(const RunProgressLine&) = delete;
-  ~RunProgressLine() override;
+  ~RunProgressLine();
 
-  EventKinds interests() const override { return {}; }
-  void observe(const Event&) override {}
   void note_forecast(const EndForecast& forecast) override { forecast_ = forecast; }
 
   /// Measures the memory a last time, and takes the line away from the terminal.

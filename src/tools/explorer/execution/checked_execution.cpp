@@ -8,6 +8,7 @@
 #include "simulator/run/judge/advisers.hpp"
 #include "simulator/run/judge/checker_set.hpp"
 #include "simulator/run/judge/idle_declarations.hpp"
+#include "simulator/run/judge/run_instances.hpp"
 #include "simulator/run/judge/settled_end.hpp"
 #include "simulator/scenario/python/python_files.hpp"
 #include "tools/explorer/deviation.hpp"
@@ -88,20 +89,22 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
   RunOptions options{.observers = std::move(observers)};
   FaultRecorder recorder(scope_.roster());
   options.observers.insert(options.observers.begin(), &recorder);
+  options.faults = &recorder;
   scope_.subscribe(options.observers);
 
   const RunFacts facts{
       scope_.roster(), variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at), variant_.crypto.signatures,
       run_.estimate(), &recorder};
   CheckerSet checkers(timed_, facts, scope_.planned_roster());
-  checkers.subscribe(options.observers);
+  checkers.subscribe(options);
   std::optional<WarningSources> sources;
-  if (advises_) sources.emplace(timed_, options.observers);
+  if (advises_) sources.emplace(timed_, options);
 
   std::optional<SettledEnd> settled;
   if (quiet_ && IdleDeclarations(timed_).all_idle()) {
+    const EndDemands& demands = checkers.instances().contexts().demands();
     settled.emplace(
-        variant_, facts, checkers, [] { return true; }, SettlingTimes{*quiet_, quiet_, end_of_own_faults(timed_)});
+        variant_, facts, demands, [] { return true; }, SettlingTimes{*quiet_, quiet_, end_of_own_faults(timed_)});
     options.observers.push_back(&*settled);
     options.end_rule = &*settled;
   }

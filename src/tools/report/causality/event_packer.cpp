@@ -34,8 +34,7 @@ CausalTraceRow row_of_event(const Event& event) {
   return row;
 }
 
-/// It is a PathReader so that a run of any size measures its waits for the page.
-class EventPacker final : public TraceSubstitute, public PathReader {
+class EventPacker final : public TraceSubstitute {
  public:
   EventPacker(std::string header, const Roster& roster)
       : header_(std::move(header)), roster_(roster), builder_(roster.size()) {}

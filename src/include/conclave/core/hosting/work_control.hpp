@@ -44,7 +44,7 @@ struct WorkControl : RecordOf<WorkControl> {
   }
 };
 
-/// An observer that also derives from this class learns how long annotated computations have used a core. The calls
+/// Learns how long annotated computations have used a core, once it follows them (ledgers/run_context.hpp). The calls
 /// come from the engine's thread, ahead of the events, so they must not share state with observe().
 class ComputationReader {
  public:

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/advisory.hpp"
-#include "observers/ledgers/cause_source.hpp"
+#include "core/results/run_cause.hpp"
 
 namespace conclave {
 

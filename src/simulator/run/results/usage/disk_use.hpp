@@ -11,9 +11,9 @@
 #include "core/checker.hpp"
 #include "core/event.hpp"
 #include "core/options/time_window.hpp"
+#include "core/results/run_cause.hpp"
 #include "core/roster.hpp"
 #include "core/statistics/duration_histogram.hpp"
-#include "observers/ledgers/cause_source.hpp"
 #include "simulator/run/results/usage/bottleneck.hpp"
 
 namespace conclave {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "observers/ledgers/cause_source.hpp"
+#include "core/results/run_cause.hpp"
 #include "simulator/trace/counters/metrics.hpp"
 
 namespace conclave {

@@ -11,8 +11,6 @@
 
 namespace conclave {
 
-struct RunEnd;
-
 /// An option that a cause concerns.
 struct CauseOption {
   CauseOption(const char* its_name, const char* its_remark = "") : name(its_name), remark(its_remark) {}
@@ -65,18 +63,5 @@ struct RunCause {
   Fault fault = Fault::none;
 };
 using RunCauses = std::vector<RunCause>;
-
-/// A run asks an outcome with this interface instead of calling Outcome::causes() and Outcome::delay_causes(),
-/// whose texts count as reasons and as limits.
-class CauseSource {
- public:
-  /// `dissemination` lists the settings of the dissemination layers, such as `fanout` and `overlay`.
-  virtual RunCauses find_causes(const RunEnd& end, const CauseOptions& dissemination) const = 0;
-  /// Returns the evidence that explains a delay and no other failure.
-  virtual RunCauses find_delay_causes(const RunEnd&) const { return {}; }
-
- protected:
-  ~CauseSource() = default;
-};
 
 }  // namespace conclave
