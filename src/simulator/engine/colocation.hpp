@@ -8,17 +8,17 @@
 #include <span>
 #include <vector>
 
-#include "simulator/engine/simulation.hpp"
+#include "simulator/engine/state/topology.hpp"
 
 namespace conclave {
 
 class Colocation {
  public:
-  explicit Colocation(const Simulation& simulation)
-      : first_(simulation.routes.access.size() + 1), agents_(simulation.destinations.size()) {
-    for (const Destination& each : simulation.destinations) most_ = std::max(most_, ++first_[each.host]);
+  explicit Colocation(const Topology& topology)
+      : first_(topology.routes.access.size() + 1), agents_(topology.destinations.size()) {
+    for (const Destination& each : topology.destinations) most_ = std::max(most_, ++first_[each.host]);
     std::partial_sum(first_.begin(), first_.end(), first_.begin());
-    for (std::size_t i = agents_.size(); i-- > 0;) agents_[--first_[simulation.destinations[i].host]] = agent(i);
+    for (std::size_t i = agents_.size(); i-- > 0;) agents_[--first_[topology.destinations[i].host]] = agent(i);
   }
 
   /// How many agents the fullest host has.

@@ -31,9 +31,9 @@ void apply_distance(Mobility& mobility, Time now, Errand& flow) {
 }  // namespace
 
 ExactExecutor::ExactExecutor(Simulation& simulation, Poll poll)
-    : Mechanics(simulation, simulation.stream, simulation.metrics),
+    : Mechanics(simulation, simulation.meters.stream, simulation.meters.metrics),
       poll_(std::move(poll)),
-      calm_(simulation.calm()),
+      calm_(simulation.network.calm(simulation.topology)),
       prefetcher_(simulation, {AgentId{0}, simulation.scenario.roster.size()}),
       prefetches_(prefetcher_.has_stacks() || simulation.agents.size() > StepPrefetcher::kCachedBareAgents) {}
 
@@ -85,7 +85,7 @@ void ExactExecutor::prefetch_steps(const QueueEntry& current, std::size_t positi
 void ExactExecutor::run_until(Time horizon) {
   if (!begun_) begin();
   while (requests_.empty() && !interrupted_ && !queue_.empty() &&
-         queue_.top().time <= std::min(horizon, simulation_.last_instant())) {
+         queue_.top().time <= std::min(horizon, simulation_.ending.last_instant())) {
     const QueueEntry entry = queue_.top();
     CONCLAVE_ASSERT(entry.time >= now_);
     now_ = entry.time;
@@ -110,15 +110,15 @@ void ExactExecutor::run_until(Time horizon) {
 void ExactExecutor::begin() {
   begun_ = true;
   for (Agent& each : simulation_.agents) prepare(each);
-  for (const auto& [host, outages] : simulation_.outages.hosts) {
+  for (const auto& [host, outages] : simulation_.topology.outages.hosts) {
     for (const Outage& outage : outages) {
       switch_at(outage.from, SwitchHost{host, false});
       if (outage.until != kNever) switch_at(outage.until, SwitchHost{host, true});
     }
   }
-  for (const Time at : simulation_.link_faults.limit_changes())
+  for (const Time at : simulation_.network.link_faults.limit_changes())
     if (at != kNever) switch_at(at, LimitLinks{});
-  for (const auto& [link, outages] : simulation_.outages.links) {
+  for (const auto& [link, outages] : simulation_.topology.outages.links) {
     for (const Outage& outage : outages) {
       switch_at(outage.from, SwitchLink{link, false});
       if (outage.until != kNever) switch_at(outage.until, SwitchLink{link, true});
@@ -148,11 +148,11 @@ void ExactExecutor::on_arrival(const QueueEntry& entry) {
   const std::size_t position = last ? queue_.pop() : queue_.replace_top(flight.entry(entry.slot));
   if (prefetches_) prefetch_steps(entry, position);
   Agent& to = agent(arrival.to);
-  const bool local = to.host == simulation_.destinations[index(flight.id.from)].host;
+  const bool local = to.host == simulation_.topology.destinations[index(flight.id.from)].host;
   std::optional<DropReason> by_distance = arrival.by_distance;
-  if (simulation_.mobility && flight.signal.range > 0 &&
-      simulation_.mobility->may_exceed(arrival.slack, arrival.left - flight.signal.queued))
-    by_distance = simulation_.mobility->loss(flight.signal, to.id, {arrival.leaves, arrival.left}, by_distance);
+  if (simulation_.network.mobility && flight.signal.range > 0 &&
+      simulation_.network.mobility->may_exceed(arrival.slack, arrival.left - flight.signal.queued))
+    by_distance = simulation_.network.mobility->loss(flight.signal, to.id, {arrival.leaves, arrival.left}, by_distance);
   const std::optional<DropReason> lost = either_loss(arrival.lost, by_distance);
   const auto feed = [&] { return feed_of(simulation_, flight.id.from, flight.bytes, arrival.leaves, arrival.left); };
   receive(to, {flight.id.with_copy(arrival.copy), flight.body}, flight.bytes, feed, local, lost);
@@ -173,15 +173,15 @@ void ExactExecutor::launch(Agent& from, const Departure& departure) {
 
 template <class AnyWire>
 void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
-  simulation_.largest_message = std::max(simulation_.largest_message, departure.bytes);
+  simulation_.network.largest_message = std::max(simulation_.network.largest_message, departure.bytes);
   const std::uint32_t slot = flights_.take();
   Flight& flight = flights_[slot];
   prefetch_bytes(&flight, kUsualFlightBytes);
-  Mobility* const mobility = simulation_.mobility.get();
+  Mobility* const mobility = simulation_.network.mobility.get();
   if (mobility) flight.signal = mobility->signal();
-  if (simulation_.routes.on_demand()) look_up_routes(from, departure);
+  if (simulation_.topology.routes.on_demand()) look_up_routes(from, departure);
   share_with_incoming(from, departure.id.departed);
-  MessageTraffic* const traffic = simulation_.traffic ? &*simulation_.traffic : nullptr;
+  MessageTraffic* const traffic = simulation_.network.traffic ? &*simulation_.network.traffic : nullptr;
   if (traffic) traffic->now = now_;
   AnyWire wire(simulation_, from, departure);
   arrivals_.clear();
@@ -204,7 +204,7 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
       arrival.by_distance = by_distance.lost;
       first.lost = either_loss(first.lost, by_distance.lost);
     }
-    if (!simulation_.short_arrivals.admit(wire.arriving())) {
+    if (!simulation_.network.short_arrivals.admit(wire.arriving())) {
       agent(id).downlink.expect(wire.arriving());
       wire.note_if_cut_off(id, first);
     }
@@ -237,26 +237,27 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
 }
 
 void ExactExecutor::look_up_routes(Agent& from, const Departure& departure) {
-  const RouteTable& routes = simulation_.routes;
+  const RouteTable& routes = simulation_.topology.routes;
   std::vector<std::uint32_t> new_zones;
   departure.to.each(from.id, [&](AgentId id, std::uint32_t) {
-    const Destination& to = simulation_.destinations[index(id)];
+    const Destination& to = simulation_.topology.destinations[index(id)];
     if (to.host == from.host || routes.looked_up.contains(RouteTable::pair(routes.zone[from.host], to.zone))) return;
-    simulation_.look_up_route(from.host, to.host);
+    simulation_.topology.look_up_route(from.host, to.host);
     new_zones.push_back(to.zone);
   });
 
   const bool has_no_access_link = routes.access[from.host].up == SerialisationRate::instant();
-  if (has_no_access_link && from.uplink_free > departure.id.departed && !tcp_ && !simulation_.link_faults.cuts(from.id))
+  if (has_no_access_link && from.uplink_free > departure.id.departed && !tcp_ &&
+      !simulation_.network.link_faults.cuts(from.id))
     move_queue_to_routes(from, departure.id.departed, new_zones);
 }
 
 /// A host's first link counts as its access link until a route begins with another one. The messages that queue there
 /// at that time hold back only those for the earlier destinations.
 void ExactExecutor::move_queue_to_routes(Agent& from, Time at, std::vector<std::uint32_t> new_zones) {
-  const RouteTable& routes = simulation_.routes;
+  const RouteTable& routes = simulation_.topology.routes;
   const std::uint32_t zone = routes.zone[from.host];
-  CoreQueues& queues = simulation_.core_queues[index(from.id)];
+  CoreQueues& queues = simulation_.network.core_queues[index(from.id)];
   std::ranges::sort(new_zones);
 
   const auto end = routes.looked_up.lower_bound(RouteTable::pair(zone + 1, 0));
@@ -276,21 +277,22 @@ void ExactExecutor::move_queue_to_routes(Agent& from, Time at, std::vector<std::
 /// and shared no link with the flows of other agents.
 void ExactExecutor::buffer_flow(Agent& from, const Agent& to, const Departure& departure) {
   if (from.host == to.host) return;
-  const RouteTable& routes = simulation_.routes;
+  const RouteTable& routes = simulation_.topology.routes;
   SerialisationRate rate;
   if (routes.on_demand()) {
-    rate = simulation_.route_rate(from.host, to.host);
+    rate = simulation_.topology.route_rate(from.host, to.host);
   } else {
     rate = slower(routes.access[from.host].up, routes.between(from.host, to.host).rate);
   }
   const Time begins = std::max(departure.id.departed, from.sent_until());
   from.held_until = std::min(
-      begins + simulation_.link_faults.rate_of(from.id, AccessDirection::up, rate).crossing(departure.bytes, begins),
+      begins +
+          simulation_.network.link_faults.rate_of(from.id, AccessDirection::up, rate).crossing(departure.bytes, begins),
       kFarFuture);
 }
 
 void ExactExecutor::launch_flows(Agent& from, const Departure& departure) {
-  const LinkFaults& faults = simulation_.link_faults;
+  const LinkFaults& faults = simulation_.network.link_faults;
   departure.to.each(from.id, [&](AgentId id, std::uint32_t) {
     buffer_flow(from, agent(id), departure);
     begin_errand(departure.id.departed,
@@ -324,9 +326,9 @@ void ExactExecutor::begin_errand(Time at, Errand&& errand) {
   }
   const auto* flow = std::get_if<StartFlow>(&errand.request);
   const bool local = flow && flow->from == flow->to;
-  if (flow && simulation_.mobility) apply_distance(*simulation_.mobility, now_, errand);
+  if (flow && simulation_.network.mobility) apply_distance(*simulation_.network.mobility, now_, errand);
   errands_[slot] = std::move(errand);
-  if (local) return finished(slot, at + simulation_.routes.loopback, true, 0);  // never leaves the host
+  if (local) return finished(slot, at + simulation_.topology.routes.loopback, true, 0);  // never leaves the host
   queue_.push({.time = at, .agent = asked, .what = Occurrence::activity, .slot = slot, .number = number});
 }
 
@@ -354,7 +356,7 @@ void ExactExecutor::finished(Ticket ticket, Time at, bool completed, std::uint64
   begun_by_.erase({errand.agent, ticket});
   sent_to_.erase({errand.to, ticket});
   errands_.give_back(ticket);
-  if (at <= simulation_.last_instant()) activities_--;
+  if (at <= simulation_.ending.last_instant()) activities_--;
   const Time when = std::max(at, now_);
   if (completed && !errand.fate.lost) errand.fate.lost = interruption(errand, when);
   if (errand.kind != Errand::Kind::compute) land_flow(errand, when + errand.fate.delay, completed);
@@ -380,14 +382,15 @@ void ExactExecutor::finished(Ticket ticket, Time at, bool completed, std::uint64
 std::optional<DropReason> ExactExecutor::interruption(const Errand& errand, Time ended) const {
   const auto* flow = std::get_if<StartFlow>(&errand.request);
   if (!flow || flow->from == flow->to) return std::nullopt;
-  const RouteTable& routes = simulation_.routes;
+  const RouteTable& routes = simulation_.topology.routes;
   const Time left = routes.on_demand() ? ended : ended - routes.latency(flow->from, flow->to);
-  if (errand.signal.range > 0 && simulation_.mobility->interrupts(errand.signal, errand.to, {errand.id.departed, left}))
+  if (errand.signal.range > 0 &&
+      simulation_.network.mobility->interrupts(errand.signal, errand.to, {errand.id.departed, left}))
     return DropReason::range;
-  if (!simulation_.link_faults.any()) return std::nullopt;
+  if (!simulation_.network.link_faults.any()) return std::nullopt;
   const Envelope envelope = errand.id.envelope(errand.to, errand.id.departed, left);
-  const std::optional<DropReason> lost = simulation_.link_faults.interruption(*errand.body, envelope);
-  if (lost) simulation_.departures.add(envelope);
+  const std::optional<DropReason> lost = simulation_.network.link_faults.interruption(*errand.body, envelope);
+  if (lost) simulation_.network.departures.add(envelope);
   return lost;
 }
 
@@ -399,9 +402,10 @@ void ExactExecutor::note_progress(Errand& errand, Time at, std::uint64_t flops_l
   compute->flops -= done;
   agent(errand.agent).computed += done;
   if (!errand.body) return;
-  for (ComputationReader* reader : simulation_.computation_readers)
-    reader->computed(at, *errand.body,
-                     Duration(std::llround(static_cast<double>(done) / simulation_.core_speeds[compute->host] * 1e9)));
+  for (ComputationReader* reader : simulation_.meters.computation_readers)
+    reader->computed(
+        at, *errand.body,
+        Duration(std::llround(static_cast<double>(done) / simulation_.topology.core_speeds[compute->host] * 1e9)));
 }
 
 /// What a flow has carried arrives, all copies of it.

@@ -27,11 +27,11 @@ std::vector<Ticket> tickets_of(const std::set<std::pair<AgentId, Ticket>>& all, 
 
 void ExactExecutor::control_work(Agent& owner, Time at, const RecordPtr& record) {
   const WorkControl& control = *record->as<WorkControl>();
-  if (simulation_.mobility) simulation_.mobility->control(owner.id, now_, control);
+  if (simulation_.network.mobility) simulation_.network.mobility->control(owner.id, now_, control);
   if (control.action == WorkControl::Action::move) return;
 
   if (control.action == WorkControl::Action::annotate) {
-    for (ComputationReader* reader : simulation_.computation_readers)
+    for (ComputationReader* reader : simulation_.meters.computation_readers)
       if (control.note) reader->annotated(at, *control.note);
     return;
   }
@@ -105,9 +105,9 @@ void ExactExecutor::stop_activities_of(std::uint32_t host) {
   }
   for (const Ticket ticket : tickets) stop_activity(ticket);
 
-  if (!simulation_.traffic) return;
+  if (!simulation_.network.traffic) return;
   for (const Agent& each : simulation_.agents)
-    if (each.host == host) simulation_.traffic->withdraw(each.id, now_);
+    if (each.host == host) simulation_.network.traffic->withdraw(each.id, now_);
 }
 
 /// The sender learns of the refusal after a round trip, so time passes if it tries again at once.
@@ -116,9 +116,9 @@ void ExactExecutor::refuse_transfer(Ticket ticket) {
   note_lost_to_crash(errands_[ticket].id, errands_[ticket].to, errands_[ticket].to);
 
   const StartFlow& flow = std::get<StartFlow>(errands_[ticket].request);
-  const RouteTable& routes = simulation_.routes;
+  const RouteTable& routes = simulation_.topology.routes;
   if (routes.on_demand() && !routes.looked_up.contains(RouteTable::pair(routes.zone[flow.from], routes.zone[flow.to])))
-    simulation_.look_up_route(flow.from, flow.to);
+    simulation_.topology.look_up_route(flow.from, flow.to);
   finished(ticket, now_ + 2 * routes.latency(flow.from, flow.to), false, flow.bytes);
 }
 
@@ -129,23 +129,24 @@ void ExactExecutor::lose_unsent(Agent& from, Time at) {
     for (Flight::Arrival& arrival : std::span(flights_[slot].next, flights_[slot].end)) {
       if (arrival.left <= at) continue;
       if (!tcp_ && arrival.copy == 0 && arrival.lost != DropReason::host_off) {
-        from.copies_waited.take_back(std::min(arrival.leaves, simulation_.stop_at) - at);
-        crossings_.take_back(simulation_, from, arrival.to, flights_[slot].bytes, {arrival.leaves, arrival.left}, at);
+        from.copies_waited.take_back(std::min(arrival.leaves, simulation_.ending.stop_at()) - at);
+        crossings_.take_back(simulation_.topology, from, arrival.to, flights_[slot].bytes,
+                             {arrival.leaves, arrival.left}, at);
       }
       // A copy that a later outage of its sender would have taken is recorded already.
       const bool is_recorded = arrival.lost == DropReason::host_off;
-      if (!is_recorded) simulation_.unsent_copies.add(at, arrival.tail);
+      if (!is_recorded) simulation_.network.unsent_copies.add(at, arrival.tail);
       arrival.lost = DropReason::host_off;
       note_lost_to_crash(flights_[slot].id, arrival.to, from.id);
     }
   }
 
-  if (simulation_.traffic && from.sent_until() > at) simulation_.traffic->withdraw(from.id, at);
+  if (simulation_.network.traffic && from.sent_until() > at) simulation_.network.traffic->withdraw(from.id, at);
   if (tcp_) tcp_->lose_unsent(now_, from, at);
   if (from.queued) from.queued->clear();
-  if (!simulation_.core_queues.empty()) simulation_.core_queues[index(from.id)].clear();
-  if (!simulation_.pair_orders.empty()) simulation_.pair_orders.of(from.id).lose_unsent(at);
-  if (simulation_.one_links) simulation_.duplex_loads[index(from.id)].restart(at);
+  if (!simulation_.network.core_queues.empty()) simulation_.network.core_queues[index(from.id)].clear();
+  if (!simulation_.network.pair_orders.empty()) simulation_.network.pair_orders.of(from.id).lose_unsent(at);
+  if (simulation_.topology.one_links) simulation_.network.duplex_loads[index(from.id)].restart(at);
   from.empty_uplink(at);
 }
 

@@ -7,6 +7,7 @@
 
 #include "simulator/engine/network/trunk_loads.hpp"
 #include "simulator/engine/simulation.hpp"
+#include "simulator/engine/world_request.hpp"
 
 namespace conclave {
 
@@ -41,9 +42,9 @@ class Executor {
 };
 
 /// The last event of a run that is over, or its end if a computation or a flow was still in progress then.
-inline Time end_of_activity(const Simulation& simulation, const Executor& executor) {
+inline Time end_of_activity(const Ending& ending, const Executor& executor) {
   const bool unfinished = executor.has_activities() && !executor.interrupted();
-  return unfinished ? std::max(executor.last_event(), simulation.last_instant()) : executor.last_event();
+  return unfinished ? std::max(executor.last_event(), ending.last_instant()) : executor.last_event();
 }
 
 }  // namespace conclave

@@ -46,7 +46,7 @@ class Mechanics {
  public:
   Mechanics(Simulation& simulation, EventStream& stream, Metrics& metrics)
       : simulation_(simulation), stream_(stream), metrics_(metrics) {
-    if (simulation.tcp) tcp_ = std::make_unique<TcpTransport>(simulation, tcp_driver_, metrics);
+    if (simulation.network.tcp) tcp_ = std::make_unique<TcpTransport>(simulation, tcp_driver_, metrics);
   }
 
   Time now() const { return now_; }
@@ -54,7 +54,7 @@ class Mechanics {
   TrunkCrossings& crossings() { return crossings_; }
 
  protected:
-  Agent& agent(AgentId id) { return simulation_.agents[index(id)]; }
+  Agent& agent(AgentId id) { return simulation_.agents[id]; }
   Derived& derived() { return static_cast<Derived&>(*this); }
 
   /// Schedules what the scenario has in store for an agent: its start, its host's first outage, its workload.
@@ -185,20 +185,22 @@ class Mechanics {
     if (copies > 1) from.sending.waited += (takes - takes / copies) / 2;  // the mean of them
     from.copies_waited.add(waited);
     if (ends - departure.id.departed > LongQueues::kThreshold && copies > 0) [[unlikely]]
-      simulation_.note_uplink_wait(from, ends - takes / copies - departure.id.departed);  // the last copy waits longest
-    if (simulation_.one_links) [[unlikely]]
+      simulation_.meters.note_uplink_wait(
+          from, ends - takes / copies - departure.id.departed);  // the last copy waits longest
+    if (simulation_.topology.one_links) [[unlikely]]
       note_duplex_use(from, departure.id.departed, ends, takes);
-    if (!simulation_.routes.trunks.empty() && !tcp_) crossings_.add(simulation_, from, departure, begins, ends);
+    if (!simulation_.topology.routes.trunks.empty() && !tcp_)
+      crossings_.add(simulation_, from, departure, begins, ends);
     if (departure.bytes > SlowStartNote::kBytesMin && !tcp_) [[unlikely]]
       note_large(from, departure);
   }
   /// Of a broadcast, only the first and the last receiver are looked at.
   [[gnu::noinline]] void note_large(const Agent& from, const Departure& departure) {
     const auto offer = [&](AgentId to) {
-      const std::uint32_t host = simulation_.destinations[index(to)].host;
+      const std::uint32_t host = simulation_.topology.destinations[index(to)].host;
       if (host == from.host) return;
       const SerialisationRate rate = path_rate(simulation_, from, to, departure.id.departed);
-      simulation_.slow_start.offer(rate, simulation_.routes.latency(from.host, host), departure.bytes);
+      simulation_.meters.slow_start.offer(rate, simulation_.topology.routes.latency(from.host, host), departure.bytes);
     };
     const auto& list = departure.to.as_list();
     const AgentRange range = departure.to.as_range();
@@ -216,14 +218,17 @@ class Mechanics {
     std::uint64_t queued_bytes(AgentId peer) const override {
       const Time now = owner_.now_, until = agent_->sent_until();
       if (!agent_->queued) {
-        const std::uint64_t parts = owner_.simulation_.fastest_sending_rate(*agent_).parts_between(now, until);
+        const std::uint64_t parts =
+            owner_.simulation_.network.fastest_sending_rate(owner_.simulation_.topology, *agent_)
+                .parts_between(now, until);
         agent_->queued = std::make_unique<PeerQueues>(parts / SerialisationRate::kPartsOfByte, until);
       }
       return agent_->queued->bytes(now, peer);
     }
     std::uint64_t reduced_rate() const override {
       const Simulation& simulation = owner_.simulation_;
-      return simulation.link_faults.reduced_rate(agent_->id, owner_.now_, simulation.routes.fastest_up(agent_->host));
+      return simulation.network.link_faults.reduced_rate(agent_->id, owner_.now_,
+                                                         simulation.topology.routes.fastest_up(agent_->host));
     }
 
    private:
@@ -250,7 +255,7 @@ class Mechanics {
     Mechanics& owner_;
   };
   [[gnu::noinline]] void on_transport(const QueueEntry& entry) {
-    if (entry.agent == kNobody) return simulation_.tcp->core().handle(entry, bursts_.take(entry), tcp_driver_);
+    if (entry.agent == kNobody) return simulation_.network.tcp->core().handle(entry, bursts_.take(entry), tcp_driver_);
     tcp_->handle(entry, bursts_.take(entry));
   }
 
@@ -281,7 +286,7 @@ class Mechanics {
 
 template <class Derived>
 void Mechanics<Derived>::prepare(Agent& agent) {
-  const OutageList& outages = simulation_.outages.of_host(agent.host);
+  const OutageList& outages = simulation_.topology.outages.of_host(agent.host);
   if (outages.empty() || outages.front().from > kStartOfRun) {
     derived().schedule({.time = kStartOfRun, .agent = agent.id, .what = Occurrence::begin});
   }  // else it begins when its host does
@@ -289,7 +294,7 @@ void Mechanics<Derived>::prepare(Agent& agent) {
     derived().schedule({.time = outages.front().from, .agent = agent.id, .what = Occurrence::outage_begins});
   }
   if (agent.process) prepare_resets(agent);
-  const OfferSchedule offers = simulation_.workloads->schedule(agent.group, agent.id);
+  const OfferSchedule offers = simulation_.plan.workloads->schedule(agent.group, agent.id);
   if (offers.requests > 0 && !is_unpaced(offers))
     derived().schedule({.time = offers.at(1), .agent = agent.id, .what = Occurrence::request, .number = 1});
 }
@@ -343,31 +348,31 @@ template <class Derived>
 template <class FeedOf>
 [[gnu::always_inline]] inline Time Mechanics<Derived>::pass_downlink(Agent& to, const Carried& message,
                                                                      std::uint64_t bytes, const FeedOf& feed) {
-  const Duration takes = simulation_.routes.access[to.host].down.of(bytes);
+  const Duration takes = simulation_.topology.routes.access[to.host].down.of(bytes);
   if (tcp_) [[unlikely]]
     return queue_at_downlink(to, message, bytes, takes);
-  if (simulation_.link_faults.cuts()) [[unlikely]]
-    if (simulation_.link_faults.cuts(to.id) || !feed().is_even() || now_ < to.postponed_until)
+  if (simulation_.network.link_faults.cuts()) [[unlikely]]
+    if (simulation_.network.link_faults.cuts(to.id) || !feed().is_even() || now_ < to.postponed_until)
       return pass_or_postpone(to, message, bytes, feed());
-  if (simulation_.one_links) [[unlikely]] {
-    const Feed even{simulation_.trickles ? std::max(takes, feed().lasts) : takes};
+  if (simulation_.topology.one_links) [[unlikely]] {
+    const Feed even{simulation_.network.trickles ? std::max(takes, feed().lasts) : takes};
     return pass_inflow(to, message, {bytes, now_ - even.lasts, even, LinkRate(SerialisationRate::instant())});
   }
 
   to.copies_accepted++;
-  const Duration reach = presence_max(simulation_, to);
+  const Duration reach = presence_max(simulation_.network, to);
   if (to.downlink.idle_for(takes, now_)) {
     to.receiving.busy += takes;
     to.downlink.pass_idle(takes, now_, reach);
     return now_;
   }
 
-  const Time first_bit = now_ - (simulation_.trickles ? std::max(takes, feed().lasts) : takes);
+  const Time first_bit = now_ - (simulation_.network.trickles ? std::max(takes, feed().lasts) : takes);
   to.receiving.busy += takes;
   const Time through = to.downlink.pass(takes, {first_bit, now_}, reach);
-  to.receiving.waited += std::min(through, simulation_.stop_at) - now_;
-  simulation_.note_downlink_wait(to, through - now_);
-  if (!simulation_.outages.downlinks.empty()) [[unlikely]]
+  to.receiving.waited += std::min(through, simulation_.ending.stop_at()) - now_;
+  simulation_.meters.note_downlink_wait(to, through - now_);
+  if (!simulation_.topology.outages.downlinks.empty()) [[unlikely]]
     return pass_or_lose(to, message, takes, through);
   return through;
 }
@@ -376,14 +381,14 @@ template <class FeedOf>
 template <class Derived>
 Time Mechanics<Derived>::queue_at_downlink(Agent& to, const Carried& message, std::uint64_t bytes, Duration takes) {
   const Time start = std::max(now_, to.downlink.free_at());
-  if (start + takes >= simulation_.tcp->horizon(to.id)) [[unlikely]] {
+  if (start + takes >= simulation_.network.tcp->horizon(to.id)) [[unlikely]] {
     tcp_->receive_as_burst(now_, to, message, bytes);
     return kNever;
   }
   to.receiving.busy += takes;
   to.copies_accepted++;
-  to.receiving.waited += std::min(start, simulation_.stop_at) - now_;
-  simulation_.note_downlink_wait(to, start - now_);
+  to.receiving.waited += std::min(start, simulation_.ending.stop_at()) - now_;
+  simulation_.meters.note_downlink_wait(to, start - now_);
   to.downlink.occupy(start, takes, now_);
   return to.downlink.free_at();
 }
@@ -393,14 +398,14 @@ Time Mechanics<Derived>::queue_at_downlink(Agent& to, const Carried& message, st
 /// on its way out. To be called before a message is put on the sender's link.
 template <class Derived>
 void Mechanics<Derived>::share_with_incoming(Agent& from, Time done) {
-  if (!simulation_.one_links || !simulation_.routes.one_link[from.host]) return;
+  if (!simulation_.topology.one_links || !simulation_.topology.routes.one_link[from.host]) return;
   note_sent(from);
   if (from.uplink_free <= now_) from.uplink_free = from.uplink_noted = std::max(done, from.downlink.free_at());
 }
 template <class Derived>
 void Mechanics<Derived>::note_sent(Agent& agent) {
   const Time until = std::min(now_, agent.uplink_free);
-  if (!simulation_.routes.one_link[agent.host] || until <= agent.uplink_noted) return;
+  if (!simulation_.topology.routes.one_link[agent.host] || until <= agent.uplink_noted) return;
   agent.uplink_free = std::min(agent.uplink_free + agent.downlink.fill(agent.uplink_noted, until), kFarFuture);
   agent.uplink_noted = until;
 }
@@ -453,22 +458,22 @@ void Mechanics<Derived>::on_timer(const QueueEntry& entry) {
 template <class Derived>
 void Mechanics<Derived>::on_request(const QueueEntry& entry) {
   Agent& asked = agent(entry.agent);
-  const OfferSchedule offers = simulation_.workloads->schedule(asked.group, asked.id);
+  const OfferSchedule offers = simulation_.plan.workloads->schedule(asked.group, asked.id);
   if (entry.number < offers.requests && !is_unpaced(offers)) {
     QueueEntry next = entry;
     next.time = offers.at(++next.number);
     derived().schedule(next);
   }
   if (!asked.running) return;  // nobody is there to be asked
-  const std::uint32_t payload = is_unpaced(offers)
-                                    ? simulation_.workloads->sample_payload_bytes(asked.group, asked.id, entry.number)
-                                    : offers.payload_bytes(entry.number);
+  const std::uint32_t payload =
+      is_unpaced(offers) ? simulation_.plan.workloads->sample_payload_bytes(asked.group, asked.id, entry.number)
+                         : offers.payload_bytes(entry.number);
   offer(asked, {.kind = WaitingInput::Kind::request, .payload = payload, .of = entry.number});
 }
 
 template <class Derived>
 void Mechanics<Derived>::schedule_requests(Agent& agent, Time asked, std::uint32_t count) {
-  const OfferSchedule offers = simulation_.workloads->schedule(agent.group, agent.id);
+  const OfferSchedule offers = simulation_.plan.workloads->schedule(agent.group, agent.id);
   CONCLAVE_ASSERT(is_unpaced(offers));
   const Time at = std::max(asked, offers.start);
   if (const bool has_duration = offers.until > offers.start; has_duration && at >= offers.until) return;
@@ -496,10 +501,10 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
   if (agent.running) stream_.stopped(agent.log, agent.id, now_);
   if (agent.running) note_passive_event();
   agent.running = false;
-  if (simulation_.mobility) simulation_.mobility->switch_host(agent.id, now_, false);
+  if (simulation_.network.mobility) simulation_.network.mobility->switch_host(agent.id, now_, false);
   agent.timers.clear();
   agent.link.each([&](const OnLink& message) { drop(agent, {message.id, message.body}, DropReason::host_off); });
-  agent.empty_downlink(now_, simulation_.stop_at);
+  agent.empty_downlink(now_, simulation_.ending.stop_at());
   agent.link.clear();
   agent.inbox.each([&](const WaitingInput& input) {
     if (input.kind == WaitingInput::Kind::message) drop(agent, carried(input), DropReason::host_off);
@@ -511,13 +516,13 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
 
   // The time that was booked beyond the outage's beginning is never spent.
   agent.empty_uplink(now_);
-  if (simulation_.one_links) simulation_.duplex_loads[index(agent.id)].restart(now_);
-  agent.stepping.busy = simulation_.handling_time(agent, now_);
+  if (simulation_.topology.one_links) simulation_.network.duplex_loads[index(agent.id)].restart(now_);
+  agent.stepping.busy = simulation_.agents.handling_time(agent, now_);
   agent.busy_until = std::min(agent.busy_until, now_);
-  Processors::Turn& turn = simulation_.last_turns[index(agent.id)];
+  Processors::Turn& turn = simulation_.agents.last_turns[index(agent.id)];
   turn = {std::min(turn.begins, now_), std::min(turn.done, now_)};
 
-  const Time until = simulation_.outages.of_host(agent.host)[agent.outage++].until;
+  const Time until = simulation_.topology.outages.of_host(agent.host)[agent.outage++].until;
   if (until != kNever) derived().schedule({.time = until, .agent = agent.id, .what = Occurrence::outage_ends});
 }
 
@@ -526,13 +531,13 @@ void Mechanics<Derived>::on_outage_ends(Agent& agent) {
   CONCLAVE_ASSERT(!agent.running && agent.inbox.empty());
   agent.busy_until = agent.uplink_free = agent.uplink_noted = agent.held_until = now_;
   agent.downlink.restart(now_);
-  simulation_.processors.restart(agent.host, now_);
-  if (!simulation_.core_queues.empty()) simulation_.core_queues[index(agent.id)].clear();
-  const OutageList& outages = simulation_.outages.of_host(agent.host);
+  simulation_.agents.processors.restart(agent.host, now_);
+  if (!simulation_.network.core_queues.empty()) simulation_.network.core_queues[index(agent.id)].clear();
+  const OutageList& outages = simulation_.topology.outages.of_host(agent.host);
   if (agent.outage < outages.size()) {
     derived().schedule({.time = outages[agent.outage].from, .agent = agent.id, .what = Occurrence::outage_begins});
   }
-  if (simulation_.mobility) simulation_.mobility->switch_host(agent.id, now_, true);
+  if (simulation_.network.mobility) simulation_.network.mobility->switch_host(agent.id, now_, true);
   if (!agent.started) return start(agent);
   agent.running = true;
   stream_.restarted(agent.log, agent.id, now_);
@@ -641,10 +646,10 @@ Injected Mechanics<Derived>::injected(const Agent& to, const Carried& message, s
     if (const auto crash = lost_to_crashes_.find({message.id.from, message.id.number, to.id});
         crash != lost_to_crashes_.end())
       return {{}, message.id.copy, crash->second};
-  if (!simulation_.link_faults.any()) return {};
-  const LinkFaults& faults = simulation_.link_faults;
-  Fate fate = tcp_ ? simulation_.tcp->take_fate(message.id, to.id)
-                   : faults.judge(*message.body, simulation_.departures.completed(message.id.envelope(to.id)));
+  if (!simulation_.network.link_faults.any()) return {};
+  const LinkFaults& faults = simulation_.network.link_faults;
+  Fate fate = tcp_ ? simulation_.network.tcp->take_fate(message.id, to.id)
+                   : faults.judge(*message.body, simulation_.network.departures.completed(message.id.envelope(to.id)));
   const bool faded = simulation_.scenario.network.range && !fate.lost;
   if ((lost == DropReason::loss && !faded) || lost == DropReason::partition)
     fate.sources = faults.loss_sources(fate);
@@ -672,7 +677,7 @@ template <class Derived>
           .sent_until = agent.sent_until(),
           .connections = tcp_ ? tcp_->view(now_, agent) : nullptr,
           .link_queue = link_queue_.of(agent),
-          .body = simulation_.mobility ? simulation_.mobility->body(agent.id, now_) : nullptr};
+          .body = simulation_.network.mobility ? simulation_.network.mobility->body(agent.id, now_) : nullptr};
 }
 
 template <class Derived>
@@ -687,7 +692,7 @@ template <class Derived>
 template <class Derived>
 Time Mechanics<Derived>::next_stop(const Agent& agent) const {
   const Time alarm = agent.process ? agent.process->next_alarm() : kNever;
-  return std::min(alarm, simulation_.next_outage(agent));
+  return std::min(alarm, simulation_.topology.next_outage(agent));
 }
 
 template <class Derived>
@@ -697,27 +702,27 @@ void Mechanics<Derived>::step(Agent& agent, const Input& input, const Carried* m
     return step_of_process(agent, input, message);
   const Duration work = run_protocol(agent, input);
   Processors::Turn turn{now_, now_ + work};
-  if (!simulation_.processors.own()) [[unlikely]] {
-    turn = simulation_.last_turns[index(agent.id)] = simulation_.processors.take(agent.host, now_, work);
-    agent.stepping.waited += std::min(turn.begins, simulation_.stop_at) - now_;
+  if (!simulation_.agents.processors.own()) [[unlikely]] {
+    turn = simulation_.agents.last_turns[index(agent.id)] = simulation_.agents.processors.take(agent.host, now_, work);
+    agent.stepping.waited += std::min(turn.begins, simulation_.ending.stop_at()) - now_;
   }
   const Time done = agent.busy_until = turn.done;
   agent.stepping.busy += done - turn.begins;
   if (out_.empty()) return;
 
-  if (simulation_.step_recorder) [[unlikely]]
-    simulation_.step_recorder->note_step(agent, cause_of_step(input, message), done, out_);
+  if (simulation_.meters.step_recorder) [[unlikely]]
+    simulation_.meters.step_recorder->note_step(agent, cause_of_step(input, message), done, out_);
   execute(agent, done);
 }
 
 template <class Derived>
 void Mechanics<Derived>::execute(Agent& agent, Time done) {
-  if (simulation_.outages.any()) [[unlikely]] {
-    const OutageList& outages = simulation_.outages.of_host(agent.host);
+  if (simulation_.topology.outages.any()) [[unlikely]] {
+    const OutageList& outages = simulation_.topology.outages.of_host(agent.host);
     if (agent.outage < outages.size() && done >= outages[agent.outage].from)
       return leave_behind(agent, outages[agent.outage].from);
   }
-  if (done > simulation_.stop_at) return;  // nobody will see it
+  if (done > simulation_.ending.stop_at()) return;  // nobody will see it
   last_event_ = std::max(last_event_, done);
   encoded_ = nullptr;
   fetch_destinations(agent);
@@ -753,7 +758,7 @@ void Mechanics<Derived>::execute(Agent& agent, Time done) {
                      if (tcp_) [[unlikely]]
                        tcp_->observe(now_, agent, *wanted.event);
                      if (wanted.event->as<RunEndRequested>()) [[unlikely]]
-                       simulation_.early_end.request(agent.id, done, simulation_.routes.smallest_latency);
+                       simulation_.ending.request(agent.id, done, simulation_.topology.routes.smallest_latency);
                    },
                },
                effect);
@@ -804,24 +809,26 @@ template <class Derived>
   if (out_.effects().size() == 1) return;
   for (const Effect& effect : out_.effects()) {
     const Send* send = std::get_if<Send>(&effect);
-    if (send && send->to.is_one()) __builtin_prefetch(simulation_.destinations.data() + index(send->to.only()));
+    if (send && send->to.is_one())
+      __builtin_prefetch(simulation_.topology.destinations.data() + index(send->to.only()));
     if (const auto* timer = std::get_if<SetTimer>(&effect)) agent.timers.fetch_ahead(timer->key);
   }
 }
 
 template <class Derived>
 void Mechanics<Derived>::send(Agent& from, Time done, const Send& send) {
-  if (send.to.is_one() && index(send.to.only()) >= simulation_.destinations.size()) {
+  if (send.to.is_one() && index(send.to.only()) >= simulation_.topology.destinations.size()) {
     throw std::out_of_range("a protocol sends to an agent that does not exist");
   }
-  const Recipients& to = simulation_.mobility ? simulation_.mobility->transmit(from.id, now_, send.to) : send.to;
+  const Recipients& to =
+      simulation_.network.mobility ? simulation_.network.mobility->transmit(from.id, now_, send.to) : send.to;
   const std::uint32_t receivers = to.count(from.id);
   if (receivers == 0) return;
   if (send.body.get() != encoded_) encode(*send.body);
   const auto payload = [this] { return encoded_bytes_ - simulation_.scenario.network.header.bytes; };
   const std::uint64_t bytes = tcp_ ? tcp_->bytes_on_wire(*send.body, payload()) : encoded_bytes_;
   const CopyId id{.from = from.id, .number = from.messages++, .departed = done};
-  if (!to.is_one() && simulation_.multicasts) simulation_.multicasts->add(from.id, id.number, bytes, to);
+  if (!to.is_one() && simulation_.meters.multicasts) simulation_.meters.multicasts->add(from.id, id.number, bytes, to);
   stream_.sent(from.log, from.id, done, id.number, to, bytes, encoded_content_, send.body);
   metrics_.messages_sent += receivers;
   if (to.is_one() && to.only() == from.id) metrics_.messages_to_self++;
@@ -829,8 +836,8 @@ void Mechanics<Derived>::send(Agent& from, Time done, const Send& send) {
   metrics_.count_kinds(*send.body, receivers);
   if (tcp_) [[unlikely]]
     return tcp_->send(now_, from, Departure{id, bytes, to, send.body}, payload());
-  if (!simulation_.pair_orders.empty()) [[unlikely]]
-    simulation_.pair_orders.of(from.id).forget_before(done);
+  if (!simulation_.network.pair_orders.empty()) [[unlikely]]
+    simulation_.network.pair_orders.of(from.id).forget_before(done);
   if (from.queued) [[unlikely]]
     return launch_and_record(from, Departure{id, bytes, to, send.body}, payload());
   derived().launch(from, Departure{id, bytes, to, send.body});
@@ -843,7 +850,7 @@ template <class Derived>
   const Time begins = std::max(departure.id.departed, from.sent_until());
   derived().launch(from, departure);
   const Time ends = std::max(begins, from.sent_until());
-  const auto is_remote = [&](AgentId to) { return simulation_.destinations[index(to)].host != from.host; };
+  const auto is_remote = [&](AgentId to) { return simulation_.topology.destinations[index(to)].host != from.host; };
   std::int64_t behind = 0;
   departure.to.each(from.id, [&](AgentId to, std::uint32_t) { behind += is_remote(to) ? 1 : 0; });
   if (behind == 0) return;
@@ -872,7 +879,7 @@ void Mechanics<Derived>::transfer(Agent& from, Time done, const Transfer& wanted
   metrics_.messages_sent++;
   if (wanted.to == from.id) metrics_.messages_to_self++;
   metrics_.transfers_begun++;
-  if (simulation_.step_recorder) simulation_.step_recorder->note_transfer(from, id.number);
+  if (simulation_.meters.step_recorder) simulation_.meters.step_recorder->note_transfer(from, id.number);
   metrics_.bytes_sent += bytes;
   metrics_.count_kinds(*wanted.body, 1);
   derived().begin_errand(done, {.kind = Errand::Kind::transfer,
@@ -888,8 +895,8 @@ void Mechanics<Derived>::transfer(Agent& from, Time done, const Transfer& wanted
 /// Bulk data is a stream that sends again what was lost: of all that links do, only a partition stops it.
 template <class Derived>
 Fate Mechanics<Derived>::fate_of_transfer(const CopyId& id, AgentId to, const RecordPtr& body) const {
-  if (!simulation_.link_faults.any()) return {};
-  const Fate fate = simulation_.link_faults.judge(*body, id.envelope(to));
+  if (!simulation_.network.link_faults.any()) return {};
+  const Fate fate = simulation_.network.link_faults.judge(*body, id.envelope(to));
   return fate.lost == DropReason::partition ? fate : Fate{};
 }
 

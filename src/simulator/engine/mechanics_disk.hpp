@@ -41,7 +41,7 @@ template <class Derived>
   } else if (!sync || !handle_ahead(agent, sync->deadline)) {
     const WaitingInput next = agent.inbox.pop();
     waived_handling_ = std::exchange(agent.handled_ahead, {});
-    agent.stepping.waited += now_ - next.since - simulation_.processors.scaled(agent.host, waived_handling_);
+    agent.stepping.waited += now_ - next.since - simulation_.agents.processors.scaled(agent.host, waived_handling_);
     take_up_waiting(agent, next);
   }
   waived_handling_ = {};  // not every input becomes a step
@@ -61,16 +61,17 @@ bool Mechanics<Derived>::handle_ahead(Agent& agent, Time sync_end) {
   if (agent.process && agent.process->state() != Process::State::up) return false;
 
   const Duration left = agent.handling - agent.handled_ahead, part = sync_end - now_;
-  const Duration takes = simulation_.processors.scaled(agent.host, left);
+  const Duration takes = simulation_.agents.processors.scaled(agent.host, left);
   const Time limit = next_stop(agent);
   if (part >= takes || sync_end >= limit) return false;
 
   Processors::Turn turn{now_, sync_end};
-  if (!simulation_.processors.own()) turn = simulation_.processors.take_until(agent.host, now_, part, limit);
+  if (!simulation_.agents.processors.own())
+    turn = simulation_.agents.processors.take_until(agent.host, now_, part, limit);
   agent.busy_until = std::min(turn.done, limit);
   const Duration spent = agent.busy_until - std::min(turn.begins, limit);
   agent.stepping.busy += spent;
-  simulation_.last_turns[index(agent.id)] = {agent.busy_until - spent, agent.busy_until};
+  simulation_.agents.last_turns[index(agent.id)] = {agent.busy_until - spent, agent.busy_until};
 
   __extension__ using Wide = __int128;
   agent.handled_ahead += Duration(static_cast<std::int64_t>(Wide{spent.count()} * left.count() / takes.count()));

@@ -15,10 +15,10 @@
 namespace conclave {
 
 /// Why an outage at the receiver loses a copy that arrives between two times, if one does.
-inline std::optional<DropReason> loss_at_receiver(const Simulation& simulation, const Agent& to, Time first_bit,
+inline std::optional<DropReason> loss_at_receiver(const Topology& topology, const Agent& to, Time first_bit,
                                                   Time last_bit) {
-  if (off_during(simulation.outages.hosts, to.host, first_bit, last_bit)) return DropReason::host_off;
-  if (off_during(simulation.outages.downlinks, to.host, first_bit, last_bit)) return DropReason::link_off;
+  if (off_during(topology.outages.hosts, to.host, first_bit, last_bit)) return DropReason::host_off;
+  if (off_during(topology.outages.downlinks, to.host, first_bit, last_bit)) return DropReason::link_off;
   return std::nullopt;
 }
 
@@ -27,20 +27,23 @@ template <class Derived>
 [[gnu::noinline]] Time Mechanics<Derived>::pass_or_postpone(Agent& to, const Carried& message, std::uint64_t bytes,
                                                             const Feed& feed) {
   const Inflow inflow = inflow_of(simulation_, message.id.from, to, bytes, feed, now_);
-  const Time alone = std::max(now_, inflow.last_bit(simulation_.downlink_rate(to)));
+  const Time alone = std::max(now_, inflow.last_bit(simulation_.network.downlink_rate(simulation_.topology, to)));
   const Time last_bit = postponed_pairs_.behind_earlier(message.id.from, to.id, alone);
   if (last_bit == now_) return pass_inflow(to, message, inflow);
 
   // A copy that will be lost holds no later one back.
-  if (!simulation_.outages.any() || !loss_at_receiver(simulation_, to, inflow.first_bit(), last_bit)) {
+  if (!simulation_.topology.outages.any() ||
+      !loss_at_receiver(simulation_.topology, to, inflow.first_bit(), last_bit)) {
     postponed_pairs_.postpone(message.id.from, to.id, last_bit);
-    to.receiving.waited += std::min(last_bit, simulation_.stop_at) - std::min(alone, simulation_.stop_at);
-    simulation_.note_downlink_wait(to, last_bit - alone);
+    to.receiving.waited +=
+        std::min(last_bit, simulation_.ending.stop_at()) - std::min(alone, simulation_.ending.stop_at());
+    simulation_.meters.note_downlink_wait(to, last_bit - alone);
   }
 
   to.downlink.expect(last_bit - inflow.first_bit());
   to.postponed_until = std::max(to.postponed_until, last_bit);
-  if (last_bit > simulation_.stop_at) simulation_.cut_off_arrivals.add(to.id, bytes, {inflow.first_bit(), now_});
+  if (last_bit > simulation_.ending.stop_at())
+    simulation_.network.cut_off_arrivals.add(to.id, bytes, {inflow.first_bit(), now_});
 
   postpone(to, last_bit, {message.id, message.body, inflow});
   return kNever;
@@ -51,7 +54,7 @@ template <class Derived>
 template <class Derived>
 [[gnu::noinline]] Time Mechanics<Derived>::pass_or_lose(const Agent& to, const Carried& message, Duration takes,
                                                         Time through) {
-  const OutageSchedule& outages = simulation_.outages;
+  const OutageSchedule& outages = simulation_.topology.outages;
   if (through == now_ || !off_during(outages.downlinks, to.host, std::max(now_, through - takes), through))
     return through;
   if (off_during(outages.hosts, to.host, now_, through)) return through;  // That outage drops the whole queue.
@@ -79,11 +82,11 @@ template <class Derived>
   if (!copy.inflow) return drop(to, message, DropReason::link_off);
 
   postponed_pairs_.release(copy.id.from, entry.agent, now_);
-  if (simulation_.outages.any()) {
+  if (simulation_.topology.outages.any()) {
     const Time first_bit = copy.inflow->first_bit();
-    if (!to.running || misses_beginning(simulation_, to.host, first_bit, now_))
+    if (!to.running || misses_beginning(simulation_.topology, to.host, first_bit, now_))
       return drop(to, message, DropReason::host_off);
-    if (off_during(simulation_.outages.downlinks, to.host, first_bit, now_))
+    if (off_during(simulation_.topology.outages.downlinks, to.host, first_bit, now_))
       return drop(to, message, DropReason::link_off);
   }
 
@@ -93,22 +96,22 @@ template <class Derived>
 /// Returns when the link has carried a copy whose true last bit is there now, or kNever if it is lost in the queue.
 template <class Derived>
 Time Mechanics<Derived>::pass_inflow(Agent& to, const Carried& message, const Inflow& inflow) {
-  if (simulation_.one_links) note_sent(to);
-  const auto [through, busy] =
-      inflow.pass(to.downlink, simulation_.downlink_rate(to), now_, presence_max(simulation_, to));
+  if (simulation_.topology.one_links) note_sent(to);
+  const auto [through, busy] = inflow.pass(to.downlink, simulation_.network.downlink_rate(simulation_.topology, to),
+                                           now_, presence_max(simulation_.network, to));
 
   to.copies_accepted++;
   to.receiving.busy += busy;
-  to.receiving.waited += std::min(through, simulation_.stop_at) - now_;
-  simulation_.note_downlink_wait(to, through - now_);
-  if (simulation_.one_links) note_duplex_use(to, inflow.first_bit(), through, busy);
-  return simulation_.outages.downlinks.empty() ? through : pass_or_lose(to, message, busy, through);
+  to.receiving.waited += std::min(through, simulation_.ending.stop_at()) - now_;
+  simulation_.meters.note_downlink_wait(to, through - now_);
+  if (simulation_.topology.one_links) note_duplex_use(to, inflow.first_bit(), through, busy);
+  return simulation_.topology.outages.downlinks.empty() ? through : pass_or_lose(to, message, busy, through);
 }
 
 template <class Derived>
 [[gnu::noinline]] void Mechanics<Derived>::note_duplex_use(const Agent& agent, Time begins, Time ends, Duration busy) {
-  if (simulation_.routes.one_link[agent.host] && busy > Duration::zero())
-    simulation_.duplex_loads[index(agent.id)].add(begins, ends, busy);
+  if (simulation_.topology.routes.one_link[agent.host] && busy > Duration::zero())
+    simulation_.network.duplex_loads[index(agent.id)].add(begins, ends, busy);
 }
 
 }  // namespace conclave

@@ -21,7 +21,7 @@ template <class Act>
 void Mechanics<Derived>::act_as_host(Agent& agent, const Act& act) {
   out_.clear();
   act(view_of(agent), out_);
-  if (simulation_.step_recorder) simulation_.step_recorder->note_host_step(agent, now_, out_);
+  if (simulation_.meters.step_recorder) simulation_.meters.step_recorder->note_host_step(agent, now_, out_);
   if (!out_.empty()) execute(agent, now_);
 }
 
@@ -39,8 +39,8 @@ template <class Derived>
   if (process.state() == Process::State::down) {
     const auto* message = std::get_if<Message>(&input);
     if (message) metrics_.messages_to_crashed++;
-    if (carried_message && simulation_.step_recorder)
-      simulation_.step_recorder->note_missed(agent, *carried_message, now_);
+    if (carried_message && simulation_.meters.step_recorder)
+      simulation_.meters.step_recorder->note_missed(agent, *carried_message, now_);
     if (!message || !process.has_sockets()) return;
     return act_as_host(agent, [&](const View& view, Outbox& out) { process.answer(view, *message, out); });
   }
@@ -48,9 +48,9 @@ template <class Derived>
   CONCLAVE_ASSERT(process.state() == Process::State::up && !process.step);
   const Duration work = run_protocol(agent, input);
   process.note_step();
-  if (simulation_.step_recorder && !out_.empty())
-    simulation_.step_recorder->note_process_input(agent, cause_of_step(input, carried_message));
-  continue_step(agent, now_, simulation_.processors.scaled(agent.host, work));
+  if (simulation_.meters.step_recorder && !out_.empty())
+    simulation_.meters.step_recorder->note_process_input(agent, cause_of_step(input, carried_message));
+  continue_step(agent, now_, simulation_.agents.processors.scaled(agent.host, work));
 }
 
 /// The effects of the step are in `out_`.
@@ -61,12 +61,12 @@ void Mechanics<Derived>::continue_step(Agent& agent, Time begun, Duration left) 
   CONCLAVE_ASSERT(limit > now_);
 
   Processors::Turn turn{now_, now_ + left};
-  if (!simulation_.processors.own() && left > Duration::zero())
-    turn = simulation_.processors.take_until(agent.host, now_, left, limit);
+  if (!simulation_.agents.processors.own() && left > Duration::zero())
+    turn = simulation_.agents.processors.take_until(agent.host, now_, left, limit);
   const Time begins = std::min(turn.begins, limit), done = agent.busy_until = std::min(turn.done, limit);
-  agent.stepping.waited += std::min(begins, simulation_.stop_at) - now_;
+  agent.stepping.waited += std::min(begins, simulation_.ending.stop_at()) - now_;
   agent.stepping.busy += done - begins;
-  simulation_.last_turns[index(agent.id)] = {begins, done};
+  simulation_.agents.last_turns[index(agent.id)] = {begins, done};
 
   if (done == limit) {
     process.step = AgentProcess::Step{std::exchange(out_, {}), begun, left - (done - begins)};
@@ -75,7 +75,8 @@ void Mechanics<Derived>::continue_step(Agent& agent, Time begun, Duration left) 
 
   const bool has_effects = !out_.empty();
   process.finish_step(begun, done, out_);
-  if (has_effects && simulation_.step_recorder) simulation_.step_recorder->note_process_effects(agent, done, out_);
+  if (has_effects && simulation_.meters.step_recorder)
+    simulation_.meters.step_recorder->note_process_effects(agent, done, out_);
   if (has_effects) execute(agent, done);
   if (process.next_alarm() <= now_) {
     on_alarm(agent);
@@ -186,7 +187,7 @@ template <class Derived>
 void Mechanics<Derived>::lose_host(Agent& agent) {
   agent.process->retract_writes();
   abandon_step(agent);
-  agent.process->switch_host_off(simulation_.outages.of_host(agent.host)[agent.outage].until);
+  agent.process->switch_host_off(simulation_.topology.outages.of_host(agent.host)[agent.outage].until);
   agent.process->applied = Process::State::down;
   agent.busy_until = now_;
   schedule_alarm(agent);  // an event of the step may have triggered a stop
@@ -202,7 +203,7 @@ void Mechanics<Derived>::regain_host(Agent& agent) {
 
 template <class Derived>
 void Mechanics<Derived>::prepare_resets(const Agent& agent) {
-  const std::vector<LinkFaults::Reset>& resets = simulation_.link_faults.resets();
+  const std::vector<LinkFaults::Reset>& resets = simulation_.network.link_faults.resets();
   for (std::size_t i = 0; i < resets.size(); i++)
     derived().schedule({.time = resets[i].scope.from(), .agent = agent.id, .what = Occurrence::reset, .number = i});
 }
@@ -211,11 +212,11 @@ template <class Derived>
 [[gnu::noinline]] void Mechanics<Derived>::on_reset(const QueueEntry& entry) {
   Agent& owner = agent(entry.agent);
   if (!owner.running) return;
-  const LinkFaults::Reset& reset = simulation_.link_faults.resets()[entry.number];
+  const LinkFaults::Reset& reset = simulation_.network.link_faults.resets()[entry.number];
   const auto selects = [&](AgentId peer) { return peer != owner.id && reset.scope.covers_link(owner.id, peer); };
   act_as_host(owner, [&](const View& view, Outbox& out) {
     owner.process->reset_streams(view, selects, out);
-    if (!out.empty()) simulation_.link_faults.note_struck(reset);
+    if (!out.empty()) simulation_.network.link_faults.note_struck(reset);
   });
 }
 

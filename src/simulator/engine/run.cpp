@@ -73,28 +73,28 @@ std::string describe(const NetworkSection& network) {
   return fmt::format("message, transfers by flow {}", fluid);
 }
 
-RunEnd end_of_run(const Simulation& simulation, const Executor& executor) {
+RunEnd end_of_run(const Ending& ending, const Executor& executor) {
   if (executor.interrupted()) return {.at = executor.now(), .interrupted = true};
-  if (simulation.early_end.by == kNobody) return {.at = simulation.stop_at, .interrupted = false};
+  if (!ending.is_by_agent()) return {.at = ending.stop_at(), .interrupted = false};
   // Steps that have begun before an early end are completed.
-  const Time completed = std::min(executor.last_event(), simulation.stop_at);
-  return {.at = std::max(simulation.last_instant(), completed), .interrupted = false};
+  const Time completed = std::min(executor.last_event(), ending.stop_at());
+  return {.at = std::max(ending.last_instant(), completed), .interrupted = false};
 }
 
 /// An interrupt can come amid the events of one instant, so it leaves the copies in flight.
 std::uint64_t unsent_at_end(const Simulation& simulation, const Executor& executor) {
-  return executor.interrupted() ? 0 : simulation.unsent_copies.unrecorded_at(simulation.last_instant());
+  return executor.interrupted() ? 0 : simulation.network.unsent_copies.unrecorded_at(simulation.ending.last_instant());
 }
 
 /// The caller's poll, which also passes shrunk interests on to the stream, and limits the log of steps.
 Poll poll_of(const RunOptions& options, Simulation& simulation) {
-  if (!options.interests_shrunk && !simulation.step_recorder) return options.poll;
+  if (!options.interests_shrunk && !simulation.meters.step_recorder) return options.poll;
   return [&options, &simulation](Time now) {
-    if (simulation.step_recorder) simulation.step_recorder->enforce_limit();
+    if (simulation.meters.step_recorder) simulation.meters.step_recorder->enforce_limit();
     if (options.interests_shrunk && std::exchange(*options.interests_shrunk, false)) {
       EventKinds wanted{EventKind::started};  // for LateStarts
       for (const Observer* observer : options.observers) wanted = wanted | observer->interests();
-      simulation.stream.build_only(wanted);
+      simulation.meters.stream.build_only(wanted);
     }
     return options.poll && options.poll(now);
   };
@@ -110,13 +110,13 @@ std::unique_ptr<Executor> with_pauses(std::unique_ptr<Executor> executor, Simula
 /// A host with several agents gets the longest times of any of them.
 std::map<std::string, LimitedTimes> limited_times_of_hosts(const Simulation& simulation,
                                                            const std::vector<std::string>& hosts, Time end) {
-  const LinkFaults& faults = simulation.link_faults;
+  const LinkFaults& faults = simulation.network.link_faults;
   std::map<std::string, LimitedTimes> longest;
   if (faults.limit_changes().empty()) return longest;
 
   for (const Agent& agent : simulation.agents) {
-    const SerialisationRate up = simulation.routes.fastest_up(agent.host);
-    const SerialisationRate down = simulation.routes.fastest_down(agent.host);
+    const SerialisationRate up = simulation.topology.routes.fastest_up(agent.host);
+    const SerialisationRate down = simulation.topology.routes.fastest_down(agent.host);
     LimitedTimes own;
     Time from = kStartOfRun;
     for (const Time change : faults.limit_changes()) {
@@ -169,16 +169,15 @@ struct Run::Parts {
                               shared ? RegionLinks::shared : RegionLinks::own, HostSpeeds(scenario));
     hosts = sorted_hosts(*engine);
     simulation = build_simulation(scenario, profiles, hosts);
-    if (!has_perfect_clocks(scenario)) with_clock_faults.emplace(*simulation->estimate);
+    if (!has_perfect_clocks(scenario)) with_clock_faults.emplace(*simulation->plan.estimate);
     placement = placement_on(scenario, hosts);
-    for (const sg::Host* host : hosts) simulation->core_speeds.push_back(host->get_speed());
     int major = 0, minor = 0, patch = 0;
     sg_version_get(&major, &minor, &patch);
     // Only the exact executor switches hosts off in SimGrid.
-    const bool needs_exact = energy && !simulation->outages.hosts.empty();
+    const bool needs_exact = energy && !simulation->topology.outages.hosts.empty();
     choose_executor(scenario.executor, needs_exact);
     energy = energy && !(needs_exact && windowed);
-    simulation->host_meter.attach(hosts, energy);
+    simulation->meters.host_meter.attach(hosts, energy);
     if (file && !file->graph) notes = ignored_declarations(*engine, hosts, energy, declarations_of(*file));
     one_thread = !scenario.python.empty() || scenario.network.range;  // checkers read the tracks
     plan = {.executor = windowed ? "windowed" : "exact",
@@ -213,19 +212,20 @@ struct Run::Parts {
     const Scenario& scenario = simulation->scenario;
     const bool has_messages = scenario.network.model == NetworkModel::message;
     PlatformText text = declarations_in(file);
-    return {.fatpipe_clusters = std::move(text.fatpipe_clusters),
-            .ignored_speeds = hosts_with_ignored_speeds(),
-            .queued_fat_pipes = has_messages ? simulation->routes.queued_fat_pipes : std::vector<std::string>(),
-            .settings = std::move(text.settings),
-            .fluid = scenario.network.fluid,
-            .has_messages = has_messages,
-            .has_flows = !has_messages || flows_beside_messages(scenario)};
+    return {
+        .fatpipe_clusters = std::move(text.fatpipe_clusters),
+        .ignored_speeds = hosts_with_ignored_speeds(),
+        .queued_fat_pipes = has_messages ? simulation->topology.routes.queued_fat_pipes : std::vector<std::string>(),
+        .settings = std::move(text.settings),
+        .fluid = scenario.network.fluid,
+        .has_messages = has_messages,
+        .has_flows = !has_messages || flows_beside_messages(scenario)};
   }
 
   /// Shared processors handle inputs at a host's full speed, whatever its profile says.
   std::vector<std::string> hosts_with_ignored_speeds() const {
     std::vector<std::string> names;
-    if (simulation->processors.own()) return names;
+    if (simulation->agents.processors.own()) return names;
     for (const std::uint32_t host : std::set(placement.host_of_agent.begin(), placement.host_of_agent.end()))
       if (profiles.lowest_speeds.contains(placement.hosts[host])) names.push_back(placement.hosts[host]);
     return names;
@@ -254,8 +254,8 @@ struct Run::Parts {
 namespace {
 
 std::optional<Advisory> transfers_note(const Simulation& simulation) {
-  const std::uint64_t transfers = simulation.metrics.transfers_begun;
-  if (!simulation.tcp || transfers == 0) return std::nullopt;
+  const std::uint64_t transfers = simulation.meters.metrics.transfers_begun;
+  if (!simulation.network.tcp || transfers == 0) return std::nullopt;
   return Advisory("transfers_without_tcp",
                   fmt::format("`network.transport` applies only to messages, so it did not slow the {} "
                               "bulk transfer{} of task data",
@@ -275,9 +275,9 @@ std::optional<Advisory> crashed_sender_note(const Simulation& simulation) {
                   {{"agents", std::vector{name}}, {"queued_ns", worst->queued_at_crash}});
 }
 
-std::optional<Advisory> limit_warning(const Simulation& simulation) {
-  if (simulation.links_without_limits.empty()) return std::nullopt;
-  const std::vector<std::string> links(simulation.links_without_limits.begin(), simulation.links_without_limits.end());
+std::optional<Advisory> limit_warning(const Meters& meters) {
+  if (meters.links_without_limits.empty()) return std::nullopt;
+  const std::vector<std::string> links(meters.links_without_limits.begin(), meters.links_without_limits.end());
   return Advisory("unmodelled_limit",
                   fmt::format("`link: bandwidth` cannot limit one host's flows on `{}`, which is a Wi-Fi link or a fat "
                               "pipe, so their times are wrong; give that host a link of its own in the platform file",
@@ -286,14 +286,14 @@ std::optional<Advisory> limit_warning(const Simulation& simulation) {
 }
 
 /// Requires the result's end and last event.
-void apply_end_rule(const Simulation& simulation, const RunOptions& options, RunResult& result) {
-  result.settled = simulation.settled;
-  result.end_moved = simulation.settled.at != kNever && options.end_rule->moves_end() && !result.end.interrupted;
+void apply_end_rule(const Ending& ending, const RunOptions& options, RunResult& result) {
+  result.settled = ending.settled();
+  result.end_moved = ending.settled().at != kNever && options.end_rule->moves_end() && !result.end.interrupted;
   if (result.end_moved) {
     // Steps that have begun before the end are completed.
-    result.end.at = std::max(simulation.settled.at, std::min(result.last_event, simulation.stop_at));
+    result.end.at = std::max(ending.settled().at, std::min(result.last_event, ending.stop_at()));
   } else if (options.end_rule_ends) {
-    result.settled_at = simulation.settled.at;
+    result.settled_at = ending.settled().at;
   }
 }
 
@@ -304,7 +304,7 @@ void record_leaders(const Simulation& simulation, const NamedLeaders* named, Run
 
   std::size_t choice = 0;  // Leader choices are in the order of their behaviours.
   for (const BehaviourFault& fault : scenario.faults) {
-    const AgentId leader = fault.leader_only ? simulation.leader_choices.at(choice++)->leader() : kNobody;
+    const AgentId leader = fault.leader_only ? simulation.agents.leader_choices.at(choice++)->leader() : kNobody;
     if (leader != kNobody) result.leaders_found.emplace(fault.entry, leader);
   }
 
@@ -317,14 +317,14 @@ void record_leaders(const Simulation& simulation, const NamedLeaders* named, Run
 void connect_link_readers(Simulation& simulation, const Placement& placement, const RunOptions& options) {
   if (options.faults) share_link_cuts(simulation, placement.hosts, *options.faults);
   if (options.link_rates) {
-    options.link_rates->set_link_faults(simulation.link_faults);
-    simulation.multicasts = options.link_rates->multicast_log();
+    options.link_rates->set_link_faults(simulation.network.link_faults);
+    simulation.meters.multicasts = options.link_rates->multicast_log();
   }
 }
 
 /// Sets RunEnd::idle, and calls RunOptions::on_idle if it is true.
 void record_idleness(const Simulation& simulation, const Executor& executor, const RunOptions& options, RunEnd& end) {
-  end.idle = simulation.early_end.by == kNobody && !end.interrupted && !executor.has_activities() &&
+  end.idle = !simulation.ending.is_by_agent() && !end.interrupted && !executor.has_activities() &&
              has_nothing_pending(simulation);
   if (!end.idle) return;
   for (const auto& listener : options.on_idle) listener();
@@ -332,18 +332,18 @@ void record_idleness(const Simulation& simulation, const Executor& executor, con
 
 /// Requires the result's end.
 void record_logs(const Simulation& simulation, RunResult& result) {
-  RunLogs logs{.contention = simulation.flow_meter.contention()};
-  if (simulation.mobility) logs.movement = simulation.mobility->log();
+  RunLogs logs{.contention = simulation.meters.flow_meter.contention()};
+  if (simulation.network.mobility) logs.movement = simulation.network.mobility->log();
   result.logs = std::make_shared<const RunLogs>(std::move(logs));
   result.end.logs = result.logs.get();
 }
 
 void record_end(const Simulation& simulation, const Executor& executor, const RunOptions& options, RunResult& result) {
-  result.end = end_of_run(simulation, executor);
+  result.end = end_of_run(simulation.ending, executor);
   result.last_event = executor.last_event();
-  apply_end_rule(simulation, options, result);
+  apply_end_rule(simulation.ending, options, result);
 
-  if (const EarlyEnd& early = simulation.early_end; early.by != kNobody) {
+  if (const EarlyEnd& early = simulation.ending.early_end(); early.by != kNobody) {
     const std::string by = simulation.scenario.roster.name(early.by);
     result.notes.push_back({"ended_by_agent",
                             fmt::format("{} ended the run at {}", by, rounded(early.requested - kStartOfRun)),
@@ -352,10 +352,10 @@ void record_end(const Simulation& simulation, const Executor& executor, const Ru
 }
 
 /// Records the number of events and the fingerprints.
-void record_events(const Simulation& simulation, RunResult& result) {
+void record_events(const Agents& agents, RunResult& result) {
   std::vector<const EventLog*> logs;
-  logs.reserve(simulation.agents.size());
-  for (const Agent& agent : simulation.agents) {
+  logs.reserve(agents.size());
+  for (const Agent& agent : agents) {
     logs.push_back(&agent.log);
     result.events += agent.log.events;
   }
@@ -365,8 +365,8 @@ void record_events(const Simulation& simulation, RunResult& result) {
 }
 
 void record_fault_effects(const Simulation& simulation, const Placement& placement, RunResult& result) {
-  result.first_link_effects = simulation.link_faults.first_effects();
-  result.first_changes = simulation.behaviour_changes.times();
+  result.first_link_effects = simulation.network.link_faults.first_effects();
+  result.first_changes = simulation.agents.behaviour_changes.times();
 
   if (simulation.scenario.outages.empty()) return;
   for (std::string& note : unused_outages(simulation.scenario, placement))
@@ -375,10 +375,10 @@ void record_fault_effects(const Simulation& simulation, const Placement& placeme
 
 /// Adds the warnings and notes about the limits of the network model.
 void add_network_advisories(Simulation& simulation, Executor& executor, RunResult& result) {
-  if (!simulation.tcp) executor.trunk_loads().report(result.warnings);
-  if (auto warning = limit_warning(simulation)) result.warnings.push_back(std::move(*warning));
+  if (!simulation.network.tcp) executor.trunk_loads().report(result.warnings);
+  if (auto warning = limit_warning(simulation.meters)) result.warnings.push_back(std::move(*warning));
 
-  if (auto note = simulation.slow_start.text()) result.notes.push_back(std::move(*note));
+  if (auto note = simulation.meters.slow_start.text()) result.notes.push_back(std::move(*note));
   if (auto note = long_queue_note(simulation)) result.notes.push_back(std::move(*note));
   if (auto note = transfers_note(simulation)) result.notes.push_back(std::move(*note));
   if (auto note = crashed_sender_note(simulation)) result.notes.push_back(std::move(*note));
@@ -387,9 +387,10 @@ void add_network_advisories(Simulation& simulation, Executor& executor, RunResul
 /// Records the metrics, with the utilisations of hosts and links.
 void record_usage(const Simulation& simulation, Executor& executor, UsageSampler& usage, const Placement& placement,
                   RunResult& result) {
-  result.metrics = simulation.metrics;
+  result.metrics = simulation.meters.metrics;
   result.metrics.drop_unsent(unsent_at_end(simulation, executor));
-  if (simulation.tcp) simulation.tcp->conclude(result.metrics.tcp ? *result.metrics.tcp : result.metrics.tcp.emplace());
+  if (simulation.network.tcp)
+    simulation.network.tcp->conclude(result.metrics.tcp ? *result.metrics.tcp : result.metrics.tcp.emplace());
   usage.conclude(executor, result.metrics, result.warnings);
   result.limited_hosts = limited_times_of_hosts(simulation, placement.hosts, result.metrics.period.until);
 }
@@ -444,19 +445,19 @@ const Placement& Run::placement() const {
 
 const NetworkEstimate& Run::estimate() const {
   if (parts_->with_clock_faults) return *parts_->with_clock_faults;
-  return *parts_->simulation->estimate;
+  return *parts_->simulation->plan.estimate;
 }
 
 Value Run::resolved() const {
-  return parts_->simulation->options->resolved();
+  return parts_->simulation->plan.options->resolved();
 }
 
 const std::vector<Advisory>& Run::option_warnings() const {
-  return parts_->simulation->options->advisories().warnings;
+  return parts_->simulation->plan.options->advisories().warnings;
 }
 
 const std::vector<Advisory>& Run::option_notes() const {
-  return parts_->simulation->options->advisories().notes;
+  return parts_->simulation->plan.options->advisories().notes;
 }
 
 std::uint64_t Run::weighted_events() const {
@@ -476,18 +477,19 @@ std::uint64_t Run::events() const {
 RunResult Run::start(const RunOptions& options) {
   Simulation& simulation = *parts_->simulation;
   connect_link_readers(simulation, parts_->placement, options);
-  if (options.computations) simulation.computation_readers.push_back(options.computations);
+  if (options.computations) simulation.meters.computation_readers.push_back(options.computations);
   const auto recorder = options.step_log ? std::make_unique<StepRecorder>(simulation, *options.step_log) : nullptr;
   LateStarts subscribed(simulation, options.observers);
   std::optional<TellerThread> aside;  // ends here at the latest, before the observers do
-  if (options.aside && !parts_->one_thread) simulation.stream.tell_on(aside.emplace(simulation.stream.teller()));
+  if (options.aside && !parts_->one_thread)
+    simulation.meters.stream.tell_on(aside.emplace(simulation.meters.stream.teller()));
 
   std::unique_ptr<Executor> executor = parts_->make_executor(options);
   UsageSampler usage(simulation, parts_->hosts);
   executor = with_pauses(std::move(executor), simulation, options, &usage, aside ? &*aside : nullptr);
   run_on_simgrid(*parts_->engine, parts_->hosts, simulation, *executor);
   executor->conclude();
-  simulation.stream.settle(kNever);
+  simulation.meters.stream.settle(kNever);
   if (aside) aside->finish();
   if (recorder) recorder->conclude();
 
@@ -498,7 +500,7 @@ RunResult Run::start(const RunOptions& options) {
   record_end(simulation, *executor, options, result);
   record_idleness(simulation, *executor, options, result.end);
   record_logs(simulation, result);
-  record_events(simulation, result);
+  record_events(simulation.agents, result);
   record_fault_effects(simulation, parts_->placement, result);
   record_leaders(simulation, parts_->named.get(), result);
   add_network_advisories(simulation, *executor, result);
@@ -509,16 +511,15 @@ RunResult Run::start(const RunOptions& options) {
 RunEnd Run::Parts::rehearse(const Scenario& variant, const RunOptions& options,
                             const std::function<void(const Simulation&)>& inspect) const {
   const std::unique_ptr<Simulation> rebuilt = rebuild_simulation(*simulation, variant, profiles, hosts);
-  rebuilt->behaviour_changes.stop_watching();
+  rebuilt->agents.behaviour_changes.stop_watching();
   connect_link_readers(*rebuilt, placement, options);
   LateStarts subscribed(*rebuilt, options.observers);
   const std::unique_ptr<Executor> made =
       with_pauses(std::make_unique<ExactExecutor>(*rebuilt, options.poll), *rebuilt, options, nullptr, nullptr);
   Executor& executor = *made;
-  rebuilt->core_speeds = simulation->core_speeds;
   run_without_sharing(*rebuilt, executor);
-  rebuilt->stream.settle(kNever);
-  RunEnd end = end_of_run(*rebuilt, executor);
+  rebuilt->meters.stream.settle(kNever);
+  RunEnd end = end_of_run(rebuilt->ending, executor);
   record_idleness(*rebuilt, executor, options, end);
   if (inspect) inspect(*rebuilt);
   return end;
@@ -533,8 +534,8 @@ RunEnd Run::rehearse(const Scenario& variant, const RunOptions& options) const {
 }
 
 Duration Run::latency(AgentId from, AgentId to) const {
-  const std::vector<Agent>& agents = parts_->simulation->agents;
-  return parts_->simulation->routes.latency(agents[index(from)].host, agents[index(to)].host);
+  const Agents& agents = parts_->simulation->agents;
+  return parts_->simulation->topology.routes.latency(agents[from].host, agents[to].host);
 }
 
 }  // namespace conclave

@@ -12,18 +12,18 @@ namespace {
 bool counts_votes_in_batches(const Simulation& simulation, const Group& group) {
   // Smaller groups get the exact executor, which takes votes one by one. So do connections of TCP.
   constexpr std::uint32_t kBatchingAgentsMin = 64;
-  if (group.agents.count < kBatchingAgentsMin || simulation.tcp) return false;
+  if (group.agents.count < kBatchingAgentsMin || simulation.network.tcp) return false;
 
   for (const AgentId id : group.agents)
-    if (simulation.agents[index(id)].absorber) return true;
+    if (simulation.agents[id].absorber) return true;
   return false;
 }
 
 }  // namespace
 
 TrafficSoFar traffic_so_far(const Simulation& simulation) {
-  KindCounts sent = simulation.metrics.sent_by_kind;
-  for (const Metrics* part : simulation.unmerged_metrics) sent.merge(part->sent_by_kind);
+  KindCounts sent = simulation.meters.metrics.sent_by_kind;
+  for (const Metrics* part : simulation.meters.unmerged_metrics) sent.merge(part->sent_by_kind);
 
   TrafficSoFar traffic;
   for (const auto& [kind, count] : sent.by_name()) {
@@ -33,7 +33,7 @@ TrafficSoFar traffic_so_far(const Simulation& simulation) {
     traffic.of_commonest_kind = count;
   }
 
-  if (simulation.tcp) traffic.tcp_connections = simulation.tcp->connections();
+  if (simulation.network.tcp) traffic.tcp_connections = simulation.network.tcp->connections();
   return traffic;
 }
 
@@ -44,7 +44,7 @@ std::uint64_t weighted_events(const Simulation& simulation) {
   for (const Group& group : simulation.scenario.roster.groups()) {
     const bool has_batches = counts_votes_in_batches(simulation, group);
     for (const AgentId id : group.agents) {
-      const Agent& member = simulation.agents[index(id)];
+      const Agent& member = simulation.agents[id];
       events += member.log.events;
       if (has_batches) votes += std::min(member.copies_accepted, member.log.events);
     }

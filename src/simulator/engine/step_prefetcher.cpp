@@ -15,7 +15,7 @@ StepPrefetcher::StepPrefetcher(const Simulation& simulation, AgentRange agents)
   if (layered <= kCachedStacks) return;
 
   stacks_.reserve(agents.count);
-  for (const AgentId id : agents) stacks_.push_back(stack_of(*simulation.agents[index(id)].protocol));
+  for (const AgentId id : agents) stacks_.push_back(stack_of(*simulation.agents[id].protocol));
 }
 
 StepPrefetcher::Stack StepPrefetcher::stack_of(const Protocol& outermost) {

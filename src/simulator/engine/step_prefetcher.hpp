@@ -35,7 +35,7 @@ class StepPrefetcher {
   template <int kStage>
   [[gnu::always_inline]] void prefetch(const QueueEntry& entry, const Record* message) const {
     if (entry.agent == kNobody) return;
-    const Agent& agent = simulation_.agents[index(entry.agent)];
+    const Agent& agent = simulation_.agents[entry.agent];
     if constexpr (kStage == 0) {
       prefetch_bytes(&agent, sizeof agent);
       if (has_stacks()) prefetch_bytes(&stacks_[agents_.rank(entry.agent)]);
@@ -51,7 +51,7 @@ class StepPrefetcher {
   /// Loads a level of the workload's lists if the entry is a request. Stages 1 and 2 include the levels 0 and 1.
   [[gnu::always_inline]] void prefetch_request(int level, const QueueEntry& entry) const {
     if (entry.what != Occurrence::request) return;
-    simulation_.workloads->prefetch(level, simulation_.agents[index(entry.agent)].group, entry.agent, entry.number);
+    simulation_.plan.workloads->prefetch(level, simulation_.agents[entry.agent].group, entry.agent, entry.number);
   }
 
  private:
@@ -86,9 +86,9 @@ class StepPrefetcher {
       agent.timers.fetch_ahead();
     }
 
-    prefetch_bytes(&simulation_.routes.access[agent.host]);
+    prefetch_bytes(&simulation_.topology.routes.access[agent.host]);
     prefetch_request(0, entry);
-    if (simulation_.traffic) prefetch_bytes(&simulation_.traffic->up[agent.host]);
+    if (simulation_.network.traffic) prefetch_bytes(&simulation_.network.traffic->up[agent.host]);
 
     if (has_stacks()) {
       stacks_[agents_.rank(entry.agent)].prefetch_object(0);

@@ -32,15 +32,15 @@ std::vector<std::string> element_names(const StackPlan& honest, const GroupSecti
 AgentBehaviours::AgentBehaviours(Simulation& simulation)
     : by_agent_(simulation.scenario.roster.size()),
       choices_(simulation.scenario.groups.size()),
-      resets_streams_(!simulation.link_faults.resets().empty()),
-      has_host_outages_(!simulation.outages.hosts.empty()) {
+      resets_streams_(!simulation.network.link_faults.resets().empty()),
+      has_host_outages_(!simulation.topology.outages.hosts.empty()) {
   for (const BehaviourFault& fault : simulation.scenario.faults) {
     CONCLAVE_ASSERT(!fault.leader_only || !fault.agents.empty());
     const LayerGate* gate =
         fault.leader_only ? &choose_leader(fault.agents.front(), fault.behaviour.window.from, simulation) : nullptr;
     faults_.push_back({fault.behaviour, fault.entry, gate});
     const auto make_layer = [make = fault.behaviour.make, entry = fault.entry, gate,
-                             &changes = simulation.behaviour_changes](const Deployment& deployment) {
+                             &changes = simulation.agents.behaviour_changes](const Deployment& deployment) {
       std::unique_ptr<Layer> layer = make(deployment);
       layer->set_fault(entry);
       if (FirstChange* change = changes.find({entry, deployment.self})) layer->watch_for_change(*change);
@@ -53,7 +53,7 @@ AgentBehaviours::AgentBehaviours(Simulation& simulation)
     const bool is_watched = fault_class_of(fault.behaviour.name) != FaultClass::benign;
     for (const AgentId id : fault.agents) {
       by_agent_[index(id)].push_back(&faults_.back());
-      if (is_watched) simulation.behaviour_changes.add({fault.entry, id});
+      if (is_watched) simulation.agents.behaviour_changes.add({fault.entry, id});
     }
   }
 
@@ -61,7 +61,7 @@ AgentBehaviours::AgentBehaviours(Simulation& simulation)
   for (const AgentRange group : wanted.groups) choose_leader(group.first, wanted.at, simulation);
 
   rebooted_ = [&simulation](AgentId id, Time since, Time now) {
-    return ends_during(simulation.outages.of_host(simulation.agents[index(id)].host), since, now);
+    return ends_during(simulation.topology.outages.of_host(simulation.agents[id].host), since, now);
   };
 }
 
@@ -118,11 +118,11 @@ const LeaderChoice& AgentBehaviours::choose_leader(AgentId member, Time at, Simu
   const Roster& roster = simulation.scenario.roster;
   const Group& group = roster.group_of(member);
   const auto position = static_cast<std::size_t>(&group - roster.groups().data());
-  const ProtocolCatalog::Chosen& protocol = simulation.options->stack(position).protocol;
+  const ProtocolCatalog::Chosen& protocol = simulation.plan.options->stack(position).protocol;
 
-  LeaderChoice& choice = *simulation.leader_choices.emplace_back(
+  LeaderChoice& choice = *simulation.agents.leader_choices.emplace_back(
       std::make_unique<LeaderChoice>(group, leader_order(protocol.name, protocol.options, group), at,
-                                     std::min(simulation.routes.smallest_latency, kLookaheadMax)));
+                                     std::min(simulation.topology.routes.smallest_latency, kLookaheadMax)));
   choices_[position].push_back(&choice);
   return choice;
 }

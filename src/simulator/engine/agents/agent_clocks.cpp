@@ -18,7 +18,7 @@ AgentClocks::AgentClocks(const Simulation& simulation)
     : roster_(simulation.scenario.roster), seed_(simulation.scenario.seed) {
   std::size_t choice = 0;  // leader choices are in the order of their faults
   for (const BehaviourFault& fault : simulation.scenario.faults) {
-    const LayerGate* gate = fault.leader_only ? simulation.leader_choices.at(choice++).get() : nullptr;
+    const LayerGate* gate = fault.leader_only ? simulation.agents.leader_choices.at(choice++).get() : nullptr;
     if (!is_clock_fault(fault.behaviour.name)) continue;
     const ClockChange change = clock_change(fault.behaviour);
     for (const AgentId id : fault.agents) faults_[id].push_back({change, gate});

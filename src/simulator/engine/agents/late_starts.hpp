@@ -16,19 +16,20 @@ class LateStarts {
   /// Subscribes the observers to the simulation's events. Must outlive the delivery of the last event.
   LateStarts(Simulation& simulation, std::span<Observer* const> observers) {
     std::vector<AgentId> late;
-    if (simulation.outages.any())
+    if (simulation.topology.outages.any())
       for (const Agent& agent : simulation.agents)
-        if (off_during(simulation.outages.of_host(agent.host), kStartOfRun, kStartOfRun)) late.push_back(agent.id);
+        if (off_during(simulation.topology.outages.of_host(agent.host), kStartOfRun, kStartOfRun))
+          late.push_back(agent.id);
 
     for (Observer* observer : observers) {
       const EventKinds interests = observer->interests();
       const bool adapt =
           !late.empty() && interests.contains(EventKind::stopped) && !interests.contains(EventKind::started);
-      simulation.stream.subscribe(adapt ? adapters_.emplace_back(*observer, late) : *observer);
+      simulation.meters.stream.subscribe(adapt ? adapters_.emplace_back(*observer, late) : *observer);
     }
 
     // TCP keeps the delay of each message until its event is built.
-    if (!simulation.tcp) simulation.stream.route_steps(simulation.agents.size());
+    if (!simulation.network.tcp) simulation.meters.stream.route_steps(simulation.agents.size());
   }
 
  private:

@@ -10,12 +10,12 @@ namespace conclave {
 namespace {
 
 bool has_pending_input(const Simulation& simulation, const Agent& agent) {
-  const Time end = simulation.last_instant();
+  const Time end = simulation.ending.last_instant();
   if (is_busy(agent, end + Duration(1)) || agent.timers.any_pending()) return true;
   if (agent.process && agent.process->last_timer(kNever)) return true;
-  const OfferSchedule offers = simulation.workloads->schedule(agent.group, agent.id);
+  const OfferSchedule offers = simulation.plan.workloads->schedule(agent.group, agent.id);
   if (offers.before(end + Duration(1)) < offers.requests) return true;
-  return std::ranges::any_of(simulation.outages.of_host(agent.host),
+  return std::ranges::any_of(simulation.topology.outages.of_host(agent.host),
                              [end](const Outage& outage) { return outage.until > end && outage.until != kNever; });
 }
 
@@ -27,9 +27,9 @@ bool has_messages_in_flight(const Metrics& metrics) {
 
 /// It does not look at the executors' queues, which differ in what they keep of the time after the end.
 bool has_nothing_pending(const Simulation& simulation) {
-  return !has_messages_in_flight(simulation.metrics) && std::ranges::none_of(simulation.agents, [&](const Agent& each) {
-    return has_pending_input(simulation, each);
-  });
+  return !has_messages_in_flight(simulation.meters.metrics) &&
+         std::ranges::none_of(simulation.agents,
+                              [&](const Agent& each) { return has_pending_input(simulation, each); });
 }
 
 }  // namespace conclave

@@ -13,21 +13,21 @@ namespace conclave {
 
 namespace {
 
-std::optional<Time> last_platform_change(const Simulation& simulation) {
-  if (simulation.changing_links.any()) return kNever;
+std::optional<Time> last_platform_change(const Topology& topology) {
+  if (topology.changing_links.any()) return kNever;
   std::optional<Time> last;
   const auto note = [&last](Time at) { last = std::max(last.value_or(at), at); };
-  for (const auto& [host, outages] : simulation.outages.hosts)
+  for (const auto& [host, outages] : topology.outages.hosts)
     for (const Outage& outage : outages) note(outage.until == kNever ? outage.from : outage.until);
-  for (const auto& [link, outages] : simulation.outages.links)
+  for (const auto& [link, outages] : topology.outages.links)
     for (const Outage& outage : outages) note(outage.until);
-  for (const auto& [link, cuts] : simulation.slow_times)
+  for (const auto& [link, cuts] : topology.slow_times)
     for (const BandwidthCut& cut : cuts) note(cut.until);
   return last;
 }
 
-bool has_open_legs(const Simulation& simulation, Time now) {
-  return simulation.mobility && std::ranges::any_of(simulation.mobility->log()->tracks, [now](const AgentTrack& track) {
+bool has_open_legs(const Network& network, Time now) {
+  return network.mobility && std::ranges::any_of(network.mobility->log()->tracks, [now](const AgentTrack& track) {
            return !track.points.empty() && track.points.back().time >= now;
          });
 }
@@ -43,16 +43,17 @@ PausingExecutor::PausingExecutor(std::unique_ptr<Executor> inner, Simulation& si
       aside_(aside),
       ends_(ends),
       window_(std::max(lookahead_of(simulation), Duration(1))),
-      platform_changes_(last_platform_change(simulation)) {
+      platform_changes_(last_platform_change(simulation.topology)) {
   if (rule) look_at(rule->first_look());
   if (sampler) next_sample_ = sampler->next_sample(kStartOfRun, window_);
-  simulation.next_pause = std::min(next_look_, next_sample_);
+  simulation.ending.pause_at(std::min(next_look_, next_sample_));
 }
 
 void PausingExecutor::run_until(Time horizon) {
-  while (simulation_.next_pause != kNever && simulation_.next_pause <= std::min(horizon, simulation_.last_instant())) {
-    if (!advance(simulation_.next_pause - Duration(1))) return;
-    if (simulation_.next_pause <= simulation_.last_instant()) pause();  // unless an agent has ended the run meanwhile
+  const Ending& ending = simulation_.ending;
+  while (ending.next_pause() != kNever && ending.next_pause() <= std::min(horizon, ending.last_instant())) {
+    if (!advance(ending.next_pause() - Duration(1))) return;
+    if (ending.next_pause() <= ending.last_instant()) pause();  // unless an agent has ended the run meanwhile
   }
   advance(horizon);
 }
@@ -65,31 +66,28 @@ bool PausingExecutor::advance(Time horizon) {
 }
 
 void PausingExecutor::pause() {
-  const Time now = simulation_.next_pause;
+  const Time now = simulation_.ending.next_pause();
   if (now == next_look_) look();
   if (now == next_sample_) {
     sampler_->sample(now, *inner_);
     next_sample_ = sampler_->next_sample(now, window_);
   }
-  simulation_.next_pause = std::min(next_look_, next_sample_);
+  simulation_.ending.pause_at(std::min(next_look_, next_sample_));
 }
 
 void PausingExecutor::look() {
-  const Time now = simulation_.next_pause;
-  simulation_.stream.settle(now);
+  const Time now = simulation_.ending.next_pause();
+  simulation_.meters.stream.settle(now);
   if (aside_) aside_->finish();
 
   const PendingInputs pending = pending_inputs(now);
   const std::optional<Time> next = rule_->look(now, pending);
   look_at(next ? std::max(*next, now + Duration(1)) : kNever);
-  if (next) return;
-
-  simulation_.settled = {.at = now, .events = pending.events};
-  if (ends_) simulation_.early_end = {.at = now - Duration(1)};
+  if (!next) simulation_.ending.settle({.at = now, .events = pending.events}, ends_);
 }
 
 void PausingExecutor::look_at(Time wanted) {
-  if (wanted >= simulation_.stop_at) {
+  if (wanted >= simulation_.ending.stop_at()) {
     next_look_ = kNever;
     return;
   }
@@ -99,16 +97,16 @@ void PausingExecutor::look_at(Time wanted) {
 
 PendingInputs PausingExecutor::pending_inputs(Time now) const {
   PendingInputs pending;
-  pending.messages = has_messages_in_flight(simulation_.metrics);
-  pending.activities = inner_->has_activities() || has_open_legs(simulation_, now);
+  pending.messages = has_messages_in_flight(simulation_.meters.metrics);
+  pending.activities = inner_->has_activities() || has_open_legs(simulation_.network, now);
   pending.platform_changes = platform_changes_;
 
   Time until = kStartOfRun;
   for (const Agent& agent : simulation_.agents) {
     pending.events += agent.log.events;
-    if (const std::optional<Time> due = agent.timers.last_deadline(simulation_.stop_at))
+    if (const std::optional<Time> due = agent.timers.last_deadline(simulation_.ending.stop_at()))
       until = std::max({until, now, *due});
-    if (const auto due = agent.process ? agent.process->last_timer(simulation_.stop_at) : std::nullopt)
+    if (const auto due = agent.process ? agent.process->last_timer(simulation_.ending.stop_at()) : std::nullopt)
       until = std::max({until, now, *due});
 
     const Time link_free = std::max({agent.sent_until(), agent.downlink.free_at(), agent.postponed_until});
@@ -119,11 +117,12 @@ PendingInputs PausingExecutor::pending_inputs(Time now) const {
 
   if (pending.messages) {
     const AgentRange all{AgentId{0}, static_cast<std::uint32_t>(simulation_.agents.size())};
-    const PathEstimate path = simulation_.estimate->unheld().between(all, all);
+    const PathEstimate path = simulation_.plan.estimate->unheld().between(all, all);
     // Under TCP the executors see only the messages that faults spare, on which the end must not depend.
-    const bool partial = simulation_.tcp &&
-                         (simulation_.link_faults.any() || simulation_.link_faults.cuts() || simulation_.outages.any());
-    until = std::max(until, now + path.message({partial ? 0 : simulation_.largest_message}));
+    const bool partial =
+        simulation_.network.tcp && (simulation_.network.link_faults.any() || simulation_.network.link_faults.cuts() ||
+                                    simulation_.topology.outages.any());
+    until = std::max(until, now + path.message({partial ? 0 : simulation_.network.largest_message}));
   }
   if (until > kStartOfRun) pending.until = until;
   return pending;

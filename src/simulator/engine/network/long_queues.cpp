@@ -13,9 +13,9 @@ namespace {
 
 /// Names the slowest shared link of a route. A fat pipe has no entry in the table, so the route itself is named then.
 std::string name_of_slowest_link(const Simulation& simulation, AgentId from, AgentId to) {
-  const RouteTable& routes = simulation.routes;
-  const std::uint32_t from_zone = simulation.destinations[index(from)].zone;
-  const std::uint32_t to_zone = simulation.destinations[index(to)].zone;
+  const RouteTable& routes = simulation.topology.routes;
+  const std::uint32_t from_zone = simulation.topology.destinations[index(from)].zone;
+  const std::uint32_t to_zone = simulation.topology.destinations[index(to)].zone;
   const Trunk* slowest = nullptr;
   if (!routes.trunks.empty()) {
     for (const std::uint32_t place : routes.trunks_on_the_way(from_zone, to_zone)) {
@@ -26,7 +26,7 @@ std::string name_of_slowest_link(const Simulation& simulation, AgentId from, Age
 
   // With a profile or a limit, any link of the route can have caused the wait.
   const bool is_certain =
-      slowest && !simulation.changing_links.any() && !simulation.link_faults.cuts(from) &&
+      slowest && !simulation.topology.changing_links.any() && !simulation.network.link_faults.cuts(from) &&
       SerialisationRate(8 * slowest->bytes_per_second) == routes.between_zones(from_zone, to_zone).rate;
   if (is_certain) return fmt::format("link `{}`", slowest->link);
   const Roster& roster = simulation.scenario.roster;
@@ -35,7 +35,7 @@ std::string name_of_slowest_link(const Simulation& simulation, AgentId from, Age
 
 std::string name_of_queue(const Simulation& simulation, const LongQueues::Wait& wait) {
   using Place = LongQueues::Place;
-  if (wait.place == Place::trunk) return fmt::format("link `{}`", simulation.routes.trunks[wait.other].link);
+  if (wait.place == Place::trunk) return fmt::format("link `{}`", simulation.topology.routes.trunks[wait.other].link);
   if (wait.place == Place::route) return name_of_slowest_link(simulation, wait.agent, AgentId{wait.other});
   return fmt::format("the {} of {}", wait.place == Place::uplink ? "uplink" : "downlink",
                      simulation.scenario.roster.name(wait.agent));
@@ -65,7 +65,7 @@ std::optional<LongQueues::Wait> LongQueues::longest() const {
 }
 
 std::optional<Advisory> long_queue_note(const Simulation& simulation) {
-  const std::optional<LongQueues::Wait> wait = simulation.long_queues.longest();
+  const std::optional<LongQueues::Wait> wait = simulation.meters.long_queues.longest();
   if (!wait) return std::nullopt;
 
   const std::string link = name_of_queue(simulation, *wait);

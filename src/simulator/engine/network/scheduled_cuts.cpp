@@ -17,8 +17,10 @@ namespace {
 class ScheduledCuts final : public CutSchedule {
  public:
   ScheduledCuts(const Simulation& simulation, std::vector<LinkScope> partitions)
-      : partitions_(std::move(partitions)), outages_(simulation.outages), loopback_(simulation.routes.loopback) {
-    if (has_radio_range(simulation.scenario.roster)) movement_ = simulation.mobility->log();
+      : partitions_(std::move(partitions)),
+        outages_(simulation.topology.outages),
+        loopback_(simulation.topology.routes.loopback) {
+    if (has_radio_range(simulation.scenario.roster)) movement_ = simulation.network.mobility->log();
 
     std::map<std::uint32_t, std::uint32_t> residents;
     for (const Agent& placed : simulation.agents) residents[placed.host]++;
@@ -26,7 +28,7 @@ class ScheduledCuts final : public CutSchedule {
     // Agents with the same key are cut off in the same way, and form one side.
     std::map<std::vector<std::uint32_t>, std::uint32_t> sides;
     for (const Agent& placed : simulation.agents) {
-      const std::uint32_t host = placed.host, zone = simulation.routes.zone[host];
+      const std::uint32_t host = placed.host, zone = simulation.topology.routes.zone[host];
       const bool own_outage = outages_.uplinks.contains(host) || outages_.downlinks.contains(host);
       std::vector<std::uint32_t> key{own_outage ? host + 1 : 0, outages_.core_links.empty() ? 0 : zone};
       for (const LinkScope& partition : partitions_)
@@ -35,9 +37,9 @@ class ScheduledCuts final : public CutSchedule {
       if (located) key.push_back(index(placed.id));
 
       const auto next = static_cast<std::uint32_t>(sides.size());
-      const auto& access = simulation.routes.access[host];
+      const auto& access = simulation.topology.routes.access[host];
       // A profile may lower any latency.
-      const bool fixed = !simulation.changing_links.any();
+      const bool fixed = !simulation.topology.changing_links.any();
       places_.push_back({host, zone, sides.try_emplace(std::move(key), next).first->second, residents[host] > 1,
                          fixed ? access.up_latency : Duration{}, fixed ? access.down_latency : Duration{},
                          located ? located->range : 0});
@@ -128,7 +130,7 @@ bool is_total_loss(const LinkFault& fault, const Scenario& scenario) {
 
 /// The partitions and the total losses.
 std::vector<LinkScope> blocked_links(const Simulation& simulation, const std::vector<std::string>& hosts) {
-  std::vector<LinkScope> scopes = simulation.link_faults.complete_partitions();
+  std::vector<LinkScope> scopes = simulation.network.link_faults.complete_partitions();
   const auto placed = std::make_shared<std::vector<std::uint32_t>>();
   for (const LinkFault& fault : simulation.scenario.link_faults) {
     if (!is_total_loss(fault, simulation.scenario)) continue;
@@ -143,13 +145,14 @@ std::vector<LinkScope> blocked_links(const Simulation& simulation, const std::ve
 
 void share_link_cuts(Simulation& simulation, const std::vector<std::string>& hosts, FaultRecorder& recorder) {
   if (recorder.records_cuts() || recorder.keeps_schedule()) {
-    const auto cuts = std::make_shared<const ScheduledCuts>(simulation, simulation.link_faults.complete_partitions());
+    const auto cuts =
+        std::make_shared<const ScheduledCuts>(simulation, simulation.network.link_faults.complete_partitions());
     if (recorder.records_cuts()) recorder.cuts().set_schedule(cuts);
     if (cuts->any()) recorder.set_schedule(cuts);
   }
 
   std::vector<LinkScope> blocked = blocked_links(simulation, hosts);
-  if (!blocked.empty() || !simulation.outages.links.empty() || has_radio_range(simulation.scenario.roster))
+  if (!blocked.empty() || !simulation.topology.outages.links.empty() || has_radio_range(simulation.scenario.roster))
     recorder.connectivity().set_schedule(std::make_shared<const ScheduledCuts>(simulation, std::move(blocked)));
 }
 

@@ -21,7 +21,7 @@ std::uint64_t bytes_left_before(Time stop, std::uint64_t bytes, TimeWindow leavi
 
 void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Departure& departure, Time begins,
                          Time ends) {
-  const RouteTable& routes = simulation.routes;
+  const RouteTable& routes = simulation.topology.routes;
   const std::uint32_t zone = routes.zone[from.host];
   if (in_slice_.size() < routes.trunks.size()) in_slice_.resize(routes.trunks.size());
   if (departure.id.departed >= slice_begins_ + kLoadSlice) {
@@ -32,14 +32,14 @@ void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Depart
   const auto add_copies = [&](std::uint32_t to, std::uint32_t copies) {
     const std::vector<std::uint32_t>& trunks = routes.trunks_on_the_way(zone, to);
     if (trunks.empty()) return;
-    const bool counts_for_flows = simulation.traffic && departure.bytes <= kOnePacketBytes;
+    const bool counts_for_flows = simulation.network.traffic && departure.bytes <= kOnePacketBytes;
     add_to_zone(simulation, from, {to, trunks, copies, departure.bytes, {begins, ends}, counts_for_flows});
   };
 
   if (departure.to.is_one() || departure.to.as_list()) {
     zones_.clear();
     departure.to.each(from.id, [&](AgentId id, std::uint32_t) {
-      const Destination& to = simulation.destinations[index(id)];
+      const Destination& to = simulation.topology.destinations[index(id)];
       if (to.host != from.host) zones_.push_back(to.zone);
     });
     std::sort(zones_.begin(), zones_.end());
@@ -52,7 +52,7 @@ void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Depart
   }
 
   const AgentRange range = departure.to.as_range();
-  const Audience& receivers = audience(simulation, range);
+  const Audience& receivers = audience(simulation.topology, range);
   for (std::uint32_t to = 0; to < routes.zones; to++) {
     const std::uint32_t copies = receivers.by_zone[to] - (to == zone && range.contains(from.id));
     if (copies > 0) add_copies(to, copies);
@@ -61,16 +61,16 @@ void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Depart
 
 [[gnu::always_inline]] inline void TrunkCrossings::add_to_zone(Simulation& simulation, const Agent& from,
                                                                const CopiesToZone& copies) {
-  const RouteTable& routes = simulation.routes;
+  const RouteTable& routes = simulation.topology.routes;
   TimeWindow crossing = copies.leaving;
-  if (!simulation.core_queues.empty()) {  // they may have had to wait for something slower than the access link
-    if (const Time free = simulation.core_queues[index(from.id)].free_at(copies.zone); free > crossing.until) {
+  if (!simulation.network.core_queues.empty()) {  // they may have had to wait for something slower than the access link
+    if (const Time free = simulation.network.core_queues[index(from.id)].free_at(copies.zone); free > crossing.until) {
       const SerialisationRate core = routes.between_zones(routes.zone[from.host], copies.zone).rate;
       crossing = {std::max(crossing.from, free - copies.count * core.of(copies.bytes_each)), free};
     }
   }
 
-  if (simulation.link_faults.cuts(from.id) || simulation.changing_links.any())
+  if (simulation.network.link_faults.cuts(from.id) || simulation.topology.changing_links.any())
     return add_at_changing_rates(simulation, from, copies, crossing.until);
   add_part(simulation, from, copies, crossing);
 }
@@ -79,12 +79,13 @@ void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Depart
 void TrunkCrossings::add_at_changing_rates(Simulation& simulation, const Agent& from, const CopiesToZone& copies,
                                            Time through) {
   const auto [begins, ends] = copies.leaving;
-  const SerialisationRate core = simulation.routes.between_zones(simulation.routes.zone[from.host], copies.zone).rate;
+  const SerialisationRate core =
+      simulation.topology.routes.between_zones(simulation.topology.routes.zone[from.host], copies.zone).rate;
   const std::uint64_t bytes = copies.count * copies.bytes_each;
   Time free = std::exchange(crossed_[{from.id, copies.zone}], through);
   free = std::min(free, through - copies.count * core.of(copies.bytes_each));  // a stop may have emptied the queue
 
-  const LinkRate uplink = simulation.uplink_rate(from);
+  const LinkRate uplink = simulation.network.uplink_rate(simulation.topology, from);
   if (uplink.is_steady(begins, ends)) return add_part(simulation, from, copies, {std::max(begins, free), through});
 
   const double all = std::max(1.0, static_cast<double>(uplink.parts_between(begins, ends)));
@@ -107,17 +108,19 @@ void TrunkCrossings::add_at_changing_rates(Simulation& simulation, const Agent& 
   std::uint64_t bytes = part.count * part.bytes_each;
   if (part.counts_for_flows)
     for (const std::uint32_t trunk : part.trunks)
-      simulation.traffic->over(trunk).add({begins, ends, bytes, {from.id, ends}}, simulation.traffic->now);
+      simulation.network.traffic->over(trunk).add({begins, ends, bytes, {from.id, ends}},
+                                                  simulation.network.traffic->now);
 
   // Only what has left the host before its outage reaches the trunks.
-  if (const Time outage = simulation.next_outage(from); outage < ends) {
+  if (const Time outage = simulation.topology.next_outage(from); outage < ends) {
     if (outage <= begins) return;
     bytes = bytes_left_before(outage, bytes, crossing);
     ends = outage;
   }
 
-  const bool summed = begins >= slice_begins_ && ends < std::min(slice_begins_ + kLoadSlice, simulation.stop_at) &&
-                      simulation.has_constant_trunks();
+  const bool summed = begins >= slice_begins_ &&
+                      ends < std::min(slice_begins_ + kLoadSlice, simulation.ending.stop_at()) &&
+                      simulation.topology.has_constant_trunks();
   for (const std::uint32_t trunk : part.trunks) {
     if (!summed) {
       crossings_.push_back({trunk, bytes, begins, ends});
@@ -128,10 +131,10 @@ void TrunkCrossings::add_at_changing_rates(Simulation& simulation, const Agent& 
   }
 }
 
-void TrunkCrossings::take_back(const Simulation& simulation, const Agent& from, AgentId to, std::uint64_t bytes,
+void TrunkCrossings::take_back(const Topology& topology, const Agent& from, AgentId to, std::uint64_t bytes,
                                TimeWindow leaving, Time crash) {
-  const RouteTable& routes = simulation.routes;
-  const Destination& there = simulation.destinations[index(to)];
+  const RouteTable& routes = topology.routes;
+  const Destination& there = topology.destinations[index(to)];
   if (routes.trunks.empty() || there.host == from.host) return;
 
   const std::uint64_t unsent = bytes - bytes_left_before(crash, bytes, leaving);
@@ -150,11 +153,11 @@ std::vector<TrunkCrossing> TrunkCrossings::take() {
   return std::exchange(crossings_, {});
 }
 
-const TrunkCrossings::Audience& TrunkCrossings::audience(const Simulation& simulation, const AgentRange& to) {
+const TrunkCrossings::Audience& TrunkCrossings::audience(const Topology& topology, const AgentRange& to) {
   for (const Audience& known : audiences_)
     if (known.to == to) return known;
-  Audience fresh{to, std::vector<std::uint32_t>(simulation.routes.zones)};
-  for (const AgentId id : to) fresh.by_zone[simulation.destinations[index(id)].zone]++;
+  Audience fresh{to, std::vector<std::uint32_t>(topology.routes.zones)};
+  for (const AgentId id : to) fresh.by_zone[topology.destinations[index(id)].zone]++;
   return audiences_.emplace_back(std::move(fresh));
 }
 

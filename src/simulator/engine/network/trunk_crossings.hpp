@@ -27,7 +27,7 @@ class TrunkCrossings {
   /// Adds a message whose copies leave the sender's access link from `begins` to `ends`.
   void add(Simulation& simulation, const Agent& from, const Departure& departure, Time begins, Time ends);
   /// Takes back the part of a copy that would have left after its sender crashed.
-  void take_back(const Simulation& simulation, const Agent& from, AgentId to, std::uint64_t bytes, TimeWindow leaving,
+  void take_back(const Topology& topology, const Agent& from, AgentId to, std::uint64_t bytes, TimeWindow leaving,
                  Time crash);
   /// Returns the crossings since the last call.
   std::vector<TrunkCrossing> take();
@@ -48,7 +48,7 @@ class TrunkCrossings {
     bool counts_for_flows;  ///< True if they are to be added to the simulation's MessageTraffic here.
   };
 
-  const Audience& audience(const Simulation& simulation, const AgentRange& to);
+  const Audience& audience(const Topology& topology, const AgentRange& to);
   inline void add_to_zone(Simulation& simulation, const Agent& from, const CopiesToZone& copies);
   void add_at_changing_rates(Simulation& simulation, const Agent& from, const CopiesToZone& copies, Time through);
   inline void add_part(Simulation& simulation, const Agent& from, const CopiesToZone& part, TimeWindow crossing);

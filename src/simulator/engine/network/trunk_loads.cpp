@@ -23,20 +23,20 @@ const Outage* next_outage_of_link(const OutageSchedule& outages, const std::stri
 }  // namespace
 
 void TrunkLoads::add(const TrunkCrossing& crossing) {
-  if (simulation_.has_constant_trunks() || crossing.begins == crossing.ends) return add_evenly(crossing);
+  if (simulation_.topology.has_constant_trunks() || crossing.begins == crossing.ends) return add_evenly(crossing);
 
   // Each part is converted to the bytes that would take as long at the trunk's best rate.
   constexpr double kBytesMax = 1e17;
-  const Trunk& trunk = simulation_.routes.trunks[crossing.trunk];
-  const LinkRate rate = simulation_.changing_links.rate_of(trunk);
+  const Trunk& trunk = simulation_.topology.routes.trunks[crossing.trunk];
+  const LinkRate rate = simulation_.topology.changing_links.rate_of(trunk);
 
   // Messages follow the trunk's rate, so their load is the same in all periods. A burst of TCP fills the link.
   const double possible = std::max(1.0, static_cast<double>(rate.parts_between(crossing.begins, crossing.ends)));
   const double load =
-      simulation_.tcp ? 1 : static_cast<double>(crossing.bytes) * SerialisationRate::kPartsOfByte / possible;
+      simulation_.network.tcp ? 1 : static_cast<double>(crossing.bytes) * SerialisationRate::kPartsOfByte / possible;
 
   for (Time from = crossing.begins; from < crossing.ends;) {
-    const Outage* outage = next_outage_of_link(simulation_.outages, trunk.link, from);
+    const Outage* outage = next_outage_of_link(simulation_.topology.outages, trunk.link, from);
     if (outage && outage->from <= from) {
       from = outage->until;
       continue;
@@ -51,11 +51,11 @@ void TrunkLoads::add(const TrunkCrossing& crossing) {
 }
 
 void TrunkLoads::add_evenly(const TrunkCrossing& crossing) {
-  const Time until = std::min(crossing.ends, simulation_.stop_at);
-  if (crossing.begins >= simulation_.stop_at) return;
+  const Time until = std::min(crossing.ends, simulation_.ending.stop_at());
+  if (crossing.begins >= simulation_.ending.stop_at()) return;
 
   if (until.time_since_epoch() >= slice_ * std::int64_t{kLoadSlices}) stretch_to(load_slice_at(until));
-  if (loads_.size() <= crossing.trunk) loads_.resize(simulation_.routes.trunks.size());
+  if (loads_.size() <= crossing.trunk) loads_.resize(simulation_.topology.routes.trunks.size());
   if (!loads_[crossing.trunk]) loads_[crossing.trunk] = std::make_unique<Load>();
   Load& load = *loads_[crossing.trunk];
   load.bytes.stretch_to(slice_);
@@ -65,7 +65,7 @@ void TrunkLoads::add_evenly(const TrunkCrossing& crossing) {
   // The bytes are rounded at each instant and not in each slice, so two slices sum to what one of twice the length has.
   const auto carried_by = [&](Time at) -> std::int64_t {
     __extension__ using Wide = unsigned __int128;
-    at = std::min(at, simulation_.stop_at);
+    at = std::min(at, simulation_.ending.stop_at());
     if (at <= crossing.begins) return 0;
     if (at >= crossing.ends) return sign * static_cast<std::int64_t>(crossing.bytes);
     return sign * static_cast<std::int64_t>(static_cast<Wide>(crossing.bytes) * (at - crossing.begins).count() /
@@ -80,7 +80,7 @@ void TrunkLoads::add_evenly(const TrunkCrossing& crossing) {
     load.bytes.add(Time(slice_ * i), by_now - before);
     before = by_now;
   }
-  if (simulation_.tcp) return;  // TCP models the queue itself.
+  if (simulation_.network.tcp) return;  // TCP models the queue itself.
 
   load.queue.advance(settled_, capacity(crossing.trunk));
   const std::int64_t first = crossing.begins.time_since_epoch() / kLoadSlice,
@@ -135,15 +135,15 @@ double TrunkLoads::bytes_before(const Load& load, Time until) const {
 }
 
 double TrunkLoads::capacity(std::size_t trunk) const {
-  return simulation_.routes.trunks[trunk].bytes_per_second * seconds(kLoadSlice);
+  return simulation_.topology.routes.trunks[trunk].bytes_per_second * seconds(kLoadSlice);
 }
 
 double TrunkLoads::peak(std::size_t trunk) const {
-  return loads_[trunk]->bytes.peak(simulation_.routes.trunks[trunk].bytes_per_second);
+  return loads_[trunk]->bytes.peak(simulation_.topology.routes.trunks[trunk].bytes_per_second);
 }
 
 double TrunkLoads::peak_with_flows(const std::string& link, LoadSlices<double> flows_busy_s) const {
-  const RouteTable& routes = simulation_.routes;
+  const RouteTable& routes = simulation_.topology.routes;
   const auto trunk = routes.trunk_places.find(link);
   if (trunk == routes.trunk_places.end() || trunk->second >= loads_.size() || !loads_[trunk->second])
     return flows_busy_s.peak(1);
@@ -160,7 +160,7 @@ double TrunkLoads::peak_with_flows(const std::string& link, LoadSlices<double> f
 }
 
 std::vector<TrunkUse> TrunkLoads::uses(Time until) const {
-  const std::vector<Trunk>& trunks = simulation_.routes.trunks;
+  const std::vector<Trunk>& trunks = simulation_.topology.routes.trunks;
   std::vector<TrunkUse> uses;
   for (std::size_t trunk = 0; trunk < loads_.size(); trunk++) {
     if (!loads_[trunk] || trunks[trunk].host != Trunk::kShared) continue;
@@ -174,19 +174,20 @@ std::vector<TrunkUse> TrunkLoads::uses(Time until) const {
 void TrunkLoads::report(std::vector<Advisory>& warnings) const {
   constexpr double kFull = 1.001;  // a sender that queues there fills the link, to within rounding
 
-  const std::vector<Trunk>& trunks = simulation_.routes.trunks;
+  const std::vector<Trunk>& trunks = simulation_.topology.routes.trunks;
   std::vector<std::string> links;
   std::size_t worst = 0;
   double worst_wait_s = 0;
   for (std::size_t trunk = 0; trunk < loads_.size(); trunk++) {
     if (!loads_[trunk] || trunks[trunk].host != Trunk::kShared) continue;
-    if (trunks[trunk].has_one_queue && !simulation_.changing_links.changes_rate(trunks[trunk])) continue;
+    if (trunks[trunk].has_one_queue && !simulation_.topology.changing_links.changes_rate(trunks[trunk])) continue;
 
     FluidQueue queue = loads_[trunk]->queue;
     queue.advance(std::numeric_limits<std::int64_t>::max(), capacity(trunk));
     const double wait_s = std::min(queue.most_bytes / trunks[trunk].bytes_per_second, seconds(kLongestDuration));
     // Under a profile the times of crossings are approximate, so only a queue shows an overload.
-    const bool is_peak_harmless = peak(trunk) <= kFull || simulation_.changing_links.changes_rate(trunks[trunk]);
+    const bool is_peak_harmless =
+        peak(trunk) <= kFull || simulation_.topology.changing_links.changes_rate(trunks[trunk]);
     if (is_peak_harmless && wait_s < seconds(kLoadSlice)) continue;
     if (links.empty() || peak(trunk) > peak(worst)) {
       worst = trunk;

@@ -56,21 +56,22 @@ Advisory overloaded_host_link(const HostUse& host, std::string_view did, double 
 
 /// TCP's segments are no events, and can go on with gaps after the last one. within() would count those gaps as busy.
 Time end_of_link_use(const Simulation& simulation, Time last_activity) {
-  if (!simulation.tcp) return last_activity;
+  if (!simulation.network.tcp) return last_activity;
   Time last = kStartOfRun;
   for (const Agent& agent : simulation.agents) last = std::max({last, agent.uplink_free, agent.downlink.free_at()});
-  return std::max(last_activity, std::min(last, simulation.last_instant()));
+  return std::max(last_activity, std::min(last, simulation.ending.last_instant()));
 }
 
 /// Without TCP, a message waits only for a trunk that can be slower than its sender's link.
 std::set<std::string_view> trunks_with_queues(const Simulation& simulation) {
-  const RouteTable& routes = simulation.routes;
+  const RouteTable& routes = simulation.topology.routes;
   SerialisationRate fastest(kBandwidthMin);
-  for (const Destination& each : simulation.destinations) fastest = faster(fastest, routes.access[each.host].up);
+  for (const Destination& each : simulation.topology.destinations)
+    fastest = faster(fastest, routes.access[each.host].up);
 
   std::set<std::string_view> names;
   for (const Trunk& trunk : routes.trunks)
-    if (simulation.tcp || simulation.changing_links.changes_rate(trunk) ||
+    if (simulation.network.tcp || simulation.topology.changing_links.changes_rate(trunk) ||
         slower(fastest, SerialisationRate(8 * trunk.bytes_per_second)) != fastest)
       names.insert(trunk.link);
   return names;
@@ -82,10 +83,10 @@ UsageSampler::UsageSampler(Simulation& simulation, const std::vector<simgrid::s4
     : simulation_(simulation), hosts_(hosts) {
   Time first = kNever;
   for (const Group& group : simulation.scenario.roster.groups()) {
-    const OfferedLoad* load = offered_load(*simulation.estimate, group.agents);
+    const OfferedLoad* load = offered_load(*simulation.plan.estimate, group.agents);
     if (!load) continue;
     for (const AgentId id : group.agents)
-      if (const OfferSchedule offers = offer_schedule(*simulation.estimate, id); offers.requests > 0)
+      if (const OfferSchedule offers = offer_schedule(*simulation.plan.estimate, id); offers.requests > 0)
         first = std::min(first, offers.at(1));
     last_offer_ = std::max(last_offer_, std::min(load->last_offer(), kFarFuture));
   }
@@ -113,12 +114,12 @@ UsageHistory::Sample UsageSampler::busy_times(Time until, Executor& executor) {
     const Time received = agent.downlink.free_at();
     add(UsageHistory::kSending, within(agent.sending.busy, agent.uplink_free, until), agent.uplink_free);
     add(UsageHistory::kReceiving, within(agent.receiving.busy, received, until), received);
-    add(UsageHistory::kHandling, simulation_.handling_time(agent, until), agent.busy_until);
+    add(UsageHistory::kHandling, simulation_.agents.handling_time(agent, until), agent.busy_until);
   }
   for (std::uint32_t host = 0; host < hosts_.size(); host++)
-    sample.others[host * kEach + UsageHistory::kComputing] = simulation_.host_meter.computing(host, until);
+    sample.others[host * kEach + UsageHistory::kComputing] = simulation_.meters.host_meter.computing(host, until);
 
-  if (FlowMeter& meter = simulation_.flow_meter; !meter.is_unused()) {
+  if (FlowMeter& meter = simulation_.meters.flow_meter; !meter.is_unused()) {
     meter.read(until);
     sample.flows.resize(hosts_.size() * kEach);
     for (std::uint32_t host = 0; host < hosts_.size(); host++)
@@ -132,13 +133,13 @@ UsageHistory::Sample UsageSampler::busy_times(Time until, Executor& executor) {
 
 void UsageSampler::add_core_links(Time until, Executor& executor, UsageHistory::Sample& sample) {
   const std::size_t first = sample.others.size();
-  const TrunkLoads& trunks = simulation_.tcp ? simulation_.tcp->core().loads() : executor.trunk_loads();
+  const TrunkLoads& trunks = simulation_.network.tcp ? simulation_.network.tcp->core().loads() : executor.trunk_loads();
   for (TrunkUse& use : trunks.uses(until)) {
     const std::size_t position = position_of_link(use.link);
     links_[position] = std::move(use);
   }
 
-  for (const FlowMeter::CoreUse& use : simulation_.flow_meter.core_uses()) {
+  for (const FlowMeter::CoreUse& use : simulation_.meters.flow_meter.core_uses()) {
     const std::size_t position = position_of_link(use.link);
     links_[position].peak = trunks.peak_with_flows(use.link, use.busy_s);
     links_[position].can_delay = true;
@@ -150,11 +151,11 @@ void UsageSampler::add_core_links(Time until, Executor& executor, UsageHistory::
 }
 
 void UsageSampler::add_cut_off_arrivals(Time until, UsageHistory::Sample& sample) const {
-  if (simulation_.last_instant() < simulation_.stop_at) return;
+  if (simulation_.ending.last_instant() < simulation_.ending.stop_at()) return;
   for (const Agent& agent : simulation_.agents) {
     if (!agent.running) continue;
-    const Duration busy =
-        simulation_.cut_off_arrivals.busy_time(agent.id, agent.downlink, simulation_.downlink_rate(agent), until);
+    const Duration busy = simulation_.network.cut_off_arrivals.busy_time(
+        agent.id, agent.downlink, simulation_.network.downlink_rate(simulation_.topology, agent), until);
     UsageHistory::Busy& own = sample.others[agent.host * UsageHistory::kHostResources + UsageHistory::kReceiving];
     if (busy > Duration::zero()) own = {own.total_s + seconds(busy), until};
   }
@@ -177,11 +178,11 @@ std::vector<HostUse> UsageSampler::sum_up_hosts(Time until, Metrics& metrics) co
   for (const Agent& agent : simulation_.agents) {
     HostUse& use = uses[agent.host];
     use.agents++;
-    const double computed_ns = static_cast<double>(agent.computed) / simulation_.core_speeds[agent.host] * 1e9;
+    const double computed_ns = static_cast<double>(agent.computed) / simulation_.topology.core_speeds[agent.host] * 1e9;
     use.computed += Duration(std::llround(std::min(computed_ns, static_cast<double>(kLongestDuration.count()))));
 
     const Duration waited = waited_for(agent, until);
-    const Duration incoming = agent.receiving.waited + simulation_.pair_orders.waited(agent.id);
+    const Duration incoming = agent.receiving.waited + simulation_.network.pair_orders.waited(agent.id);
     use.waited = std::min(use.waited + agent.copies_waited.total(), WaitTotal::kMost) + incoming + waited;
     use.backlogged += agent.sending.waited + incoming + waited;
     sending += agent.copies_waited.total().count();
@@ -197,7 +198,7 @@ std::vector<HostUse> UsageSampler::sum_up_hosts(Time until, Metrics& metrics) co
   for (std::size_t i = 0; i < hosts_.size(); i++) {
     const auto cores = static_cast<std::uint32_t>(hosts_[i]->get_core_count());
     uses[i].host = hosts_[i]->get_name();
-    uses[i].processors = simulation_.processors.own() ? uses[i].agents : std::min(uses[i].agents, cores);
+    uses[i].processors = simulation_.agents.processors.own() ? uses[i].agents : std::min(uses[i].agents, cores);
   }
   return uses;
 }
@@ -205,11 +206,11 @@ std::vector<HostUse> UsageSampler::sum_up_hosts(Time until, Metrics& metrics) co
 void UsageSampler::warn_of_overloads(const std::vector<HostUse>& hosts, const UsageHistory::Sample& totals,
                                      std::vector<Advisory>& warnings) const {
   constexpr double kMuch = 1.01;  // a tolerance, because messages in flight at the end count in full
-  const RouteTable& routes = simulation_.routes;
+  const RouteTable& routes = simulation_.topology.routes;
   std::map<std::uint32_t, double> duplex_overloads;
-  for (std::size_t i = 0; i < simulation_.duplex_loads.size(); i++) {
-    double& worst = duplex_overloads[simulation_.agents[i].host];
-    worst = std::max(worst, simulation_.duplex_loads[i].overload());
+  for (std::size_t i = 0; i < simulation_.network.duplex_loads.size(); i++) {
+    double& worst = duplex_overloads[simulation_.agents[agent(i)].host];
+    worst = std::max(worst, simulation_.network.duplex_loads[i].overload());
   }
 
   for (std::uint32_t host = 0; host < hosts.size(); host++) {
@@ -239,7 +240,7 @@ void UsageSampler::warn_of_overloads(const std::vector<HostUse>& hosts, const Us
 }
 
 void UsageSampler::conclude(Executor& executor, Metrics& metrics, std::vector<Advisory>& warnings) {
-  const Time end = end_of_activity(simulation_, executor);
+  const Time end = end_of_activity(simulation_.ending, executor);
   metrics.period = {kStartOfRun, end};
   if (end <= kStartOfRun) return;
 
@@ -252,7 +253,8 @@ void UsageSampler::conclude(Executor& executor, Metrics& metrics, std::vector<Ad
   const std::set<std::string_view> queueing = trunks_with_queues(simulation_);
   for (TrunkUse& link : links_) link.can_delay = link.can_delay || queueing.contains(link.link);
 
-  history_.close(measured_until, totals, std::move(uses), std::move(links_), simulation_.host_meter.take_energy());
+  history_.close(measured_until, totals, std::move(uses), std::move(links_),
+                 simulation_.meters.host_meter.take_energy());
   history_.measure(metrics.period, metrics);
   metrics.usage = std::make_shared<const UsageHistory>(std::move(history_));
 }

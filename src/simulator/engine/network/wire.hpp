@@ -27,11 +27,11 @@ inline bool off_during(const std::map<std::uint32_t, OutageList>& lists, std::ui
 
 /// Why a copy between agents of different hosts is lost on its way, if it is: the sender's host dies before it has sent
 /// it all, or a link of the route is off at any time while it passes.
-inline std::optional<DropReason> loss(const Simulation& simulation, const Agent& from, const Agent& to,
+inline std::optional<DropReason> loss(const Topology& topology, const Agent& from, const Agent& to,
                                       const Passage& passage) {
-  const OutageSchedule& outages = simulation.outages;
+  const OutageSchedule& outages = topology.outages;
   if (off_during(outages.hosts, from.host, passage.done, passage.sent)) return DropReason::host_off;
-  const RouteTable& routes = simulation.routes;
+  const RouteTable& routes = topology.routes;
   const auto core = outages.core_links.find({routes.zone[from.host], routes.zone[to.host]});
   const bool off = off_during(outages.uplinks, from.host, passage.leaves, passage.arrives) ||
                    off_during(outages.downlinks, to.host, passage.leaves, passage.arrives) ||
@@ -41,27 +41,28 @@ inline std::optional<DropReason> loss(const Simulation& simulation, const Agent&
 
 /// True if the receiver's host comes back while the bits of a copy arrive, so that it misses the first of them. A host
 /// that is still off at the last bit drops the copy by itself.
-inline bool misses_beginning(const Simulation& simulation, std::uint32_t host, Time first_bit, Time last_bit) {
-  return ends_during(simulation.outages.of_host(host), first_bit, last_bit);
+inline bool misses_beginning(const Topology& topology, std::uint32_t host, Time first_bit, Time last_bit) {
+  return ends_during(topology.outages.of_host(host), first_bit, last_bit);
 }
 
 /// How long the sender's access link takes for one copy of a message that begins to leave at this time.
 inline Duration serialisation(const Simulation& simulation, const Agent& from, std::uint64_t bytes, Time leaves) {
-  return simulation.uplink_rate(from).crossing(bytes, leaves);
+  return simulation.network.uplink_rate(simulation.topology, from).crossing(bytes, leaves);
 }
 
 /// The rate of the slowest link between agents of different hosts at this time. Requires that the table has the route.
 inline SerialisationRate path_rate(const Simulation& simulation, const Agent& from, AgentId to, Time time) {
-  const Destination& there = simulation.destinations[index(to)];
-  const SerialisationRate up = simulation.uplink_rate(from).at(time).rate;
-  const SerialisationRate down = simulation.link_faults.rate_of(to, AccessDirection::down, there.down).at(time).rate;
-  return slower(slower(up, down), simulation.routes.between(from.host, there.host).rate);
+  const Destination& there = simulation.topology.destinations[index(to)];
+  const SerialisationRate up = simulation.network.uplink_rate(simulation.topology, from).at(time).rate;
+  const SerialisationRate down =
+      simulation.network.link_faults.rate_of(to, AccessDirection::down, there.down).at(time).rate;
+  return slower(slower(up, down), simulation.topology.routes.between(from.host, there.host).rate);
 }
 
 /// The feed of a copy whose first bit leaves at `leaves` and whose last bit at `left`. A slower core link evens it out.
 inline Feed feed_of(const Simulation& simulation, AgentId from, std::uint64_t bytes, Time leaves, Time left) {
-  if (!simulation.link_faults.cuts(from)) return {left - leaves};
-  const LinkRate rate = simulation.uplink_rate(simulation.agents[index(from)]);
+  if (!simulation.network.link_faults.cuts(from)) return {left - leaves};
+  const LinkRate rate = simulation.network.uplink_rate(simulation.topology, simulation.agents[from]);
   const bool is_even = rate.is_steady(leaves, left) || rate.crossing(bytes, leaves) != left - leaves;
   return {left - leaves, is_even ? kNever : leaves};
 }
@@ -69,15 +70,15 @@ inline Feed feed_of(const Simulation& simulation, AgentId from, std::uint64_t by
 /// The inflow of a copy at its receiver. `tail` is as in WireCopy.
 inline Inflow inflow_of(const Simulation& simulation, AgentId from, const Agent& to, std::uint64_t bytes,
                         const Feed& feed, Time tail) {
-  const Time first_bit = tail - std::max(feed.lasts, simulation.destinations[index(to.id)].down.of(bytes));
-  const LinkRate sender =
-      feed.is_even() ? LinkRate(SerialisationRate::instant()) : simulation.uplink_rate(simulation.agents[index(from)]);
+  const Time first_bit = tail - std::max(feed.lasts, simulation.topology.destinations[index(to.id)].down.of(bytes));
+  const LinkRate sender = feed.is_even() ? LinkRate(SerialisationRate::instant())
+                                         : simulation.network.uplink_rate(simulation.topology, simulation.agents[from]);
   return {bytes, first_bit, feed, sender};
 }
 
 /// No message to come has its first bit at this agent's link longer than this before the last bit of any other.
-inline Duration presence_max(const Simulation& simulation, const Agent& to) {
-  return std::max(simulation.short_arrivals.longest(), to.downlink.longest_expected());
+inline Duration presence_max(const Network& network, const Agent& to) {
+  return std::max(network.short_arrivals.longest(), to.downlink.longest_expected());
 }
 
 /// What becomes of one copy of a message.
@@ -101,27 +102,27 @@ class WireOf {
       : simulation_(simulation),
         from_(from),
         departure_(departure),
-        order_(kCalm || simulation.pair_orders.empty() ? nullptr : &simulation.pair_orders.of(from.id)),
+        order_(kCalm || simulation.network.pair_orders.empty() ? nullptr : &simulation.network.pair_orders.of(from.id)),
         leaves_(leaves),
-        cut_(!kCalm && simulation.link_faults.cuts(from.id)),
-        serialisation_(kCalm ? simulation.routes.access[from.host].up.of(departure.bytes)
+        cut_(!kCalm && simulation.network.link_faults.cuts(from.id)),
+        serialisation_(kCalm ? simulation.topology.routes.access[from.host].up.of(departure.bytes)
                              : serialisation(simulation, from, departure.bytes, leaves_)),
-        changing_(!kCalm && simulation.changing_links.any()),
-        outages_(!kCalm && simulation.outages.any()),
-        faults_(!kCalm && simulation.link_faults.judges_messages()) {}
+        changing_(!kCalm && simulation.topology.changing_links.any()),
+        outages_(!kCalm && simulation.topology.outages.any()),
+        faults_(!kCalm && simulation.network.link_faults.judges_messages()) {}
 
   /// `propagation` adds to the latency of the route.
   [[gnu::always_inline]] Copy next(AgentId to, Duration propagation = {}) {  // every message by itself comes this way
-    const Destination& destination = simulation_.destinations[index(to)];
+    const Destination& destination = simulation_.topology.destinations[index(to)];
     passing_ = {departure_.id.departed, departure_.id.departed, {}};
     Copy copy = destination.host == from_.host
-                    ? Copy{departure_.id.departed + simulation_.routes.loopback, std::nullopt, {}}
+                    ? Copy{departure_.id.departed + simulation_.topology.routes.loopback, std::nullopt, {}}
                     : cross(to, destination);  // agents of one host need no link
     const Time undelayed = copy.tail;
     copy.tail += propagation;
     if (!kCalm && faults_) befall(copy, to);
     if (!kCalm && outages_ && !copy.lost &&
-        misses_beginning(simulation_, destination.host, copy.tail - passing_.arriving, copy.tail))
+        misses_beginning(simulation_.topology, destination.host, copy.tail - passing_.arriving, copy.tail))
       copy.lost = DropReason::host_off;
     if (!kCalm && order_ && !copy.lost) record_if_slow(to, undelayed);
     return copy;
@@ -147,26 +148,27 @@ class WireOf {
   /// quickly, or that only a link rule delays until then, are left out, because finding them would slow all broadcasts.
   [[gnu::always_inline]] void note_if_cut_off(AgentId to, const Copy& copy) const {
     const Time first_bit = copy.tail - passing_.arriving;
-    if (copy.lost || passing_.arriving <= ShortArrivals::kLimit || simulation_.tcp) return;
-    if (first_bit < simulation_.stop_at && copy.tail - copy.fate.delay > simulation_.stop_at)
-      simulation_.cut_off_arrivals.add(to, departure_.bytes, {first_bit, copy.tail});
+    if (copy.lost || passing_.arriving <= ShortArrivals::kLimit || simulation_.network.tcp) return;
+    if (first_bit < simulation_.ending.stop_at() && copy.tail - copy.fate.delay > simulation_.ending.stop_at())
+      simulation_.network.cut_off_arrivals.add(to, departure_.bytes, {first_bit, copy.tail});
   }
 
   /// Counts the time for which the latest copy waits at its receiver behind earlier ones of its sender. Call it only
   /// where the copy is really sent.
   [[gnu::always_inline]] void note_wait_for_order(AgentId to, const Copy& copy) const {
     if (kCalm || passing_.held == Duration::zero() || copy.lost) return;
-    const Time stop_at = simulation_.stop_at;
-    simulation_.pair_orders.add_wait(to, std::min(copy.tail, stop_at) - std::min(copy.tail - passing_.held, stop_at));
-    simulation_.long_queues.add(from_.id, {passing_.held, LongQueues::Place::downlink, to});
+    const Time stop_at = simulation_.ending.stop_at();
+    simulation_.network.pair_orders.add_wait(
+        to, std::min(copy.tail, stop_at) - std::min(copy.tail - passing_.held, stop_at));
+    simulation_.meters.long_queues.add(from_.id, {passing_.held, LongQueues::Place::downlink, to});
   }
 
   /// Records the latest copy if its sender's host goes down before it has left. Call it only where the copy is really
   /// sent.
   [[gnu::always_inline]] void note_if_unsent(const Copy& copy) const {
     if (kCalm || copy.lost != DropReason::host_off) return;
-    if (const Time outage = simulation_.next_outage(from_); outage <= passing_.left)
-      simulation_.unsent_copies.add(outage, copy.tail);
+    if (const Time outage = simulation_.topology.next_outage(from_); outage <= passing_.left)
+      simulation_.network.unsent_copies.add(outage, copy.tail);
   }
 
  private:
@@ -180,21 +182,22 @@ class WireOf {
 
   [[gnu::noinline]] void befall(Copy& copy, AgentId to) const {
     const Envelope envelope = departure_.id.envelope(to, passing_.leaves, passing_.left);
-    copy.fate = simulation_.link_faults.judge(*departure_.body, envelope);
-    if (simulation_.logs_departure(envelope.departs, envelope.left, copy.fate.lost.has_value()))
-      simulation_.departures.add(envelope);
+    copy.fate = simulation_.network.link_faults.judge(*departure_.body, envelope);
+    if (simulation_.network.logs_departure(simulation_.meters, envelope.departs, envelope.left,
+                                           copy.fate.lost.has_value()))
+      simulation_.network.departures.add(envelope);
     copy.tail = std::min(copy.tail + copy.fate.delay, kFarFuture);
     if (!copy.lost) copy.lost = copy.fate.lost;
   }
 
   [[gnu::always_inline]] Copy cross(AgentId to, const Destination& destination) {
-    const RouteTable& routes = simulation_.routes;
+    const RouteTable& routes = simulation_.topology.routes;
     if (!kCalm && cut_) serialisation_ = serialisation(simulation_, from_, departure_.bytes, leaves_);
     const RouteTable::Core& core = routes.between_zones(routes.zone[from_.host], destination.zone);
     const Duration in_core = core.rate.of(departure_.bytes);
     const Duration fed = std::max(serialisation_, in_core);
     passing_ = {leaves_, leaves_ + fed, std::max(fed, destination.down.of(departure_.bytes))};
-    if (!kCalm && !simulation_.core_queues.empty()) queue_in_core(to, core.rate, in_core);
+    if (!kCalm && !simulation_.network.core_queues.empty()) queue_in_core(to, core.rate, in_core);
     if (!kCalm && changing_) passing_.added_latency = added_latency(destination);
 
     const Duration latency = routes.access[from_.host].up_latency + core.latency + destination.down_latency;
@@ -206,8 +209,8 @@ class WireOf {
 
     Copy copy{tail, std::nullopt, {}};
     if (!kCalm && outages_) copy.lost = lost_until(tail, to);
-    const Time outage = !kCalm && outages_ ? simulation_.next_outage(from_) : kNever;
-    waited_.add(std::min(std::min(passing_.leaves, outage), simulation_.stop_at) - departure_.id.departed);
+    const Time outage = !kCalm && outages_ ? simulation_.topology.next_outage(from_) : kNever;
+    waited_.add(std::min(std::min(passing_.leaves, outage), simulation_.ending.stop_at()) - departure_.id.departed);
     leaves_ = std::min(leaves_ + serialisation_, kFarFuture);
     copies_++;
     return copy;
@@ -216,11 +219,11 @@ class WireOf {
   /// Corrects `passing_` if a core link can be slower than the sender's link. `core` is the best rate of the core, at
   /// which the copy takes `in_core`.
   [[gnu::noinline]] void queue_in_core(AgentId to, SerialisationRate core, Duration in_core) {
-    const Destination& destination = simulation_.destinations[index(to)];
-    CoreQueues& queues = simulation_.core_queues[index(from_.id)];
+    const Destination& destination = simulation_.topology.destinations[index(to)];
+    CoreQueues& queues = simulation_.network.core_queues[index(from_.id)];
     const CoreQueues::Copy copy{destination.zone, departure_.bytes, leaves_, leaves_ + serialisation_};
 
-    if ((cut_ || changing_) && simulation_.routes.narrow(from_.host)) {
+    if ((cut_ || changing_) && simulation_.topology.routes.narrow(from_.host)) {
       pass_changing_rates(queues, copy, destination, core);
     } else if (!cut_ && in_core > serialisation_) {
       passing_.leaves = queues.pass_steadily(copy, in_core);
@@ -229,17 +232,19 @@ class WireOf {
       return;
     }
 
-    Time& held_until = simulation_.agents[index(from_.id)].held_until;
+    Time& held_until = simulation_.agents[from_.id].held_until;
     held_until = std::max(held_until, queues.free_at(destination.zone));
-    simulation_.long_queues.add(from_.id, {passing_.leaves - leaves_, LongQueues::Place::route, from_.id, index(to)});
+    simulation_.meters.long_queues.add(from_.id,
+                                       {passing_.leaves - leaves_, LongQueues::Place::route, from_.id, index(to)});
   }
 
   void pass_changing_rates(CoreQueues& queues, const CoreQueues::Copy& copy, const Destination& destination,
                            SerialisationRate core) {
     thread_local std::vector<LinkRate> profiles;  // It only saves an allocation for each copy.
-    simulation_.changing_links.read_rates_between(simulation_.routes.zone[from_.host], destination.zone, profiles);
-    const auto [leaves, left, received] =
-        queues.pass(copy, {simulation_.uplink_rate(from_), core, profiles, destination.down});
+    simulation_.topology.changing_links.read_rates_between(simulation_.topology.routes.zone[from_.host],
+                                                           destination.zone, profiles);
+    const auto [leaves, left, received] = queues.pass(
+        copy, {simulation_.network.uplink_rate(simulation_.topology, from_), core, profiles, destination.down});
     passing_ = {leaves, left, std::max(left - leaves, destination.down.of(departure_.bytes))};
 
     // The receiver itself allows for an uneven feed.
@@ -248,12 +253,13 @@ class WireOf {
 
   /// The latency that profiles add to the route when the copy leaves.
   [[gnu::noinline]] Duration added_latency(const Destination& destination) const {
-    const ChangingLinks::Ends ends{from_.host, simulation_.routes.zone[from_.host], destination.host, destination.zone};
-    return simulation_.changing_links.way(ends, passing_.leaves).longer;
+    const ChangingLinks::Ends ends{from_.host, simulation_.topology.routes.zone[from_.host], destination.host,
+                                   destination.zone};
+    return simulation_.topology.changing_links.way(ends, passing_.leaves).longer;
   }
 
   [[gnu::noinline]] std::optional<DropReason> lost_until(Time tail, AgentId to) const {
-    return loss(simulation_, from_, simulation_.agents[index(to)],
+    return loss(simulation_.topology, from_, simulation_.agents[to],
                 {departure_.id.departed, passing_.leaves, passing_.left, tail});
   }
 

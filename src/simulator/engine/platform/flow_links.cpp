@@ -42,8 +42,8 @@ double rate_of_flows(const AnyLink& link) {
 }  // namespace
 
 FlowLinks::FlowLinks(Simulation& simulation) : simulation_(simulation) {
-  if (!simulation.traffic && simulation.link_faults.limit_changes().empty()) return;
-  agents_.resize(simulation.routes.access.size());
+  if (!simulation.network.traffic && simulation.network.link_faults.limit_changes().empty()) return;
+  agents_.resize(simulation.topology.routes.access.size());
   for (const Agent& agent : simulation.agents) agents_[agent.host].push_back(agent.id);
 }
 
@@ -61,7 +61,7 @@ FlowLinks::Places FlowLinks::take(const std::vector<sg::Link*>& route, const Sta
     Link& link = links_[places[i]];
     if (i == 0) add_end(link, flow.from, true);
     if (i + 1 == places.size()) add_end(link, flow.to, false);
-    if (link.messages.empty() && simulation_.traffic) find_trunk(link);
+    if (link.messages.empty() && simulation_.network.traffic) find_trunk(link);
 
     link.latency = link.flows == 0 ? latency : std::max(link.latency, latency);
     for (LinkTraffic* messages : link.messages) messages->set_flow_latency(link.latency);
@@ -69,7 +69,7 @@ FlowLinks::Places FlowLinks::take(const std::vector<sg::Link*>& route, const Sta
     if (link.flows++ == 0) begin(places[i], now);
     link.begun = now;
     link.shortest = shortest;
-    if (simulation_.traffic && shared(*link.link)) slice(places[i], now);
+    if (simulation_.network.traffic && shared(*link.link)) slice(places[i], now);
     want_told(places[i]);
   }
 
@@ -97,7 +97,7 @@ void FlowLinks::note_bandwidth(const sg::Link& changed, Time now) {
   const auto known = places_.find(changed.get_name());
   if (known == places_.end()) return;
   links_[known->second].own = changed.get_bandwidth();
-  simulation_.flow_meter.set_capacity(known->second, links_[known->second].capacity(), now);
+  simulation_.meters.flow_meter.set_capacity(known->second, links_[known->second].capacity(), now);
   if (!agents_.empty()) want_told(known->second);
 }
 
@@ -135,10 +135,10 @@ std::uint32_t FlowLinks::place_of(sg::Link& link) {
   const auto [known, fresh] = places_.try_emplace(link.get_name(), static_cast<std::uint32_t>(links_.size()));
   if (!fresh) return known->second;
 
-  const RouteTable& routes = simulation_.routes;
+  const RouteTable& routes = simulation_.topology.routes;
   links_.push_back({&link, nominal_bandwidth(link), std::numeric_limits<double>::max()});
   links_.back().is_trunk = !routes.on_demand() && routes.trunk_places.contains(link.get_name());
-  simulation_.flow_meter.add_link(nominal_bandwidth(link));
+  simulation_.meters.flow_meter.add_link(nominal_bandwidth(link));
   return known->second;
 }
 
@@ -149,7 +149,7 @@ FlowLinks::Places FlowLinks::places_of(const std::vector<sg::Link*>& route) {
     const bool is_inner = !places.empty() && places.size() + 1 < route.size();
     const std::uint32_t place = places.emplace_back(place_of(*link));
     if (((is_inner || links_[place].is_trunk) && shared(*link)) || is_wifi(*link))
-      simulation_.flow_meter.mark_core(place, link->get_name());
+      simulation_.meters.flow_meter.mark_core(place, link->get_name());
   }
   return places;
 }
@@ -157,18 +157,18 @@ FlowLinks::Places FlowLinks::places_of(const std::vector<sg::Link*>& route) {
 /// Connects the first or last link of a route to its message counters: those of a trunk if the route table lists the
 /// link as one, and otherwise those of the host's access link.
 void FlowLinks::add_end(Link& link, std::uint32_t host, bool sends) {
-  if (!link.hosts.insert(host).second || !simulation_.traffic) return;
+  if (!link.hosts.insert(host).second || !simulation_.network.traffic) return;
   if (link.messages.empty()) find_trunk(link);
-  if (!link.messages.empty() || simulation_.routes.on_demand()) return;
-  const bool both = simulation_.routes.one_link[host];
-  if (sends || both) link.messages.push_back(&simulation_.traffic->up[host]);
-  if (!sends || both) link.messages.push_back(&simulation_.traffic->down[host]);
+  if (!link.messages.empty() || simulation_.topology.routes.on_demand()) return;
+  const bool both = simulation_.topology.routes.one_link[host];
+  if (sends || both) link.messages.push_back(&simulation_.network.traffic->up[host]);
+  if (!sends || both) link.messages.push_back(&simulation_.network.traffic->down[host]);
 }
 
 void FlowLinks::find_trunk(Link& link) const {
-  const auto trunk = simulation_.routes.trunk_places.find(link.link->get_name());
-  if (trunk != simulation_.routes.trunk_places.end())
-    link.messages.push_back(&simulation_.traffic->over(trunk->second));
+  const auto trunk = simulation_.topology.routes.trunk_places.find(link.link->get_name());
+  if (trunk != simulation_.topology.routes.trunk_places.end())
+    link.messages.push_back(&simulation_.network.traffic->over(trunk->second));
 }
 
 /// Applies the lowest bandwidth limit of the agents on the link's hosts, because their flows share the link.
@@ -177,13 +177,14 @@ void FlowLinks::limit(std::uint32_t place, Time now) {
   link.limited = std::numeric_limits<double>::max();
   for (const std::uint32_t host : link.hosts)
     for (const AgentId id : agents_[host])
-      if (const SerialisationRate* limit = simulation_.link_faults.limit(id, now))
+      if (const SerialisationRate* limit = simulation_.network.link_faults.limit(id, now))
         link.limited = std::min(link.limited, limit->bytes_per_second());
 
   // SimGrid cannot change the rate of a Wi-Fi link. On a fat pipe, the limit applies to each flow of any host.
-  if (!shared(*link.link) && link.limited < link.own) simulation_.links_without_limits.insert(link.link->get_name());
+  if (!shared(*link.link) && link.limited < link.own)
+    simulation_.meters.links_without_limits.insert(link.link->get_name());
   if (is_wifi(*link.link)) link.limited = std::numeric_limits<double>::max();
-  simulation_.flow_meter.set_capacity(place, link.capacity(), now);
+  simulation_.meters.flow_meter.set_capacity(place, link.capacity(), now);
 }
 
 /// Resets the accounting when a flow starts on a link that had none.
@@ -195,22 +196,23 @@ void FlowLinks::begin(std::uint32_t place, Time now) {
   link.carried = 0;
   for (LinkTraffic* messages : link.messages) link.carried += messages->carried(now);
   link.left_out = link.foreseen = link.unforeseen = 0;
-  link.owed = simulation_.traffic && shared(*link.link) ? backlog(link, now) : 0;
+  link.owed = simulation_.network.traffic && shared(*link.link) ? backlog(link, now) : 0;
 }
 
 /// The bytes of messages that are still queued at this link's receivers.
 double FlowLinks::backlog(const Link& link, Time now) const {
   double bytes = 0;
   for (const std::uint32_t host : link.hosts) {
-    const LinkTraffic* incoming = &simulation_.traffic->down[host];
+    const LinkTraffic* incoming = &simulation_.network.traffic->down[host];
     if (std::find(link.messages.begin(), link.messages.end(), incoming) == link.messages.end()) continue;
     bytes += overlap_of_arrivals(link, host, now);
 
     for (const AgentId id : agents_[host]) {
-      const Agent& agent = simulation_.agents[index(id)];
+      const Agent& agent = simulation_.agents[id];
       const Time free_at = agent.downlink.free_at();
-      if (simulation_.link_faults.cuts(id)) {
-        const std::uint64_t parts = simulation_.downlink_rate(agent).parts_between(now, free_at);
+      if (simulation_.network.link_faults.cuts(id)) {
+        const std::uint64_t parts =
+            simulation_.network.downlink_rate(simulation_.topology, agent).parts_between(now, free_at);
         bytes += static_cast<double>(parts) / SerialisationRate::kPartsOfByte;
       } else {
         bytes += link.own * std::max(0.0, seconds(free_at - now));
@@ -223,7 +225,7 @@ double FlowLinks::backlog(const Link& link, Time now) const {
 /// Messages that are still arriving count as carried in part. Returns the bytes of those parts for which the host's
 /// link has had no time, because the messages overlap with each other or with those that it has accepted.
 double FlowLinks::overlap_of_arrivals(const Link& link, std::uint32_t host, Time now) const {
-  const std::vector<LinkTraffic::Crossing> parts = simulation_.traffic->down[host].unfinished_parts(now);
+  const std::vector<LinkTraffic::Crossing> parts = simulation_.network.traffic->down[host].unfinished_parts(now);
   const auto rate_of = [](const LinkTraffic::Crossing& part) {
     return static_cast<double>(part.bytes) / seconds(part.ends - part.begins);
   };
@@ -240,8 +242,7 @@ double FlowLinks::overlap_of_arrivals(const Link& link, std::uint32_t host, Time
     const double arrived = bytes_of_later + rate_of_earlier * seconds(now - part.begins);
 
     Duration idle = now - part.begins;
-    for (const AgentId id : agents_[host])
-      idle -= simulation_.agents[index(id)].downlink.busy_between(part.begins, now);
+    for (const AgentId id : agents_[host]) idle -= simulation_.agents[id].downlink.busy_between(part.begins, now);
     most = std::max(most, arrived - link.capacity() * std::max(0.0, seconds(idle)));
   }
   return most;

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "simulator/engine/simulation.hpp"
+#include "simulator/engine/state/topology.hpp"
 
 namespace conclave {
 
@@ -13,13 +13,13 @@ struct RouteExtremes {
   SerialisationRate slowest;
 
   /// Requires a whole table of routes, and an agent.
-  explicit RouteExtremes(const Simulation& simulation) {
-    for (const RouteTable::Core& core : simulation.routes.core) {
+  explicit RouteExtremes(const Topology& topology) {
+    for (const RouteTable::Core& core : topology.routes.core) {
       core_least = std::min(core_least, core.latency);
       core_most = std::max(core_most, core.latency);
       slowest = slower(slowest, core.rate);
     }
-    for (const Destination& to : simulation.destinations) {
+    for (const Destination& to : topology.destinations) {
       down_least = std::min(down_least, to.down_latency);
       down_most = std::max(down_most, to.down_latency);
       slowest = slower(slowest, to.down);

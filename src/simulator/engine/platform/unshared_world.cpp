@@ -23,7 +23,7 @@ class UnsharedWorld {
       const auto [end, ticket] = by_end_.empty() ? std::pair(kNever, Ticket()) : *by_end_.begin();
       executor_.run_until(end - Duration(1));
       if (!executor_.requests().empty()) continue;
-      if (end > simulation_.last_instant()) return;
+      if (end > simulation_.ending.last_instant()) return;
       finish(ticket, end);
     }
   }
@@ -35,14 +35,14 @@ class UnsharedWorld {
   };
 
   void carry_out(const StartCompute& wanted) {
-    const double speed = simulation_.core_speeds[wanted.host] * wanted.threads;
+    const double speed = simulation_.topology.core_speeds[wanted.host] * wanted.threads;
     const double ns = static_cast<double>(wanted.flops) / speed * 1e9;
     begin(wanted.ticket,
           ns < static_cast<double>(kLongestDuration.count()) ? Duration(std::llround(ns)) : kLongestDuration, speed);
   }
   void carry_out(const StartFlow& wanted) {
     if (hosts_off_.contains(wanted.to)) return executor_.finished(wanted.ticket, executor_.now(), false, 0);
-    const RouteTable& routes = simulation_.routes;
+    const RouteTable& routes = simulation_.topology.routes;
     const SerialisationRate rate = slower(slower(routes.access[wanted.from].up, routes.access[wanted.to].down),
                                           routes.between(wanted.from, wanted.to).rate);
     begin(wanted.ticket, routes.latency(wanted.from, wanted.to) + crossing(wanted, rate), 0);
@@ -61,12 +61,12 @@ class UnsharedWorld {
   /// As in SimGrid, the limit of any agent on a host applies to the flows of that host.
   Duration crossing(const StartFlow& flow, SerialisationRate nominal) const {
     Duration takes = nominal.of(flow.bytes);
-    if (!simulation_.link_faults.cuts()) return takes;
+    if (!simulation_.network.link_faults.cuts()) return takes;
 
     for (const Agent& agent : simulation_.agents) {
       if (agent.host != flow.from && agent.host != flow.to) continue;
       const AccessDirection direction = agent.host == flow.from ? AccessDirection::up : AccessDirection::down;
-      const LinkRate rate = simulation_.link_faults.rate_of(agent.id, direction, nominal);
+      const LinkRate rate = simulation_.network.link_faults.rate_of(agent.id, direction, nominal);
       takes = std::max(takes, rate.crossing(flow.bytes, executor_.now()));
     }
     return takes;

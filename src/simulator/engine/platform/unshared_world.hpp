@@ -6,7 +6,7 @@
 
 namespace conclave {
 
-/// Runs the simulation to its end. Requires Simulation::core_speeds.
+/// Runs the simulation to its end.
 void run_without_sharing(const Simulation& simulation, Executor& executor);
 
 }  // namespace conclave

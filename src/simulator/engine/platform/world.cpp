@@ -45,11 +45,11 @@ class World {
   World(const std::vector<sg::Host*>& hosts, Simulation& simulation, Executor& executor)
       : hosts_(hosts),
         executor_(executor),
-        meter_(simulation.host_meter),
-        flow_meter_(simulation.flow_meter),
+        meter_(simulation.meters.host_meter),
+        flow_meter_(simulation.meters.flow_meter),
         links_(simulation),
         corrections_(simulation.scenario.network.fluid == FluidModel::equal),
-        changing_links_(simulation.changing_links) {}
+        changing_links_(simulation.topology.changing_links) {}
 
   FlowLinks& links() { return links_; }
   FlowMeter& flow_meter() { return flow_meter_; }
@@ -277,7 +277,7 @@ class MessageModel final : public simgrid::kernel::resource::Model {
     for (;;) {
       const Time next = std::min(horizon, world_.links().next_look());
       executor_.run_until(next);
-      if (executor_.interrupted() || (executor_.requests().empty() && next >= simulation_.last_instant()))
+      if (executor_.interrupted() || (executor_.requests().empty() && next >= simulation_.ending.last_instant()))
         throw RunIsOver();
       claim_simgrid_clock();
       if (!executor_.requests().empty()) return step_to(executor_.now());
@@ -338,12 +338,12 @@ void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Sim
     model->retire();
     world.corrections().resume_after_latency();
     // Unfinished flows, computations and energy count up to the same time as the rest of the hosts' use.
-    const Time ended = std::min(end_of_activity(simulation, executor), simulation.last_instant());
-    simulation.flow_meter.close(ended);
+    const Time ended = std::min(end_of_activity(simulation.ending, executor), simulation.ending.last_instant());
+    simulation.meters.flow_meter.close(ended);
     const double end = seconds(ended);
-    const bool measures = world.computes() || simulation.host_meter.meters_energy();
+    const bool measures = world.computes() || simulation.meters.host_meter.meters_energy();
     if (!executor.interrupted() && measures && end > sg::Engine::get_clock()) engine.run_until(end);
-    if (simulation.host_meter.meters_energy()) simulation.host_meter.read_all_energy(simgrid_time());
+    if (simulation.meters.host_meter.meters_energy()) simulation.meters.host_meter.read_all_energy(simgrid_time());
     if (world.call_off()) engine.run_until(sg::Engine::get_clock());
   } catch (...) {
     current = nullptr;

@@ -107,51 +107,68 @@ SlowTimes slow_times_of(const Profiles& profiles, const std::map<std::string, Li
   return times;
 }
 
-void refuse_wireless(const Simulation& simulation) {
-  const std::string& link = simulation.routes.wireless;
-  if (link.empty() || simulation.scenario.network.model == NetworkModel::flow) return;
+void refuse_wireless(const RouteTable& routes, NetworkModel model) {
+  const std::string& link = routes.wireless;
+  if (link.empty() || model == NetworkModel::flow) return;
   throw PlatformError(fmt::format(
       "link `{}` is a Wi-Fi link, whose speed only SimGrid knows: with `network: {{ model: flow }}` it carries what "
       "agents write to each other",
       link));
 }
 
-/// For a table on demand: adds a route, and what becomes of its links.
-void look_up_routes_later(Simulation& simulation, const std::vector<sg::Host*>& hosts,
-                          const std::map<std::string, LinkUse>& known) {
-  simulation.look_up_route = [&simulation, hosts, known](std::uint32_t from, std::uint32_t to) {
-    std::map<std::string, LinkUse> uses = known;
-    look_up_route(simulation.routes, hosts, from, to, simulation.changing_links, uses);
-    refuse_wireless(simulation);
-    simulation.one_links = simulation.one_links || simulation.routes.one_link[from] || simulation.routes.one_link[to];
-    spread_link_outages(uses, simulation.outages);
-    simulation.changing_links.carry(uses);
+/// For a table on demand: reads a route without adding it.
+PlatformEstimate::RouteSampler route_sampler(Topology& topology, const std::vector<sg::Host*>& hosts) {
+  return [hosts, &changing = topology.changing_links](std::uint32_t from, std::uint32_t to) {
+    return sample_route(*hosts[from], *hosts[to], changing);
   };
+}
+
+RouteLookups route_lookups(Topology& topology, NetworkModel model, const std::vector<sg::Host*>& hosts,
+                           const std::map<std::string, LinkUse>& known) {
+  // A route comes with what becomes of its links.
+  const auto add = [&topology, model, hosts, known](std::uint32_t from, std::uint32_t to) -> const Topology& {
+    std::map<std::string, LinkUse> uses = known;
+    look_up_route(topology.routes, hosts, from, to, topology.changing_links, uses);
+    refuse_wireless(topology.routes, model);
+    topology.one_links = topology.one_links || topology.routes.one_link[from] || topology.routes.one_link[to];
+    spread_link_outages(uses, topology.outages);
+    topology.changing_links.carry(uses);
+    return topology;
+  };
+
+  const auto whole = [sample = route_sampler(topology, hosts)](std::uint32_t from, std::uint32_t to) {
+    return sample(from, to).value_or(SampledRoute{}).whole;
+  };
+  return {.add = add,
+          .rate = [whole](std::uint32_t from, std::uint32_t to) { return whole(from, to).rate; },
+          .latency = [whole](std::uint32_t from, std::uint32_t to) { return whole(from, to).latency; }};
 }
 
 /// What becomes of messages on their way, by the scenario's faults and by the times when access links are slow.
 void judge_links(const std::vector<std::string>& hosts, const std::vector<std::uint32_t>& placed,
                  Simulation& simulation) {
-  simulation.link_faults = LinkFaults(simulation.scenario, hosts, placed);
-  simulation.mobility = make_mobility(simulation.scenario);
-  for (std::uint32_t i = 0; !simulation.slow_times.empty() && i < placed.size(); i++)
+  simulation.network.link_faults = LinkFaults(simulation.scenario, hosts, placed);
+  simulation.network.mobility = make_mobility(simulation.scenario);
+  for (std::uint32_t i = 0; !simulation.topology.slow_times.empty() && i < placed.size(); i++)
     for (const AccessDirection direction : {AccessDirection::up, AccessDirection::down})
-      if (const auto own = simulation.slow_times.find({placed[i], direction}); own != simulation.slow_times.end())
-        simulation.link_faults.cut(AgentId{i}, direction, own->second, simulation.scenario.roster.size());
+      if (const auto own = simulation.topology.slow_times.find({placed[i], direction});
+          own != simulation.topology.slow_times.end())
+        simulation.network.link_faults.cut(AgentId{i}, direction, own->second, simulation.scenario.roster.size());
 }
 
 /// What lies behind access links may be slower at times than they are: then messages queue there.
-void take_in_changes(const std::map<std::string, LinkUse>& uses, Simulation& simulation) {
-  simulation.changing_links.carry(uses);
-  std::vector<SerialisationRate>& slowest = simulation.routes.slowest_core;
+void take_in_changes(const std::map<std::string, LinkUse>& uses, Topology& topology) {
+  topology.changing_links.carry(uses);
+  std::vector<SerialisationRate>& slowest = topology.routes.slowest_core;
   for (std::uint32_t zone = 0; zone < slowest.size(); zone++)
-    slowest[zone] = slower(slowest[zone], simulation.changing_links.slowest_from(zone));
+    slowest[zone] = slower(slowest[zone], topology.changing_links.slowest_from(zone));
 }
 
 /// Whether anything on the way to a receiver can be slower than the receiver's own link.
 bool can_trickle(const Simulation& simulation, const std::vector<std::uint32_t>& placed) {
-  const RouteTable& routes = simulation.routes;
-  if (routes.on_demand() || simulation.link_faults.cuts() || simulation.changing_links.any()) return true;
+  const RouteTable& routes = simulation.topology.routes;
+  if (routes.on_demand() || simulation.network.link_faults.cuts() || simulation.topology.changing_links.any())
+    return true;
   SerialisationRate slowest_way = SerialisationRate::instant();
   for (const RouteTable::Core& core : routes.core) slowest_way = slower(slowest_way, core.rate);
   for (const std::uint32_t host : placed) slowest_way = slower(slowest_way, routes.access[host].up);
@@ -165,12 +182,12 @@ bool can_trickle(const Simulation& simulation, const std::vector<std::uint32_t>&
 bool can_overtake(const Simulation& simulation) {
   const NetworkSection& network = simulation.scenario.network;
   if (network.tcp() || network.model == NetworkModel::flow) return false;
-  if (simulation.changing_links.changes_latencies()) return true;
+  if (simulation.topology.changing_links.changes_latencies()) return true;
 
   SerialisationRate slowest = SerialisationRate::instant();
-  for (const Destination& each : simulation.destinations) slowest = slower(slowest, each.down);
-  return std::ranges::any_of(simulation.destinations, [&](const Destination& each) {
-    const SerialisationRate& up = simulation.routes.access[each.host].up;
+  for (const Destination& each : simulation.topology.destinations) slowest = slower(slowest, each.down);
+  return std::ranges::any_of(simulation.topology.destinations, [&](const Destination& each) {
+    const SerialisationRate& up = simulation.topology.routes.access[each.host].up;
     return slower(up, slowest) != up;
   });
 }
@@ -311,18 +328,19 @@ StackPlan with_rule_layer(StackPlan plan, const Scenario& scenario, const GroupS
 /// What senders must know of the way to each agent.
 void note_destinations(const std::vector<std::uint32_t>& placed, Simulation& simulation) {
   for (const std::uint32_t host : placed) {
-    const Access& access = simulation.routes.access[host];
+    const Access& access = simulation.topology.routes.access[host];
     // A route that is looked up comes whole: what its last link takes is in it.
-    const SerialisationRate down = simulation.routes.on_demand() ? SerialisationRate::instant() : access.down;
-    simulation.destinations.push_back({host, simulation.routes.zone[host], access.down_latency, down});
+    const SerialisationRate down = simulation.topology.routes.on_demand() ? SerialisationRate::instant() : access.down;
+    simulation.topology.destinations.push_back(
+        {host, simulation.topology.routes.zone[host], access.down_latency, down});
   }
-  const auto narrow = [&](std::uint32_t host) { return simulation.routes.narrow(host); };
+  const auto narrow = [&](std::uint32_t host) { return simulation.topology.routes.narrow(host); };
   if (!simulation.scenario.network.tcp() && std::any_of(placed.begin(), placed.end(), narrow))
-    simulation.core_queues.resize(placed.size());
-  if (can_overtake(simulation)) simulation.pair_orders = PairOrders(placed.size());
-  simulation.trickles = can_trickle(simulation, placed);
-  simulation.one_links =
-      std::any_of(placed.begin(), placed.end(), [&](std::uint32_t host) { return simulation.routes.one_link[host]; });
+    simulation.network.core_queues.resize(placed.size());
+  if (can_overtake(simulation)) simulation.network.pair_orders = PairOrders(placed.size());
+  simulation.network.trickles = can_trickle(simulation, placed);
+  simulation.topology.one_links = std::any_of(
+      placed.begin(), placed.end(), [&](std::uint32_t host) { return simulation.topology.routes.one_link[host]; });
 }
 
 /// Makes the estimate of the deployment, and derives the options that follow from it. Requires the routes.
@@ -332,45 +350,35 @@ void derive_options(const std::vector<sg::Host*>& hosts, const Placement& placem
   for (const sg::Host* host : hosts)
     machines.push_back({host->get_speed(), static_cast<std::uint32_t>(host->get_core_count())});
   PlatformEstimate::RouteSampler sample;
-  if (simulation.routes.on_demand()) {
-    sample = [hosts, &changing = simulation.changing_links](std::uint32_t from, std::uint32_t to) {
-      return sample_route(*hosts[from], *hosts[to], changing);
-    };
-    simulation.route_rate = [sample](std::uint32_t from, std::uint32_t to) {
-      return sample(from, to).value_or(SampledRoute{}).whole.rate;
-    };
-    simulation.route_latency = [sample](std::uint32_t from, std::uint32_t to) {
-      return sample(from, to).value_or(SampledRoute{}).whole.latency;
-    };
-  }
+  if (simulation.topology.routes.on_demand()) sample = route_sampler(simulation.topology, hosts);
   const auto options = std::make_shared<DerivedOptions>(simulation.scenario);
-  simulation.workloads = std::make_shared<const Workloads>(simulation.scenario);
-  simulation.estimate = std::make_shared<const PlatformEstimate>(
-      DeploymentDescription(simulation.scenario), simulation.workloads, simulation.routes, std::move(machines),
-      placement.hosts, placement.host_of_agent, std::move(sample),
+  simulation.plan.workloads = std::make_shared<const Workloads>(simulation.scenario);
+  simulation.plan.estimate = std::make_shared<const PlatformEstimate>(
+      DeploymentDescription(simulation.scenario), simulation.plan.workloads, simulation.topology.routes,
+      std::move(machines), placement.hosts, placement.host_of_agent, std::move(sample),
       [options](std::string_view group, std::string_view component) { return options->find(group, component); });
-  simulation.estimate = with_relays(simulation.estimate, simulation.scenario.roster);
-  simulation.estimate = with_holds(simulation.estimate, simulation.scenario.roster);
-  options->derive(*simulation.estimate);
-  simulation.options = options;
+  simulation.plan.estimate = with_relays(simulation.plan.estimate, simulation.scenario.roster);
+  simulation.plan.estimate = with_holds(simulation.plan.estimate, simulation.scenario.roster);
+  options->derive(*simulation.plan.estimate);
+  simulation.plan.options = options;
 }
 
 void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed, Simulation& simulation) {
   const Scenario& scenario = simulation.scenario;
-  simulation.keys = std::make_unique<KeyRing>(scenario.crypto.signatures, scenario.seed, scenario.roster.size());
+  simulation.agents.keys = std::make_unique<KeyRing>(scenario.crypto.signatures, scenario.seed, scenario.roster.size());
   const AgentBehaviours behaviours(simulation);
   const AgentClocks clocks(simulation);
 
   const Stream draws = Stream(scenario.seed, "agent");
   const CryptoCost cost{scenario.crypto.sign, scenario.crypto.verify};
   simulation.agents.reserve(scenario.roster.size());
-  simulation.long_queues = LongQueues(scenario.roster.size());
-  simulation.last_turns.resize(scenario.roster.size());
-  if (simulation.one_links || simulation.routes.on_demand()) simulation.duplex_loads.resize(scenario.roster.size());
+  simulation.meters.long_queues = LongQueues(scenario.roster.size());
+  if (simulation.topology.one_links || simulation.topology.routes.on_demand())
+    simulation.network.duplex_loads.resize(scenario.roster.size());
   for (const GroupSection& section : scenario.groups) {
     const Group& group = *scenario.roster.find(section.name);
     const auto position = static_cast<std::uint32_t>(&section - scenario.groups.data());
-    const DerivedOptions::Stack& stack = simulation.options->stack(position);
+    const DerivedOptions::Stack& stack = simulation.plan.options->stack(position);
     const std::string_view asked = asks_of_host(section);
     std::map<std::string, std::shared_ptr<const StackPlan>> plans;  // by the answer
     for (const AgentId id : group.agents) {
@@ -379,24 +387,23 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
       if (!honest)
         honest = std::make_shared<const StackPlan>(with_rule_layer(
             plan_of(stack, asked.empty() ? stack.protocol : with_answer(stack.protocol, answer)), scenario, section));
-      const Deployment deployment{scenario.roster, group, id, scenario.seed, 0, *simulation.estimate};
+      const Deployment deployment{scenario.roster, group, id, scenario.seed, 0, *simulation.plan.estimate};
       const auto [with_faults, process] = behaviours.plan(deployment, position, section, honest);
       const auto plan = clocks.plan(id, section, with_faults);
       if (process) process->set_height(static_cast<std::uint32_t>(plan->layers.size()));
-      note_stack(id, plan, simulation);
-      simulation.agents.push_back({.id = id,
-                                   .host = placed[index(id)],
-                                   .group = position,
-                                   .peers = group.agents,
-                                   .handling = section.handling,
-                                   .protocol = make_stack(plan, deployment),
-                                   .process = process,
-                                   .random = Random(draws.child(scenario.roster.random_key(id))),
-                                   .crypto = Crypto(*simulation.keys, id, cost)});
+      note_stack(id, plan, simulation.agents);
+      Agent& added = simulation.agents.add({.id = id,
+                                            .host = placed[index(id)],
+                                            .group = position,
+                                            .peers = group.agents,
+                                            .handling = section.handling,
+                                            .protocol = make_stack(plan, deployment),
+                                            .process = process,
+                                            .random = Random(draws.child(scenario.roster.random_key(id))),
+                                            .crypto = Crypto(*simulation.agents.keys, id, cost)});
       if (section.handling + cost.sign + cost.verify > Duration::zero())
-        simulation.agents.back().disk_layer = static_cast<std::uint8_t>(disk_layer_depth(*plan));
+        added.disk_layer = static_cast<std::uint8_t>(disk_layer_depth(*plan));
       if (process) continue;  // its votes cannot be counted ahead of a stop
-      Agent& added = simulation.agents.back();
       added.absorber = cost.verify == Duration::zero() ? dynamic_cast<Absorber*>(added.protocol.get())
                                                        : dynamic_cast<VerifyingAbsorber*>(added.protocol.get());
     }
@@ -424,44 +431,47 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
   }
 
   auto simulation = std::make_unique<Simulation>(scenario);
+  Topology& topology = simulation->topology;
   std::map<std::string, LinkUse> uses;
   std::vector<OutageSection> outages = scenario.outages;
   outages.insert(outages.end(), profiles.outages.begin(), profiles.outages.end());
-  schedule_hosts(outages, names, simulation->outages);
-  schedule_links(outages, simulation->outages, uses);
+  schedule_hosts(outages, names, topology.outages);
+  schedule_links(outages, topology.outages, uses);
   for (const auto* changes : {&profiles.rates, &profiles.latencies})
     for (const auto& [link, values] : *changes) uses.try_emplace(link);
-  simulation->changing_links = ChangingLinks(profiles);
-  simulation->routes = read_routes(hosts, used, simulation->changing_links, uses, regularity_of(scenario.platform));
-  refuse_wireless(*simulation);
+  topology.changing_links = ChangingLinks(profiles);
+  topology.routes = read_routes(hosts, used, topology.changing_links, uses, regularity_of(scenario.platform));
+  refuse_wireless(topology.routes, scenario.network.model);
   if (const auto* regions = std::get_if<RegionsPlatform>(&scenario.platform))
-    add_region_trunks(*regions, hosts, placed, simulation->routes);
-  if (simulation->routes.on_demand()) look_up_routes_later(*simulation, hosts, uses);
-  take_in_changes(uses, *simulation);
-  simulation->slow_times = slow_times_of(profiles, uses);
-  simulation->routes.loopback = scenario.network.loopback;
-  simulation->routes.remote_lookahead = simulation->routes.smallest_latency;
+    add_region_trunks(*regions, hosts, placed, topology.routes);
+  if (topology.routes.on_demand()) topology.set_lookups(route_lookups(topology, scenario.network.model, hosts, uses));
+  take_in_changes(uses, topology);
+  topology.slow_times = slow_times_of(profiles, uses);
+  topology.routes.loopback = scenario.network.loopback;
+  topology.routes.remote_lookahead = topology.routes.smallest_latency;
   if (shared_host) {
-    simulation->routes.smallest_latency = std::min(simulation->routes.smallest_latency, scenario.network.loopback);
+    topology.routes.smallest_latency = std::min(topology.routes.smallest_latency, scenario.network.loopback);
   }
-  spread_link_outages(uses, simulation->outages);
+  spread_link_outages(uses, topology.outages);
+  for (const sg::Host* host : hosts) topology.core_speeds.push_back(host->get_speed());
+
   judge_links(names, placed, *simulation);
   if (scenario.processors == ProcessorSharing::shared) {
     for (const sg::Host* host : hosts)
-      simulation->processors.add_host(host->get_speed(), static_cast<std::uint32_t>(host->get_core_count()));
+      simulation->agents.processors.add_host(host->get_speed(), static_cast<std::uint32_t>(host->get_core_count()));
   }
   note_destinations(placed, *simulation);
   if (flows_beside_messages(scenario))
-    simulation->traffic = {.up = std::vector<LinkTraffic>(hosts.size()),
-                           .down = std::vector<LinkTraffic>(hosts.size())};
+    simulation->network.traffic = {.up = std::vector<LinkTraffic>(hosts.size()),
+                                   .down = std::vector<LinkTraffic>(hosts.size())};
   if (scenario.network.tcp()) {
-    simulation->tcp = std::make_shared<TcpNetwork>(*simulation);
-    for (Duration* lookahead : {&simulation->routes.smallest_latency, &simulation->routes.remote_lookahead})
-      *lookahead = std::min(*lookahead, simulation->tcp->core().lookahead());
+    simulation->network.tcp = std::make_shared<TcpNetwork>(*simulation);
+    for (Duration* lookahead : {&topology.routes.smallest_latency, &topology.routes.remote_lookahead})
+      *lookahead = std::min(*lookahead, simulation->network.tcp->core().lookahead());
   }
   derive_options(hosts, placement, *simulation);
-  add_agents(HostFacts(scenario, profiles, hosts, placed, simulation->routes), placed, *simulation);
-  if (simulation->tcp) simulation->tcp->find_horizons();
+  add_agents(HostFacts(scenario, profiles, hosts, placed, topology.routes), placed, *simulation);
+  if (simulation->network.tcp) simulation->network.tcp->find_horizons();
   return simulation;
 }
 
@@ -472,33 +482,17 @@ std::unique_ptr<Simulation> rebuild_simulation(const Simulation& built, const Sc
   std::vector<std::uint32_t> placed;
   for (const Agent& agent : built.agents) placed.push_back(agent.host);
   auto simulation = std::make_unique<Simulation>(variant);
-  simulation->routes = built.routes;
-  simulation->outages = built.outages;
-  simulation->changing_links = built.changing_links;
-  if (built.routes.on_demand()) {
-    simulation->look_up_route = [&built, &made = *simulation](std::uint32_t from, std::uint32_t to) {
-      built.look_up_route(from, to);
-      made.routes = built.routes;
-      made.outages = built.outages;
-      made.changing_links = built.changing_links;
-      made.one_links = built.one_links;
-    };
-  }
-  simulation->route_rate = built.route_rate;
-  simulation->estimate = built.estimate;
-  simulation->options = built.options;
-  simulation->workloads = built.workloads;
-  simulation->processors = built.processors;
-  simulation->slow_times = built.slow_times;
+  simulation->topology = built.topology;
+  simulation->plan = built.plan;
+  simulation->agents.processors = built.agents.processors;
+
   judge_links(names, placed, *simulation);
-  simulation->core_queues.resize(built.core_queues.size());
-  simulation->pair_orders = PairOrders(built.pair_orders.size());
-  simulation->destinations = built.destinations;
-  simulation->trickles = built.trickles || simulation->link_faults.cuts();
-  simulation->one_links = built.one_links;
-  if (built.tcp) simulation->tcp = std::make_shared<TcpNetwork>(*simulation);
-  add_agents(HostFacts(variant, profiles, hosts, placed, simulation->routes), placed, *simulation);
-  if (simulation->tcp) simulation->tcp->find_horizons();
+  simulation->network.core_queues.resize(built.network.core_queues.size());
+  simulation->network.pair_orders = PairOrders(built.network.pair_orders.size());
+  simulation->network.trickles = built.network.trickles || simulation->network.link_faults.cuts();
+  if (built.network.tcp) simulation->network.tcp = std::make_shared<TcpNetwork>(*simulation);
+  add_agents(HostFacts(variant, profiles, hosts, placed, simulation->topology.routes), placed, *simulation);
+  if (simulation->network.tcp) simulation->network.tcp->find_horizons();
   return simulation;
 }
 

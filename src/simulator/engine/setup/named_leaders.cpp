@@ -43,7 +43,7 @@ void detach_leader_trial(pid_t parent) {
 
   try {
     trial(scenario, wanted.at, [&](const Simulation& simulation) {
-      for (const auto& choice : std::span(simulation.leader_choices).last(wanted.groups.size()))
+      for (const auto& choice : std::span(simulation.agents.leader_choices).last(wanted.groups.size()))
         answer(choice->leader());
     });
   } catch (const std::bad_alloc&) {

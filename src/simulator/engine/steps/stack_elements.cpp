@@ -24,18 +24,18 @@ StackElement honest_element(const Scenario& scenario, const GroupSection& group,
 
 }  // namespace
 
-void note_stack(AgentId agent, const std::shared_ptr<const StackPlan>& plan, Simulation& simulation) {
+void note_stack(AgentId agent, const std::shared_ptr<const StackPlan>& plan, Agents& agents) {
   if (plan->layers.empty()) return;
-  simulation.layered_stacks.resize(index(agent));
-  simulation.layered_stacks.push_back(plan);
+  agents.layered_stacks.resize(index(agent));
+  agents.layered_stacks.push_back(plan);
 }
 
 StackElement stack_element(const Simulation& simulation, AgentId agent, std::uint32_t layer) {
-  const GroupSection& group = simulation.scenario.groups[simulation.agents[index(agent)].group];
+  const GroupSection& group = simulation.scenario.groups[simulation.agents[agent].group];
   const std::uint32_t depth = layer & kLayersMax;
   if (depth == 0) return {.kind = StackElement::Kind::component, .component = std::string(group.protocol.name)};
 
-  const auto& plans = simulation.layered_stacks;
+  const auto& plans = simulation.agents.layered_stacks;
   const StackPlan* plan = index(agent) < plans.size() ? plans[index(agent)].get() : nullptr;
   if (!plan || depth > plan->layers.size()) return {};
   if (depth == disk_layer_depth(*plan)) return {.kind = StackElement::Kind::disk};

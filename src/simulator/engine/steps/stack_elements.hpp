@@ -11,6 +11,7 @@
 
 namespace conclave {
 
+class Agents;
 struct Simulation;
 
 /// Marks an element of StackPlan::layers as the behaviour of a fault.
@@ -23,7 +24,7 @@ struct BehaviourLayer {
 };
 
 /// Remembers an agent's plan for stack_element(). Requires ascending agents.
-void note_stack(AgentId agent, const std::shared_ptr<const StackPlan>& plan, Simulation& simulation);
+void note_stack(AgentId agent, const std::shared_ptr<const StackPlan>& plan, Agents& agents);
 
 /// `layer` comes from a key of this agent.
 StackElement stack_element(const Simulation& simulation, AgentId agent, std::uint32_t layer);

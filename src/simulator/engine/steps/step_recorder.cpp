@@ -45,7 +45,7 @@ StepRecorder::StepRecorder(Simulation& simulation, StepLog& log) : simulation_(s
   }
 
   log.agents.resize(simulation.agents.size());
-  simulation.step_recorder = this;
+  simulation.meters.step_recorder = this;
   TimerLabels::current = this;
 }
 
@@ -54,7 +54,7 @@ StepRecorder::~StepRecorder() {
 }
 
 void StepRecorder::detach() {
-  simulation_.step_recorder = nullptr;
+  simulation_.meters.step_recorder = nullptr;
   TimerLabels::current = nullptr;
 }
 
@@ -110,7 +110,7 @@ StepDetails& StepRecorder::details_of(AgentId agent) {
 
 void StepRecorder::note_step(const Agent& agent, const Cause& cause, Time done, const Outbox& effects) {
   std::vector<LoggedStep>& steps = log_.agents[index(agent.id)].steps;
-  if (cause.message && simulation_.link_faults.judges_messages())
+  if (cause.message && simulation_.network.link_faults.judges_messages())
     note_delays(agent, *cause.message, static_cast<std::uint32_t>(steps.size()));
 
   LoggedStep& step = steps.emplace_back();
@@ -123,7 +123,8 @@ void StepRecorder::note_process_input(const Agent& agent, const Cause& cause) {
   StepDetails& details = details_of(agent.id);
   while (!details.delays.empty() && details.delays.back().step == kUnplacedStep) details.delays.pop_back();
 
-  if (cause.message && simulation_.link_faults.judges_messages()) note_delays(agent, *cause.message, kUnplacedStep);
+  if (cause.message && simulation_.network.link_faults.judges_messages())
+    note_delays(agent, *cause.message, kUnplacedStep);
   details.unfinished = {};
   describe_input(cause, details.unfinished);
 }
@@ -148,11 +149,11 @@ void StepRecorder::note_host_step(const Agent& agent, Time now, const Outbox& ef
 }
 
 void StepRecorder::note_delays(const Agent& to, const Carried& message, std::uint32_t step) {
-  const Envelope envelope = simulation_.departures.completed(message.id.envelope(to.id));
-  simulation_.link_faults.each_delay(*message.body, envelope, message.id.copy,
-                                     [&](std::uint32_t fault, Duration length) {
-                                       details_of(to.id).delays.push_back({step, fault, length});
-                                     });
+  const Envelope envelope = simulation_.network.departures.completed(message.id.envelope(to.id));
+  simulation_.network.link_faults.each_delay(*message.body, envelope, message.id.copy,
+                                             [&](std::uint32_t fault, Duration length) {
+                                               details_of(to.id).delays.push_back({step, fault, length});
+                                             });
 }
 
 void StepRecorder::note_transfer(const Agent& from, std::uint64_t message) {
@@ -184,12 +185,12 @@ std::uint32_t StepRecorder::main_delaying_fault(AgentId to, const TcpMessage& me
   if (sources.end() - sources.begin() < 2) return main;
 
   Duration longest{};
-  simulation_.link_faults.each_delay(*message.body, message.id.envelope(to), 0,
-                                     [&](std::uint32_t fault, Duration length) {
-                                       if (length <= longest || std::ranges::count(sources, fault) == 0) return;
-                                       longest = length;
-                                       main = fault;
-                                     });
+  simulation_.network.link_faults.each_delay(*message.body, message.id.envelope(to), 0,
+                                             [&](std::uint32_t fault, Duration length) {
+                                               if (length <= longest || std::ranges::count(sources, fault) == 0) return;
+                                               longest = length;
+                                               main = fault;
+                                             });
   return main;
 }
 
@@ -220,13 +221,14 @@ void StepRecorder::conclude() {
     return stack_element(simulation, agent, layer);
   };
   log_.route_latency = [&simulation](AgentId from, AgentId to) {
-    const Destination& sender = simulation.destinations[index(from)];
-    const Destination& receiver = simulation.destinations[index(to)];
-    const RouteTable& routes = simulation.routes;
+    const Destination& sender = simulation.topology.destinations[index(from)];
+    const Destination& receiver = simulation.topology.destinations[index(to)];
+    const RouteTable& routes = simulation.topology.routes;
     // Flows do not fill a table on demand.
     const bool is_known = !routes.on_demand() || sender.host == receiver.host ||
                           routes.looked_up.contains(RouteTable::pair(sender.zone, receiver.zone));
-    return is_known ? routes.latency(sender.host, receiver.host) : simulation.route_latency(sender.host, receiver.host);
+    return is_known ? routes.latency(sender.host, receiver.host)
+                    : simulation.topology.route_latency(sender.host, receiver.host);
   };
 }
 

@@ -1,4 +1,4 @@
-// Writes the StepLog of a run. The executors call it only while Simulation::step_recorder is set.
+// Writes the StepLog of a run. The executors call it only while Meters::step_recorder is set.
 #pragma once
 
 #include <atomic>

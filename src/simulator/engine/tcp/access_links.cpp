@@ -10,7 +10,7 @@
 namespace conclave {
 
 BurstQueue& TcpTransport::queue_of(const Agent& agent, bool outwards) {
-  const RouteTable& routes = simulation_.routes;
+  const RouteTable& routes = simulation_.topology.routes;
   TcpEndpoint& endpoint = network_.endpoint(agent.id);
   const bool half_duplex = routes.has_access_link(agent.host) && routes.one_link[agent.host];
   return outwards || half_duplex ? endpoint.uplink : endpoint.downlink;
@@ -67,10 +67,11 @@ void TcpTransport::on_turn(Agent& agent, bool outwards) {
 /// Sends a burst over an agent's link, in either direction.
 void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& burst) {
   const bool outwards = !burst.departed;
-  const RouteTable& routes = simulation_.routes;
-  const LinkRate rate = outwards ? simulation_.uplink_rate(agent)
-                                 : simulation_.link_faults.rate_of(agent.id, AccessDirection::down,
-                                                                   simulation_.destinations[index(agent.id)].down);
+  const RouteTable& routes = simulation_.topology.routes;
+  const LinkRate rate =
+      outwards ? simulation_.network.uplink_rate(simulation_.topology, agent)
+               : simulation_.network.link_faults.rate_of(agent.id, AccessDirection::down,
+                                                         simulation_.topology.destinations[index(agent.id)].down);
   const Duration takes = rate.crossing(burst.bytes, grant.start);
   const Duration first = rate.crossing(burst.first_segment_bytes(), grant.start);
   BurstQueue& queue = queue_of(agent, outwards);
@@ -84,25 +85,26 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
     burst.cross(grant.start, takes - first, {});
   }
 
-  if (simulation_.traffic && (outwards || !routes.on_demand())) {
-    LinkTraffic& traffic = (outwards ? simulation_.traffic->up : simulation_.traffic->down)[agent.host];
+  if (simulation_.network.traffic && (outwards || !routes.on_demand())) {
+    LinkTraffic& traffic = (outwards ? simulation_.network.traffic->up : simulation_.network.traffic->down)[agent.host];
     traffic.add({grant.start, grant.start + takes, burst.bytes}, now_);
   }
 
   if (outwards) {
-    simulation_.note_uplink_wait(agent, waited);
+    simulation_.meters.note_uplink_wait(agent, waited);
     agent.sending.busy += takes;
     agent.uplink_free = queue.free_at();
     return depart(agent, std::move(burst), grant.start);
   }
 
-  if (off_during(simulation_.outages.downlinks, agent.host, grant.start, burst.tail)) burst.cut();
-  simulation_.note_downlink_wait(agent, waited);
+  if (off_during(simulation_.topology.outages.downlinks, agent.host, grant.start, burst.tail)) burst.cut();
+  simulation_.meters.note_downlink_wait(agent, waited);
   agent.copies_accepted += burst.messages.size();
   agent.receiving.busy += takes;
-  agent.receiving.waited += (std::min(grant.start, simulation_.stop_at) - std::min(reached, simulation_.stop_at)) *
-                            std::ssize(burst.messages);
-  agent.downlink.occupy(grant.start, takes, now_ - presence_max(simulation_, agent));
+  agent.receiving.waited +=
+      (std::min(grant.start, simulation_.ending.stop_at()) - std::min(reached, simulation_.ending.stop_at())) *
+      std::ssize(burst.messages);
+  agent.downlink.occupy(grant.start, takes, now_ - presence_max(simulation_.network, agent));
 
   // The sender of a thin burst can compute this time, so it need not send the burst through its connection.
   const bool at_once = burst.thin && simulation_.scenario.network.queue == QueueDiscipline::fifo;
@@ -114,7 +116,7 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
 void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
   const bool stream = burst.connection != Burst::kDatagram;
   if (stream) {
-    if (!simulation_.outages.links.empty()) reassemble(to, burst);
+    if (!simulation_.topology.outages.links.empty()) reassemble(to, burst);
     std::vector<TcpSender>& senders = network_.endpoint(to.id).senders;
     auto sender = senders.begin() + position_of_peer(senders, burst.from, &TcpSender::id);
     if (sender == senders.end() || sender->id != burst.from) sender = senders.insert(sender, {burst.from});
@@ -140,12 +142,13 @@ void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
   burst.head = reception.acknowledged;
   burst.queued += reception.waited;
 
-  const Duration back = simulation_.routes.latency(to.host, simulation_.destinations[index(burst.from)].host);
+  const Duration back =
+      simulation_.topology.routes.latency(to.host, simulation_.topology.destinations[index(burst.from)].host);
   Fate fate = burst.is_cut ? Fate() : judge_acknowledgement(simulation_, burst, back);
-  if (simulation_.changing_links.any() && !is_local(to, burst.from)) {
-    const Destination& there = simulation_.destinations[index(burst.from)];
-    const ChangingLinks::Ends ends{to.host, simulation_.routes.zone[to.host], there.host, there.zone};
-    fate.delay += simulation_.changing_links.way(ends, burst.head).longer;
+  if (simulation_.topology.changing_links.any() && !is_local(to, burst.from)) {
+    const Destination& there = simulation_.topology.destinations[index(burst.from)];
+    const ChangingLinks::Ends ends{to.host, simulation_.topology.routes.zone[to.host], there.host, there.zone};
+    fate.delay += simulation_.topology.changing_links.way(ends, burst.head).longer;
   }
   burst.lost = fate.lost;
 
@@ -204,8 +207,8 @@ void TcpTransport::on_delivery(Agent& to, const Burst& burst) {
 bool TcpTransport::was_for_earlier_process(const Agent& to, const TcpMessage& message) {
   const Time restarted = network_.endpoint(to.id).restarted;
   if (message.id.departed >= restarted) return false;
-  const std::uint32_t from_host = simulation_.destinations[index(message.id.from)].host;
-  return message.id.departed + simulation_.routes.latency(from_host, to.host) < restarted;
+  const std::uint32_t from_host = simulation_.topology.destinations[index(message.id.from)].host;
+  return message.id.departed + simulation_.topology.routes.latency(from_host, to.host) < restarted;
 }
 
 }  // namespace conclave

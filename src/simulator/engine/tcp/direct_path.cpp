@@ -45,7 +45,7 @@ Duration mean_wait_of_copies(Duration wait, Duration turn, std::int64_t copies) 
 bool TcpTransport::may_go_directly(const Outgoing& message) {
   const Time horizon = network_.horizon(message.from.id);
   if (horizon == kStartOfRun) return false;
-  if (message.datagram) return !simulation_.link_faults.any();
+  if (message.datagram) return !simulation_.network.link_faults.any();
 
   TcpEndpoint& endpoint = network_.endpoint(message.from.id);
   endpoint.direct.forget_acknowledged(now_);
@@ -61,7 +61,7 @@ bool TcpTransport::ends_before(Time horizon, const Outgoing& message, std::uint3
   if (horizon == kNever) return true;
 
   const Departure& departure = message.departure;
-  const Duration turn = simulation_.routes.access[message.from.host].up.of(departure.bytes);
+  const Duration turn = simulation_.topology.routes.access[message.from.host].up.of(departure.bytes);
   const Time begins = std::max(departure.id.departed, message.from.uplink_free);
   return horizon - begins > repeated(turn, copies) + down.of(departure.bytes) + round_trip;
 }
@@ -89,9 +89,9 @@ TcpTransport::DirectFlight TcpTransport::direct_flight(const Agent& from, AgentI
 }
 
 TcpTransport::DirectFlight TcpTransport::direct_flight(const Agent& from, AgentId to, const TcpSocket* socket) const {
-  if (network_.horizon(from.id) == kStartOfRun || index(to) >= simulation_.destinations.size()) return {};
-  const RouteTable& routes = simulation_.routes;
-  const std::uint32_t there = simulation_.destinations[index(to)].host;
+  if (network_.horizon(from.id) == kStartOfRun || index(to) >= simulation_.topology.destinations.size()) return {};
+  const RouteTable& routes = simulation_.topology.routes;
+  const std::uint32_t there = simulation_.topology.destinations[index(to)].host;
   return direct_flight(from, to, routes.latency(from.host, there) + routes.latency(there, from.host), socket);
 }
 
@@ -109,15 +109,15 @@ bool TcpTransport::may_bypass(const Outgoing& message, const TcpSocket* socket, 
 /// `bursts`. Returns false instead if the copy needs its connection.
 bool TcpTransport::take_numbers(const Outgoing& message, const DirectCopy& copy, std::uint64_t& bursts) const {
   const Departure& departure = message.departure;
-  const SerialisationRate up = simulation_.routes.access[message.from.host].up;
+  const SerialisationRate up = simulation_.topology.routes.access[message.from.host].up;
   const std::uint64_t first = std::min(departure.bytes, with_segment_headers(kSegmentBytes));
   const Time head = copy.leaves + up.of(first), left = copy.leaves + up.of(departure.bytes);
   const Time acknowledged = head + copy.round_trip;
-  const bool socket_stays = left + simulation_.destinations[index(copy.to)].down.of(first) > acknowledged;
+  const bool socket_stays = left + simulation_.topology.destinations[index(copy.to)].down.of(first) > acknowledged;
   if (socket_stays || acknowledged - now_ >= simulation_.scenario.network.user_timeout) return false;
 
   const std::uint64_t number = bursts + (copy.socket || copy.follows_direct ? 1 : 2);
-  const LinkFaults& faults = simulation_.link_faults;
+  const LinkFaults& faults = simulation_.network.link_faults;
   if (faults.acts_between(copy.leaves, acknowledged) &&
       !is_spared(faults, {*departure.body, departure.id.envelope(copy.to, copy.leaves, left), number,
                           static_cast<std::uint32_t>(segments_for(message.payload)), head + copy.latency}))
@@ -130,7 +130,7 @@ bool TcpTransport::take_numbers(const Outgoing& message, const DirectCopy& copy,
 /// Does what take_numbers() does for all copies of a broadcast, or for none.
 bool TcpTransport::take_numbers_of_range(const Outgoing& message) {
   const Agent& from = message.from;
-  const RouteTable& routes = simulation_.routes;
+  const RouteTable& routes = simulation_.topology.routes;
   TcpEndpoint& endpoint = network_.endpoint(from.id);
   const Duration turn = routes.access[from.host].up.of(message.departure.bytes);
   Time leaves = std::max(message.departure.id.departed, from.uplink_free);
@@ -138,7 +138,7 @@ bool TcpTransport::take_numbers_of_range(const Outgoing& message) {
 
   for (const AgentId to : message.departure.to.as_range()) {
     if (to == from.id) continue;
-    const std::uint32_t there = simulation_.destinations[index(to)].host;
+    const std::uint32_t there = simulation_.topology.destinations[index(to)].host;
     const Duration latency = routes.latency(from.host, there), round_trip = latency + routes.latency(there, from.host);
     const TcpSocket* socket = endpoint.sockets.find(to);
     const bool follows = !socket && direct_flight(from, to, round_trip, nullptr).segments > 0;
@@ -180,7 +180,7 @@ bool TcpTransport::broadcast_directly(const Outgoing& message) {
   const AgentRange range = departure.to.as_range();
   Agent& from = message.from;
   if (departure.to.is_one() || departure.to.as_list() || !network_.uniform_from(from)) return false;
-  const Access& own = simulation_.routes.access[from.host];
+  const Access& own = simulation_.topology.routes.access[from.host];
   const Time horizon = std::min(network_.horizon(from.id), network_.earliest_horizon(range));
   if (!ends_before(horizon, message, message.copies, network_.longest_round_trip(), own.down)) return false;
 
@@ -207,8 +207,8 @@ bool TcpTransport::broadcast_directly(const Outgoing& message) {
 bool TcpTransport::send_directly(const Outgoing& message, AgentId to, const TcpPath& path, bool follows) {
   const Departure& departure = message.departure;
   Agent& from = message.from;
-  const RouteTable& routes = simulation_.routes;
-  const Destination& there = simulation_.destinations[index(to)];
+  const RouteTable& routes = simulation_.topology.routes;
+  const Destination& there = simulation_.topology.destinations[index(to)];
   if (path.local || !path.hops.empty() || path.pace != SerialisationRate::instant()) return false;
   if (!routes.has_access_link(from.host) || !routes.has_access_link(there.host)) return false;
   const Time horizon = std::min(network_.horizon(from.id), network_.horizon(to));
@@ -239,7 +239,7 @@ bool TcpTransport::bypass_one(const Outgoing& message, AgentId to, const TcpPath
 
   if (socket) socket->connection.bypass(departure.id.departed, segments);
   counters().segments += segments_for(message.payload);
-  const SerialisationRate up = simulation_.routes.access[from.host].up;
+  const SerialisationRate up = simulation_.topology.routes.access[from.host].up;
   const Time head = leaves + up.of(std::min(departure.bytes, with_segment_headers(kSegmentBytes)));
 
   // The copies that faults keep from this path would divide the message into many entries.

@@ -18,9 +18,9 @@ std::uint64_t packet_key(AgentId from, std::uint64_t burst, std::uint32_t positi
 
 std::optional<DropReason> lost_to_outage(const Simulation& simulation, AgentId from, AgentId to,
                                          const Passage& passage) {
-  const Agent &sender = simulation.agents[index(from)], &receiver = simulation.agents[index(to)];
-  if (!simulation.outages.any() || sender.host == receiver.host) return std::nullopt;
-  return loss(simulation, sender, receiver, passage);
+  const Agent &sender = simulation.agents[from], &receiver = simulation.agents[to];
+  if (!simulation.topology.outages.any() || sender.host == receiver.host) return std::nullopt;
+  return loss(simulation.topology, sender, receiver, passage);
 }
 
 /// An outage names either the trunk itself, or the pair of links that it is a half of.
@@ -35,9 +35,9 @@ bool is_down(const OutageSchedule& outages, const Trunk& trunk, Time from, Time 
 }
 
 /// A rule that selects any message in a segment applies to the segment.
-Fate judge_segment(const Simulation& simulation, const TcpConnection& connection, const Burst& burst,
-                   std::uint32_t position, Time leaves, Time left) {
-  const LinkFaults& faults = simulation.link_faults;
+Fate judge_segment(const Network& network, const TcpConnection& connection, const Burst& burst, std::uint32_t position,
+                   Time leaves, Time left) {
+  const LinkFaults& faults = network.link_faults;
   const LinkFaults::Packet packet{packet_key(burst.from, burst.number, position), burst.retransmission};
 
   // A probe has no message. The messages of a burst that was lost in a queue are no longer at the sender.
@@ -65,11 +65,11 @@ BurstFate judge_burst(const Simulation& simulation, const TcpConnection& connect
     fate.losses = {(std::uint64_t{1} << burst.segments) - 1, *off, burst.tail};
     return fate;
   }
-  if (!simulation.link_faults.any()) return fate;
+  if (!simulation.network.link_faults.any()) return fate;
 
   const Duration each = (burst.tail - start) / burst.segments;
   for (std::uint32_t i = 0; i < burst.segments; i++) {
-    const Fate own = judge_segment(simulation, connection, burst, i, start + each * i, start + each * (i + 1));
+    const Fate own = judge_segment(simulation.network, connection, burst, i, start + each * i, start + each * (i + 1));
     if (i == 0) fate.delay = own.delay;
     if (i == 0 && !own.lost) fate.delayed_by = own.sources;
     if (!own.lost) continue;
@@ -84,11 +84,12 @@ Fate judge_acknowledgement(const Simulation& simulation, const Burst& burst, Dur
   const Passage passage{burst.head, burst.head, burst.head, burst.head + latency};
   Fate fate{.lost = lost_to_outage(simulation, burst.to, burst.from, passage)};
   if (fate.lost == DropReason::host_off) return {};  // the sender is to learn of the reset
-  if (fate.lost || !simulation.link_faults.any()) return fate;
+  if (fate.lost || !simulation.network.link_faults.any()) return fate;
 
   for (std::uint32_t i = 0; i < burst.arrived; i++) {
-    fate = simulation.link_faults.judge(nullptr, {burst.to, burst.from, 0, burst.head},
-                                        {packet_key(burst.from, burst.number, kFirstAcknowledgement + i), false});
+    fate =
+        simulation.network.link_faults.judge(nullptr, {burst.to, burst.from, 0, burst.head},
+                                             {packet_key(burst.from, burst.number, kFirstAcknowledgement + i), false});
     if (!fate.lost) break;
   }
   return fate;
@@ -97,28 +98,29 @@ Fate judge_acknowledgement(const Simulation& simulation, const Burst& burst, Dur
 Fate judge_datagram(const Simulation& simulation, const Burst& burst, Time start, Duration latency) {
   const TcpMessage& message = burst.messages.front();
   Fate fate;
-  if (simulation.link_faults.any())
-    fate = simulation.link_faults.judge(*message.body, message.id.envelope(burst.to, start, burst.tail));
+  if (simulation.network.link_faults.any())
+    fate = simulation.network.link_faults.judge(*message.body, message.id.envelope(burst.to, start, burst.tail));
   const Passage passage{burst.sent, start, burst.tail, burst.tail + latency};
   if (const auto off = lost_to_outage(simulation, burst.from, burst.to, passage)) return {.lost = off};
   return fate;
 }
 
 bool is_cut_at_trunk(const Simulation& simulation, const Burst& burst, const Trunk& trunk, Time from, Time until) {
-  return is_down(simulation.outages, trunk, from, until) || is_cut_at_fat_pipe(simulation, burst, from, until);
+  return is_down(simulation.topology.outages, trunk, from, until) ||
+         is_cut_at_fat_pipe(simulation.topology, burst, from, until);
 }
 
 /// A fat pipe is no trunk, so its outage is one of the route that no trunk explains.
-bool is_cut_at_fat_pipe(const Simulation& simulation, const Burst& burst, Time from, Time until) {
-  const std::uint32_t from_zone = simulation.destinations[index(burst.from)].zone;
-  const std::uint32_t to_zone = simulation.destinations[index(burst.to)].zone;
-  const auto route = simulation.outages.core_links.find({from_zone, to_zone});
-  if (route == simulation.outages.core_links.end() || !off_during(route->second, from, until)) return false;
+bool is_cut_at_fat_pipe(const Topology& topology, const Burst& burst, Time from, Time until) {
+  const std::uint32_t from_zone = topology.destinations[index(burst.from)].zone;
+  const std::uint32_t to_zone = topology.destinations[index(burst.to)].zone;
+  const auto route = topology.outages.core_links.find({from_zone, to_zone});
+  if (route == topology.outages.core_links.end() || !off_during(route->second, from, until)) return false;
 
-  const RouteTable& routes = simulation.routes;
+  const RouteTable& routes = topology.routes;
   return routes.trunks.empty() ||
          std::ranges::none_of(routes.trunks_on_the_way(from_zone, to_zone), [&](std::uint32_t trunk) {
-           return is_down(simulation.outages, routes.trunks[trunk], from, until);
+           return is_down(topology.outages, routes.trunks[trunk], from, until);
          });
 }
 

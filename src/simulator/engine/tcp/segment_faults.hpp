@@ -24,7 +24,7 @@ Fate judge_datagram(const Simulation& simulation, const Burst& burst, Time start
 /// True if the trunk is down at any time while a burst crosses it, or a fat pipe of the burst's route is.
 bool is_cut_at_trunk(const Simulation& simulation, const Burst& burst, const Trunk& trunk, Time from, Time until);
 /// True if a fat pipe of the burst's route is down at any time while the burst crosses the core.
-bool is_cut_at_fat_pipe(const Simulation& simulation, const Burst& burst, Time from, Time until);
+bool is_cut_at_fat_pipe(const Topology& topology, const Burst& burst, Time from, Time until);
 
 /// A thin message as the only content of a burst that has not been sent yet.
 struct PlannedBurst {

@@ -15,22 +15,22 @@ namespace conclave {
 namespace {
 
 /// The index of the outage of an agent's host that is in progress at a time or comes next, and when it begins.
-std::pair<std::uint32_t, Time> next_outage(const Simulation& simulation, AgentId id, Time at) {
-  const OutageList& outages = simulation.outages.of_host(simulation.destinations[index(id)].host);
+std::pair<std::uint32_t, Time> next_outage(const Topology& topology, AgentId id, Time at) {
+  const OutageList& outages = topology.outages.of_host(topology.destinations[index(id)].host);
   const Outage* next = first_ending_after(outages, at);
   if (!next) return {static_cast<std::uint32_t>(outages.size()), kNever};
   return {static_cast<std::uint32_t>(next - outages.data()), next->from};
 }
 
 bool traces_delays(const Simulation& simulation) {
-  return simulation.link_faults.any() && simulation.stream.wants(EventKind::delivered);
+  return simulation.network.link_faults.any() && simulation.meters.stream.wants(EventKind::delivered);
 }
 
 /// Records how long one copy has waited for its sender's link, which it enters at `start`. The figures count no wait
 /// beyond `stop_at`.
-void note_wait(const Simulation& simulation, Agent& from, const TcpMessage& copy, Time sent, Time start) {
+void note_wait(const Ending& ending, Agent& from, const TcpMessage& copy, Time sent, Time start) {
   from.sending.waited += (start - sent) / copy.copies;
-  from.copies_waited.add(std::min(start, simulation.stop_at) - sent);
+  from.copies_waited.add(std::min(start, ending.stop_at()) - sent);
 }
 
 /// The rate over time at which the fat pipes of a route carry one connection.
@@ -67,7 +67,9 @@ class Pace {
     // A shared link applies its profile in its own queue, so only a fat pipe sets the pace.
     SerialisationRate applied = best_;
     for (const CoreHop& hop : path_.hops)
-      applied = slower(applied, simulation_.changing_links.rate_of(simulation_.routes.trunks[hop.trunk]).at(time).rate);
+      applied = slower(
+          applied,
+          simulation_.topology.changing_links.rate_of(simulation_.topology.routes.trunks[hop.trunk]).at(time).rate);
     return {slower(applied, slowest.rate) == applied ? path_.pace : slowest.rate, slowest.until};
   }
 
@@ -95,7 +97,7 @@ void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath&
     return enter_uplink(from, std::move(burst), path.local);
   }
 
-  const OutageList& outages = simulation_.outages.of_host(simulation_.destinations[index(to)].host);
+  const OutageList& outages = simulation_.topology.outages.of_host(simulation_.topology.destinations[index(to)].host);
   const bool meets_outage = !outages.empty() && outages.front().from <= now + path.latency;
   if (meets_outage) adopt_before_outage(from, to, path, copy.id.number);
 
@@ -113,7 +115,7 @@ TcpSocket* TcpTransport::open(Agent& from, AgentId to, const TcpPath& path, Time
   TcpEndpoint& endpoint = network_.endpoint(from.id);
   if (TcpSocket* known = find_live(from, to, now)) return known;
 
-  const auto [outages, goes_down] = next_outage(simulation_, to, now + path.latency);
+  const auto [outages, goes_down] = next_outage(simulation_.topology, to, now + path.latency);
   if (goes_down <= now + path.latency) return nullptr;
 
   // A direct message in flight may have taken the number of the first socket already (see take_numbers).
@@ -266,7 +268,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
 
   if (burst.connection == Burst::kDatagram) return depart_datagram(from, std::move(burst), start, path);
   if (burst.connection == Burst::kBypassing) {
-    note_wait(simulation_, from, burst.messages.front(), burst.sent, start);
+    note_wait(simulation_.ending, from, burst.messages.front(), burst.sent, start);
     Time never_held{};
     return set_out(from, std::move(burst), path, {}, never_held);
   }
@@ -282,17 +284,17 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
     arm(from, to, socket);
   }
   if (fate.losses.mask != 0 && fate.losses.reason == DropReason::loss &&
-      !simulation_.link_faults.is_usual_loss(fate.lost_to))
+      !simulation_.network.link_faults.is_usual_loss(fate.lost_to))
     network_.endpoint(from.id).excess_loss.on_lost(now_, std::uint64_t{burst.segments} - burst.arrived);
 
-  socket.clear_at = burst.tail + simulation_.destinations[index(to)].down.of(burst.first_segment_bytes());
+  socket.clear_at = burst.tail + simulation_.topology.destinations[index(to)].down.of(burst.first_segment_bytes());
   const bool delayed = fate.delay > Duration::zero() || socket.held_until > burst.head;
-  if (delayed && simulation_.link_faults.any() && socket.clear_at > burst.head + path.round_trip())
+  if (delayed && simulation_.network.link_faults.any() && socket.clear_at > burst.head + path.round_trip())
     network_.endpoint(from.id).has_stragglers = true;  // the burst is still arriving when it is acknowledged
 
   for (const TcpMessage& message : burst.messages) {
-    note_wait(simulation_, from, message, burst.sent, start);
-    if (StepRecorder* recorder = simulation_.step_recorder)
+    note_wait(simulation_.ending, from, message, burst.sent, start);
+    if (StepRecorder* recorder = simulation_.meters.step_recorder)
       recorder->note_tcp_copy(
           from, to, message,
           {burst.sent, start, burst.sent - message.released, socket.lost_to, fate.delay, fate.delayed_by});
@@ -306,10 +308,10 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
 
 void TcpTransport::depart_datagram(Agent& from, Burst&& burst, Time start, const TcpPath& path) {
   const Fate fate = judge_datagram(simulation_, burst, start, path.latency);
-  note_wait(simulation_, from, burst.messages.front(), burst.sent, start);
+  note_wait(simulation_.ending, from, burst.messages.front(), burst.sent, start);
   metrics_.messages_duplicated += fate.copies;
   burst.lost = fate.lost;
-  if (StepRecorder* recorder = simulation_.step_recorder; recorder && fate.delay > Duration::zero())
+  if (StepRecorder* recorder = simulation_.meters.step_recorder; recorder && fate.delay > Duration::zero())
     recorder->note_tcp_copy(from, burst.to, burst.messages.front(),
                             {.released = burst.sent, .leaves = start, .delay = fate.delay, .delayed_by = fate.sources});
 
@@ -331,12 +333,12 @@ void TcpTransport::depart_datagram(Agent& from, Burst&& burst, Time start, const
 
 /// Sends a burst from the sender's link to the next one.
 void TcpTransport::set_out(const Agent& from, Burst&& burst, const TcpPath& path, Duration delay, Time& held_until) {
-  const RouteTable& routes = simulation_.routes;
-  const Destination& there = simulation_.destinations[index(burst.to)];
-  const bool is_changing = !path.local && simulation_.changing_links.any();
+  const RouteTable& routes = simulation_.topology.routes;
+  const Destination& there = simulation_.topology.destinations[index(burst.to)];
+  const bool is_changing = !path.local && simulation_.topology.changing_links.any();
   if (is_changing) {
     const ChangingLinks::Ends ends{from.host, routes.zone[from.host], there.host, there.zone};
-    delay += simulation_.changing_links.way(ends, burst.head).longer;
+    delay += simulation_.topology.changing_links.way(ends, burst.head).longer;
   }
   burst.delay(delay);
 
@@ -344,7 +346,7 @@ void TcpTransport::set_out(const Agent& from, Burst&& burst, const TcpPath& path
   Duration takes = path.pace.of(burst.bytes), first = path.pace.of(burst.first_segment_bytes());
   if (is_changing) {
     thread_local std::vector<LinkRate> profiles;  // It only saves an allocation for each burst.
-    simulation_.changing_links.read_rates_between(routes.zone[from.host], there.zone, profiles);
+    simulation_.topology.changing_links.read_rates_between(routes.zone[from.host], there.zone, profiles);
     const Pace pace(simulation_, path, profiles, routes.between(from.host, there.host).rate);
     takes = pace.crossing(burst.bytes, start);
     first = pace.crossing(burst.first_segment_bytes(), start);
@@ -353,8 +355,8 @@ void TcpTransport::set_out(const Agent& from, Burst&& burst, const TcpPath& path
   held_until = std::min(start + takes, kFarFuture);
 
   if (takes > Duration::zero()) {
-    simulation_.long_queues.add(from.id, {start - reached, LongQueues::Place::route, from.id, index(burst.to)});
-    if (is_cut_at_fat_pipe(simulation_, burst, start, burst.tail)) burst.cut();
+    simulation_.meters.long_queues.add(from.id, {start - reached, LongQueues::Place::route, from.id, index(burst.to)});
+    if (is_cut_at_fat_pipe(simulation_.topology, burst, start, burst.tail)) burst.cut();
   }
 
   burst.ahead = path.latency;

@@ -18,8 +18,8 @@ bool may_reset_connections(const Scenario& scenario, const BehaviourFault& fault
 /// An outage of a link can lose a copy in its receiver's queue, however early it was sent, and only a connection could
 /// send it again. The queue of a host that goes down is lost for good.
 bool may_have_direct_path(const Simulation& simulation) {
-  return simulation.has_fixed_links() && !simulation.link_faults.counts() && !simulation.traffic &&
-         simulation.scenario.network.queue == QueueDiscipline::fifo;
+  return simulation.network.has_fixed_links(simulation.topology) && !simulation.network.link_faults.counts() &&
+         !simulation.network.traffic && simulation.scenario.network.queue == QueueDiscipline::fifo;
 }
 
 /// Returns the value of TcpPath::pace. `slowest` is the rate of the slowest link between the two zones.
@@ -39,18 +39,18 @@ TcpNetwork::TcpNetwork(Simulation& simulation)
     : simulation_(simulation),
       core_(simulation),
       allows_direct_(may_have_direct_path(simulation)),
-      mirrors_sockets_(simulation.link_faults.any() || simulation.outages.any()),
+      mirrors_sockets_(simulation.network.link_faults.any() || simulation.topology.outages.any()),
       horizons_(simulation.scenario.roster.size()),
-      tenants_(simulation.routes.access.size()) {
-  const RouteTable& routes = simulation.routes;
-  endpoints_.reserve(simulation.destinations.size());
+      tenants_(simulation.topology.routes.access.size()) {
+  const RouteTable& routes = simulation.topology.routes;
+  endpoints_.reserve(simulation.topology.destinations.size());
 
   Duration up{}, down{}, between{};
-  for (const Destination& each : simulation.destinations) {
+  for (const Destination& each : simulation.topology.destinations) {
     endpoints_.emplace_back(simulation.scenario.network.queue);
     tenants_[each.host]++;
-    equal_downlinks_ =
-        equal_downlinks_ && routes.has_access_link(each.host) && each.down == simulation.destinations.front().down;
+    equal_downlinks_ = equal_downlinks_ && routes.has_access_link(each.host) &&
+                       each.down == simulation.topology.destinations.front().down;
     up = std::max(up, routes.access[each.host].up_latency);
     down = std::max(down, each.down_latency);
   }
@@ -66,31 +66,31 @@ void TcpNetwork::find_horizons() {
   }
 
   for (const Agent& each : simulation_.agents) {
-    horizons_.lower(each.id, simulation_.link_faults.first_cut(each.id));
+    horizons_.lower(each.id, simulation_.network.link_faults.first_cut(each.id));
 
     // A process that restarts with its host resets the connections of all peers that have ever reached it.
-    const OutageList& outages = simulation_.outages.of_host(each.host);
+    const OutageList& outages = simulation_.topology.outages.of_host(each.host);
     const bool may_restart = each.process || each.disk_layer != 0;
     if (!outages.empty()) horizons_.lower(each.id, may_restart ? kStartOfRun : outages.front().from);
   }
 }
 
 bool TcpNetwork::uniform_from(const Agent& from) const {
-  const RouteTable& routes = simulation_.routes;
+  const RouteTable& routes = simulation_.topology.routes;
   return equal_downlinks_ && routes.trunks.empty() && !routes.narrow(from.host) && tenants_[from.host] == 1;
 }
 
 TcpPath TcpNetwork::path(const Agent& from, AgentId to) {
-  const RouteTable& routes = simulation_.routes;
-  const Destination& there = simulation_.destinations[index(to)];
+  const RouteTable& routes = simulation_.topology.routes;
+  const Destination& there = simulation_.topology.destinations[index(to)];
   if (there.host == from.host) return {.latency = routes.loopback, .back = routes.loopback, .local = true};
 
   const std::uint32_t zone = routes.zone[from.host];
   if (routes.on_demand()) {
     if (!routes.looked_up.contains(RouteTable::pair(zone, there.zone)))
-      simulation_.look_up_route(from.host, there.host);
+      simulation_.topology.look_up_route(from.host, there.host);
     if (!routes.looked_up.contains(RouteTable::pair(there.zone, zone)))
-      simulation_.look_up_route(there.host, from.host);
+      simulation_.topology.look_up_route(there.host, from.host);
   }
 
   const std::span<const CoreHop> hops = core_.hops(zone, there.zone);
@@ -99,8 +99,9 @@ TcpPath TcpNetwork::path(const Agent& from, AgentId to) {
 }
 
 void TcpNetwork::note_crossed(const Burst& burst, TcpScheduler& scheduler) {
-  const std::vector<Destination>& places = simulation_.destinations;
-  const Time at = burst.head + simulation_.routes.latency(places[index(burst.to)].host, places[index(burst.from)].host);
+  const std::vector<Destination>& places = simulation_.topology.destinations;
+  const Time at =
+      burst.head + simulation_.topology.routes.latency(places[index(burst.to)].host, places[index(burst.from)].host);
   TcpEndpoint& sender = endpoint(burst.from);
   sender.crossing.set_acknowledged(burst.from, burst.range.first, burst.to, at);
   if (auto adopted = sender.adopted_early.extract({burst.range.first, burst.to}))

@@ -42,10 +42,11 @@ void TcpTransport::send(Time now, Agent& from, const Departure& departure, std::
   if (!message.datagram) counters().messages += message.copies;
   if (!message.datagram) endpoint.excess_loss.on_written(message.copies * segments_for(message.payload));
   // Rules that count messages must meet them in the order of sending.
-  if (simulation_.link_faults.any()) simulation_.link_faults.count(*departure.body, departure.id.envelope(from.id));
+  if (simulation_.network.link_faults.any())
+    simulation_.network.link_faults.count(*departure.body, departure.id.envelope(from.id));
 
   // The routes decide whether the sender has an access link, so all must be known before the first copy enters it.
-  if (simulation_.routes.on_demand())
+  if (simulation_.topology.routes.on_demand())
     departure.to.each(from.id, [&](AgentId to, std::uint32_t) { network_.path(from, to); });
 
   const bool direct = may_go_directly(message);
@@ -68,7 +69,7 @@ void TcpTransport::receive_as_burst(Time now, Agent& to, const Carried& message,
 
 void TcpTransport::handle(const QueueEntry& entry, Burst&& burst) {
   now_ = entry.time;
-  Agent& agent = simulation_.agents[index(entry.agent)];
+  Agent& agent = simulation_.agents[entry.agent];
   switch (tcp_event_of(entry)) {
     case TcpEvent::at_receiver: return enter_downlink(agent, std::move(burst));
     case TcpEvent::delivery: return on_delivery(agent, burst);
@@ -85,7 +86,8 @@ void TcpTransport::handle(const QueueEntry& entry, Burst&& burst) {
 }
 
 void TcpTransport::report_read(Time now, const Agent& agent, const CopyId& message) {
-  const Duration back = simulation_.routes.latency(agent.host, simulation_.destinations[index(message.from)].host);
+  const Duration back =
+      simulation_.topology.routes.latency(agent.host, simulation_.topology.destinations[index(message.from)].host);
   driver_.post(tcp_entry(TcpEvent::read, now + back, message.from, index(agent.id), message.number), {});
 }
 
@@ -124,7 +126,7 @@ Duration TcpTransport::send_backlog(const Agent& agent) const {
   std::uint64_t bytes = 0;
   network_.endpoint(agent.id).sockets.each(
       [&](AgentId, const TcpSocket& socket) { bytes += socket.connection.unsent_bytes(); });
-  return simulation_.fastest_sending_rate(agent).at(now_).rate.of(bytes);
+  return simulation_.network.fastest_sending_rate(simulation_.topology, agent).at(now_).rate.of(bytes);
 }
 
 void TcpTransport::observe(Time now, Agent& agent, const Record& emitted) {
@@ -160,8 +162,7 @@ std::uint64_t TcpTransport::unsent_bytes(AgentId peer) const {
 std::uint64_t TcpTransport::unacknowledged_bytes(AgentId peer) const {
   const TcpConnection* connection = connection_to(peer);
   const TcpSocket* socket = network_.endpoint(viewer_).sockets.find(peer);
-  const std::uint64_t direct =
-      peer == viewer_ ? 0 : direct_flight(simulation_.agents[index(viewer_)], peer, socket).bytes;
+  const std::uint64_t direct = peer == viewer_ ? 0 : direct_flight(simulation_.agents[viewer_], peer, socket).bytes;
   return direct + (connection ? connection->unacknowledged_bytes() : 0);
 }
 
@@ -172,7 +173,8 @@ double TcpTransport::excess_loss() const {
 Duration TcpTransport::window_wait(AgentId peer) const {
   const std::uint64_t bytes = unsent_bytes(peer);
   if (bytes == 0) return {};
-  const SerialisationRate rate = simulation_.fastest_sending_rate(simulation_.agents[index(viewer_)]).at(now_).rate;
+  const SerialisationRate rate =
+      simulation_.network.fastest_sending_rate(simulation_.topology, simulation_.agents[viewer_]).at(now_).rate;
   return std::max(connection_to(peer)->window_wait(now_), rate.of(bytes));
 }
 

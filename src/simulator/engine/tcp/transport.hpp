@@ -37,9 +37,9 @@ class TcpDriver : public TcpScheduler {
 /// Each thread of an executor has one instance. The state of the run is in the shared TcpNetwork.
 class TcpTransport final : private ConnectionsView {
  public:
-  /// Borrows all three. Requires `simulation.tcp`.
+  /// Borrows all three. Requires `simulation.network.tcp`.
   TcpTransport(Simulation& simulation, TcpDriver& driver, Metrics& metrics)
-      : simulation_(simulation), network_(*simulation.tcp), driver_(driver), metrics_(metrics) {}
+      : simulation_(simulation), network_(*simulation.network.tcp), driver_(driver), metrics_(metrics) {}
 
   /// The bytes of a message on the wire, if it is sent alone.
   std::uint64_t bytes_on_wire(const Record& body, std::uint64_t payload) const;
@@ -165,7 +165,7 @@ class TcpTransport final : private ConnectionsView {
   /// When the agent can next put bytes on its link.
   Time sending_time(const Agent& from) { return std::max(now_, network_.endpoint(from.id).written_at); }
   bool is_local(const Agent& agent, AgentId other) const {
-    return simulation_.destinations[index(other)].host == agent.host;
+    return simulation_.topology.destinations[index(other)].host == agent.host;
   }
 
   Simulation& simulation_;

@@ -38,8 +38,9 @@ void Arrivals::choose_lanes() {
 
 void Arrivals::count_before(Audience& audience, std::uint32_t first) const {
   if (state_.colocation.most() == 1 || reached_.count == 0) return;
-  audience.before.assign(simulation_.routes.access.size(), 0);
-  for (std::uint32_t i = index(audience.to.first); i < first; i++) audience.before[simulation_.destinations[i].host]++;
+  audience.before.assign(simulation_.topology.routes.access.size(), 0);
+  for (std::uint32_t i = index(audience.to.first); i < first; i++)
+    audience.before[simulation_.topology.destinations[i].host]++;
 }
 
 void Arrivals::search(const Agent& to) {
@@ -66,7 +67,7 @@ void Arrivals::search(const Agent& to) {
 /// Appends a key for each broadcast of the lane that reaches `to` in the window.
 void Arrivals::gather(const Audience::Member& member, const std::vector<std::uint32_t>& before, const Agent& to) {
   const Lane& lane = member.lane;
-  const RouteTable& routes = simulation_.routes;
+  const RouteTable& routes = simulation_.topology.routes;
   const std::uint32_t zone = routes.zone[to.host];
   const Access& access = routes.access[to.host];
   const Duration slowest_end = std::max(lane.serialisation, access.down.of(lane.bytes));
@@ -115,10 +116,11 @@ template <class Offset, class Elsewhere>
 void Arrivals::collect(const Audience::Member& member, std::span<const Lane::Entry> entries, AgentId to,
                        const Offset& offset, const Elsewhere& elsewhere) {
   const auto length = static_cast<std::uint64_t>((ends_ - begins_).count());
-  if (simulation_.link_faults.judges_messages()) {  // those that would arrive in the window are judged many at a time
+  if (simulation_.network.link_faults
+          .judges_messages()) {  // those that would arrive in the window are judged many at a time
     judged_.to = to;
     judged_.first_departs = member.first_departed;
-    const bool timed = simulation_.link_faults.waiting_matters(member.first_departed, ends_);
+    const bool timed = simulation_.network.link_faults.waiting_matters(member.first_departed, ends_);
     judged_.last_departs = timed ? ends_ : member.last_departed;
     judged_.turn = timed ? std::optional(member.lane.serialisation) : std::nullopt;
     while (!entries.empty()) {
@@ -137,7 +139,7 @@ void Arrivals::collect(const Audience::Member& member, std::span<const Lane::Ent
       judged_.count = count;
       for (std::size_t i = 0; timed && i < count; i++)
         judged_.leaves[i] = state_.leaves(state_.broadcasts[slots_judged_[i]], to, member.lane.serialisation);
-      simulation_.link_faults.judge(*member.lane.sample, judged_);
+      simulation_.network.link_faults.judge(*member.lane.sample, judged_);
       sentence();
     }
     return;
@@ -173,7 +175,7 @@ void Arrivals::sentence() {
   keys_.resize(found);
   if (late == 0) return;
   const std::int64_t lookahead = state_.lookahead.count();
-  if (latest >= 2 * lookahead || latest > (simulation_.stop_at - begins_).count()) return hold_back();
+  if (latest >= 2 * lookahead || latest > (simulation_.ending.stop_at() - begins_).count()) return hold_back();
   // Mostly all of them come in the next window.
   for (std::size_t i = 0; i < late; i++) late_keys_[i] -= static_cast<std::uint64_t>(lookahead) << 32;
   late_.keep(window_ + 1, judged_.to, {late_keys_.data(), late});
@@ -183,7 +185,7 @@ void Arrivals::sentence() {
 void Arrivals::hold_back() {
   const std::int64_t length = (ends_ - begins_).count();
   const std::int64_t lookahead = state_.lookahead.count();
-  const std::int64_t last_seen = (simulation_.stop_at - begins_).count();
+  const std::int64_t last_seen = (simulation_.ending.stop_at() - begins_).count();
   late_until_.resize(state_.broadcasts.made());
   for (std::size_t i = 0; i < judged_.count; i++) {
     const std::int64_t offset = judged_.arrives[i];

@@ -11,7 +11,7 @@ namespace conclave {
 /// More latency classes need more cursors, but wider classes store more copies ahead of their window.
 void SparseBroadcasts::form_classes() {
   constexpr std::int64_t kClassesPerZone = 32;
-  const auto& destinations = state_.simulation.destinations;
+  const auto& destinations = state_.simulation.topology.destinations;
   Duration width = state_.lookahead;
   for (const AgentId id : agents_) width = std::max(width, destinations[index(id)].down_latency / kClassesPerZone);
 
@@ -53,7 +53,7 @@ void SparseBroadcasts::start_cursor(const SparseBroadcast& sparse, std::uint32_t
 
 /// No receiver of the latency class would have the first copy before this time.
 Time SparseBroadcasts::soonest(const SparseBroadcast& sparse, const LatencyClass& latency_class) const {
-  const RouteTable& routes = state_.simulation.routes;
+  const RouteTable& routes = state_.simulation.topology.routes;
   const RouteTable::Core& core = routes.between_zones(routes.zone[sparse.host], latency_class.zone);
   const Duration slowest =
       std::max(sparse.turn, slower(core.rate, latency_class.down).of(state_.broadcasts[sparse.slot].bytes));
@@ -88,17 +88,17 @@ SparseBroadcasts::Page& SparseBroadcasts::page(std::int64_t window, AgentId to) 
   const std::uint32_t slot = sparse.slot;
   const Simulation& simulation = state_.simulation;
   std::uint32_t fate_and_slot = slot;
-  if (simulation.link_faults.judges_messages()) {
+  if (simulation.network.link_faults.judges_messages()) {
     const Broadcast& broadcast = state_.broadcasts[slot];
     const Time leaves = broadcast.first_leaves + waited;
     const Fate fate =
-        simulation.link_faults.judge(*broadcast.body, broadcast.id.envelope(to, leaves, leaves + sparse.turn));
+        simulation.network.link_faults.judge(*broadcast.body, broadcast.id.envelope(to, leaves, leaves + sparse.turn));
     if (fate.lost) fate_and_slot |= (1 + static_cast<std::uint32_t>(*fate.lost)) << kSlotBits;
     at += fate.delay;
-    if (at <= simulation.stop_at) late_until_[slot] = std::max(late_until_[slot], at);
+    if (at <= simulation.ending.stop_at()) late_until_[slot] = std::max(late_until_[slot], at);
   }
 
-  if (at > simulation.stop_at) return;
+  if (at > simulation.ending.stop_at()) return;
   const Duration offset = at - begins_;
   if (offset < state_.lookahead) {
     copies_.emplace_back() = {to, static_cast<std::uint32_t>(offset.count()), fate_and_slot};
@@ -115,7 +115,7 @@ void SparseBroadcasts::advance(Cursor cursor, std::uint32_t part) {
   const LatencyClass& latency_class = classes_[cursor.latency_class];
   const Broadcast& broadcast = state_.broadcasts[sparse.slot];
   const RouteTable::Core core =
-      simulation.routes.between_zones(simulation.routes.zone[sparse.host], latency_class.zone);
+      simulation.topology.routes.between_zones(simulation.topology.routes.zone[sparse.host], latency_class.zone);
   const Time first_due = soonest(sparse, latency_class), ends = begins_ + state_.lookahead;
   const std::span<const AgentId> colocated = state_.colocation.among(broadcast.to, sparse.host);
   auto local = std::lower_bound(colocated.begin(), colocated.end(), latency_class.receivers[cursor.next]);
@@ -123,7 +123,7 @@ void SparseBroadcasts::advance(Cursor cursor, std::uint32_t part) {
   for (; cursor.next < latency_class.receivers.size() && broadcast.to.contains(latency_class.receivers[cursor.next]);
        cursor.next++) {
     const AgentId id = latency_class.receivers[cursor.next];
-    const Destination& to = simulation.destinations[index(id)];
+    const Destination& to = simulation.topology.destinations[index(id)];
     if (to.host == sparse.host) continue;
     while (local != colocated.end() && *local < id) ++local;
     const Duration waited = (broadcast.to.rank(id) - (local - colocated.begin())) * sparse.turn;
@@ -147,7 +147,7 @@ void SparseBroadcasts::turn_pages() {
   while (copies_.empty() && first() == window_) {
     const auto open = pages_.extract(pages_.begin());
     recent(open.key()) = nullptr;
-    if (state_.simulation.link_faults.judges_messages()) late_until_.resize(state_.broadcasts.made());
+    if (state_.simulation.network.link_faults.judges_messages()) late_until_.resize(state_.broadcasts.made());
     copies_ = open.mapped().copies;
     for (const Cursor& cursor : open.mapped().cursors) advance(cursor, open.key().second);
   }

@@ -26,8 +26,8 @@ inline std::optional<std::int64_t> sooner(std::optional<std::int64_t> a, std::op
 struct WindowState {
   Simulation& simulation;
   Duration lookahead;  ///< the length of a window
-  Colocation colocation{simulation};
-  RouteExtremes extremes{simulation};
+  Colocation colocation{simulation.topology};
+  RouteExtremes extremes{simulation.topology};
   std::vector<Lane> lanes{};
   Pool<Broadcast> broadcasts{};
   std::vector<Notice> notices{};  ///< the index is the slot of the broadcast
@@ -37,12 +37,12 @@ struct WindowState {
 
   /// When the copy of a broadcast for this receiver begins to leave, if each copy takes `turn`.
   Time leaves(const Broadcast& broadcast, AgentId to, Duration turn) const {
-    const std::uint32_t host = simulation.destinations[index(broadcast.id.from)].host;
+    const std::uint32_t host = simulation.topology.destinations[index(broadcast.id.from)].host;
     return broadcast.first_leaves + colocation.turns_before(to, broadcast.to, host) * turn;
   }
 
   /// True if a message between two agents of one host can arrive in the window in which it was sent.
-  bool interleaves_agents() const { return lookahead > simulation.routes.smallest_latency; }
+  bool interleaves_agents() const { return lookahead > simulation.topology.routes.smallest_latency; }
 
   /// The number of the window that contains `time`.
   std::int64_t window_of(Time time) const { return nanoseconds(time) / lookahead.count(); }

@@ -43,9 +43,9 @@ class WindowWorker : public Mechanics<WindowWorker> {
   WindowWorker(WindowState& state, AgentRange agents, EventStream& stream, std::size_t workers)
       : Mechanics(state.simulation, stream, metrics),
         state_(state),
-        calm_(state.simulation.calm()),
+        calm_(state.simulation.network.calm(state.simulation.topology)),
         prefetcher_(state.simulation, agents),
-        counts_ahead_(!state.simulation.link_faults.any() && !state.simulation.outages.any() &&
+        counts_ahead_(!state.simulation.network.link_faults.any() && !state.simulation.topology.outages.any() &&
                       state.simulation.scenario.python.empty()),
         agents_(agents),
         agenda_(agents),
@@ -59,8 +59,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
     CONCLAVE_ASSERT(workers == 1);
     std::vector<std::uint32_t> host_of;
     host_of.reserve(agents.count);
-    for (const Destination& each : simulation_.destinations) host_of.push_back(each.host);
-    shared_hosts_ = std::make_unique<SharedHosts>(host_of, simulation_.routes.loopback);
+    for (const Destination& each : simulation_.topology.destinations) host_of.push_back(each.host);
+    shared_hosts_ = std::make_unique<SharedHosts>(host_of, simulation_.topology.routes.loopback);
   }
 
   void prepare_all() {
@@ -234,15 +234,15 @@ class WindowWorker : public Mechanics<WindowWorker> {
       bursts_.fetch_ahead(entry_at(at + kAhead));
     if (prefetcher_.has_stacks()) return prefetch_steps(at);
     if (is_sparse_) return prefetch_bare_steps(at);
-    if (simulation_.destinations.size() <= kCachedAgents || at + 3 * kAhead >= order_.size()) return;
+    if (simulation_.topology.destinations.size() <= kCachedAgents || at + 3 * kAhead >= order_.size()) return;
     const QueueEntry &later = entry_at(at + 2 * kAhead), &entry = entry_at(at + kAhead / 2);
     if (is_single(later)) __builtin_prefetch(&messages_[later.slot]);
     if (is_single(entry)) __builtin_prefetch(messages_[entry.slot].body.get());
     __builtin_prefetch(&entry_at(at + 3 * kAhead));
-    const auto* whole = reinterpret_cast<const char*>(&simulation_.agents[index(later.agent)]);
+    const auto* whole = reinterpret_cast<const char*>(&simulation_.agents[later.agent]);
 #pragma GCC unroll 8
     for (std::size_t line = 0; line < sizeof(Agent); line += kCacheLine) __builtin_prefetch(whole + line);
-    const Agent& soon = simulation_.agents[index(entry.agent)];
+    const Agent& soon = simulation_.agents[entry.agent];
     __builtin_prefetch(soon.protocol.get());
     if (entry.what == Occurrence::timer) soon.timers.fetch_ahead(timer_of(entry));
   }
@@ -275,7 +275,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   /// True if the open page has steps of only a few among many agents. Then even fewer than kCachedAgents have left the
   /// cache since their last steps, and the processor cannot guess which comes next.
   bool page_is_sparse() const {
-    const std::size_t agents = simulation_.destinations.size();
+    const std::size_t agents = simulation_.topology.destinations.size();
     return agents > StepPrefetcher::kCachedBareAgents && agents <= kCachedAgents && 2 * order_.size() < page_of_.count;
   }
 
@@ -332,8 +332,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   [[gnu::noinline]] void run_with_broadcasts(Agent& self, Left& left) {
     running_ = self.id;
-    one_by_one_ =
-        self.disk_layer != 0 || (simulation_.outages.any() && !simulation_.outages.of_host(self.host).empty());
+    one_by_one_ = self.disk_layer != 0 ||
+                  (simulation_.topology.outages.any() && !simulation_.topology.outages.of_host(self.host).empty());
     let_through(left, ends_);
     landed_ = 0;
     for (;;) {
@@ -361,8 +361,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
   /// Puts what arrives before the next thing of the agent's own on its link. Requires that something is left to arrive.
   void land(Agent& to, Left& left) {
     const Time own = next_own();
-    const bool steady = !simulation_.outages.any() && !simulation_.trickles && !simulation_.link_faults.cuts() &&
-                        !simulation_.one_links && !one_by_one_;
+    const bool steady = !simulation_.topology.outages.any() && !simulation_.network.trickles &&
+                        !simulation_.network.link_faults.cuts() && !simulation_.topology.one_links && !one_by_one_;
     landed_ = steady ? land_steadily(to, left, own) : land_each(to, left, own);
   }
 
@@ -373,10 +373,10 @@ class WindowWorker : public Mechanics<WindowWorker> {
       const Time at = found_.time(i);
       const std::uint32_t slot = found_.slot(i);
       if (at >= own && (at > own || !arrival_first(to, at, slot))) break;
-      if (simulation_.one_links && answers_first(at)) break;
+      if (simulation_.topology.one_links && answers_first(at)) break;
       now_ = at;
       std::optional<DropReason> lost = found_.lost(i);
-      if (simulation_.outages.any()) lost = lost_on_the_way(state_.broadcasts[slot], to, lost);
+      if (simulation_.topology.outages.any()) lost = lost_on_the_way(state_.broadcasts[slot], to, lost);
       if (one_by_one_) {  // whether its host is on shows when the message is there
         pending_.push({at, slot, PendingArrival::fate_of(lost)});
       } else if (lost) {
@@ -399,7 +399,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   std::size_t land_steadily(Agent& to, Left& left, Time own) {
     const Arrivals::Found found = found_;
     const Notice* const notices = state_.notices.data();
-    const Time ends = std::min({ends_, simulation_.stop_at, found.time(landed_) + LongQueues::kThreshold});
+    const Time ends = std::min({ends_, simulation_.ending.stop_at(), found.time(landed_) + LongQueues::kThreshold});
     const std::size_t first = landed_, end = landing_before(to, own);
     PendingArrival* next = pending_.room(end - first);
     to.copies_accepted += end - first;
@@ -417,8 +417,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
       const std::uint32_t slot = found.slot(i);
       if (notices[slot].bytes != bytes) [[unlikely]] {
         bytes = notices[slot].bytes;
-        takes = simulation_.routes.access[to.host].down.of(bytes);
-        reach = presence_max(simulation_, to);
+        takes = simulation_.topology.routes.access[to.host].down.of(bytes);
+        reach = presence_max(simulation_.network, to);
         if (tcp_) to_last_bit = takes;  // see queue_at_downlink()
       }
       const Time through = link.pass(takes, at + to_last_bit, reach);
@@ -430,8 +430,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
       }
 
       // No wait counts beyond `stop_at`, and a long one is noted. Doing both only here keeps the usual case short.
-      simulation_.note_downlink_wait(to, through - at - to_last_bit);
-      use.waited -= std::max(through - to_last_bit - simulation_.stop_at, Duration::zero());
+      simulation_.meters.note_downlink_wait(to, through - at - to_last_bit);
+      use.waited -= std::max(through - to_last_bit - simulation_.ending.stop_at(), Duration::zero());
       if (through < ends_) {
         *next++ = {through, slot, PendingArrival::Fate{through != at}};
       } else {
@@ -517,7 +517,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   /// unless an agent in Python may end the run.
   Time counting_horizon() const {
     if (!counts_ahead_ || stream_.wants(EventKind::delivered)) return horizon();
-    return std::min(simulation_.stop_at + Duration(1), simulation_.next_pause);
+    return std::min(simulation_.ending.stop_at() + Duration(1), simulation_.ending.next_pause());
   }
 
   /// Delivers or queues at least one pending broadcast. Requires that it is the next thing to happen at the agent.
@@ -567,7 +567,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   /// the agent has just become free.
   [[gnu::noinline]] void deliver_queued(Agent& self) {
     // Where one link carries both directions, what the agent sends can delay what arrives after it.
-    if (landed_ < found_.size() && !simulation_.one_links) land(self, left_[agents_.rank(self.id)]);
+    if (landed_ < found_.size() && !simulation_.topology.one_links) land(self, left_[agents_.rank(self.id)]);
     std::uint64_t queued = self.inbox.front().of.number;
     for (bool due = true; queued > 0; due = self.busy_until < horizon()) {
       if (const std::size_t counted = self.absorber ? count_queued(self, queued) : 0) {
@@ -626,7 +626,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   /// Records the delivery of the first votes of the batch.
   void note_counted(Agent& self, const PendingArrival* votes, std::size_t counted) {
     const Time* const begins = batch_.begins();
-    if (simulation_.link_faults.any() && stream_.wants(EventKind::delivered)) {
+    if (simulation_.network.link_faults.any() && stream_.wants(EventKind::delivered)) {
       for (std::size_t i = 0; i < counted; i++) {
         const Broadcast& broadcast = state_.broadcasts[votes[i].broadcast];
         now_ = begins[i];
@@ -700,13 +700,16 @@ class WindowWorker : public Mechanics<WindowWorker> {
     const Duration turn = serialisation(simulation_, from, broadcast.bytes, broadcast.first_leaves);
     const Time leaves = state_.leaves(broadcast, to.id, turn);
     Duration held_back{};
-    if (simulation_.link_faults.judges_messages())
+    if (simulation_.network.link_faults.judges_messages())
       held_back =
-          simulation_.link_faults.judge(*broadcast.body, broadcast.id.envelope(to.id, leaves, leaves + turn)).delay;
-    if (const auto off = loss(simulation_, from, to, {broadcast.id.departed, leaves, leaves + turn, now_ - held_back}))
+          simulation_.network.link_faults.judge(*broadcast.body, broadcast.id.envelope(to.id, leaves, leaves + turn))
+              .delay;
+    if (const auto off =
+            loss(simulation_.topology, from, to, {broadcast.id.departed, leaves, leaves + turn, now_ - held_back}))
       return off;
-    const Time first_bit = leaves + simulation_.routes.latency(from.host, to.host) + held_back;
-    return !by_rule && misses_beginning(simulation_, to.host, first_bit, now_) ? DropReason::host_off : by_rule;
+    const Time first_bit = leaves + simulation_.topology.routes.latency(from.host, to.host) + held_back;
+    return !by_rule && misses_beginning(simulation_.topology, to.host, first_bit, now_) ? DropReason::host_off
+                                                                                        : by_rule;
   }
 
   void land_single(Agent& to, Left& left, const QueueEntry& entry) {
@@ -767,14 +770,15 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   [[gnu::noinline]] void launch_any(Agent& from, const Departure& departure) {
     // Overlay neighbours are scattered over the table, so their cache misses should overlap.
-    if (departure.to.as_list() && simulation_.destinations.size() > kCachedAgents)
-      for (const AgentId id : *departure.to.as_list()) __builtin_prefetch(&simulation_.destinations[index(id)]);
+    if (departure.to.as_list() && simulation_.topology.destinations.size() > kCachedAgents)
+      for (const AgentId id : *departure.to.as_list())
+        __builtin_prefetch(&simulation_.topology.destinations[index(id)]);
     if (calm_ && departure.to.as_list()) return launch_singles<CalmWire>(from, departure);
     share_with_incoming(from, departure.id.departed);
-    if (!simulation_.pair_orders.empty() && needs_pair_order(from, departure))
+    if (!simulation_.network.pair_orders.empty() && needs_pair_order(from, departure))
       return launch_singles<Wire>(from, departure);
-    if (departure.to.is_one() || departure.to.as_list() || simulation_.routes.narrow(from.host) ||
-        simulation_.changing_links.any())
+    if (departure.to.is_one() || departure.to.as_list() || simulation_.topology.routes.narrow(from.host) ||
+        simulation_.topology.changing_links.any())
       return launch_singles<Wire>(from, departure);
     // Copies that take longer than any run would overflow a lane's arithmetic: each for itself they saturate.
     const Time begins = std::max(departure.id.departed, from.uplink_free);
@@ -782,15 +786,16 @@ class WindowWorker : public Mechanics<WindowWorker> {
     const bool bearable = turn < kLongestDuration / static_cast<std::int64_t>(simulation_.agents.size()) &&
                           nanoseconds(from.uplink_free) < nanoseconds(kFarFuture) / 2;
     const Time ends = bearable ? begins + departure.to.count(from.id) * turn : kNever;
-    const bool steady = bearable && simulation_.uplink_rate(from).is_steady(begins, ends) &&
-                        !simulation_.logs_departure(departure.id.departed, ends) &&
-                        ends < simulation_.next_outage(from);
+    const bool steady = bearable &&
+                        simulation_.network.uplink_rate(simulation_.topology, from).is_steady(begins, ends) &&
+                        !simulation_.network.logs_departure(simulation_.meters, departure.id.departed, ends) &&
+                        ends < simulation_.topology.next_outage(from);
     steady ? launch_broadcast(from, departure, turn) : launch_singles<Wire>(from, departure);
   }
 
   /// True if the message might overtake an earlier one. The copies of the sender's broadcasts are then recorded.
   bool needs_pair_order(const Agent& from, const Departure& departure) {
-    PairOrder& order = simulation_.pair_orders.of(from.id);
+    PairOrder& order = simulation_.network.pair_orders.of(from.id);
     if (!order.may_overtake(departure.bytes, std::max(departure.id.departed, from.uplink_free))) return false;
 
     for (const PairOrder::DeferredBroadcast& earlier : order.take_deferred()) {
@@ -808,20 +813,21 @@ class WindowWorker : public Mechanics<WindowWorker> {
                                           Duration turn) {
     const Duration longer = state_.extremes.slowest.of(departure.bytes) - turn;
     if (longer <= Duration::zero()) return;
-    simulation_.pair_orders.of(from.id).defer({departure.id, departure.to.as_range(), departure.bytes, first_leaves,
-                                               departure.body, from.uplink_free + longer});
+    simulation_.network.pair_orders.of(from.id).defer({departure.id, departure.to.as_range(), departure.bytes,
+                                                       first_leaves, departure.body, from.uplink_free + longer});
   }
 
   void launch_broadcast(Agent& from, const Departure& departure, Duration turn) {
     const AgentRange to = departure.to.as_range();
     const Time first_leaves = std::max(departure.id.departed, from.uplink_free);
-    if (simulation_.link_faults.doubles()) launch_further_copies(from, departure);
+    if (simulation_.network.link_faults.doubles()) launch_further_copies(from, departure);
     std::int64_t copies = departure.to.count(from.id);
     if (state_.colocation.most() > 1) copies -= send_to_mates(from, departure, to);
-    if (first_leaves < simulation_.stop_at) note_cut_off_copies(from, departure, turn, first_leaves + copies * turn);
+    if (first_leaves < simulation_.ending.stop_at())
+      note_cut_off_copies(from, departure, turn, first_leaves + copies * turn);
     from.uplink_free = first_leaves + copies * turn;
-    if (!simulation_.pair_orders.empty()) defer_pair_order(from, departure, first_leaves, turn);
-    const Time waits_end = std::min(simulation_.next_outage(from), simulation_.stop_at);
+    if (!simulation_.network.pair_orders.empty()) defer_pair_order(from, departure, first_leaves, turn);
+    const Time waits_end = std::min(simulation_.topology.next_outage(from), simulation_.ending.stop_at());
     note_sending(
         from, departure, first_leaves, copies,
         WaitTotal::of_broadcast(copies, first_leaves - departure.id.departed, turn, waits_end - departure.id.departed));
@@ -832,8 +838,9 @@ class WindowWorker : public Mechanics<WindowWorker> {
   void note_cut_off_copies(const Agent& from, const Departure& departure, Duration turn, Time left) {
     const RouteExtremes& extremes = state_.extremes;
     const Duration arriving = std::max(turn, extremes.slowest.of(departure.bytes));
-    const Duration latency = simulation_.routes.access[from.host].up_latency + extremes.core_most + extremes.down_most;
-    if (arriving <= ShortArrivals::kLimit || left + latency + arriving <= simulation_.stop_at) return;
+    const Duration latency =
+        simulation_.topology.routes.access[from.host].up_latency + extremes.core_most + extremes.down_most;
+    if (arriving <= ShortArrivals::kLimit || left + latency + arriving <= simulation_.ending.stop_at()) return;
 
     Wire wire(simulation_, from, departure);
     departure.to.each(from.id, [&](AgentId id, std::uint32_t) { wire.note_if_cut_off(id, wire.next(id)); });
@@ -858,7 +865,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
     Wire wire(simulation_, from, departure);
     departure.to.each(from.id, [&](AgentId id, std::uint32_t) {
       const Wire::Copy first = wire.next(id);
-      if (simulation_.destinations[index(id)].host != from.host)
+      if (simulation_.topology.destinations[index(id)].host != from.host)
         dispatch_further_copies(from, departure, id, wire, first);
     });
   }
@@ -903,7 +910,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
     }
     const auto arrival = [&](std::uint32_t slot) __attribute__((always_inline)) {
       QueueEntry entry = departure.id.with_copy(copy).entry(Occurrence::arrival, way.tail, to, slot);
-      entry.local = simulation_.destinations[index(to)].host == from.host;
+      entry.local = simulation_.topology.destinations[index(to)].host == from.host;
       entry.lost = static_cast<std::uint8_t>(way.lost ? 1 + static_cast<int>(*way.lost) : 0);
       return entry;
     };
@@ -935,7 +942,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
     outgoing_to(to).long_arrivals.emplace_back(to, arriving);
   }
   [[gnu::always_inline]] std::uint32_t store(const RecordPtr& body, Time departed, std::uint64_t bytes, Feed feed) {
-    return simulation_.trickles ? messages_.add(body, departed, bytes, feed) : messages_.add(body, departed, bytes);
+    return simulation_.network.trickles ? messages_.add(body, departed, bytes, feed)
+                                        : messages_.add(body, departed, bytes);
   }
 
   void control_work(Agent&, Time, const RecordPtr&) {}  // there is none

@@ -25,16 +25,18 @@ Duration window_length(const Simulation& simulation, unsigned threads) {
   const Duration lookahead = lookahead_of(simulation);
   // Workers divide the agents regardless of their hosts, and an agent in Python can end the run within a lookahead.
   if (threads > 1 || !simulation.scenario.python.empty()) return lookahead;
-  const Duration longer = std::min({simulation.routes.remote_lookahead, kLookaheadsMax * lookahead, kLookaheadMax});
-  return longer >= kLookaheadsMin * lookahead && Colocation(simulation).most() <= kAgentsPerHostMax ? longer
-                                                                                                    : lookahead;
+  const Duration longer =
+      std::min({simulation.topology.routes.remote_lookahead, kLookaheadsMax * lookahead, kLookaheadMax});
+  return longer >= kLookaheadsMin * lookahead && Colocation(simulation.topology).most() <= kAgentsPerHostMax
+             ? longer
+             : lookahead;
 }
 
 }  // namespace
 
 Duration lookahead_of(const Simulation& simulation) {
   const Duration most = simulation.scenario.python.empty() ? kLookaheadMax : EarlyEnd::kDelayMax;
-  return std::min(simulation.routes.smallest_latency, most);
+  return std::min(simulation.topology.routes.smallest_latency, most);
 }
 
 std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulation) {
@@ -49,10 +51,11 @@ std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulatio
     if (find_component(ProtocolKind::kName, group.protocol.name)->uses_host)
       return "`" + group.protocol.name + "` computes or transfers with SimGrid";
   }
-  if (simulation.mobility) return "agents have positions";
-  if (!simulation.processors.own()) return "agents share the processors of their hosts";
-  if (simulation.routes.on_demand()) return "routes are looked up when agents first write to each other";
-  if (simulation.routes.smallest_latency < kLookaheadMin) return "the smallest latency is below " + text(kLookaheadMin);
+  if (simulation.network.mobility) return "agents have positions";
+  if (!simulation.agents.processors.own()) return "agents share the processors of their hosts";
+  if (simulation.topology.routes.on_demand()) return "routes are looked up when agents first write to each other";
+  if (simulation.topology.routes.smallest_latency < kLookaheadMin)
+    return "the smallest latency is below " + text(kLookaheadMin);
   return std::nullopt;
 }
 
@@ -64,17 +67,17 @@ WindowedExecutor::WindowedExecutor(Simulation& simulation, Poll poll, unsigned t
   const std::size_t share = (simulation.agents.size() + count - 1) / count;
   for (std::size_t first = 0; first < simulation.agents.size(); first += share) {
     const auto size = static_cast<std::uint32_t>(std::min(share, simulation.agents.size() - first));
-    EventStream& stream = workers_.empty() ? simulation.stream : *simulation.stream.another();
+    EventStream& stream = workers_.empty() ? simulation.meters.stream : *simulation.meters.stream.another();
     workers_.push_back(std::make_unique<WindowWorker>(state_, AgentRange{conclave::agent(first), size}, stream, count));
     workers_.back()->prepare_all();
-    simulation.unmerged_metrics.push_back(&workers_.back()->metrics);
+    simulation.meters.unmerged_metrics.push_back(&workers_.back()->metrics);
   }
-  if (simulation.tcp) core_.emplace(simulation.tcp->core());
+  if (simulation.network.tcp) core_.emplace(simulation.network.tcp->core());
   if (workers_.size() > 1) crew_ = std::make_unique<WindowCrew>(workers_.size(), threads);
 }
 
 WindowedExecutor::~WindowedExecutor() {
-  state_.simulation.unmerged_metrics.clear();
+  state_.simulation.meters.unmerged_metrics.clear();
 }
 
 /// It never asks anything of SimGrid: see why_not().
@@ -101,13 +104,13 @@ void WindowedExecutor::run_until(Time horizon) {
   HugePageAdvisor heap;
   while (!interrupted_) {
     const std::optional<std::int64_t> window = suspended_at_ ? last_window_ : next_window();
-    const Time last = std::min(horizon, state_.simulation.last_instant());
+    const Time last = std::min(horizon, state_.simulation.ending.last_instant());
     if (!window || suspended_at_.value_or(Time(state_.lookahead * *window)) > last) break;
     run_window(*window, last);
     heap.cover_growth();
     interrupted_ = interrupted_ || (poll_ && poll_(now_));
   }
-  for (const auto& worker : workers_) state_.simulation.metrics.merge(std::exchange(worker->metrics, {}));
+  for (const auto& worker : workers_) state_.simulation.meters.metrics.merge(std::exchange(worker->metrics, {}));
 }
 
 std::optional<std::int64_t> WindowedExecutor::next_window() const {
@@ -116,7 +119,7 @@ std::optional<std::int64_t> WindowedExecutor::next_window() const {
   for (const auto& worker : workers_)
     if (const auto due = worker->next_due()) consider(*due);
   const std::optional<Time> core_due = core_ ? core_->next_due() : std::nullopt;
-  if (core_due && *core_due <= state_.simulation.stop_at) consider(state_.window_of(*core_due));
+  if (core_due && *core_due <= state_.simulation.ending.stop_at()) consider(state_.window_of(*core_due));
   for (const Lane& lane : state_.lanes) {
     if (lane.entries.empty()) continue;
     const Time soonest = Time(Duration(lane.entries.front().head) + lane.soonest);
@@ -128,27 +131,27 @@ std::optional<std::int64_t> WindowedExecutor::next_window() const {
 void WindowedExecutor::run_window(std::int64_t window, Time last) {
   last_window_ = window;
   const Time begins(state_.lookahead * window);
-  const Time ends = std::min(begins + state_.lookahead, state_.simulation.last_instant() + Duration(1));
+  const Time ends = std::min(begins + state_.lookahead, state_.simulation.ending.last_instant() + Duration(1));
   now_ = begins;
   state_.interleaves_agents() ? run_interleaved(window, ends, last) : run_workers(window, begins, ends);
   if (PollPace::abandons_window()) {
     interrupted_ = true;
-    return state_.simulation.stream.collect();
+    return state_.simulation.meters.stream.collect();
   }
   merge();
   if (core_) hand_on_bursts(suspended_at_.value_or(ends));
-  if (suspended_at_) return state_.simulation.stream.collect();
-  if (now_ >= loads_collected_ + kLoadSlice && !state_.simulation.routes.trunks.empty()) trunk_loads();
+  if (suspended_at_) return state_.simulation.meters.stream.collect();
+  if (now_ >= loads_collected_ + kLoadSlice && !state_.simulation.topology.routes.trunks.empty()) trunk_loads();
   drop_landed(begins + state_.lookahead);
-  state_.simulation.stream.collect();
-  if (state_.simulation.stream.crowded()) state_.simulation.stream.settle(begins + state_.lookahead);
+  state_.simulation.meters.stream.collect();
+  if (state_.simulation.meters.stream.crowded()) state_.simulation.meters.stream.settle(begins + state_.lookahead);
 }
 
 /// A pause or the choice of a leader needs all agents at one instant, which can lie inside such a window. The window is
 /// then suspended at that instant, and the next call resumes it.
 void WindowedExecutor::run_interleaved(std::int64_t window, Time ends, Time last) {
   Time until = std::min(ends, last + Duration(1));
-  for (const auto& choice : state_.simulation.leader_choices)
+  for (const auto& choice : state_.simulation.agents.leader_choices)
     if (choice->at() > suspended_at_.value_or(now_)) until = std::min(until, choice->at());
   WindowWorker& worker = *workers_.front();
   ran_.assign(1, &worker);
@@ -187,10 +190,10 @@ void WindowedExecutor::merge() {
   std::int64_t at_once = 0;
   for (const WindowWorker* worker : ran_) at_once += std::ssize(worker->launched);
   sparse_.clear();
-  std::uint64_t& largest = state_.simulation.largest_message;
+  std::uint64_t& largest = state_.simulation.network.largest_message;
   for (WindowWorker* worker : ran_) {
     largest = std::max(largest, worker->largest_message);
-    state_.simulation.short_arrivals.merge(worker->short_arrivals);
+    state_.simulation.network.short_arrivals.merge(worker->short_arrivals);
     for (Broadcast& broadcast : worker->launched) put_in_flight(std::move(broadcast), at_once);
     worker->launched.clear();
   }
@@ -248,9 +251,9 @@ bool WindowedExecutor::worth_a_lane(const Broadcast& broadcast, Duration turn, s
 }
 
 void WindowedExecutor::put_in_flight(Broadcast&& broadcast, std::int64_t at_once) {
-  const Agent& from = state_.simulation.agents[index(broadcast.id.from)];
+  const Agent& from = state_.simulation.agents[broadcast.id.from];
   const Duration turn = serialisation(state_.simulation, from, broadcast.bytes, broadcast.first_leaves);
-  const Time head = broadcast.first_leaves + state_.simulation.routes.access[from.host].up_latency;
+  const Time head = broadcast.first_leaves + state_.simulation.topology.routes.access[from.host].up_latency;
   const std::uint32_t slot = state_.broadcasts.take();
   if (slot > kSlotMask) throw std::length_error("more broadcasts are in flight than can be told apart");
   if (worth_a_lane(broadcast, turn, at_once)) {
@@ -275,15 +278,15 @@ void WindowedExecutor::put_in_flight(Broadcast&& broadcast, std::int64_t at_once
 /// Lets the receivers' links keep enough history for a broadcast.
 void WindowedExecutor::expect_arrivals(const Broadcast& broadcast, Duration turn) {
   Simulation& simulation = state_.simulation;
-  if (simulation.short_arrivals.admit(std::max(turn, state_.extremes.slowest.of(broadcast.bytes)))) return;
+  if (simulation.network.short_arrivals.admit(std::max(turn, state_.extremes.slowest.of(broadcast.bytes)))) return;
 
   ExpectedBroadcasts& known = expected_[{broadcast.to.first, broadcast.to.count}];
   if (broadcast.bytes <= known.bytes && turn <= known.turn) return;
   known = {std::max(known.bytes, broadcast.bytes), std::max(known.turn, turn)};
 
   for (const AgentId id : broadcast.to) {
-    const Duration arriving = std::max(turn, simulation.destinations[index(id)].down.of(broadcast.bytes));
-    simulation.agents[index(id)].downlink.expect(arriving);
+    const Duration arriving = std::max(turn, simulation.topology.destinations[index(id)].down.of(broadcast.bytes));
+    simulation.agents[id].downlink.expect(arriving);
   }
 }
 
@@ -299,14 +302,14 @@ Lane& WindowedExecutor::lane_of(const Broadcast& broadcast, Duration turn) {
             .bytes = broadcast.bytes,
             .serialisation = turn,
             .soonest = Duration::max()};
-  const RouteTable& routes = state_.simulation.routes;
+  const RouteTable& routes = state_.simulation.topology.routes;
   Duration core_least = Duration::max(), core_most{};
   for (const RouteTable::Core& core : routes.core) {
     core_least = std::min(core_least, core.latency);
     core_most = std::max(core_most, core.latency + core.rate.of(lane.bytes));
   }
   for (const AgentId id : lane.to) {
-    const Access& access = routes.access[state_.simulation.agents[index(id)].host];
+    const Access& access = routes.access[state_.simulation.agents[id].host];
     lane.soonest = std::min(lane.soonest, access.down_latency + core_least);
     lane.latest = std::max(lane.latest, access.down_latency + core_most + access.down.of(lane.bytes));
   }
@@ -328,7 +331,7 @@ void WindowedExecutor::drop_landed(Time before) {
   Time busy_until;
   for (const auto& worker : workers_) busy_until = std::max(busy_until, worker->links_busy_until());
   // Copies that are late by one window have no note of their own.
-  const Time held_back = state_.simulation.link_faults.any() ? before + state_.lookahead - Duration(1) : Time();
+  const Time held_back = state_.simulation.network.link_faults.any() ? before + state_.lookahead - Duration(1) : Time();
   const auto wait_for_late = [&](std::uint32_t slot) {
     Time late_until = held_back;
     for (const auto& worker : workers_) late_until = std::max(late_until, worker->late_until(slot));

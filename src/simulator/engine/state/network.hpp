@@ -1,0 +1,76 @@
+// The state of the links during one run: their faults, their queues and the messages on them.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "simulator/engine/mobility.hpp"
+#include "simulator/engine/network/core_queues.hpp"
+#include "simulator/engine/network/cut_off_arrivals.hpp"
+#include "simulator/engine/network/departure_log.hpp"
+#include "simulator/engine/network/duplex_load.hpp"
+#include "simulator/engine/network/link_faults.hpp"
+#include "simulator/engine/network/link_traffic.hpp"
+#include "simulator/engine/network/pair_order.hpp"
+#include "simulator/engine/network/short_arrivals.hpp"
+#include "simulator/engine/network/unsent_copies.hpp"
+#include "simulator/engine/state/meters.hpp"
+#include "simulator/engine/state/topology.hpp"
+
+namespace conclave {
+
+class TcpNetwork;
+
+struct Network {
+  LinkFaults link_faults;
+  DepartureLog departures;
+  /// The index is the sender. It is empty under TCP, and if no core link can be slower than an access link.
+  std::vector<CoreQueues> core_queues;
+  PairOrders pair_orders;
+  std::optional<MessageTraffic> traffic;  ///< if there can be flows beside messages
+  std::shared_ptr<TcpNetwork> tcp;        ///< null without `network.transport: tcp`
+  std::unique_ptr<Mobility> mobility;     ///< null if no agent has a position
+  /// True if a message can come slower than its receiver's link takes it.
+  bool trickles = false;
+  /// Bytes of the largest message sent so far. Windows add theirs when they end: what they send arrives later.
+  std::uint64_t largest_message = 0;
+  ShortArrivals short_arrivals;  ///< Windows add theirs when they end, too.
+  CutOffArrivals cut_off_arrivals;
+  UnsentCopies unsent_copies;
+  std::vector<DuplexLoad> duplex_loads;  ///< The index is the agent. It is empty if no link can be half-duplex.
+
+  /// The rates of an agent's access link, with the limits of faults and profiles.
+  LinkRate uplink_rate(const Topology& topology, const Agent& agent) const {
+    return link_faults.rate_of(agent.id, AccessDirection::up, topology.routes.access[agent.host].up);
+  }
+  LinkRate downlink_rate(const Topology& topology, const Agent& agent) const {
+    return link_faults.rate_of(agent.id, AccessDirection::down, topology.routes.access[agent.host].down);
+  }
+  /// Like uplink_rate(), but a host without an access link has the rate of its fastest link. It serves for estimates.
+  LinkRate fastest_sending_rate(const Topology& topology, const Agent& agent) const {
+    return link_faults.rate_of(agent.id, AccessDirection::up, topology.routes.fastest_up(agent.host));
+  }
+
+  /// True if all messages between two hosts take one way, which nothing disturbs.
+  bool calm(const Topology& topology) const {
+    return !link_faults.judges_messages() && !link_faults.cuts() && pair_orders.empty() && has_fixed_routes(topology);
+  }
+  /// The same, apart from link faults.
+  bool has_fixed_routes(const Topology& topology) const {
+    return has_fixed_links(topology) && topology.outages.hosts.empty();
+  }
+  /// The same, apart from the outages of hosts too.
+  bool has_fixed_links(const Topology& topology) const {
+    return topology.has_constant_trunks() && !topology.one_links && core_queues.empty() && !topology.routes.on_demand();
+  }
+
+  /// True if the events of a copy that waits and leaves between these times need an entry in `departures`.
+  bool logs_departure(const Meters& meters, Time departs, Time left, bool lost = true) const {
+    return !tcp && meters.follows_arrivals() &&
+           (link_faults.waiting_changes_delay(departs, left) || (lost && link_faults.waiting_changes_source()));
+  }
+};
+
+}  // namespace conclave
