@@ -1,20 +1,13 @@
-// Runs a scenario on SimGrid, once: the engine is one per process and its clock does not return to zero.
+// Executes a prepared run on SimGrid, or rehearses its variants without it.
 #pragma once
 
 #include <functional>
-#include <map>
-#include <memory>
-#include <string>
 #include <vector>
 
 #include "core/checker.hpp"
-#include "core/hash.hpp"
-#include "simulator/engine/agents/behaviour_changes.hpp"
 #include "simulator/engine/ending/end_rule.hpp"
-#include "simulator/engine/platform/platform.hpp"
-#include "simulator/engine/run_cost.hpp"
-#include "simulator/scenario/scenario.hpp"
-#include "simulator/trace/counters/metrics.hpp"
+#include "simulator/engine/prepared_run.hpp"
+#include "simulator/engine/run_result.hpp"
 
 namespace conclave {
 
@@ -25,7 +18,6 @@ class ComputationReader;
 class EndForecastReader;
 class LinkRateReader;
 class PathReader;
-struct Placement;
 struct StepLog;
 
 struct RunOptions {
@@ -50,85 +42,12 @@ struct RunOptions {
   std::vector<std::function<void()>> on_idle{};
 };
 
-/// How long the `limit` of a fault kept each direction of an access link below its own rate.
-struct LimitedTimes {
-  Duration up{};
-  Duration down{};
-};
+/// Runs the scenario. Call it at most once for a PreparedRun.
+RunResult execute(PreparedRun& prepared, const RunOptions& options);
 
-struct RunResult {
-  RunEnd end;
-  Time last_event;                ///< when something happened for the last time
-  Hash128 fingerprint;            ///< of all events
-  Hash128 decisions_fingerprint;  ///< of decisions only
-  Metrics metrics;
-  std::uint64_t events = 0;
-  std::vector<Advisory> warnings;  ///< what of the platform does not count, a line each
-  std::vector<Advisory> notes{};   ///< advice about the network model, a line each
-  SettledPoint settled{};          ///< by RunOptions::end_rule, whether or not it has ended the run
-  Time settled_at = kNever;        ///< the same time, if it has
-  bool trace_omitted = false;      ///< for its size; set by whoever records the run
-  /// The agents that `[leader]` at a given time has selected, by entry of `faults`. A group without a leader has none.
-  std::multimap<std::uint32_t, AgentId> leaders_found{};
-  std::shared_ptr<const RunLogs> logs{};  ///< It owns `end.logs`.
-  bool end_moved = false;                 ///< by RunOptions::end_rule, so `end` is before `stop_at`
-  /// By entry of the scenario's link faults; see LinkFaults::first_effects().
-  std::vector<std::vector<Time>> first_link_effects{};
-  /// When a behaviour first changed what an agent does, or kNever. Benign behaviours are not listed.
-  std::map<FaultOfAgent, Time> first_changes{};
-  std::map<std::string, LimitedTimes> limited_hosts{};  ///< Hosts without such a time are left out.
-
-  /// The time of the last event in the trace. Unlike `last_event`, it includes those that cause no step.
-  Time simulated_until() const { return std::max(last_event, metrics.last_passive_event); }
-};
-
-/// A platform that is ready to run: what is known before the first event, for the head of the trace.
-struct RunPlan {
-  std::string executor;
-  std::string executor_reason;
-  std::string simgrid_version;
-  std::string network;  ///< the model and its parameters
-  std::uint32_t hosts = 0;
-};
-
-/// A run for `inspection` is never started, so its constructor executes no agent.
-enum class RunPurpose : std::uint8_t { start, inspection };
-
-/// One run. The constructor finds the errors of the scenario against its platform; start() moves the clock.
-class Run {
- public:
-  /// Throws PlatformError. SimGrid aborts the process on some broken platform files, so files are tried in a child
-  /// process first. So is the beginning of a run in which a link fault selects a leader (setup/named_leaders.hpp).
-  explicit Run(const Scenario& scenario, RunPurpose purpose = RunPurpose::start);
-  ~Run();
-  const RunPlan& plan() const;
-  const Placement& placement() const;
-  /// The estimate of the fault-free deployment that the agents get.
-  const NetworkEstimate& estimate() const;
-  /// Scenario::resolved with the options that were derived from the estimate.
-  Value resolved() const;
-  /// One for each option that the user set to a value that cannot work.
-  const std::vector<Advisory>& option_warnings() const;
-  /// Advice from the derivation of options.
-  const std::vector<Advisory>& option_notes() const;
-  /// Requires that it has not been called before.
-  RunResult start(const RunOptions& options);
-  /// The number of events of start() so far. A poll may call it. It visits every agent.
-  std::uint64_t events() const;
-  /// These two are described in run_cost.hpp.
-  std::uint64_t weighted_events() const;
-  TrafficSoFar traffic_so_far() const;
-
-  /// Runs a variant of the scenario, any number of times and without moving SimGrid's clock. Only faults, the seed, who
-  /// is faulty and `heal_at` may differ. Messages take what they take in start(); a computation has a core for itself
-  /// and a transfer the route.
-  RunEnd rehearse(const Scenario& variant, const RunOptions& options) const;
-  /// How long a message of no size takes between two agents.
-  Duration latency(AgentId from, AgentId to) const;
-
- private:
-  struct Parts;
-  std::unique_ptr<Parts> parts_;
-};
+/// Runs a variant of the scenario, any number of times and without moving SimGrid's clock. Only faults, the seed, who
+/// is faulty and `heal_at` may differ. Messages take what they take in execute(); a computation has a core for itself
+/// and a transfer the route.
+RunEnd rehearse(const PreparedRun& prepared, const Scenario& variant, const RunOptions& options);
 
 }  // namespace conclave

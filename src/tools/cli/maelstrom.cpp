@@ -252,7 +252,7 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
   if (command.twice && !(second = second_fingerprint(test.seed))) return kExitInterrupted;
 
   const auto wall_start = std::chrono::steady_clock::now();
-  Run run(scenario);
+  PreparedRun run(scenario);
   RunOptions options{.observers = {&logs}};
   RunProgressLine progress(scenario, run, options);
   Recording recording{folder, command.no_trace ? Recording::Trace::none : Recording::Trace::plain};

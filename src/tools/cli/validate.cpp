@@ -9,7 +9,7 @@
 
 #include "core/estimates/protocol_growth.hpp"
 #include "core/user_error.hpp"
-#include "simulator/engine/run.hpp"
+#include "simulator/engine/prepared_run.hpp"
 #include "simulator/process/jobs.hpp"
 #include "simulator/run/trials/given_scenario.hpp"
 #include "simulator/scenario/files/data_files.hpp"
@@ -68,9 +68,9 @@ Loaded load_with_readings(const std::string& file, const Overrides& overrides, s
 std::string setup_error(const std::string& file, const Scenario& scenario) {
   const auto set_up = [&]() -> std::string {
     try {
-      const Run run(scenario, RunPurpose::inspection);
+      const PreparedRun run(scenario, RunPurpose::inspection);
       std::string notes;
-      for (const Advisory& note : run.option_notes())
+      for (const Advisory& note : run.advisories().notes)
         if (note.kind == kProtocolGrowth) notes += note.text + '\0';
       return notes;
     } catch (const PlatformError& error) {

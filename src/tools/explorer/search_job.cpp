@@ -283,7 +283,7 @@ class JobRun {
   const SearchVariant& variant_;
   const Adversary adversary_;
   const std::vector<Adversary> targets_;
-  const Run run_;
+  const PreparedRun run_;
   ScheduleRunner runner_;
   Random clock_draws_;
   Random target_draws_;

@@ -242,7 +242,7 @@ class RecoveryTest {
     CheckerSet checkers(variant, facts);
     RunOptions options{.observers = {&seen}};
     checkers.subscribe(options);
-    for (const CheckResult& check : checkers.conclude(run_.rehearse(variant, options)))
+    for (const CheckResult& check : checkers.conclude(rehearse(run_, variant, options)))
       if (!check.verdict.holds) return fmt::format("{}: {}", check.name, check.verdict.detail);
     return {};
   }
@@ -285,7 +285,7 @@ class RecoveryTest {
   const std::string file_;
   const std::string permanent_;
   const Scenario scenario_;
-  Run run_;
+  PreparedRun run_;
   Observation fault_free_;
   std::size_t executions_ = 0;
   std::size_t failures_ = 0;

@@ -37,7 +37,7 @@ OTHER_MEANINGS = {
     "core/event.cpp loss": "a reason for a drop",
     "core/event.cpp partition": "a reason for a drop",
     "core/options/recording.cpp replay": "a choice for the failures in a recording",
-    "engine/run.cpp fifo": "a queueing discipline",
+    "engine/run_parts.cpp fifo": "a queueing discipline",
     "scenario/files/graph_files.cpp loss": "a key of `columns`",
     "report/explanations/space_time_svg.cpp loss": "the style of a lost message",
     "scenario/explore_section.hpp twins": "a search method",

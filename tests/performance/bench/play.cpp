@@ -47,7 +47,7 @@ Played play(const std::string& yaml, const std::filesystem::path& trace, unsigne
   }
   const Stopwatch loading;
   const Scenario scenario = load(yaml);
-  Run run(scenario);
+  PreparedRun run(scenario);
   played.loading_seconds = loading.seconds();
 
   RunOptions options;

@@ -124,11 +124,11 @@ TEST_CASE("the options of a protocol embedded in a layer are derived") {
 
 TEST_CASE("a value that cannot work is kept and gets a warning") {
   const Scenario scenario = scenario_of(waiters("50ms", "stack: [test_waiter], test_waiter: { timeout: 100ms }"));
-  Run run(scenario);
-  CHECK(texts_of(run.option_warnings()) ==
+  PreparedRun run(scenario);
+  CHECK(texts_of(run.advisories().warnings) ==
         std::vector<std::string>{"`agents.g.test_waiter.timeout` is 100ms, but it needs at "
                                  "least 200ms, because a reply takes that long"});
-  CHECK(run.start({}).last_event == Time(100ms));
+  CHECK(execute(run, {}).last_event == Time(100ms));
 }
 
 TEST_CASE("the resolved scenario holds the derived values and reproduces the run") {
@@ -137,8 +137,8 @@ TEST_CASE("the resolved scenario holds the derived values and reproduces the run
   const auto outcome = [](const std::string& text) {
     return in_child([&] {
       const Scenario scenario = scenario_of(text);
-      Run run(scenario);
-      return fmt::format("# {} {}\n{}", run.start({}).fingerprint.text(), run.option_warnings().size(),
+      PreparedRun run(scenario);
+      return fmt::format("# {} {}\n{}", execute(run, {}).fingerprint.text(), run.advisories().warnings.size(),
                          write_yaml(run.resolved()));
     });
   };
@@ -175,7 +175,7 @@ agents:
   - { group: far, count: 3, stack: [test_actor], hosts: ["b*"], workload: { requests: 7, every: 5ms, payload: 1kB } }
 faults: [{ link: slow, by: 1s }, { link: bandwidth, limit: 1Mbps }]
 )");
-  const Run run(scenario);
+  const PreparedRun run(scenario);
   const NetworkEstimate& estimate = run.estimate();
   const AgentRange near{agent(0), 2}, far{agent(2), 3}, all{agent(0), 5};
   CHECK(estimate.between(near, near).worst == 1ms);
@@ -205,7 +205,7 @@ agents: [{ group: one, count: 1, stack: [test_actor] }, { group: many, count: 20
   const AgentRange one{agent(0), 1}, many{agent(1), 20};
   const std::string estimated = in_child([&] {
     const Scenario scenario = scenario_of(yaml);
-    const Run run(scenario);
+    const PreparedRun run(scenario);
     return fmt::format("{} {}", run.estimate().between(one, many).broadcast({3000}).count(),
                        run.estimate().between(many, one).fan_in({2000}).count());
   });
@@ -225,7 +225,7 @@ TEST_CASE("the estimate samples routes where some hosts have none") {
   const Scenario scenario = scenario_of(fmt::format(
       "seed: 1\nstop_at: 1s\nplatform: {{ file: {} }}\nagents: [{{ group: g, count: 3, stack: [test_actor] }}]\n",
       path));
-  const Run run(scenario);
+  const PreparedRun run(scenario);
   std::filesystem::remove(path);
   const PathEstimate all = run.estimate().between({agent(0), 3}, {agent(0), 3});
   CHECK(all.worst == 70ms);

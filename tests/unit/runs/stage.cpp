@@ -67,8 +67,8 @@ Recording play(const std::string& yaml, Act act, std::function<bool(Time)> poll,
   REQUIRE_MESSAGE(loaded.scenario.has_value(), loaded.errors);
   Recording recording;
   Recorder recorder(recording.events);
-  Run run(*loaded.scenario);
-  recording.result = run.start({.observers = {&recorder}, .poll = std::move(poll), .threads = threads});
+  PreparedRun run(*loaded.scenario);
+  recording.result = execute(run, {.observers = {&recorder}, .poll = std::move(poll), .threads = threads});
   return recording;
 }
 
@@ -76,23 +76,23 @@ RunResult play_unobserved(const std::string& yaml, Act act, unsigned threads) {
   current_act = std::move(act);
   const Loaded loaded = load_scenario_text(complete(yaml), source_dir() + "/tests/unit/runs/test.yaml");
   REQUIRE_MESSAGE(loaded.scenario.has_value(), loaded.errors);
-  Run run(*loaded.scenario);
-  return run.start({.observers = {}, .threads = threads});
+  PreparedRun run(*loaded.scenario);
+  return execute(run, {.observers = {}, .threads = threads});
 }
 
 std::vector<std::vector<Event>> rehearse_twice_and_play(const std::string& yaml, Act act) {
   current_act = std::move(act);
   const Loaded loaded = load_scenario_text(complete(yaml), source_dir() + "/tests/unit/runs/test.yaml");
   REQUIRE_MESSAGE(loaded.scenario.has_value(), loaded.errors);
-  Run run(*loaded.scenario);
+  PreparedRun run(*loaded.scenario);
   std::vector<std::vector<Event>> plays(3);
   for (std::vector<Event>& events : plays) {
     Recorder recorder(events);
     const RunOptions options{.observers = {&recorder}};
     if (&events == &plays.back()) {
-      run.start(options);
+      execute(run, options);
     } else {
-      run.rehearse(*loaded.scenario, options);
+      rehearse(run, *loaded.scenario, options);
     }
   }
   return plays;
@@ -137,7 +137,7 @@ std::string refusal(const std::string& yaml) {
       load_scenario_text(complete(yaml), source_dir() + "/tests/unit/runs/test.yaml");
   if (!loaded.scenario) return loaded.errors;
   try {
-    Run run(*loaded.scenario);
+    PreparedRun run(*loaded.scenario);
   } catch (const PlatformError& error) {
     return error.what();
   }

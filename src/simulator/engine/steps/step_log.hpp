@@ -123,7 +123,7 @@ struct StepLog {
   std::vector<AgentSteps> agents;  ///< The index is the agent. The list is empty if the log is dropped.
   std::vector<std::string> label_texts;
 
-  // These two work from the end of the run for as long as the Run exists.
+  // These two work from the end of the run for as long as the PreparedRun exists.
   std::function<Duration(AgentId from, AgentId to)> route_latency;
   std::function<StackElement(AgentId agent, std::uint32_t layer)> stack_element;
 };

@@ -34,7 +34,7 @@ bool is_limited_by(const ResourceUse& use, const OfferedLoad& load, const Measur
 
 }  // namespace
 
-std::optional<Advisory> load_generator_note(const Run& run, const RunEvidence& evidence) {
+std::optional<Advisory> load_generator_note(const PreparedRun& run, const RunEvidence& evidence) {
   const ResourceUse& use = evidence.measurements.bottleneck;
   if (use.utilisation < kBottleneckLeast) return {};
 

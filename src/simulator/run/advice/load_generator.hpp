@@ -11,6 +11,6 @@ namespace conclave {
 struct RunEvidence;
 
 /// A note if the busiest resource of the run limits the work, and belongs to agents that only offer it.
-std::optional<Advisory> load_generator_note(const Run& run, const RunEvidence& evidence);
+std::optional<Advisory> load_generator_note(const PreparedRun& run, const RunEvidence& evidence);
 
 }  // namespace conclave

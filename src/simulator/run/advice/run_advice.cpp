@@ -22,7 +22,7 @@ RunAdvice::RunAdvice(const Scenario& scenario, const RunFacts& facts, RunOptions
   options.link_rates = &stall_;
 }
 
-std::vector<std::string> RunAdvice::conclude(const Run& run, const RunEvidence& evidence,
+std::vector<std::string> RunAdvice::conclude(const PreparedRun& run, const RunEvidence& evidence,
                                              const std::vector<TriggeredFault>& faults, Advisories& advice) {
   const Scenario& scenario = evidence.run.scenario;
   const RunResult& result = evidence.run.result;

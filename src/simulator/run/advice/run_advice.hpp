@@ -18,7 +18,7 @@ class RunAdvice {
   RunAdvice(const Scenario& scenario, const RunFacts& facts, RunOptions& options);
 
   /// Adds the advice to that of the outcomes, and returns the long timers in words. `faults` are those that triggered.
-  std::vector<std::string> conclude(const Run& run, const RunEvidence& evidence,
+  std::vector<std::string> conclude(const PreparedRun& run, const RunEvidence& evidence,
                                     const std::vector<TriggeredFault>& faults, Advisories& advice);
 
  private:

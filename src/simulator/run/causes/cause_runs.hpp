@@ -16,7 +16,7 @@
 
 namespace conclave {
 
-/// Requires a process that has not made a Run.
+/// Requires a process that has not made a PreparedRun.
 class CauseRuns {
  public:
   /// `resolved` is the failed run's scenario, as if it stood in `file`, and `length` is its simulated time.

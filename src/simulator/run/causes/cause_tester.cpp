@@ -154,7 +154,7 @@ bool has_faults(const Scenario& scenario) {
 }
 
 /// The control run has the events of the failed one, and must leave room for another run of that size.
-bool is_too_large_to_repeat(const Run& run, const CauseBudget& budget) {
+bool is_too_large_to_repeat(const PreparedRun& run, const CauseBudget& budget) {
   return budget.events && run.weighted_events() > *budget.events / kCauseRunsLeast;
 }
 
@@ -167,12 +167,12 @@ CauseTester::CauseTester(const Scenario& scenario, const CauseBudget& budget) : 
   });
 }
 
-bool CauseTester::will_repeat(const Report& report, const Run& run) const {
+bool CauseTester::will_repeat(const Report& report, const PreparedRun& run) const {
   return standby_ && report.verdict() == "fail" && !failed_checks_of(report).empty() &&
          !is_too_large_to_repeat(run, budget_);
 }
 
-std::optional<CauseTest> CauseTester::test(const Report& report, const Run& run, const Value& resolved) {
+std::optional<CauseTest> CauseTester::test(const Report& report, const PreparedRun& run, const Value& resolved) {
   if (report.verdict() != "fail") return std::nullopt;
   const CauseJson failed = failed_checks_of(report);
   if (failed.empty()) return untested_causes("none of the scenario's checks failed");

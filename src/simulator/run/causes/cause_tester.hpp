@@ -17,7 +17,7 @@ namespace conclave {
 
 struct CauseBudget {
   std::uint64_t runs = 20;
-  /// The budget of all runs, in Run::weighted_events(). A run beyond it gives no result.
+  /// The budget of all runs, in PreparedRun::weighted_events(). A run beyond it gives no result.
   std::optional<std::uint64_t> events = 5'000'000;
   Duration time = std::chrono::seconds(30);  ///< The wall time of all runs.
 
@@ -27,13 +27,13 @@ struct CauseBudget {
 
 class CauseTester {
  public:
-  /// Requires that this process has not made a Run yet.
+  /// Requires that this process has not made a PreparedRun yet.
   CauseTester(const Scenario& scenario, const CauseBudget& budget);
 
   /// Whether test() will repeat this run.
-  bool will_repeat(const Report& report, const Run& run) const;
-  /// Returns nothing unless the run has failed. `resolved` is Run::resolved(). Call it at most once.
-  std::optional<CauseTest> test(const Report& report, const Run& run, const Value& resolved);
+  bool will_repeat(const Report& report, const PreparedRun& run) const;
+  /// Returns nothing unless the run has failed. `resolved` is PreparedRun::resolved(). Call it at most once.
+  std::optional<CauseTest> test(const Report& report, const PreparedRun& run, const Value& resolved);
   /// How long test() has waited for the repeated runs.
   double wall_time_s() const { return wall_time_s_; }
 

@@ -37,7 +37,7 @@ void choose_result_detail(const Scenario& scenario, const Expect& expect, const 
 }
 
 /// The members that verdict.json has beside those of `run --json`. `kept_outputs` may be null.
-nlohmann::ordered_json folder_only_results(const Report& report, const Run& run,
+nlohmann::ordered_json folder_only_results(const Report& report, const PreparedRun& run,
                                            const nlohmann::ordered_json& kept_outputs, const SlowestPaths& slowest) {
   nlohmann::ordered_json members = nlohmann::ordered_json::object();
   if (!kept_outputs.is_null()) members[std::string(kOutputCopies)] = kept_outputs;
@@ -50,13 +50,13 @@ nlohmann::ordered_json folder_only_results(const Report& report, const Run& run,
 }
 
 /// `detail` and `files` are read again after the run, because an observer may give up the work table.
-Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail& detail,
+Report judge_into(const Scenario& scenario, PreparedRun& run, RunOptions options, ResultDetail& detail,
                   const OutcomeFiles& files) {
   Expect expect = expect_in(scenario.resolved).value_or(Expect());
   choose_result_detail(scenario, expect, files, detail);
   RunObservers observers(scenario, run, detail, options);
 
-  FinishedRun finished = observers.close(run.start(options), detail, std::move(expect));
+  FinishedRun finished = observers.close(execute(run, options), detail, std::move(expect));
   Verdicts verdicts = observers.conclude_checks(finished);
   MeasuredWork measured = observers.measure(finished, verdicts, files);
   RunExplanation explanation = observers.explain(finished, verdicts, measured);
@@ -67,7 +67,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
 }
 
 /// Streams the outcome unless `streamed` is null.
-Report record_into(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
+Report record_into(const Scenario& scenario, PreparedRun& run, const Recording& recording, RunOptions options,
                    std::ifstream* streamed) {
   RunFolder folder(recording.folder, &interrupt_asked);
   ApplicationOutputs application_outputs;  // filled when the run is judged, and written with its results
@@ -121,15 +121,16 @@ Report record_into(const Scenario& scenario, Run& run, const Recording& recordin
 
 }  // namespace
 
-Report judge_run(const Scenario& scenario, Run& run, RunOptions options, ResultDetail detail, Output* work_table) {
+Report judge_run(const Scenario& scenario, PreparedRun& run, RunOptions options, ResultDetail detail,
+                 Output* work_table) {
   return judge_into(scenario, run, std::move(options), detail, {work_table, nullptr});
 }
 
-Report record_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options) {
+Report record_run(const Scenario& scenario, PreparedRun& run, const Recording& recording, RunOptions options) {
   return record_into(scenario, run, recording, std::move(options), nullptr);
 }
 
-Report record_streamed_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
+Report record_streamed_run(const Scenario& scenario, PreparedRun& run, const Recording& recording, RunOptions options,
                            std::ifstream& outcome) {
   return record_into(scenario, run, recording, std::move(options), &outcome);
 }

@@ -16,7 +16,7 @@ class CauseTester;
 
 /// Starts the run and judges it; `options` may bring further observers. Requires that `run` has not been started.
 /// The rows of the work ledger are written to `work_table`, unless that is null.
-Report judge_run(const Scenario& scenario, Run& run, RunOptions options = {}, ResultDetail detail = {},
+Report judge_run(const Scenario& scenario, PreparedRun& run, RunOptions options = {}, ResultDetail detail = {},
                  Output* work_table = nullptr);
 
 /// Where the results go, and whether with a trace.
@@ -38,6 +38,6 @@ struct Recording {
 };
 
 /// The same, and publishes the results in a folder. Throws OutputError.
-Report record_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options = {});
+Report record_run(const Scenario& scenario, PreparedRun& run, const Recording& recording, RunOptions options = {});
 
 }  // namespace conclave

@@ -72,7 +72,7 @@ void note_limited_bounds(const LivenessBounds& bounds, std::span<const CheckResu
 
 }  // namespace
 
-RunObservers::RunObservers(const Scenario& scenario, Run& run, ResultDetail& detail, RunOptions& options)
+RunObservers::RunObservers(const Scenario& scenario, PreparedRun& run, ResultDetail& detail, RunOptions& options)
     : scenario_(scenario),
       run_(run),
       scope_(scenario),
@@ -126,7 +126,7 @@ FinishedRun RunObservers::close(RunResult result, const ResultDetail& detail, Ex
   apply_measurement_period(accounts, result);
 
   Advisories advisories{scenario_.warnings, scenario_.notes};
-  add_advisories({run_.option_warnings(), run_.option_notes()}, advisories);
+  add_advisories(run_.advisories(), advisories);
   add_advisories({coverage_.missed(result), result.notes}, advisories);
   PlacementSummary placement = summarise_placement(scenario_, run_.placement());
   add_advisories({.notes = coverage_.idle_samples(result)}, advisories);

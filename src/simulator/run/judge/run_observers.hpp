@@ -45,7 +45,7 @@ struct MeasuredWork {
 class RunObservers {
  public:
   /// Adds the observers and the end rule to the options. Borrows the scenario, the run and `detail`.
-  RunObservers(const Scenario& scenario, Run& run, ResultDetail& detail, RunOptions& options);
+  RunObservers(const Scenario& scenario, PreparedRun& run, ResultDetail& detail, RunOptions& options);
   RunObservers(const RunObservers&) = delete;
   RunObservers& operator=(const RunObservers&) = delete;
 
@@ -58,7 +58,7 @@ class RunObservers {
 
  private:
   const Scenario& scenario_;
-  Run& run_;
+  PreparedRun& run_;
   AgentScope scope_;
   FaultCoverage coverage_;
   FaultRecorder faults_;

@@ -12,7 +12,7 @@ inline constexpr std::string_view kOutcomeFile = "outcome.json";
 
 /// As record_run(), but the outcomes of the report have only their summaries, unless `expect` reads them.
 /// `outcome` is opened on this run's file, before another run can replace the folder.
-Report record_streamed_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
+Report record_streamed_run(const Scenario& scenario, PreparedRun& run, const Recording& recording, RunOptions options,
                            std::ifstream& outcome);
 
 /// Prints the line of `conclave run --json` for such a report. Throws OutputError.

@@ -22,7 +22,7 @@ std::optional<SecondRun> SecondRun::requested() {
 }
 
 void SecondRun::perform(const Scenario& scenario) const {
-  Run run(scenario);
+  PreparedRun run(scenario);
   hear_interrupts();
   RunOptions options;
   options.poll = [](Time) { return interrupt_asked.load(); };

@@ -61,11 +61,11 @@ class FlightTimes final : public Observer {
 
 /// Runs in a child process.
 std::string try_without_flows(const Scenario& scenario) {
-  Run run(scenario);
+  PreparedRun run(scenario);
   FlightTimes times;
   const Time end(nominal_stop_at(scenario));
   const auto is_done = [&](Time now) { return times.messages() >= kFlowTrialMessages || now > end; };
-  const Metrics metrics = run.start({.observers = {&times}, .poll = is_done}).metrics;
+  const Metrics metrics = execute(run, {.observers = {&times}, .poll = is_done}).metrics;
   const FlowLoad load =
       times.load(metrics.messages_sent + metrics.messages_duplicated - metrics.messages_delivered - metrics.dropped());
   return fmt::format("{} {}", load.overlaps, load.peak);

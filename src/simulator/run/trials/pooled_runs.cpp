@@ -11,7 +11,7 @@ namespace conclave {
 
 namespace {
 
-/// Python modules and external programs outlive their run. Run decides about platform files.
+/// Python modules and external programs outlive their run. PreparedRun decides about platform files.
 bool leaves_state_behind(const Scenario& scenario) {
   const auto external = [](const GroupSection& group) {
     const ComponentInfo* info = find_component(ProtocolKind::kName, group.protocol.name);

@@ -46,7 +46,7 @@ Scenario for_report(Loaded loaded) {
 std::string record_events(const Scenario& scenario, const fs::path& folder, CauseTester* causes,
                           const TraceSubstitute::Make& substitute) {
   try {
-    Run run(scenario);
+    PreparedRun run(scenario);
     const auto events = substitute ? substitute(trace_header(scenario, run.plan()), scenario.roster) : nullptr;
     RunOptions options;
     if (events) {

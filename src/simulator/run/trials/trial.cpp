@@ -11,7 +11,7 @@ namespace conclave {
 
 namespace {
 
-RunVerdict judge_trial_run(const Scenario& scenario, Run& run, TrialOptions options) {
+RunVerdict judge_trial_run(const Scenario& scenario, PreparedRun& run, TrialOptions options) {
   if (options.inspect) options.inspect(run);
   Recording& recording = options.recording;
   if (recording.folder.empty() && !options.results) recording.detail.omit_unread();
@@ -29,7 +29,7 @@ RunVerdict judge_trial_run(const Scenario& scenario, Run& run, TrialOptions opti
 /// Returns what `judge` returns for the scenario's run, or `invalid` if the scenario cannot run here.
 template <class Judge>
 RunVerdict with_trial_run(const Scenario& scenario, const Judge& judge) try {
-  Run run(scenario);
+  PreparedRun run(scenario);
   return judge(run);
 } catch (const SetupError& error) {
   return {RunStatus::invalid, fmt::format("{}: error: {}", scenario.file.string(), error.what())};
@@ -40,14 +40,14 @@ RunVerdict with_trial_run(const Scenario& scenario, const Judge& judge) try {
 }  // namespace
 
 RunVerdict run_trial(const Scenario& scenario, TrialOptions options) {
-  return with_trial_run(scenario, [&](Run& run) { return judge_trial_run(scenario, run, std::move(options)); });
+  return with_trial_run(scenario, [&](PreparedRun& run) { return judge_trial_run(scenario, run, std::move(options)); });
 }
 
 TrialResult<std::uint64_t> run_limited_trial(const Scenario& scenario, std::uint64_t events_most) {
   constexpr std::size_t kAgentsCountedPerPoll = 256;  // on average, because a poll can follow very few events
   const std::size_t polls_per_count = 1 + scenario.roster.size() / kAgentsCountedPerPoll;
   std::uint64_t events = 0;
-  RunVerdict verdict = with_trial_run(scenario, [&](Run& run) {
+  RunVerdict verdict = with_trial_run(scenario, [&](PreparedRun& run) {
     std::size_t polls = 0;
     const auto is_over_limit = [&](Time) {
       return ++polls % polls_per_count == 0 && run.weighted_events() > events_most;

@@ -22,7 +22,7 @@ struct TrialOptions {
   Recording recording{};  ///< nothing is written unless its folder has a name
   RunOptions run{};
   nlohmann::json* results = nullptr;          ///< borrowed; gets the object of `conclave run --json`
-  std::function<void(const Run&)> inspect{};  ///< It is called when the run is built, before its start.
+  std::function<void(const PreparedRun&)> inspect{};  ///< It is called when the run is built, before its start.
 };
 
 /// Runs the scenario, and judges its checks and its expectations. Creates the process's SimGrid engine.
@@ -38,7 +38,8 @@ struct TrialResult {
   auto members() { return std::tie(verdict, figures); }
 };
 
-/// A trial whose figure is Run::weighted_events(). It is interrupted soon after that number exceeds `events_most`.
+/// A trial whose figure is PreparedRun::weighted_events(). It is interrupted soon after that number exceeds
+/// `events_most`.
 TrialResult<std::uint64_t> run_limited_trial(const Scenario& scenario, std::uint64_t events_most);
 
 /// Returns the output of the child's job.

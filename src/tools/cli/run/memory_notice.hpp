@@ -2,7 +2,7 @@
 // so the notice also covers users' protocols, and growth that no estimate foresees.
 #pragma once
 
-#include "simulator/engine/run.hpp"
+#include "simulator/engine/prepared_run.hpp"
 #include "tools/cli/progress.hpp"
 
 namespace conclave {
@@ -10,7 +10,7 @@ namespace conclave {
 class MemoryNotice {
  public:
   /// Borrows both. It clears `line` before it prints the notice.
-  MemoryNotice(const Run& run, Progress& line) : run_(run), line_(line) {}
+  MemoryNotice(const PreparedRun& run, Progress& line) : run_(run), line_(line) {}
 
   /// Calls measure() at most 20 times a second. `elapsed_s` is the wall time of the run so far.
   void poll(Time now, double elapsed_s) {
@@ -23,7 +23,7 @@ class MemoryNotice {
   void measure(Time now);
 
  private:
-  const Run& run_;
+  const PreparedRun& run_;
   Progress& line_;
   double measured_s_ = 0;
   bool is_printed_ = false;

@@ -134,8 +134,8 @@ void print_or_throw(const std::string& text) {
 }
 
 /// Prints what the user should know before a long run begins.
-void announce_growth(const RunCommand& command, const Run& run) {
-  for (const Advisory& note : run.option_notes())
+void announce_growth(const RunCommand& command, const PreparedRun& run) {
+  for (const Advisory& note : run.advisories().notes)
     if (note.kind == kProtocolGrowth) fmt::print(stderr, "{}: note: {}\n", command.file, note.text);
 }
 
@@ -167,7 +167,8 @@ struct RecordedRunParts {
 };
 
 /// Runs and records the scenario. Meanwhile it shows the progress, and then a failure whose causes are being tested.
-Report record_with_progress(const RunCommand& command, const Scenario& scenario, Run& run, RecordedRunParts& parts) {
+Report record_with_progress(const RunCommand& command, const Scenario& scenario, PreparedRun& run,
+                            RecordedRunParts& parts) {
   Recording recording = recording_of(command, scenario);
   RunOptions options = run_options_of(command, run.plan(), recording);
   RunProgressLine progress(scenario, run, options);
@@ -187,7 +188,7 @@ Report record_with_progress(const RunCommand& command, const Scenario& scenario,
   return report;
 }
 
-void print_report(const RunCommand& command, const Report& report, const Run& run, std::istream& outcome) {
+void print_report(const RunCommand& command, const Report& report, const PreparedRun& run, std::istream& outcome) {
   if (!command.json) {
     print_or_throw(report_text(report, run.placement(), colour_allowed(stdout), command.verbose));
     return;
@@ -204,7 +205,7 @@ void print_report(const RunCommand& command, const Report& report, const Run& ru
 int run_and_print(const RunCommand& command, const GivenScenario& given, const Scenario& scenario, NodeLogs& logs) {
   CauseTester causes(scenario, command.cause_runs.budget(CauseBudget()));
   auto wall_start = std::chrono::steady_clock::now();
-  Run run(scenario);
+  PreparedRun run(scenario);
   announce_growth(command, run);
 
   RecordedRunParts parts{causes, logs};

@@ -14,7 +14,7 @@ namespace conclave {
 class RunProgressLine final : public EndForecastReader {
  public:
   /// Adds itself to the options, and takes over the interrupts from SimGrid. Only one may exist at a time.
-  RunProgressLine(const Scenario& scenario, const Run& run, RunOptions& options);
+  RunProgressLine(const Scenario& scenario, const PreparedRun& run, RunOptions& options);
   RunProgressLine(const RunProgressLine&) = delete;
   RunProgressLine& operator=(const RunProgressLine&) = delete;
   ~RunProgressLine();

@@ -140,8 +140,9 @@ class SensitivityStudy {
     Diagnostics ignored;  // the scenario has loaded
     Value written = read_document(source, command_.file, ignored).value_or(Value::map());
     for (const std::string& change : command_.overrides.set) apply_override(written, change, {}, ignored);
-    const std::string resolved =
-        in_child([&] { return write_yaml(Run(*loaded.scenario, RunPurpose::inspection).resolved()); }).value_or("");
+    const std::string resolved = in_child([&] {
+                                   return write_yaml(PreparedRun(*loaded.scenario, RunPurpose::inspection).resolved());
+                                 }).value_or("");
     const std::optional<Value> derived = parse_yaml(resolved, ignored);
     if (!derived) throw UserError("the scenario is too large for its settings to be listed");
 

@@ -79,7 +79,7 @@ bool Failure::same_as(const Failure& other) const {
          verdict.subject.things == other.verdict.subject.things;
 }
 
-CheckedExecution::CheckedExecution(const Run& run, Scenario& variant, const Scenario& timed)
+CheckedExecution::CheckedExecution(const PreparedRun& run, Scenario& variant, const Scenario& timed)
     : run_(run), variant_(with_stop_at(variant, timed.stop_at)), timed_(timed), scope_(variant_) {}
 
 Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCondition& stop,
@@ -119,7 +119,7 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
   };
 
   StepWatch::begin_execution();
-  RunEnd end = run_.rehearse(variant_, options);
+  RunEnd end = rehearse(run_, variant_, options);
   if (stopped) throw ExecutionStopped();
   scope_.finish(end.at);
 
@@ -158,8 +158,8 @@ bool failure_is_final(const Scenario& scenario, std::uint32_t check) {
   return name == kExceptionCheck || property == PropertyKind::safety || property == PropertyKind::durability;
 }
 
-Judgement judge_extended(const Run& run, Scenario& variant, const SearchVariant& searched, const StopCondition& stop,
-                         std::optional<std::uint32_t> wanted) {
+Judgement judge_extended(const PreparedRun& run, Scenario& variant, const SearchVariant& searched,
+                         const StopCondition& stop, std::optional<std::uint32_t> wanted) {
   const Time heal_at(variant.heal_at);
   Duration stop_at = searched.extended_stop;
   for (int round = 0;; round++) {
@@ -184,7 +184,7 @@ Judgement judge_extended(const Run& run, Scenario& variant, const SearchVariant&
   }
 }
 
-Duration longest_latency(const Run& run, const Roster& roster) {
+Duration longest_latency(const PreparedRun& run, const Roster& roster) {
   Duration longest{};
   for (std::uint32_t from = 0; from < roster.size(); from++)
     for (std::uint32_t to = 0; to < std::min(from, kExploredAgentsMax); to++)

@@ -49,7 +49,7 @@ class CheckedExecution {
  public:
   /// Takes the faults and the seed from `variant`, and the checks from `timed`. Sets `variant.stop_at` to that of
   /// `timed`. Borrows all arguments.
-  CheckedExecution(const Run& run, Scenario& variant, const Scenario& timed);
+  CheckedExecution(const PreparedRun& run, Scenario& variant, const Scenario& timed);
 
   /// The roster for the observers that guide a search. A suspect is faulty from the moment that its fault triggers.
   const Roster& roster() const { return scope_.planned_roster(); }
@@ -71,7 +71,7 @@ class CheckedExecution {
                 std::optional<std::uint32_t> wanted = std::nullopt);
 
  private:
-  const Run& run_;
+  const PreparedRun& run_;
   Scenario& variant_;
   const Scenario& timed_;
   AgentScope scope_;
@@ -86,11 +86,11 @@ bool failure_is_final(const Scenario& scenario, std::uint32_t check);
 
 /// Executes the variant until `searched.extended_stop`. If it fails while a pending timer may still complete the work,
 /// it is executed again past that timer, a limited number of times. Throws ExecutionStopped.
-Judgement judge_extended(const Run& run, Scenario& variant, const SearchVariant& searched, const StopCondition& stop,
-                         std::optional<std::uint32_t> wanted = std::nullopt);
+Judgement judge_extended(const PreparedRun& run, Scenario& variant, const SearchVariant& searched,
+                         const StopCondition& stop, std::optional<std::uint32_t> wanted = std::nullopt);
 
 /// The longest latency between two agents. In a large roster, only pairs with one of the first kExploredAgentsMax
 /// agents are compared.
-Duration longest_latency(const Run& run, const Roster& roster);
+Duration longest_latency(const PreparedRun& run, const Roster& roster);
 
 }  // namespace conclave

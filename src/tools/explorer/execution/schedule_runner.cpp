@@ -298,7 +298,7 @@ std::uint32_t Execution::fitness() const {
   return came_to(CoverageGoal::rival_votes) || came_to(CoverageGoal::lonely_decision) ? 1 : 0;
 }
 
-ScheduleRunner::ScheduleRunner(const SearchVariant& searched, const Run& run, bool layered)
+ScheduleRunner::ScheduleRunner(const SearchVariant& searched, const PreparedRun& run, bool layered)
     : searched_(searched),
       scenario_(searched.quick),
       run_(run),
@@ -362,8 +362,9 @@ Execution ScheduleRunner::timers_until(Duration end, AgentSet cut_off, TimerProb
                   variant_.crypto.signatures, run_.estimate()});  // creating them begins an execution of Python modules
 
   std::uint32_t polls = 0;
-  const RunEnd ended = run_.rehearse(
-      variant_, {.observers = {}, .poll = [&polls](Time) { return ++polls * kEventsPerPoll >= kSurveyedEvents; }});
+  const RunEnd ended =
+      rehearse(run_, variant_,
+               {.observers = {}, .poll = [&polls](Time) { return ++polls * kEventsPerPoll >= kSurveyedEvents; }});
 
   Execution execution;
   execution.timers = probe.take();

@@ -101,7 +101,7 @@ inline constexpr std::uint32_t kSurveyedEvents = 2 * kEventsPerPoll;
 class ScheduleRunner {
  public:
   /// Borrows all arguments. Requires at most kExploredAgentsMax agents. See as_faults() for `layered`.
-  ScheduleRunner(const SearchVariant& searched, const Run& run, bool layered);
+  ScheduleRunner(const SearchVariant& searched, const PreparedRun& run, bool layered);
 
   /// The condition is evaluated before each execution, and repeatedly during a long one.
   void stop_when(StopCondition condition) { stop_ = std::move(condition); }
@@ -133,7 +133,7 @@ class ScheduleRunner {
 
   const SearchVariant& searched_;
   const Scenario& scenario_;
-  const Run& run_;
+  const PreparedRun& run_;
   const bool layered_;
   StopCondition stop_ = [] { return false; };
   Scenario variant_;

@@ -91,7 +91,7 @@ class SurveyObserver final : public Observer {
 /// Runs in a child process.
 Survey observe_baseline(const SearchVariant& searched) {
   const Scenario& scenario = searched.quick;
-  const Run run(scenario);
+  const PreparedRun run(scenario);
   SurveyObserver observer(scenario.roster);
   const AllFileChanges reported;
   const Execution baseline = ScheduleRunner(searched, run, false).observe(observer);

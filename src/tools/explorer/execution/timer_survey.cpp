@@ -74,7 +74,7 @@ struct SurveyProgress {
 
 TimerSurvey measure_timers(const SearchVariant& searched, const std::string& group, SurveyProgress& progress) {
   const Scenario& scenario = searched.quick;
-  const Run run(scenario);
+  const PreparedRun run(scenario);
   ScheduleRunner runner(searched, run, false);
   const auto timers_until = [&](Duration end, AgentSet deaf) {
     progress = {deaf, kStartOfRun};

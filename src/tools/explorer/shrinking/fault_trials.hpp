@@ -65,7 +65,7 @@ class FaultTrials {
   bool is_alike(const Judgement& judged) const;
 
   const TrialSubject subject_;
-  const Run run_;
+  const PreparedRun run_;
   const Duration hop_;
   const StopCondition stop_;
   std::uint64_t cost_ = 0;

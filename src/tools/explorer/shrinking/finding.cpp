@@ -54,7 +54,7 @@ TrialResult<std::vector<std::string>> confirm(const Finding& found, const std::o
 /// objects different addresses each time.
 std::optional<bool> fails_each_time(const SearchContext& context, const Counterexample& origin) {
   const SearchVariant& variant = context.scenario.of(origin.workload);
-  const Run run(variant.quick);
+  const PreparedRun run(variant.quick);
   ScheduleRunner runner(variant, run, context.adversary.layered);
   runner.end_when_quiet(context.adversary.timeouts);
   for (int i = 0; i < kRepetitions; i++) {

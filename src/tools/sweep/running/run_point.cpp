@@ -174,7 +174,7 @@ RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenar
   SortedJson results;
   TrialOptions options{.results = &results};
   if (task.repetition == 0)
-    options.inspect = [&](const Run& run) {
+    options.inspect = [&](const PreparedRun& run) {
       figures.settings = settings_of_point(campaign, task.point, scenario, run).text();
     };
   options.recording.detail.omit_unread();

@@ -28,7 +28,7 @@ std::optional<DerivedStacks> derive_stacks(const Scenario& scenario, const Value
                                            std::string& problem) {
   using Texts = std::pair<std::string, std::string>;
   const auto job = [&] {
-    const Value derived = Run(scenario, RunPurpose::inspection).resolved();
+    const Value derived = PreparedRun(scenario, RunPurpose::inspection).resolved();
     PointSettings effective;
     for (const VariedSetting& each : list_settings({&stated, &scenario.resolved, &derived}))
       effective.settings.push_back({each.path, each.value, each.origin});

@@ -10,7 +10,7 @@
 #include "core/options/agent_defaults.hpp"
 #include "core/text/json.hpp"
 #include "simulator/engine/platform/placement.hpp"
-#include "simulator/engine/run.hpp"
+#include "simulator/engine/prepared_run.hpp"
 #include "simulator/scenario/schema/sections.hpp"
 #include "tools/sweep/campaign.hpp"
 #include "tools/sweep/sensitivity/settings.hpp"
@@ -40,7 +40,8 @@ std::vector<PointSetting> listed_at_point(const Campaign& campaign, std::size_t 
 }
 
 /// Gives the unset options of a group the defaults that its agents compute, as a range if those differ.
-void add_agent_defaults(const Roster& roster, const Group& group, const Run& run, std::vector<PointSetting>& settings) {
+void add_agent_defaults(const Roster& roster, const Group& group, const PreparedRun& run,
+                        std::vector<PointSetting>& settings) {
   for (const AgentDefault& each : agent_defaults()) {
     const std::string path = fmt::format("agents.{}.{}.{}", group.name, each.layer, each.option);
     const auto setting = std::ranges::find(settings, path, &PointSetting::path);
@@ -82,7 +83,8 @@ PointSettings PointSettings::from_text(const std::string& text) {
   return point;
 }
 
-PointSettings settings_of_point(const Campaign& campaign, std::size_t point, const Scenario& scenario, const Run& run) {
+PointSettings settings_of_point(const Campaign& campaign, std::size_t point, const Scenario& scenario,
+                                const PreparedRun& run) {
   std::vector<std::uint32_t> agents_on_host(run.placement().hosts.size());
   for (const std::uint32_t host : run.placement().host_of_agent) agents_on_host[host]++;
 

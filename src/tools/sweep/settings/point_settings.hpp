@@ -8,7 +8,7 @@
 
 namespace conclave {
 
-class Run;
+class PreparedRun;
 struct Campaign;
 struct Scenario;
 
@@ -34,7 +34,8 @@ struct PointSettings {
 };
 
 /// `scenario` is that of the point, and `run` was built from it.
-PointSettings settings_of_point(const Campaign& campaign, std::size_t point, const Scenario& scenario, const Run& run);
+PointSettings settings_of_point(const Campaign& campaign, std::size_t point, const Scenario& scenario,
+                                const PreparedRun& run);
 
 /// Adapts the settings of an equivalent run to a point, which may state a value that was a default there.
 PointSettings with_origins_at(const Campaign& campaign, std::size_t point, PointSettings stored);
