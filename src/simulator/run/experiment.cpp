@@ -113,10 +113,12 @@ ExperimentResult Experiment::run() const {
     const Scenario& scenario = *loaded.scenario;
     if (!folder_.empty()) check_run_folder(folder_, scenario, scenario_inputs(scenario, inputs));
 
-    Recording recording{folder_, trace_ ? Recording::Trace::plain : Recording::Trace::none};
-    if (tables_) recording.keep_tables();
+    RunRequest request;
+    if (!folder_.empty())
+      request.recording = Recording{folder_, trace_ ? Recording::Trace::plain : Recording::Trace::none};
+    if (tables_) request.keep_tables();
     nlohmann::json results;
-    RunVerdict verdict = run_trial(scenario, {.recording = recording, .results = &results});
+    RunVerdict verdict = run_trial(scenario, {.request = std::move(request), .results = &results});
     return trial_output(std::move(verdict), json_line(results));
   };
 

@@ -265,7 +265,7 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
                                       shell_word((folder / "scenario.yaml").string())));
   };
 
-  Report report = record_run(scenario, run, recording, std::move(options));
+  Report report = perform_run(run, {.options = std::move(options), .recording = std::move(recording)});
   logs.publish(report.provenance.folder);
   progress.finish(report.result.end.at);
 

@@ -59,7 +59,8 @@ std::string first_difference(const fs::path& scenario, const std::string& expect
       ::execlp(program.c_str(), program.c_str(), "run", scenario.c_str(), "--compress", "--out", then.c_str(), nullptr);
       throw std::runtime_error(std::strerror(errno));
     }
-    const RunVerdict verdict = run_trial(load_scenario(scenario), {.recording = {now, Recording::Trace::compressed}});
+    const Recording recording{now, Recording::Trace::compressed};
+    const RunVerdict verdict = run_trial(load_scenario(scenario), {.request = {.recording = recording}});
     if (!verdict.has_result()) throw std::runtime_error(verdict.reason);
     return std::string();
   };

@@ -25,7 +25,8 @@ namespace {
 using RunFigures = std::vector<FigureValue>;
 
 /// Runs in the child process, and returns its output. Only a run without a folder gives figures.
-std::string run_once(const fs::path& scenario, bool strict, std::uint64_t seed_offset, Recording recording) {
+std::string run_once(const fs::path& scenario, bool strict, std::uint64_t seed_offset,
+                     std::optional<Recording> recording) {
   Overrides overrides;
   if (strict) overrides.set.emplace_back("strict=true");
   Loaded loaded = load_scenario(scenario, overrides);
@@ -33,11 +34,12 @@ std::string run_once(const fs::path& scenario, bool strict, std::uint64_t seed_o
     overrides.seed = loaded.scenario->seed + seed_offset;
     loaded = load_scenario(scenario, overrides);
   }
-  if (loaded.scenario && loaded.scenario->results.trace != TraceKept::always)
-    recording.trace = Recording::Trace::small;
+  if (recording && loaded.scenario && loaded.scenario->results.trace != TraceKept::always)
+    recording->trace = Recording::Trace::small;
   nlohmann::json results;
-  const bool measures = recording.folder.empty();
-  RunVerdict verdict = run_trial(loaded, {.recording = std::move(recording), .results = measures ? &results : nullptr});
+  const bool measures = !recording;
+  RunVerdict verdict =
+      run_trial(loaded, {.request = {.recording = std::move(recording)}, .results = measures ? &results : nullptr});
   // A test gives its own advice, which covers all its seeds.
   std::erase_if(verdict.advisories, [](const RunAdvisory& each) { return each.kind == kUnstatedWarnings; });
   RunFigures figures =
@@ -114,7 +116,7 @@ bool run_trials(const std::vector<fs::path>& scenarios, const TrialPlan& plan,
   const auto job = [&](std::size_t number) {
     const fs::path& scenario = scenarios[number / runs_each];
     if (const std::size_t position = number % runs_each; position > 0)
-      return run_once(scenario, plan.strict, position - 1, {});
+      return run_once(scenario, plan.strict, position - 1, std::nullopt);
     // Compressed, because the trace of a large scenario is hundreds of megabytes.
     const Recording recording{scratch.path() / fmt::format("{}", number), Recording::Trace::compressed};
     std::string output = run_once(scenario, plan.strict, 0, recording);

@@ -18,7 +18,7 @@ double count_instructions(const Row& row) {
   const conclave::Scratch profiles;
   // A dump before each fork resets the counters, so that no child repeats the count of its parent.
   output_of({"/usr/bin/env", "valgrind", "--quiet", "--tool=callgrind", "--trace-children=yes", "--dump-before=fork",
-             "--collect-atstart=no", is_command ? "--toggle-collect=main" : "--toggle-collect=conclave::judge_run(*",
+             "--collect-atstart=no", is_command ? "--toggle-collect=main" : "--toggle-collect=conclave::perform_run(*",
              fmt::format("--callgrind-out-file={}/%p", profiles.path().string()),
              std::filesystem::read_symlink("/proc/self/exe"), "--count", row.title});
   constexpr std::string_view kTotal = "totals: ";

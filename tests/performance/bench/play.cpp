@@ -64,7 +64,7 @@ Played play(const std::string& yaml, const std::filesystem::path& trace, unsigne
     options.observers.push_back(&*writer);
     options.aside = usable_cores() > threads;  // as `conclave run` does
   }
-  const Report report = judge_run(scenario, run, std::move(options), std::move(detail));
+  const Report report = perform_run(run, {.options = std::move(options), .detail = std::move(detail)});
   if (file) file->close();
   played.loop_seconds = loop.seconds();
   played.result = report.result;

@@ -11,7 +11,7 @@ namespace conclave::bench {
 
 struct Played {
   double loading_seconds = 0;  ///< from the text to a platform that is ready to run
-  double loop_seconds = 0;     ///< judge_run: the event loop with checkers and outcomes, as in `conclave run`
+  double loop_seconds = 0;     ///< perform_run: the event loop with checkers and outcomes, as in `conclave run`
   RunResult result;
 
   Measurement messages() const { return {loop_seconds, static_cast<double>(result.metrics.messages_delivered)}; }

@@ -1,5 +1,6 @@
 #include "simulator/run/judge/judged_run.hpp"
 
+#include <fstream>
 #include <optional>
 #include <string>
 #include <utility>
@@ -8,7 +9,6 @@
 #include "simulator/run/causes/cause_tester.hpp"
 #include "simulator/run/judge/liveness_bounds.hpp"
 #include "simulator/run/judge/run_observers.hpp"
-#include "simulator/run/judge/streamed_run.hpp"
 #include "simulator/run/judge/strict_check.hpp"
 #include "simulator/run/results/files/kept_outputs.hpp"
 #include "simulator/run/results/files/trace_recorder.hpp"
@@ -50,8 +50,8 @@ nlohmann::ordered_json folder_only_results(const Report& report, const PreparedR
 }
 
 /// `detail` and `files` are read again after the run, because an observer may give up the work table.
-Report judge_into(const Scenario& scenario, PreparedRun& run, RunOptions options, ResultDetail& detail,
-                  const OutcomeFiles& files) {
+Report judge_into(PreparedRun& run, RunOptions options, ResultDetail& detail, const OutcomeFiles& files) {
+  const Scenario& scenario = run.scenario();
   Expect expect = expect_in(scenario.resolved).value_or(Expect());
   choose_result_detail(scenario, expect, files, detail);
   RunObservers observers(scenario, run, detail, options);
@@ -66,9 +66,8 @@ Report judge_into(const Scenario& scenario, PreparedRun& run, RunOptions options
   return report;
 }
 
-/// Streams the outcome unless `streamed` is null.
-Report record_into(const Scenario& scenario, PreparedRun& run, const Recording& recording, RunOptions options,
-                   std::ifstream* streamed) {
+Report record_into(PreparedRun& run, const Recording& recording, RunOptions options, ResultDetail& detail) {
+  const Scenario& scenario = run.scenario();
   RunFolder folder(recording.folder, &interrupt_asked);
   ApplicationOutputs application_outputs;  // filled when the run is judged, and written with its results
   std::optional<TraceRecorder> trace;
@@ -80,9 +79,8 @@ Report record_into(const Scenario& scenario, PreparedRun& run, const Recording& 
   SlowestPaths slowest;
   if (work_table) options.path_readers.push_back(&slowest);
   std::optional<Output> outcome;
-  if (streamed) outcome.emplace(folder.path() / kOutcomeFile);
+  if (recording.streams) outcome.emplace(folder.path() / kOutcomeFile);
   OutcomeFiles files{work_table ? &*work_table : nullptr, outcome ? &*outcome : nullptr};
-  ResultDetail detail = recording.detail;
 
   bool omitted = false, interests_shrunk = false;
   if (trace && recording.trace == Recording::Trace::small) {
@@ -97,11 +95,11 @@ Report record_into(const Scenario& scenario, PreparedRun& run, const Recording& 
     });
   }
 
-  Report report = judge_into(scenario, run, std::move(options), detail, files);
+  Report report = judge_into(run, std::move(options), detail, files);
   report.result.trace_omitted = omitted;
 
   if (outcome) outcome->close();
-  if (streamed) streamed->open(folder.path() / kOutcomeFile, std::ios::binary);
+  if (outcome && recording.outcome) recording.outcome->open(folder.path() / kOutcomeFile, std::ios::binary);
   if (work_table) work_table->close();
   if (recording.amend) recording.amend(report);
   if (trace) trace->close();
@@ -109,7 +107,7 @@ Report record_into(const Scenario& scenario, PreparedRun& run, const Recording& 
   const Value resolved = LivenessBounds(scenario, run.estimate()).recorded_in(run.resolved());
   if (recording.causes) report.explanation.cause_test = recording.causes->test(report, run, resolved);
 
-  if (!streamed) write_outcome(report, folder);
+  if (!recording.streams) write_outcome(report, folder);
   report.provenance = write_inputs(scenario, resolved, folder, report.amendments.notes);
   const nlohmann::ordered_json kept_outputs = write_kept_outputs(folder.path(), report.amendments.notes);
   write_results(report, folder_only_results(report, run, kept_outputs, slowest), folder);
@@ -121,18 +119,9 @@ Report record_into(const Scenario& scenario, PreparedRun& run, const Recording& 
 
 }  // namespace
 
-Report judge_run(const Scenario& scenario, PreparedRun& run, RunOptions options, ResultDetail detail,
-                 Output* work_table) {
-  return judge_into(scenario, run, std::move(options), detail, {work_table, nullptr});
-}
-
-Report record_run(const Scenario& scenario, PreparedRun& run, const Recording& recording, RunOptions options) {
-  return record_into(scenario, run, recording, std::move(options), nullptr);
-}
-
-Report record_streamed_run(const Scenario& scenario, PreparedRun& run, const Recording& recording, RunOptions options,
-                           std::ifstream& outcome) {
-  return record_into(scenario, run, recording, std::move(options), &outcome);
+Report perform_run(PreparedRun& prepared, RunRequest request) {
+  if (!request.recording) return judge_into(prepared, std::move(request.options), request.detail, {nullptr, nullptr});
+  return record_into(prepared, *request.recording, std::move(request.options), request.detail);
 }
 
 }  // namespace conclave

@@ -3,6 +3,8 @@
 
 #include <filesystem>
 #include <functional>
+#include <iosfwd>
+#include <optional>
 #include <string>
 
 #include "simulator/engine/run.hpp"
@@ -14,11 +16,6 @@ namespace conclave {
 
 class CauseTester;
 
-/// Starts the run and judges it; `options` may bring further observers. Requires that `run` has not been started.
-/// The rows of the work ledger are written to `work_table`, unless that is null.
-Report judge_run(const Scenario& scenario, PreparedRun& run, RunOptions options = {}, ResultDetail detail = {},
-                 Output* work_table = nullptr);
-
 /// Where the results go, and whether with a trace.
 struct Recording {
   /// `small` is plain, and given up beyond kSmallTraceEventsMax (run/results/files/trace_recorder.hpp).
@@ -26,18 +23,29 @@ struct Recording {
   std::filesystem::path folder;
   Trace trace = Trace::plain;
   std::function<void(Report&)> amend{};  ///< adds what only the caller knows, before the report is written
-  ResultDetail detail{};
-  bool work_table = false;           ///< also without a trace
-  CauseTester* causes = nullptr;     ///< borrowed; tests the causes of a failure
+  bool work_table = false;               ///< also without a trace
+  CauseTester* causes = nullptr;         ///< borrowed; tests the causes of a failure
+  /// If true, long lists go to outcome.json without being held in memory. The outcomes of the report then have only
+  /// their summaries, unless `expect` reads them.
+  bool streams = false;
+  /// Borrowed. If the recording streams, it is opened on outcome.json before another run can replace the folder.
+  std::ifstream* outcome = nullptr;
+};
 
-  /// As `conclave run --tables` does.
+struct RunRequest {
+  RunOptions options{};  ///< They may bring further observers.
+  ResultDetail detail{};
+  std::optional<Recording> recording{};  ///< Nothing is written without it.
+
+  /// As `conclave run --tables` does. Call it after setting the recording.
   void keep_tables() {
     detail.cover_all();
-    work_table = true;
+    if (recording) recording->work_table = true;
   }
 };
 
-/// The same, and publishes the results in a folder. Throws OutputError.
-Report record_run(const Scenario& scenario, PreparedRun& run, const Recording& recording, RunOptions options = {});
+/// Executes the run and judges it. With a recording, it publishes the results in a folder, and throws OutputError.
+/// Requires that the run has not been executed.
+Report perform_run(PreparedRun& prepared, RunRequest request);
 
 }  // namespace conclave

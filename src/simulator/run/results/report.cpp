@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <istream>
 
 #include "core/text/json.hpp"
 #include "core/units.hpp"
@@ -11,7 +12,6 @@
 #include "simulator/run/causes/cause_summary.hpp"
 #include "simulator/run/judge/agent_scope.hpp"
 #include "simulator/run/judge/expectations.hpp"
-#include "simulator/run/judge/streamed_run.hpp"
 #include "simulator/run/results/figure_values.hpp"
 #include "simulator/run/results/files/movement_file.hpp"
 #include "simulator/run/results/files/stored_scenario.hpp"

@@ -2,8 +2,10 @@
 #pragma once
 
 #include <filesystem>
+#include <iosfwd>
 #include <nlohmann/json.hpp>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "simulator/run/results/phases/finished_run.hpp"
@@ -11,9 +13,12 @@
 #include "simulator/run/results/phases/run_explanation.hpp"
 #include "simulator/run/results/phases/run_provenance.hpp"
 #include "simulator/run/results/phases/verdicts.hpp"
+#include "simulator/trace/output.hpp"
 #include "simulator/trace/results/run_folder.hpp"
 
 namespace conclave {
+
+inline constexpr std::string_view kOutcomeFile = "outcome.json";
 
 /// A finished run with the results of its later phases.
 struct Report : FinishedRun {
@@ -40,6 +45,9 @@ RunVerdict verdict_of(const Report& report);
 
 /// The object of `conclave run --json`, a contract with scripts.
 nlohmann::ordered_json report_value(const Report& report);
+
+/// Prints that object as a line, for a run that has streamed its `outcome` to a file. Throws OutputError.
+void print_streamed_report(const Report& report, std::istream& outcome, Output& out);
 
 /// Returns the members of that object that are measurements. It may leave out those that no value of `expect` names.
 nlohmann::ordered_json expected_figures_value(const FinishedRun& run, const Measurements& measurements);

@@ -26,7 +26,7 @@ void SecondRun::perform(const Scenario& scenario) const {
   hear_interrupts();
   RunOptions options;
   options.poll = [](Time) { return interrupt_asked.load(); };
-  process_.reply(judge_run(scenario, run, std::move(options)).result.fingerprint.text());
+  process_.reply(perform_run(run, {.options = std::move(options)}).result.fingerprint.text());
 }
 
 void check_determinism(Report& report, const std::string& second) {

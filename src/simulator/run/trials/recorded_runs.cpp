@@ -13,7 +13,6 @@
 #include "core/user_error.hpp"
 #include "simulator/process/jobs.hpp"
 #include "simulator/run/judge/judged_run.hpp"
-#include "simulator/run/judge/streamed_run.hpp"
 #include "simulator/run/results/files/stored_scenario.hpp"
 #include "simulator/run/results/usage/resource_names.hpp"
 #include "simulator/run/trials/given_scenario.hpp"
@@ -56,10 +55,10 @@ std::string record_events(const Scenario& scenario, const fs::path& folder, Caus
     const Recording recording{.folder = folder,
                               .trace = events ? Recording::Trace::none : Recording::Trace::compressed,
                               .work_table = true,
-                              .causes = causes};
+                              .causes = causes,
+                              .streams = true};
 
-    std::ifstream outcome;
-    const Report report = record_streamed_run(scenario, run, recording, std::move(options), outcome);
+    const Report report = perform_run(run, {.options = std::move(options), .recording = recording});
     if (events) events->write(folder);
     return report.result.fingerprint.text();
   } catch (const PlatformError& error) {

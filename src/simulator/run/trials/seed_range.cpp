@@ -66,7 +66,7 @@ SeedResults run_seed_range(const GivenScenario& given, const Overrides& first, s
     const Overrides overrides{.set = first.set, .seed = first_seed + offset, .swarm = first.swarm};
     nlohmann::json results;
     TrialOptions options{.results = &results};
-    options.recording.detail.omit_unread();
+    options.request.detail.omit_unread();
     RunVerdict verdict = run_trial(admit_to_process(text.load(overrides)), std::move(options));
     SeedNumbers numbers = verdict.has_result() ? numbers_in(results) : SeedNumbers();
     return trial_output(std::move(verdict), std::move(numbers));

@@ -11,12 +11,11 @@ namespace conclave {
 
 namespace {
 
-RunVerdict judge_trial_run(const Scenario& scenario, PreparedRun& run, TrialOptions options) {
+RunVerdict judge_trial_run(PreparedRun& run, TrialOptions options) {
   if (options.inspect) options.inspect(run);
-  Recording& recording = options.recording;
-  if (recording.folder.empty() && !options.results) recording.detail.omit_unread();
-  Report report = recording.folder.empty() ? judge_run(scenario, run, std::move(options.run), recording.detail)
-                                           : record_run(scenario, run, recording, std::move(options.run));
+  RunRequest& request = options.request;
+  if (!request.recording && !options.results) request.detail.omit_unread();
+  Report report = perform_run(run, std::move(request));
 
   nlohmann::json own_results;
   nlohmann::json& results = options.results ? *options.results : own_results;
@@ -40,7 +39,7 @@ RunVerdict with_trial_run(const Scenario& scenario, const Judge& judge) try {
 }  // namespace
 
 RunVerdict run_trial(const Scenario& scenario, TrialOptions options) {
-  return with_trial_run(scenario, [&](PreparedRun& run) { return judge_trial_run(scenario, run, std::move(options)); });
+  return with_trial_run(scenario, [&](PreparedRun& run) { return judge_trial_run(run, std::move(options)); });
 }
 
 TrialResult<std::uint64_t> run_limited_trial(const Scenario& scenario, std::uint64_t events_most) {
@@ -52,7 +51,7 @@ TrialResult<std::uint64_t> run_limited_trial(const Scenario& scenario, std::uint
     const auto is_over_limit = [&](Time) {
       return ++polls % polls_per_count == 0 && run.weighted_events() > events_most;
     };
-    RunVerdict judged = judge_trial_run(scenario, run, {.run = {.observers = {}, .poll = is_over_limit}});
+    RunVerdict judged = judge_trial_run(run, {.request = {.options = {.observers = {}, .poll = is_over_limit}}});
     events = run.weighted_events();
     return judged;
   });

@@ -19,8 +19,7 @@
 namespace conclave {
 
 struct TrialOptions {
-  Recording recording{};  ///< nothing is written unless its folder has a name
-  RunOptions run{};
+  RunRequest request{};
   nlohmann::json* results = nullptr;          ///< borrowed; gets the object of `conclave run --json`
   std::function<void(const PreparedRun&)> inspect{};  ///< It is called when the run is built, before its start.
 };

@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <charconv>
 #include <chrono>
+#include <fstream>
 #include <limits>
 #include <optional>
 
@@ -24,7 +25,6 @@
 #include "simulator/run/advice/cost_notes.hpp"
 #include "simulator/run/judge/expectations.hpp"
 #include "simulator/run/judge/judged_run.hpp"
-#include "simulator/run/judge/streamed_run.hpp"
 #include "simulator/run/results/files/output_guard.hpp"
 #include "simulator/run/trials/determinism_check.hpp"
 #include "simulator/run/trials/flow_estimate.hpp"
@@ -139,12 +139,13 @@ void announce_growth(const RunCommand& command, const PreparedRun& run) {
     if (note.kind == kProtocolGrowth) fmt::print(stderr, "{}: note: {}\n", command.file, note.text);
 }
 
-Recording recording_of(const RunCommand& command, const Scenario& scenario) {
-  Recording recording{results_folder(command, scenario), trace_of(command, scenario)};
-  if (command.tables) recording.keep_tables();
-  if (command.waits) ask_for_waits(recording.detail);
-  if (command.no_waits) decline_waits(recording.detail);
-  return recording;
+/// The request has a recording, but no options yet.
+RunRequest request_of(const RunCommand& command, const Scenario& scenario) {
+  RunRequest request{.recording = Recording{results_folder(command, scenario), trace_of(command, scenario)}};
+  if (command.tables) request.keep_tables();
+  if (command.waits) ask_for_waits(request.detail);
+  if (command.no_waits) decline_waits(request.detail);
+  return request;
 }
 
 /// Also warns if `--threads` has no effect.
@@ -169,12 +170,15 @@ struct RecordedRunParts {
 /// Runs and records the scenario. Meanwhile it shows the progress, and then a failure whose causes are being tested.
 Report record_with_progress(const RunCommand& command, const Scenario& scenario, PreparedRun& run,
                             RecordedRunParts& parts) {
-  Recording recording = recording_of(command, scenario);
-  RunOptions options = run_options_of(command, run.plan(), recording);
-  RunProgressLine progress(scenario, run, options);
-  if (!parts.logs.empty()) options.observers.push_back(&parts.logs);
+  RunRequest request = request_of(command, scenario);
+  Recording& recording = *request.recording;
+  request.options = run_options_of(command, run.plan(), recording);
+  RunProgressLine progress(scenario, run, request.options);
+  if (!parts.logs.empty()) request.options.observers.push_back(&parts.logs);
 
   FailurePreview preview;
+  recording.streams = true;
+  recording.outcome = &parts.outcome;
   recording.causes = &parts.causes;
   recording.amend = [&](Report& report) {
     if (parts.second) check_determinism(report, *parts.second);
@@ -182,7 +186,7 @@ Report record_with_progress(const RunCommand& command, const Scenario& scenario,
     if (parts.causes.will_repeat(report, run)) preview.show(report);
   };
 
-  Report report = record_streamed_run(scenario, run, recording, std::move(options), parts.outcome);
+  Report report = perform_run(run, std::move(request));
   preview.clear();
   parts.logs.publish(report.provenance.folder);
   return report;

@@ -131,7 +131,7 @@ RunVerdict judge_written(Scenario scenario, const SearchControl& control) {
   scenario.strict = false;
   ActivityCounter activity;
   const auto stop = [&](Time) { return activity.count > kExecutionEventsMax || control.should_stop(); };
-  return run_trial(scenario, {.run = {.observers = {&activity}, .poll = stop}});
+  return run_trial(scenario, {.request = {.options = {.observers = {&activity}, .poll = stop}}});
 }
 
 }  // namespace

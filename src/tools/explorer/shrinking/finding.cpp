@@ -39,9 +39,10 @@ constexpr int kRepetitions = 6;
 /// goes to `folder`.
 TrialResult<std::vector<std::string>> confirm(const Finding& found, const std::optional<NoReturn>& no_return,
                                               const std::string& file, const std::filesystem::path& folder) {
-  const Recording recording{no_return ? folder : std::filesystem::path()};
+  RunRequest request;
+  if (no_return) request.recording = Recording{folder};
   TrialResult<std::vector<std::string>> trial{
-      run_trial(load_scenario_text(write_yaml(found.document), file), {.recording = recording})};
+      run_trial(load_scenario_text(write_yaml(found.document), file), {.request = std::move(request)})};
   if (no_return && trial.verdict.has_result()) {
     CausalTrace trace(folder / kTraceFile);
     trace.name_protocols(found.document);

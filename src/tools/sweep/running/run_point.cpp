@@ -177,11 +177,11 @@ RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenar
     options.inspect = [&](const PreparedRun& run) {
       figures.settings = settings_of_point(campaign, task.point, scenario, run).text();
     };
-  options.recording.detail.omit_unread();
+  options.request.detail.omit_unread();
   for (const MetricSpec& metric : campaign.sweep.metrics)
     for (const std::string& path : metric.paths()) {
-      options.recording.detail.cover(path);
-      if (names_waits(path)) ask_for_waits(options.recording.detail);
+      options.request.detail.cover(path);
+      if (names_waits(path)) ask_for_waits(options.request.detail);
     }
 
   RunVerdict verdict = run_trial(scenario, std::move(options));
