@@ -45,4 +45,9 @@ void Advisories::note(std::string_view kind, std::string text, NamedValues value
   add_advisory_once(notes, {kind, std::move(text), std::move(values)});
 }
 
+void Advisories::add(const Advisories& other) {
+  warnings.insert(warnings.end(), other.warnings.begin(), other.warnings.end());
+  notes.insert(notes.end(), other.notes.begin(), other.notes.end());
+}
+
 }  // namespace conclave

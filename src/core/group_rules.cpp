@@ -23,11 +23,10 @@ void apply_group_rules(std::span<const ConfiguredGroup> groups, Diagnostics& dia
   for (const auto& [name, rule] : group_rules()) rule(groups, diagnostics, warnings);
 }
 
-void apply_group_rules(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
-                       std::vector<Advisory>& warnings) {
+void apply_group_rules(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics, Advisories& advisories) {
   std::vector<std::string> texts;
   apply_group_rules(groups, diagnostics, texts);
-  warnings.insert(warnings.end(), texts.begin(), texts.end());
+  for (std::string& text : texts) advisories.warnings.emplace_back(std::move(text));
 }
 
 }  // namespace conclave

@@ -61,7 +61,7 @@ bool has_deviated_late(const ObservedSchedule& observed, const ReliableOptions& 
   });
 }
 
-void note_altering_defaults(const ObservedSchedule& observed, const RunFacts& facts, std::vector<Advisory>& notes) {
+void note_altering_defaults(const ObservedSchedule& observed, const RunFacts& facts, Advisories& advisories) {
   const Value* resolved = facts.estimate.options(observed.group->name, observed.layer->name);
   if (!resolved) return;
   ReliableOptions options = reliable_options_in(*resolved);
@@ -82,9 +82,9 @@ void note_altering_defaults(const ObservedSchedule& observed, const RunFacts& fa
   if (names.empty()) return;
 
   const std::string path = fmt::format("agents.{}.{}", observed.group->name, observed.layer->name);
-  notes.push_back({"altered_schedule",
-                   fmt::format("defaults altered the retry schedule of `{}`: {}", path, join_text(settings, ", ")),
-                   {{"option", path}, {"defaults", names}}});
+  advisories.note("altered_schedule",
+                  fmt::format("defaults altered the retry schedule of `{}`: {}", path, join_text(settings, ", ")),
+                  {{"option", path}, {"defaults", names}});
 }
 
 class AlteredSchedules final : public LayerWarningSource {
@@ -120,7 +120,7 @@ class AlteredSchedules final : public LayerWarningSource {
 
   Advisories advisories(const RunFacts& facts) const override {
     Advisories found;
-    for (const ObservedSchedule& observed : schedules_) note_altering_defaults(observed, facts, found.notes);
+    for (const ObservedSchedule& observed : schedules_) note_altering_defaults(observed, facts, found);
     return found;
   }
 

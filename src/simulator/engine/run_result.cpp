@@ -122,9 +122,10 @@ void record_end(const Simulation& simulation, const Executor& executor, const Ru
 
   if (const EarlyEnd& early = simulation.ending.early_end(); early.by != kNobody) {
     const std::string by = simulation.scenario.roster.name(early.by);
-    result.notes.push_back({"ended_by_agent",
-                            fmt::format("{} ended the run at {}", by, rounded(early.requested - kStartOfRun)),
-                            {{"agents", std::vector{by}}, {"time_ns", early.requested}}});
+    result.advisories.notes.push_back(
+        {"ended_by_agent",
+         fmt::format("{} ended the run at {}", by, rounded(early.requested - kStartOfRun)),
+         {{"agents", std::vector{by}}, {"time_ns", early.requested}}});
   }
 }
 
@@ -147,18 +148,18 @@ void record_fault_effects(const Simulation& simulation, const Placement& placeme
 
   if (simulation.scenario.outages.empty()) return;
   for (std::string& note : unused_outages(simulation.scenario, placement))
-    result.notes.push_back({kNoEffect, std::move(note), {{"option", "outages"}}});
+    result.advisories.notes.push_back({kNoEffect, std::move(note), {{"option", "outages"}}});
 }
 
 /// Adds the warnings and notes about the limits of the network model.
 void add_network_advisories(Simulation& simulation, Executor& executor, RunResult& result) {
-  if (!simulation.network.tcp) executor.trunk_loads().report(result.warnings);
-  if (auto warning = limit_warning(simulation.meters)) result.warnings.push_back(std::move(*warning));
+  if (!simulation.network.tcp) executor.trunk_loads().report(result.advisories);
+  if (auto warning = limit_warning(simulation.meters)) result.advisories.warnings.push_back(std::move(*warning));
 
-  if (auto note = simulation.meters.slow_start.text()) result.notes.push_back(std::move(*note));
-  if (auto note = long_queue_note(simulation)) result.notes.push_back(std::move(*note));
-  if (auto note = transfers_note(simulation)) result.notes.push_back(std::move(*note));
-  if (auto note = crashed_sender_note(simulation)) result.notes.push_back(std::move(*note));
+  if (auto note = simulation.meters.slow_start.text()) result.advisories.notes.push_back(std::move(*note));
+  if (auto note = long_queue_note(simulation)) result.advisories.notes.push_back(std::move(*note));
+  if (auto note = transfers_note(simulation)) result.advisories.notes.push_back(std::move(*note));
+  if (auto note = crashed_sender_note(simulation)) result.advisories.notes.push_back(std::move(*note));
 }
 
 /// Records the metrics, with the utilisations of hosts and links.
@@ -168,7 +169,7 @@ void record_usage(const Simulation& simulation, Executor& executor, UsageSampler
   result.metrics.drop_unsent(unsent_at_end(simulation, executor));
   if (simulation.network.tcp)
     simulation.network.tcp->conclude(result.metrics.tcp ? *result.metrics.tcp : result.metrics.tcp.emplace());
-  usage.conclude(executor, result.metrics, result.warnings);
+  usage.conclude(executor, result.metrics, result.advisories);
   result.limited_hosts = limited_times_of_hosts(simulation, placement.hosts, result.metrics.period.until);
 }
 
@@ -192,8 +193,8 @@ void record_idleness(const Simulation& simulation, const Executor& executor, con
 RunResult collect_result(const RunParts& parts, const RunOptions& options, Executor& executor, UsageSampler& usage) {
   Simulation& simulation = *parts.simulation;
   RunResult result;
-  result.notes = parts.notes;
-  for (const std::string& warning : parts.warnings) result.warnings.emplace_back("platform_file", warning);
+  result.advisories.notes = parts.notes;
+  for (const std::string& warning : parts.warnings) result.advisories.warnings.emplace_back("platform_file", warning);
 
   record_end(simulation, executor, options, result);
   record_idleness(simulation, executor, options, result.end);

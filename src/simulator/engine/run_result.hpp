@@ -36,8 +36,8 @@ struct RunResult {
   Hash128 decisions_fingerprint;  ///< of decisions only
   Metrics metrics;
   std::uint64_t events = 0;
-  std::vector<Advisory> warnings;  ///< what of the platform does not count, a line each
-  std::vector<Advisory> notes{};   ///< advice about the network model, a line each
+  /// Its warnings say what of the platform does not count, and its notes give advice about the network model.
+  Advisories advisories{};
   SettledPoint settled{};          ///< by RunOptions::end_rule, whether or not it has ended the run
   Time settled_at = kNever;        ///< the same time, if it has
   bool trace_omitted = false;      ///< for its size; set by whoever records the run

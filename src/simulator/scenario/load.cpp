@@ -109,9 +109,7 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
   draft.assumed.report(diagnostics);
   if (diagnostics.empty()) check_derived_end(scenario, document, diagnostics);
   if (diagnostics.empty()) report_unused_settings(scenario, diagnostics);
-  const Advisories& found = diagnostics.advisories();
-  scenario.warnings.insert(scenario.warnings.end(), found.warnings.begin(), found.warnings.end());
-  scenario.notes.insert(scenario.notes.end(), found.notes.begin(), found.notes.end());
+  scenario.advisories.add(diagnostics.advisories());
   readings = draft.data.readings();
   return std::move(draft.scenario);
 }

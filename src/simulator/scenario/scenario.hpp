@@ -292,8 +292,7 @@ struct Scenario {
   std::optional<OverTimeSection> over_time;
   std::vector<CheckerCatalog::Chosen> checks;
   std::vector<std::string> expected_to_pass;  ///< checkers that `expect` names so, even if they find nothing to judge
-  std::vector<Advisory> warnings;             ///< found while loading
-  std::vector<Advisory> notes;                ///< found while loading; they do not fail `strict`
+  Advisories advisories;                      ///< found while loading
   bool stop_early = false;                    ///< see run/judge/settled_end.hpp
   std::optional<Duration> stop_after_work;    ///< see run/judge/work_end.hpp
   ResultsSection results;

@@ -104,9 +104,10 @@ bool is_valid(const std::string& file, const std::vector<std::string>& set) {
     const Loaded loaded = load_with_readings(file, {.set = set}, readings);
     fmt::print(stderr, "{}", loaded.errors);
     if (!loaded.scenario) return false;
-    for (const Advisory& warning : loaded.scenario->warnings)
+    for (const Advisory& warning : loaded.scenario->advisories.warnings)
       fmt::print(stderr, "{}: warning: {}\n", file, warning.text);
-    for (const Advisory& note : loaded.scenario->notes) fmt::print(stderr, "{}: note: {}\n", file, note.text);
+    for (const Advisory& note : loaded.scenario->advisories.notes)
+      fmt::print(stderr, "{}: note: {}\n", file, note.text);
     print_columns_read(file, loaded.scenario->columns_read);
     print_unused_and_rows(file, *loaded.scenario, readings);
     const std::string error = setup_error(file, *loaded.scenario);

@@ -37,7 +37,7 @@ class Advised(CliTest):
 class Source(unittest.TestCase):
     def test_no_built_in_warning_or_note_is_a_bare_text(self):
         bare = re.compile(r"diagnostics_?\.(warn|note)\(\s*(fmt::|std::|\"[^\"]* )"
-                          r"|(report|result|scenario)\.(warnings|notes)\.(push|emplace)_back\(\s*(fmt::|\"[^\"]* )"
+                          r"|(report|result|scenario)(?:\.advisories)?\.(warnings|notes)\.(push|emplace)_back\(\s*(fmt::|\"[^\"]* )"
                           r"|std::vector<std::string> (warnings|notes)\([^)]*\) const override(?! \{ return \{\}; \})")
         # DataFiles gives a kind to the texts in the report of a file that has been read. A sweep prints those of its references.
         found = [f"{file.relative_to(PROJECT)}: {match[0]}" for file in sorted((PROJECT / "src").rglob("*.[ch]pp"))

@@ -309,8 +309,8 @@ TEST_CASE("a platform file does not choose models") {
       2, [](const View& view, const Input& input, Outbox& out) {
         if (std::holds_alternative<Start>(input) && index(view.self) == 0) out.send(AgentId{1}, parcel(125));
       });
-  REQUIRE(run.result.warnings.size() == 1);
-  CHECK(run.result.warnings[0].text.find("host/model, what/ever") != std::string::npos);
+  REQUIRE(run.result.advisories.warnings.size() == 1);
+  CHECK(run.result.advisories.warnings[0].text.find("host/model, what/ever") != std::string::npos);
   CHECK(run.of(EventKind::delivered, 1).at(0).time == Time(1001us));
 }
 
@@ -391,8 +391,8 @@ TEST_CASE("a trunk that is asked for too much is named where routes are looked u
     if (std::holds_alternative<Start>(input) && index(view.self) < 2)
       out.send(AgentId{index(view.self) + 2}, parcel(12'500'000));
   });
-  REQUIRE(run.result.warnings.size() == 1);
-  CHECK(run.result.warnings[0].text.find("`trunk` was overloaded 2.0 times") != std::string::npos);
+  REQUIRE(run.result.advisories.warnings.size() == 1);
+  CHECK(run.result.advisories.warnings[0].text.find("`trunk` was overloaded 2.0 times") != std::string::npos);
   REQUIRE(run.result.metrics.links.size() == 1);
   CHECK(run.result.metrics.links[0].peak == doctest::Approx(2).scale(0));
 }
@@ -405,7 +405,7 @@ TEST_CASE("a trunk that is asked for more than it can carry is named") {
                   if (!std::holds_alternative<Start>(input) || index(view.self) >= 4) return;
                   out.send(AgentId{index(view.self) + 4}, parcel(12'500'000));
                 })
-        .result.warnings;
+        .result.advisories.warnings;
   };
   const std::vector<Advisory> warnings = run_racks("2Gbps");
   REQUIRE(warnings.size() == 1);  // for the uplink of one rack and the downlink of the other
@@ -499,7 +499,7 @@ TEST_CASE("messages both ways share a plain link") {
   for (const char* more : {"", "<host id='x' speed='1Gf'/>"}) {
     const std::string told = in_child([&] {
       const Recording run = play_on_platform(plain_links(3, more), *more ? 4 : 3, swap);
-      CHECK(run.result.warnings.empty());
+      CHECK(run.result.advisories.warnings.empty());
       std::string times;
       for (std::uint32_t i = 0; i < 4; i++)
         for (const Event& event : run.of(EventKind::delivered, i))
@@ -598,8 +598,8 @@ TEST_CASE("what SimGrid warns of is said") {
       kTwoHosts +
           R"(<link id="l" bandwidth="1Gbps" latency="7"/><route src="a" dst="b"><link_ctn id="l"/></route></zone>)",
       2, [](const View&, const Input&, Outbox&) {});
-  REQUIRE(run.result.warnings.size() == 1);
-  CHECK(run.result.warnings[0].text.find("unit-less value '7'") != std::string::npos);
+  REQUIRE(run.result.advisories.warnings.size() == 1);
+  CHECK(run.result.advisories.warnings[0].text.find("unit-less value '7'") != std::string::npos);
 }
 
 TEST_CASE("agents of one host that send more than its link can carry are named") {
@@ -609,8 +609,9 @@ TEST_CASE("agents of one host that send more than its link can carry are named")
       [](const View& view, const Input& input, Outbox& out) {
         if (std::holds_alternative<Start>(input) && view.self != AgentId{1}) out.send(AgentId{1}, parcel(1'000'000));
       });
-  REQUIRE(run.result.warnings.size() == 1);
-  CHECK(run.result.warnings[0].text.find("the 2 agents on host `host-0` have sent 2.0 times") != std::string::npos);
+  REQUIRE(run.result.advisories.warnings.size() == 1);
+  CHECK(run.result.advisories.warnings[0].text.find("the 2 agents on host `host-0` have sent 2.0 times") !=
+        std::string::npos);
 }
 
 TEST_CASE("a Wi-Fi link carries flows and refuses messages") {

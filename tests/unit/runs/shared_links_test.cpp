@@ -42,7 +42,7 @@ std::vector<Duration> arrivals(const std::string& yaml, const Traffic& traffic) 
         times += fmt::format("{} {} ", message->body->as<Parcel>()->label, nanoseconds(view.now));
       }
     });
-    CHECK(run.result.warnings.empty());
+    CHECK(run.result.advisories.warnings.empty());
     return times;
   }));
   std::vector<Duration> arrived(traffic.size());

@@ -65,12 +65,14 @@ struct Advisory {
 
 std::vector<std::string> texts_of(const std::vector<Advisory>& advisories);
 
-/// The warnings and notes of a run. A text that is already there is not added again.
+/// The warnings and notes of a run. warn() and note() do not add a text that is already there.
 struct Advisories {
   /// Adds a reason why the result may mislead. It fails `--strict`.
   void warn(std::string_view kind, std::string text, NamedValues values = {});
   /// Adds advice that does not fail `--strict`.
   void note(std::string_view kind, std::string text, NamedValues values = {});
+  /// Appends all findings of another source, each at its level and in their order.
+  void add(const Advisories& other);
 
   std::vector<Advisory> warnings{};
   std::vector<Advisory> notes{};

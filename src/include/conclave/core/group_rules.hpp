@@ -37,7 +37,6 @@ using GroupRule = void (*)(std::span<const ConfiguredGroup> groups, Diagnostics&
 bool add_group_rule(std::string_view name, GroupRule rule);
 void apply_group_rules(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
                        std::vector<std::string>& warnings);
-void apply_group_rules(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
-                       std::vector<Advisory>& warnings);
+void apply_group_rules(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics, Advisories& advisories);
 
 }  // namespace conclave

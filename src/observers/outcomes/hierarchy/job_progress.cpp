@@ -300,30 +300,30 @@ RunCauses JobProgress::causes(const RunEnd& end) const {
 /// Expiry is no failure, so it has no causes. But an overload delays all jobs, and these were singled out.
 std::vector<Advisory> JobProgress::notes(Time end) const {
   constexpr std::uint64_t kJobsLeast = 3;
-  std::vector<Advisory> notes;
+  Advisories found;
   if (passed_over_ >= kJobsLeast)
-    notes.push_back(
-        {"passed_over_jobs",
-         fmt::format("{} jobs expired with tasks that had not even started when a later job completed. Unless that "
-                     "job was shorter or had precedence, a member that hangs or is down may have held them "
-                     "(`enforce_deadlines`, `task_timeout`, `timeout`)",
-                     passed_over_),
-         {{"jobs", passed_over_}}});
+    found.note(
+        "passed_over_jobs",
+        fmt::format("{} jobs expired with tasks that had not even started when a later job completed. Unless that "
+                    "job was shorter or had precedence, a member that hangs or is down may have held them "
+                    "(`enforce_deadlines`, `task_timeout`, `timeout`)",
+                    passed_over_),
+        {{"jobs", passed_over_}});
 
   if (const std::uint64_t late = deadlines(end).late_beside_spares; late > 0)
-    notes.push_back({"late_despite_spares",
-                     fmt::format("{} missed the deadline after the root had kept spares back. `staffing: fewest` "
-                                 "leaves no margin for faults, later jobs or errors of its prediction; compare "
-                                 "`staffing: all`",
-                                 counted(late, "job")),
-                     {{"jobs", late}}});
+    found.note("late_despite_spares",
+               fmt::format("{} missed the deadline after the root had kept spares back. `staffing: fewest` "
+                           "leaves no margin for faults, later jobs or errors of its prediction; compare "
+                           "`staffing: all`",
+                           counted(late, "job")),
+               {{"jobs", late}});
 
-  note_false_suspicions(notes);
-  return notes;
+  note_false_suspicions(found);
+  return std::move(found.notes);
 }
 
 /// A real failure can also lead to a few false suspicions, so they must be the majority.
-void JobProgress::note_false_suspicions(std::vector<Advisory>& notes) const {
+void JobProgress::note_false_suspicions(Advisories& advisories) const {
   constexpr std::uint64_t kSuspicionsLeast = 5;
   if (2 * live_suspects_ <= suspicions_) return;
 
@@ -334,10 +334,10 @@ void JobProgress::note_false_suspicions(std::vector<Advisory>& notes) const {
     if (count < kSuspicionsLeast || !timeout || option_in<std::string>(options, "detector") != "timeout") continue;
 
     const std::string path = fmt::format("agents.{}.{}.timeout", group.name, group.protocol);
-    notes.push_back({"false_suspicions",
-                     fmt::format("{} suspicions concerned members that were up, but were not heard within `{}` ({})",
-                                 count, path, rounded(*timeout)),
-                     {{"option", path}, {"group", group.name}, {"value_ns", *timeout}, {"suspicions", count}}});
+    advisories.note("false_suspicions",
+                    fmt::format("{} suspicions concerned members that were up, but were not heard within `{}` ({})",
+                                count, path, rounded(*timeout)),
+                    {{"option", path}, {"group", group.name}, {"value_ns", *timeout}, {"suspicions", count}});
   }
 }
 

@@ -88,7 +88,7 @@ class JobProgress {
   void note_job_event(const Event& event);
   void note_organisation_event(const Event& event);
   Task* find_task(std::uint64_t job, std::uint32_t task);
-  void note_false_suspicions(std::vector<Advisory>& notes) const;
+  void note_false_suspicions(Advisories& advisories) const;
   void explain_failures(RunCauses& causes) const;
   void explain_open_jobs(const RunEnd& end, RunCauses& causes) const;
   void explain_organisation(const RunEnd& end, RunCauses& causes) const;

@@ -171,7 +171,7 @@ std::vector<TrunkUse> TrunkLoads::uses(Time until) const {
 }
 
 /// One warning describes the link with the highest peak, and counts the others.
-void TrunkLoads::report(std::vector<Advisory>& warnings) const {
+void TrunkLoads::report(Advisories& advisories) const {
   constexpr double kFull = 1.001;  // a sender that queues there fills the link, to within rounding
 
   const std::vector<Trunk>& trunks = simulation_.topology.routes.trunks;
@@ -205,12 +205,12 @@ void TrunkLoads::report(std::vector<Advisory>& warnings) const {
       links.size() > 1
           ? fmt::format("; {} overloaded too", counted(links.size() - 1, "other link was", "other links were"))
           : "";
-  warnings.push_back({"overloaded_link",
-                      fmt::format("link `{}` was overloaded {}, which this model ignores, so the latencies are too "
-                                  "short; with `network: {{ transport: tcp }}` or `network: {{ model: flow }}` "
-                                  "messages share it{}",
-                                  trunks[worst].link, overload, others),
-                      {{"link", trunks[worst].link}, {"peak_load", peak(worst)}, {"links", links}}});
+  advisories.warn("overloaded_link",
+                  fmt::format("link `{}` was overloaded {}, which this model ignores, so the latencies are too "
+                              "short; with `network: {{ transport: tcp }}` or `network: {{ model: flow }}` "
+                              "messages share it{}",
+                              trunks[worst].link, overload, others),
+                  {{"link", trunks[worst].link}, {"peak_load", peak(worst)}, {"links", links}});
 }
 
 }  // namespace conclave

@@ -33,7 +33,7 @@ class TrunkLoads {
   /// The peak load of a link's messages and its flows together. The link need not be a trunk.
   double peak_with_flows(const std::string& link, LoadSlices<double> flows_busy_s) const;
   /// Warns of each overloaded trunk, and names the setting that would model its queue.
-  void report(std::vector<Advisory>& warnings) const;
+  void report(Advisories& advisories) const;
 
  private:
   /// The queue that a trunk would have had, in slices of kLoadSlice. It shows a short overload in a long run.

@@ -204,7 +204,7 @@ std::vector<HostUse> UsageSampler::sum_up_hosts(Time until, Metrics& metrics) co
 }
 
 void UsageSampler::warn_of_overloads(const std::vector<HostUse>& hosts, const UsageHistory::Sample& totals,
-                                     std::vector<Advisory>& warnings) const {
+                                     Advisories& advisories) const {
   constexpr double kMuch = 1.01;  // a tolerance, because messages in flight at the end count in full
   const RouteTable& routes = simulation_.topology.routes;
   std::map<std::uint32_t, double> duplex_overloads;
@@ -228,18 +228,19 @@ void UsageSampler::warn_of_overloads(const std::vector<HostUse>& hosts, const Us
 
     const auto duplex = duplex_overloads.find(host);
     if (hosts[host].agents > 1 && load > kMuch) {
-      warnings.push_back(overloaded_host_link(hosts[host], did, load, "for each has a link of its own"));
+      advisories.warnings.push_back(overloaded_host_link(hosts[host], did, load, "for each has a link of its own"));
     } else if (duplex != duplex_overloads.end() && duplex->second > 0) {
-      warnings.push_back(
+      advisories.warnings.push_back(
           overloaded_host_link(hosts[host], "sent and received", duplex->second,
                                "because queued messages do not wait for incoming ones on a half-duplex link"));
     } else if (!totals.flows.empty() && routes.has_access_link(host) && load > kOverloadLeast) {
-      warnings.push_back(overloaded_host_link(hosts[host], did, load, "because flows did not yield to all messages"));
+      advisories.warnings.push_back(
+          overloaded_host_link(hosts[host], did, load, "because flows did not yield to all messages"));
     }
   }
 }
 
-void UsageSampler::conclude(Executor& executor, Metrics& metrics, std::vector<Advisory>& warnings) {
+void UsageSampler::conclude(Executor& executor, Metrics& metrics, Advisories& advisories) {
   const Time end = end_of_activity(simulation_.ending, executor);
   metrics.period = {kStartOfRun, end};
   if (end <= kStartOfRun) return;
@@ -247,7 +248,7 @@ void UsageSampler::conclude(Executor& executor, Metrics& metrics, std::vector<Ad
   std::vector<HostUse> uses = sum_up_hosts(executor.last_event(), metrics);
   const Time measured_until = end_of_link_use(simulation_, end);
   UsageHistory::Sample totals = busy_times(measured_until, executor);
-  warn_of_overloads(uses, totals, warnings);
+  warn_of_overloads(uses, totals, advisories);
   add_cut_off_arrivals(end, totals);
 
   const std::set<std::string_view> queueing = trunks_with_queues(simulation_);

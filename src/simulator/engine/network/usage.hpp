@@ -25,7 +25,7 @@ class UsageSampler {
   void sample(Time now, Executor& executor);
   /// Writes the use in the whole run into its metrics. Adds a warning for each host whose agents have together sent or
   /// received more than its access link could carry.
-  void conclude(Executor& executor, Metrics& metrics, std::vector<Advisory>& warnings);
+  void conclude(Executor& executor, Metrics& metrics, Advisories& advisories);
 
  private:
   UsageHistory::Sample busy_times(Time until, Executor& executor);
@@ -35,7 +35,7 @@ class UsageSampler {
   /// Returns the figures of the hosts that do not depend on a period, and sets the mean waits of `metrics`.
   std::vector<HostUse> sum_up_hosts(Time until, Metrics& metrics) const;
   void warn_of_overloads(const std::vector<HostUse>& hosts, const UsageHistory::Sample& totals,
-                         std::vector<Advisory>& warnings) const;
+                         Advisories& advisories) const;
 
   Simulation& simulation_;
   const std::vector<simgrid::s4u::Host*>& hosts_;

@@ -84,8 +84,8 @@ Duration timer_derived_from(const NetworkEstimate& estimate, const Roster& roste
 }  // namespace
 
 void explain_timers_by_later_peak(const Scenario& scenario, const NetworkEstimate& estimate, Time first_fault,
-                                  std::vector<Advisory>& notes) {
-  for (Advisory& note : notes) {
+                                  Advisories& advisories) {
+  for (Advisory& note : advisories.notes) {
     if (note.kind != "costly_timer" && note.kind != "long_timer") continue;
     const EstimateWithoutPeak calm(scenario, estimate, first_fault);
     if (!calm.differs()) return;

@@ -12,6 +12,6 @@ namespace conclave {
 /// Adds that reason to each note about a timer that would be at most half as long if the load never exceeded its
 /// highest level until `first_fault`. It finds out by deriving the timer again.
 void explain_timers_by_later_peak(const Scenario& scenario, const NetworkEstimate& estimate, Time first_fault,
-                                  std::vector<Advisory>& notes);
+                                  Advisories& advisories);
 
 }  // namespace conclave

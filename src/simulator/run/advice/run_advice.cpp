@@ -31,7 +31,7 @@ std::vector<std::string> RunAdvice::conclude(const PreparedRun& run, const RunEv
   // Loss comes first, because the notes of an auction describe its consequences.
   std::vector<Advisory>& notes = advice.notes;
   if (auto note = lossy_auction_note(evidence, run.estimate())) notes.insert(notes.begin(), *note);
-  add_sufficient_timeouts(evidence.run, run.estimate(), notes);
+  add_sufficient_timeouts(evidence.run, run.estimate(), advice);
 
   if (auto note = signing_note(result, ed25519_signatures_made() - signed_before_)) notes.push_back(*note);
   for (Advisory& note : measurement_notes(evidence, faults)) notes.push_back(std::move(note));
@@ -41,7 +41,7 @@ std::vector<std::string> RunAdvice::conclude(const PreparedRun& run, const RunEv
 
   Time first_fault = kNever;
   for (const TriggeredFault& fault : faults) first_fault = std::min(first_fault, fault.listed.window.from);
-  if (first_fault != kNever) explain_timers_by_later_peak(scenario, run.estimate(), first_fault, notes);
+  if (first_fault != kNever) explain_timers_by_later_peak(scenario, run.estimate(), first_fault, advice);
 
   for (Advisory& note : session_limit_notes(ledger, scenario, run.estimate())) notes.push_back(std::move(note));
   if (auto note = retry_load_note(result.metrics, scenario.roster, run.estimate())) notes.push_back(*note);

@@ -10,11 +10,11 @@
 
 namespace conclave {
 
-void add_sufficient_timeouts(const FinishedRun& run, const NetworkEstimate& estimate, std::vector<Advisory>& notes) {
+void add_sufficient_timeouts(const FinishedRun& run, const NetworkEstimate& estimate, Advisories& advisories) {
   const Metrics& metrics = run.result.metrics;
   if (metrics.messages_dropped[static_cast<std::size_t>(DropReason::loss)] > 0) return;
 
-  for (Advisory& note : notes) {
+  for (Advisory& note : advisories.notes) {
     if (note.kind != "false_suspicions") continue;
     const auto group = std::ranges::find(run.scenario.groups, text_named(note.values, "group"), &GroupSection::name);
     if (group == run.scenario.groups.end()) continue;

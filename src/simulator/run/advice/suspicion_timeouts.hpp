@@ -11,6 +11,6 @@ namespace conclave {
 
 /// Adds a timeout that is long enough to each note `false_suspicions`, if no message was lost and the slowest one can
 /// have made a heartbeat late.
-void add_sufficient_timeouts(const FinishedRun& run, const NetworkEstimate& estimate, std::vector<Advisory>& notes);
+void add_sufficient_timeouts(const FinishedRun& run, const NetworkEstimate& estimate, Advisories& advisories);
 
 }  // namespace conclave

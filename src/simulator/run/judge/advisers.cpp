@@ -46,13 +46,9 @@ WarningSources::WarningSources(const Scenario& scenario, RunOptions& options) {
   }
 }
 
-void WarningSources::advise(const RunFacts& facts, std::vector<Advisory>& warnings,
-                            std::vector<Advisory>& notes) const {
-  for (const auto& source : sources_) {
-    const Advisories own = with_bare_texts(source->advisories(facts), source->warnings(facts), source->notes(facts));
-    warnings.insert(warnings.end(), own.warnings.begin(), own.warnings.end());
-    notes.insert(notes.end(), own.notes.begin(), own.notes.end());
-  }
+void WarningSources::advise(const RunFacts& facts, Advisories& advisories) const {
+  for (const auto& source : sources_)
+    advisories.add(with_bare_texts(source->advisories(facts), source->warnings(facts), source->notes(facts)));
 }
 
 std::vector<ReachedCode> WarningSources::reached() const {
@@ -66,20 +62,19 @@ Advisories advisories_of(const Checker& checker) {
   return with_bare_texts(checker.advisories(), checker.warnings(), checker.notes());
 }
 
-void add_checker_advisories(const CheckerSet& checkers, std::span<const CheckResult> results,
-                            std::vector<Advisory>& warnings, std::vector<Advisory>& notes) {
+void add_checker_advisories(const CheckerSet& checkers, std::span<const CheckResult> results, Advisories& advisories) {
   for (std::size_t i = 0; i < results.size(); i++) {
     const CheckResult& check = results[i];
-    const auto add = [&check](std::vector<Advisory>& list, std::vector<Advisory> own) {
-      for (Advisory& advisory : own) {
-        advisory.text = fmt::format("`{}`: {}", check.name, advisory.text);
-        advisory.values.emplace_back("check", check.name);
-        list.push_back(std::move(advisory));
-      }
+    Advisories own = advisories_of(checkers[i]);
+    if (!check.verdict.holds) own.warnings.clear();
+
+    const auto name_check = [&check](Advisory& advisory) {
+      advisory.text = fmt::format("`{}`: {}", check.name, advisory.text);
+      advisory.values.emplace_back("check", check.name);
     };
-    Advisories advisories = advisories_of(checkers[i]);
-    add(notes, std::move(advisories.notes));
-    if (check.verdict.holds) add(warnings, std::move(advisories.warnings));
+    std::ranges::for_each(own.warnings, name_check);
+    std::ranges::for_each(own.notes, name_check);
+    advisories.add(own);
   }
 }
 

@@ -17,7 +17,7 @@ class WarningSources {
   /// Creates the sources, and adds them to the observers of a run.
   WarningSources(const Scenario& scenario, RunOptions& options);
   /// Requires that the checkers have concluded, because users' checkers can cause warnings.
-  void advise(const RunFacts& facts, std::vector<Advisory>& warnings, std::vector<Advisory>& notes) const;
+  void advise(const RunFacts& facts, Advisories& advisories) const;
   /// Requires that the checkers have concluded.
   std::vector<ReachedCode> reached() const;
 
@@ -30,7 +30,6 @@ class WarningSources {
 Advisories advisories_of(const Checker& checker);
 
 /// Appends the notes of all checkers, and the warnings of those whose verdict holds. `results` are their verdicts.
-void add_checker_advisories(const CheckerSet& checkers, std::span<const CheckResult> results,
-                            std::vector<Advisory>& warnings, std::vector<Advisory>& notes);
+void add_checker_advisories(const CheckerSet& checkers, std::span<const CheckResult> results, Advisories& advisories);
 
 }  // namespace conclave

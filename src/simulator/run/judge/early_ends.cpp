@@ -32,10 +32,10 @@ EarlyEnds::EarlyEnds(const Scenario& scenario, const RunFacts& facts, const EndD
     options.end_rule = work_end_.get();
 }
 
-void EarlyEnds::add_notes(const WorkLedger& ledger, const RunResult& result, std::vector<Advisory>& notes) const {
+void EarlyEnds::add_notes(const WorkLedger& ledger, const RunResult& result, Advisories& advisories) const {
   if (decided_) return;
-  if (auto note = idle_.note(result, settled_.last_event())) notes.push_back(*note);
-  if (auto note = work_end_->note(ledger, result)) notes.push_back(*note);
+  if (auto note = idle_.note(result, settled_.last_event())) advisories.notes.push_back(*note);
+  if (auto note = work_end_->note(ledger, result)) advisories.notes.push_back(*note);
 }
 
 }  // namespace conclave

@@ -20,7 +20,7 @@ class EarlyEnds {
             const UserWork& user_work, RunOptions& options);
 
   /// Call it after the run.
-  void add_notes(const WorkLedger& ledger, const RunResult& result, std::vector<Advisory>& notes) const;
+  void add_notes(const WorkLedger& ledger, const RunResult& result, Advisories& advisories) const;
 
  private:
   SettledEnd settled_;

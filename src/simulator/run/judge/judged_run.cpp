@@ -108,8 +108,8 @@ Report record_into(PreparedRun& run, const Recording& recording, RunOptions opti
   if (recording.causes) report.explanation.cause_test = recording.causes->test(report, run, resolved);
 
   if (!recording.streams) write_outcome(report, folder);
-  report.provenance = write_inputs(scenario, resolved, folder, report.amendments.notes);
-  const nlohmann::ordered_json kept_outputs = write_kept_outputs(folder.path(), report.amendments.notes);
+  report.provenance = write_inputs(scenario, resolved, folder, report.amendments);
+  const nlohmann::ordered_json kept_outputs = write_kept_outputs(folder.path(), report.amendments);
   write_results(report, folder_only_results(report, run, kept_outputs, slowest), folder);
   folder.publish(report.result.end.interrupted ? RunEnding::interrupted : RunEnding::finished);
   report.provenance.folder = folder.target().string();

@@ -27,11 +27,6 @@ bool stores_on_disk(const GroupSection& group) {
   return group.disk && !traits_of(ProtocolKind::kName, group.protocol.name).own_files;
 }
 
-void add_advisories(const Advisories& added, Advisories& all) {
-  all.warnings.insert(all.warnings.end(), added.warnings.begin(), added.warnings.end());
-  all.notes.insert(all.notes.end(), added.notes.begin(), added.notes.end());
-}
-
 /// Adds the checks of the scenario's families. Those that end in the same word as the `listed` one come first.
 void name_applicable_checks(const Scenario& scenario, std::string_view listed, Advisory& warning) {
   constexpr std::size_t kChecksNamedMost = 12;
@@ -125,13 +120,13 @@ FinishedRun RunObservers::close(RunResult result, const ResultDetail& detail, Ex
   resources_ = std::make_unique<const PartResources>(result.metrics, run_.placement(), disks_.get());
   apply_measurement_period(accounts, result);
 
-  Advisories advisories{scenario_.warnings, scenario_.notes};
-  add_advisories(run_.advisories(), advisories);
-  add_advisories({coverage_.missed(result), result.notes}, advisories);
+  Advisories advisories = scenario_.advisories;
+  advisories.add(run_.advisories());
+  advisories.add({coverage_.missed(result), result.advisories.notes});
   PlacementSummary placement = summarise_placement(scenario_, run_.placement());
-  add_advisories({.notes = coverage_.idle_samples(result)}, advisories);
-  add_advisories(coverage_.unknown_phases(), advisories);
-  if (!result.end.interrupted) add_advisories(rule_coverage_->advisories(), advisories);
+  advisories.add({.notes = coverage_.idle_samples(result)});
+  advisories.add(coverage_.unknown_phases());
+  if (!result.end.interrupted) advisories.add(rule_coverage_->advisories());
 
   std::vector<std::string> injected_faults = coverage_.injected(result);
   nlohmann::ordered_json fault_counts = coverage_.counts_value(result);
@@ -155,12 +150,12 @@ Verdicts RunObservers::conclude_checks(const FinishedRun& finished) {
   std::vector<CheckResult> checks = checkers_.conclude(end, &service);
 
   Advisories advisories;
-  warning_sources_->advise(facts_, advisories.warnings, advisories.notes);
+  warning_sources_->advise(facts_, advisories);
   promote_application_notes(faults_.timeline(), finished, advisories);
   note_limited_bounds(LivenessBounds(scenario_, run_.estimate()), checks, advisories);
   add_vacuity_warnings(scenario_, checks, advisories);
   add_scope_notes(scope_, checks, outcomes_, advisories);
-  add_checker_advisories(checkers_, checks, advisories.warnings, advisories.notes);
+  add_checker_advisories(checkers_, checks, advisories);
   return {std::move(checks), std::move(advisories)};
 }
 
@@ -192,7 +187,7 @@ MeasuredWork RunObservers::measure(const FinishedRun& finished, const Verdicts& 
   figures.work = std::move(work.counts);
   figures.work_timing = std::move(work.timing);
   if (!result.end.interrupted)
-    for (const EventWork* source : event_work_) add_advisories({.warnings = source->warnings()}, advisories);
+    for (const EventWork* source : event_work_) advisories.add({.warnings = source->warnings()});
 
   for (const auto& [name, outcome] : outcomes_) performance_->add_cost(name, *outcome, result.end);
   figures.performance = performance_->conclude(ledger, finished, figures.work_timing, figures.over_time, advisories);
@@ -210,7 +205,7 @@ RunExplanation RunObservers::explain(const FinishedRun& finished, const Verdicts
   explanation.causes = find_run_causes(facts_, evidence, outcomes, explanation.advisories);
   explanation.long_timers =
       advice_->conclude(run_, evidence, coverage_.triggered_entries(finished.result), explanation.advisories);
-  early_ends_->add_notes(measured.ledger, finished.result, explanation.advisories.notes);
+  early_ends_->add_notes(measured.ledger, finished.result, explanation.advisories);
   return explanation;
 }
 

@@ -35,7 +35,7 @@ Advisory unstated_warnings_note(const Report& report) {
 }  // namespace
 
 void add_strict_check(Report& report) {
-  std::vector<Advisory> unstated = report.result.warnings;
+  std::vector<Advisory> unstated = report.result.advisories.warnings;
   for (Advisory& warning : report.warnings()) unstated.push_back(std::move(warning));
   const std::size_t stated =
       std::erase_if(unstated, [&](const Advisory& warning) { return states_warning(report.expect, warning.kind); });

@@ -173,7 +173,7 @@ std::vector<Advisory> Report::warnings() const {
 
 std::vector<Advisory> Report::all_warnings() const {
   std::vector<Advisory> all = warnings();
-  all.insert(all.end(), result.warnings.begin(), result.warnings.end());
+  all.insert(all.end(), result.advisories.warnings.begin(), result.advisories.warnings.end());
   return all;
 }
 
@@ -291,11 +291,11 @@ void print_streamed_report(const Report& report, std::istream& outcome, Output& 
 }
 
 RunProvenance write_inputs(const Scenario& scenario, const Value& resolved, const RunFolder& folder,
-                           std::vector<Advisory>& notes) {
+                           Advisories& advisories) {
   const StoredScenario stored(scenario, resolved);
   stored.write_copies(folder.path());
   write_file(folder.path() / "scenario.yaml", stored.text());
-  notes.insert(notes.end(), stored.notes().begin(), stored.notes().end());
+  advisories.add({.notes = stored.notes()});
   return {.scenario_hash = scenario_hash(stored.text() + "\n"), .input_copies = stored.copies()};
 }
 

@@ -15,16 +15,15 @@ namespace conclave {
 
 namespace {
 
-void add_file_texts(const std::string& file, const std::vector<std::string>& found, std::vector<Advisory>& texts) {
+/// The first messages about a file, each with the file's name.
+std::vector<std::string> file_texts(const std::string& file, const std::vector<std::string>& found) {
   constexpr std::size_t kFileTextsMax = 20;
-  const auto add = [&](const std::string& text) {
-    std::string named = fmt::format("{}: {}", file, text);
-    if (std::ranges::find(texts, named, &Advisory::text) == texts.end())
-      texts.push_back({"input_file", std::move(named), {{"file", file}}});
-  };
-
-  for (std::size_t i = 0; i < std::min(found.size(), kFileTextsMax); i++) add(found[i]);
-  if (found.size() > kFileTextsMax) add(fmt::format("{} more messages are not shown", found.size() - kFileTextsMax));
+  std::vector<std::string> texts;
+  for (std::size_t i = 0; i < std::min(found.size(), kFileTextsMax); i++)
+    texts.push_back(fmt::format("{}: {}", file, found[i]));
+  if (found.size() > kFileTextsMax)
+    texts.push_back(fmt::format("{}: {} more messages are not shown", file, found.size() - kFileTextsMax));
+  return texts;
 }
 
 }  // namespace
@@ -67,8 +66,10 @@ void DataFiles::guard(const std::string& file, Location at, const std::function<
 }
 
 void DataFiles::add_report(const std::string& file, const FileReport& report) {
-  add_file_texts(file, report.warnings, scenario_.warnings);
-  add_file_texts(file, report.notes, scenario_.notes);
+  Advisories& advisories = scenario_.advisories;
+  for (const std::string& text : file_texts(file, report.warnings))
+    advisories.warn("input_file", text, {{"file", file}});
+  for (const std::string& text : file_texts(file, report.notes)) advisories.note("input_file", text, {{"file", file}});
 
   std::vector<ColumnReading>& all = scenario_.columns_read;
   std::set<std::tuple<std::string, std::string, std::string>> known;

@@ -259,7 +259,7 @@ void check_groups(Draft& draft) {
                       [&](std::string_view key) { return written_at(*entries, group, key); }, group.disk != nullptr,
                       draft.diagnostics.empty() ? largest_clock_drift(group, draft.scenario) : 0,
                       percent_columns_of(*entries, group, draft.scenario)});
-  apply_group_rules(groups, draft.diagnostics, draft.scenario.warnings);
+  apply_group_rules(groups, draft.diagnostics, draft.scenario.advisories);
 }
 
 void read_agents(Draft& draft) {

@@ -239,7 +239,7 @@ void warn_if_disconnected(const Overlay& overlay, Scenario& scenario) {
 
   const auto inside = static_cast<std::uint32_t>(largest - sizes.begin());
   const auto outside = std::find_if(components.begin(), components.end(), [&](auto each) { return each != inside; });
-  scenario.warnings.push_back(
+  scenario.advisories.warnings.push_back(
       {"disconnected_overlay",
        fmt::format(
            "the overlay of `{}` is disconnected: it has {} components, and the largest holds {} of {} members; for "

@@ -198,7 +198,7 @@ void print_report(const RunCommand& command, const Report& report, const Prepare
     return;
   }
 
-  for (const Advisory& warning : report.result.warnings)
+  for (const Advisory& warning : report.result.advisories.warnings)
     fmt::print(stderr, "{}: warning: {}\n", command.file, warning.text);
   Output out = Output::to_standard_output();
   print_streamed_report(report, outcome, out);

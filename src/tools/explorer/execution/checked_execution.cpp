@@ -131,10 +131,10 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
   std::vector<CheckResult> results = checkers.conclude(end);
 
   if (sources) {
-    std::vector<Advisory> warnings, notes;
-    sources->advise(facts, warnings, notes);
-    add_checker_advisories(checkers, results, warnings, notes);
-    judgement.advisories = listed_advisories(warnings, notes);
+    Advisories advisories;
+    sources->advise(facts, advisories);
+    add_checker_advisories(checkers, results, advisories);
+    judgement.advisories = listed_advisories(advisories.warnings, advisories.notes);
     judgement.reached = sources->reached();
   }
 

@@ -140,7 +140,7 @@ std::optional<WrittenRun> run_as_written(const Scenario& scenario, const SearchC
   const auto verdict = control.in_child([&] { return judge_written(scenario, control); }, -control.limit_s() / 2);
   if (interrupt_asked) return std::nullopt;
   if (!verdict) {
-    WrittenRun written{.warnings = texts_of(scenario.warnings)};
+    WrittenRun written{.warnings = texts_of(scenario.advisories.warnings)};
     written.warnings.emplace_back("the scenario as written takes more than half of --seconds, and was not checked");
     return written;
   }

@@ -14,7 +14,7 @@ namespace conclave {
 
 /// Writes the current ApplicationOutputs, and adds their note. Returns their list for verdict.json, which is null if
 /// there are none. Throws OutputError.
-inline nlohmann::ordered_json write_kept_outputs(const std::filesystem::path& folder, std::vector<Advisory>& notes) {
+inline nlohmann::ordered_json write_kept_outputs(const std::filesystem::path& folder, Advisories& advisories) {
   nlohmann::ordered_json list;
   const ApplicationOutputs* outputs = ApplicationOutputs::current();
   if (!outputs) return list;
@@ -27,7 +27,7 @@ inline nlohmann::ordered_json write_kept_outputs(const std::filesystem::path& fo
     list.push_back({{"copy", kept.copy.string()}, {"hash", kept.hash}});
   }
 
-  if (const auto note = outputs->note(kOutputCopies)) notes.push_back(*note);
+  if (const auto note = outputs->note(kOutputCopies)) advisories.notes.push_back(*note);
   return list;
 }
 
