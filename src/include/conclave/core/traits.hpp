@@ -108,6 +108,8 @@ struct CheckerTraits {
   /// Options that a search replaces if it runs over timely links for the sake of this checker.
   std::string_view timely_search_options{};
   bool judges_marked_work = false;  ///< The checker also judges the units that any protocol marks with work events.
+  /// Its cases are messages of the groups that promise it, to any receiver. So a promise sets no `group`.
+  bool promised_by_senders = false;
 };
 
 /// What a benign behaviour does to its agent.
