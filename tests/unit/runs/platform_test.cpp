@@ -666,7 +666,9 @@ TEST_CASE("agents take all hosts in turn groups that name hosts take those in tu
     group.hosts = hosts;
     scenario.groups.push_back(group);
   }
-  CHECK(place_agents(scenario, {"h0", "h1", "x2", "x3"}) == std::vector<std::uint32_t>{0, 1, 2, 1, 2, 3, 3, 0});
+  const HostZones one_zone{.names = {"all"}, .of_host = {0, 0, 0, 0}};
+  CHECK(place_agents(scenario, {"h0", "h1", "x2", "x3"}, one_zone) ==
+        std::vector<std::uint32_t>{0, 1, 2, 1, 2, 3, 3, 0});
 }
 
 TEST_CASE("host patterns") {
