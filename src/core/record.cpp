@@ -3,12 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdio>
 #include <cstdlib>
 #include <map>
 
 #include "core/component_names.hpp"
 #include "core/record_names.hpp"
-#include "core/released_records.hpp"
 #include "core/user_error.hpp"
 
 namespace conclave {
@@ -27,29 +27,47 @@ const RecordType* registered_type(std::uint32_t tag, std::string_view name) {
 }
 
 bool is_shadowed(const RecordType& type) {
-  return registered_type(~type.tag, type.name) && find_built_in_record_type(type.name) == &type;
+  return type.tag == record_tag(type.name) && registered_type(user_record_tag(type.name), type.name);
+}
+
+/// The names of the C++ types of kinds, by their tags. It includes the kinds of which the program makes no record.
+std::map<std::uint32_t, std::string_view>& claimed_tags() {
+  static std::map<std::uint32_t, std::string_view> names;
+  return names;
+}
+
+std::string tag_conflict(std::string_view name, std::string_view known) {
+  if (known == name) return fmt::format("there already is a kind of message or event named `{}`", name);
+  return fmt::format("the kinds `{}` and `{}` have the same wire tag: rename one", name, known);
 }
 
 thread_local int decode_depth = 0;
 
 }  // namespace
 
+bool codec::claim_tag(std::uint32_t tag, std::string_view name) {
+  const auto [entry, is_new] = claimed_tags().try_emplace(tag, name);
+  if (is_new) return true;
+
+  const bool is_namesake_in_conclave = entry->second == name && tag == record_tag(name);
+  fmt::print(stderr, "error: {}{}\n", tag_conflict(name, entry->second),
+             is_namesake_in_conclave ? ": rename yours, or define it outside the namespace `conclave`" : "");
+
+  constexpr int kExitOfBadInput = 2;
+  std::_Exit(kExitOfBadInput);  // Nothing catches an exception before main.
+}
+
 bool register_record_type(const RecordType& type) {
-  const auto [entry, inserted] = registry().try_emplace(type.tag, &type);
-  if (!inserted && entry->second != &type) {
-    fmt::print(stderr, "internal error: two kinds of record share the wire tag of \"{}\" and \"{}\"\n", type.name,
-               entry->second->name);
-    std::abort();
-  }
+  registry().emplace(type.tag, &type);
   return true;
 }
 
 void declare_record_type(const RecordType& type) {
+  if (const auto claim = claimed_tags().find(type.tag); claim != claimed_tags().end())
+    throw UserError(tag_conflict(type.name, claim->second));
+
   const RecordType* known = registry().try_emplace(type.tag, &type).first->second;
-  if (known == &type) return;
-  if (known->name == type.name)
-    throw UserError(fmt::format("there already is a kind of message or event named `{}`", type.name));
-  throw UserError(fmt::format("the kinds `{}` and `{}` have the same wire tag: rename one", type.name, known->name));
+  if (known != &type) throw UserError(tag_conflict(type.name, known->name));
 }
 
 void withdraw_record_type(const RecordType& type) {
@@ -64,13 +82,8 @@ std::vector<std::string> record_type_names() {
   return names;
 }
 
-std::uint32_t user_record_tag(std::string_view name) {
-  return conclave_released_records::contains(name) ? reserved_record_tag(name) : record_tag(name);
-}
-
 const RecordType* find_built_in_record_type(std::string_view name) {
-  return registered_type(conclave_released_records::contains(name) ? record_tag(name) : reserved_record_tag(name),
-                         name);
+  return registered_type(record_tag(name), name);
 }
 
 const RecordType* find_record_type(std::string_view name) {

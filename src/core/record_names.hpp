@@ -1,8 +1,7 @@
-// Tells a user's kind of record from a built-in kind of the same name. codec::tag_of_kind() has the rule for their
+// Tells a user's kind of record from a built-in kind of the same name. core/record_tags.hpp has the rule for their
 // tags.
 #pragma once
 
-#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,9 +9,6 @@
 #include "core/record.hpp"
 
 namespace conclave {
-
-/// Returns the tag for a user's kind that is declared at run time.
-std::uint32_t user_record_tag(std::string_view name);
 
 /// Returns null if no built-in kind has this name.
 const RecordType* find_built_in_record_type(std::string_view name);

@@ -12,7 +12,6 @@
 
 #include "core/hash.hpp"
 #include "core/main_figures.hpp"
-#include "core/record_names.hpp"
 #include "core/reporting.hpp"
 #include "core/user_error.hpp"
 #include "python/context.hpp"

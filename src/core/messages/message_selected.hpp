@@ -14,7 +14,6 @@ namespace conclave {
 /// too.
 struct MessageSelected : RecordOf<MessageSelected> {
   static constexpr std::string_view kName = "message_selected";
-  static constexpr bool kReservedTag = true;
   std::uint32_t rule = 0;  ///< the rule's position in `messages`
   std::string message;     ///< the name of the message's kind
   std::uint32_t receivers = 0;

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/field_access.hpp"
-#include "core/record_names.hpp"
 
 namespace conclave::python {
 

@@ -83,27 +83,20 @@ TEST_CASE("record: a kind can be declared and withdrawn, but its name must be fr
   CHECK_FALSE(find_record_type("test_declared"));
 }
 
-struct AddedLater : RecordOf<AddedLater> {
-  static constexpr std::string_view kName = "test_added_later";
-  static constexpr bool kReservedTag = true;
-  static void fields(auto&, auto&) {}
-};
+TEST_CASE("record: a user's kind takes the name of a built-in one, which keeps its tag") {
+  const RecordType* built_in = find_record_type("prepare");
+  RecordType own = kRecordType<Weighted>;
+  own.name = built_in->name;
+  own.tag = user_record_tag(own.name);
+  CHECK(built_in->tag == record_tag(own.name));
 
-TEST_CASE("record: a user's kind takes the name of a built-in one, and the released tag stays") {
-  for (const RecordType* built_in : {AddedLater().type, find_record_type("prepare")}) {
-    RecordType own = kRecordType<Weighted>;
-    own.name = built_in->name;
-    own.tag = user_record_tag(own.name);
-    CHECK((own.name == "prepare" ? built_in->tag : own.tag) == record_tag(own.name));
+  declare_record_type(own);
+  CHECK(find_record_type(own.name) == &own);
+  CHECK(find_record_type(selecting_name(*built_in)) == built_in);
 
-    declare_record_type(own);
-    CHECK(find_record_type(own.name) == &own);
-    CHECK(find_record_type(selecting_name(*built_in)) == built_in);
-
-    withdraw_record_type(own);
-    CHECK(find_record_type(own.name) == built_in);
-    CHECK(selecting_name(*built_in) == own.name);
-  }
+  withdraw_record_type(own);
+  CHECK(find_record_type(own.name) == built_in);
+  CHECK(selecting_name(*built_in) == own.name);
 }
 
 TEST_CASE("component names: a name is yielded within one kind, until it is reclaimed") {

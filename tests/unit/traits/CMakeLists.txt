@@ -17,6 +17,12 @@ conclave_finds_files(conclave_with_user_components ${PROJECT_SOURCE_DIR})
 conclave_python_test("user components" ${CMAKE_CURRENT_SOURCE_DIR}/user_components_test.py
                      CONCLAVE=$<TARGET_FILE:conclave_with_user_components>)
 
+add_executable(conclave_misplaced_namesake misplaced_namesake.cpp)
+target_link_libraries(conclave_misplaced_namesake PRIVATE ${CONCLAVE_PARTS})
+add_test(NAME "a namesake in the namespace conclave is refused" COMMAND conclave_misplaced_namesake)
+set_tests_properties("a namesake in the namespace conclave is refused" PROPERTIES PASS_REGULAR_EXPRESSION
+                     "error: .* named `congestion_hint`: rename yours, or define it outside the namespace `conclave`")
+
 add_executable(conclave_run_each run_each.cpp)
 target_link_libraries(conclave_run_each PRIVATE ${CONCLAVE_PARTS})
 

@@ -17,8 +17,9 @@
 #include "words/consensus/congestion.hpp"
 #include "words/consensus/events.hpp"
 
-namespace conclave {
 namespace {
+
+using namespace conclave;
 
 class OwnPrecedence final : public Checker {
  public:
@@ -33,7 +34,7 @@ struct OwnHint : RecordOf<OwnHint> {
 };
 
 static_assert(kRecordTag<CongestionHint> == record_tag("congestion_hint"));
-static_assert(kRecordTag<OwnHint> != kRecordTag<CongestionHint>);
+static_assert(kRecordTag<OwnHint> == ~record_tag("congestion_hint"));
 static_assert(kRecordTag<const OwnHint> == kRecordTag<OwnHint>);
 
 struct DerivedHint : CongestionHint {};
@@ -167,4 +168,3 @@ const bool registered =
     BehaviourCatalog::add<KeepPayments>({.name = "keep_payments", .family = "auction", .summary = "sends no payment"});
 
 }  // namespace
-}  // namespace conclave

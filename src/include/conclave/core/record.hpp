@@ -27,9 +27,7 @@
 #include <vector>
 
 #include "core/meaning.hpp"
-#ifndef CONCLAVE_OWN_BUILD
-#include "core/released_records.hpp"
-#endif
+#include "core/record_tags.hpp"
 
 namespace conclave {
 
@@ -156,18 +154,6 @@ void declare_record_type(const RecordType& type);
 /// Undoes declare_record_type(). Existing records of the kind stay valid.
 void withdraw_record_type(const RecordType& type);
 
-/// 32-bit FNV-1a of a kind's name.
-constexpr std::uint32_t record_tag(std::string_view name) {
-  std::uint32_t hash = 2166136261u;
-  for (const char c : name) hash = (hash ^ static_cast<std::uint8_t>(c)) * 16777619u;
-  return hash;
-}
-
-/// The tag that keeps a kind apart from a namesake, which has the tag record_tag(name).
-constexpr std::uint32_t reserved_record_tag(std::string_view name) {
-  return ~record_tag(name);
-}
-
 namespace codec {  // defined in codec.hpp, for every kind from its list of fields
 template <class Kind>
 void write(const Record& record, Encoding& out, bool skip_signature);
@@ -201,21 +187,7 @@ constexpr auto describe_ordering() -> void (*)(const Record&, OrderingFacts&) {
     return [](const Record& record, OrderingFacts& out) { static_cast<const Kind&>(record).describe_ordering(out); };
   return nullptr;
 }
-/// A user's kind can have any name, but not the tag of a built-in kind. The tags of core/released_records.hpp are part
-/// of fingerprints, so there the user's kind takes the reserved tag. Every other built-in kind takes it itself, by
-/// saying `static constexpr bool kReservedTag = true;`.
-template <class Kind>
-constexpr std::uint32_t tag_of_kind() {
-  if constexpr (requires { requires Kind::kReservedTag; }) return reserved_record_tag(Kind::kName);
-#ifndef CONCLAVE_OWN_BUILD
-  if (conclave_released_records::is_namesake<Kind>()) return reserved_record_tag(Kind::kName);
-#endif
-  return record_tag(Kind::kName);
-}
 }  // namespace codec
-
-template <class Kind>
-inline constexpr std::uint32_t kRecordTag = codec::tag_of_kind<Kind>();
 
 /// Whether `kind` is one of `Kinds`.
 template <class... Kinds>
@@ -250,7 +222,10 @@ inline constexpr RecordType kRecordType{
 /// Derive records from RecordOf<Self>.
 template <class Self>
 struct RecordOf : Record {
-  RecordOf() : Record(kRecordType<Self>) { static_cast<void>(registered); }
+  RecordOf() : Record(kRecordType<Self>) {
+    static_cast<void>(&codec::kHasClaimedTag<Self>);
+    static_cast<void>(registered);
+  }
 
  private:
   inline static const bool registered = register_record_type(kRecordType<Self>);

@@ -11,7 +11,6 @@ namespace conclave {
 /// None of the auctioneer's several `tasks` has the name of the sold work's skill, so the sale takes the next in turn.
 struct SaleTurnNote : RecordOf<SaleTurnNote> {
   static constexpr std::string_view kName = "sale_turn_note";
-  static constexpr bool kReservedTag = true;
   AgentId seller = kNobody;
   static void fields(auto&, auto&) {}
 };

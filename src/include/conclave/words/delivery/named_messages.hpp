@@ -70,7 +70,6 @@ struct RuleLabel {
 /// A message that a rule has selected. The label is a structure, so a fault's `when.fields` never matches its members.
 struct LabelledMessage : RecordOf<LabelledMessage> {
   static constexpr std::string_view kName = "labelled_message";
-  static constexpr bool kReservedTag = true;
   RuleLabel label;
   RecordPtr body;
   static void fields(auto& self, auto& field) {
