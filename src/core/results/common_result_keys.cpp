@@ -175,7 +175,7 @@ std::vector<ResultKeys> run_keys() {
       {"settled_at_ns", "when all work had settled"},
       {"stopped_at_ns", "the end of a run with `stop_after_work` or without `stop_at`"},
       {"wall_time_s", "wall-clock time of the run"},
-      {"verdict$ checks[]{name$ verdict$ state$ detail$ reworded$ kind$ judged values{...} subject{...} "
+      {"verdict$ checks[]{name$ verdict$ state$ detail$ kind$ judged values{...} subject{...} "
        "cases{held violated excused undecided}} "
        "expectations[]{name$ met detail$}",
        "the verdicts"},

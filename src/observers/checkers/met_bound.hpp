@@ -10,11 +10,11 @@
 
 namespace conclave {
 
-/// Adds the waits that did not count against the bound. `detail` omits `heal_at`, because scenarios match its text.
+/// Adds the waits that did not count against the bound.
 inline Verdict met_bound(std::string detail, std::uint64_t judged, bool has_queued, Time heal_at) {
   if (has_queued) detail += kQueuedWorkText;
-  std::string reworded = heal_at > kStartOfRun ? detail + "; the time before `heal_at` does not count" : "";
-  return {.detail = std::move(detail), .judged = judged, .reworded = std::move(reworded)};
+  if (heal_at > kStartOfRun) detail += "; the time before `heal_at` does not count";
+  return {.detail = std::move(detail), .judged = judged};
 }
 
 }  // namespace conclave

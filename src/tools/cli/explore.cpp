@@ -99,7 +99,6 @@ Json finding_json(const Finding& found, const std::string& out) {
                {"faults", Json::array()}});
 
   for (const Value& fault : faults_in(found.document)) json["faults"].push_back(flow_text(fault));
-  if (!found.reworded.empty()) json["reworded"] = found.reworded;
   if (found.seed) json["seed"] = *found.seed;
   if (found.budget) json["budget"] = *found.budget;
   if (found.further_searches > 0) json["further_searches"] = found.further_searches;

@@ -59,7 +59,7 @@ nlohmann::ordered_json failure_json(const FailingScenario& failing, const std::s
 
 void print_failure(const FailingScenario& failing, const std::vector<std::string>& remarks, const std::string& out) {
   fmt::print("{} {}: {}\n", Style(colour_allowed(stdout)).red("✘"), failing.check,
-             CheckVerdict{failing.check, failing.detail, failing.reworded}.text());
+             CheckVerdict{failing.check, failing.detail}.text());
 
   const FaultList faults = faults_in(failing.document);
   for (std::size_t i = 0; i < faults.size(); i++) {

@@ -126,17 +126,14 @@ class Swarm {
     const std::string finding = finding_text(run.verdict, command_.time_limit);
     if (!command_.junit.empty()) cases_.push_back(test_case(run, finding));
     if (finding.empty()) return;
-    if (++findings_ <= kFindingsShown) command_.json ? list(run) : show(run, finding);
+    if (++findings_ <= kFindingsShown) command_.json ? list(run, finding) : show(run, finding);
     if (findings_ == kFindingsShown + 1 && !command_.json) fmt::print("further findings are only counted\n");
   }
 
-  /// Scripts match the text of `finding`, so it is not reworded.
-  void list(const SwarmRun& run) {
-    RunVerdict as_stored = run.verdict;
-    for (CheckVerdict& check : as_stored.checks) check.reworded.clear();
+  void list(const SwarmRun& run, const std::string& finding) {
     shown_.push_back({{"file", run.file},
                       {"seed", run.seed},
-                      {"finding", finding_text(as_stored, command_.time_limit)},
+                      {"finding", finding},
                       {"status", name_of(run.verdict.status)},
                       {"checks", checks_json(run.verdict.failures())},
                       {"repeat", seeded(run.file).command(run.seed)}});

@@ -256,7 +256,7 @@ class Exploration {
   /// Returns the finding for a failure whose first repetition has passed, or has no result.
   Finding unshrunk(const Scenario& scenario, const WrittenRun& written) const {
     const CheckVerdict& failure = *written.verdict.violation_of(written.violated);
-    Finding found{{own_document(request_.file, request_.set), failure.name, failure.detail, failure.reworded, false}};
+    Finding found{{own_document(request_.file, request_.set), failure.name, failure.detail, false}};
     move_document(found.document, scenario, inputs_, request_.out);
     expect_failure(found.document, found.check, found.detail, {});
     return found;

@@ -43,7 +43,7 @@ std::string violation_text(const ExplorationResult& result, const ExplorationOpt
   std::string text = found.origin ? fmt::format("the search violates `{}` after {}", found.check,
                                                 counted(result.state.schedules, "schedule"))
                                   : fmt::format("the scenario violates `{}` before its search", found.check);
-  text += "\n  " + indented(CheckVerdict{found.check, found.detail, found.reworded}.text(), 2);
+  text += "\n  " + indented(CheckVerdict{found.check, found.detail}.text(), 2);
 
   const std::vector<Value> faults = faults_in(found.document);
   for (std::size_t i = 0; i < std::min(faults.size(), kFaultsShownMost); i++) {

@@ -26,7 +26,7 @@ class SenderBelief(CliTest):
     def test_a_run_that_ends_while_an_order_may_hold_the_message_says_so(self):
         result = self.result(OK, "fifo", faults=[LIAR], stop_at="2s")
         self.assertIn("unjudged_cases", [each["kind"] for each in result["advisories"]])
-        self.assertNotIn("all were", result["checks"][0]["detail"])
+        self.assertNotIn("all delivered", result["checks"][0]["detail"])
 
 
 if __name__ == "__main__":

@@ -238,7 +238,7 @@ class Checker(GossipTest):
         """Each hop takes 20 ms and reaches 2 of the 10 receivers."""
         self.simulate(self.ring(check={"within": "90ms", "share": "80%"}))
         detail = self.detail(self.ring(check={"within": "90ms", "share": "81%"}), CHECK_FAILED)
-        self.assertIn("reached 8 of 10 live truthful peers within 90 ms, and needed 9. It missed peer[5], peer[6].", detail)
+        self.assertIn("reached 8 of 10 live honest peers within 90 ms, and needed 9. It missed peer[5], peer[6].", detail)
         self.assertIn("peer[5] received it only after 100 ms, at hop 5", detail)
 
     def test_crashed_peers_and_those_behind_them_are_excused(self):

@@ -48,7 +48,7 @@ class Summary(CliTest):
                          r"✘ completion job 1 of owner\[0\], offered at 0 s, took [\d.]+ s and ended [\d.]+ m?s "
                          r"after its deadline of 500 ms required: every task .* \(`within: 500ms`\)")
 
-    def test_other_commands_show_the_reworded_failure(self):
+    def test_other_commands_show_the_same_failure(self):
         self.write("a.yaml", JOB)
         self.write("s.yaml", "scenario: a.yaml\n")
         for command in ("run a.yaml --seeds 2", "shrink a.yaml", "explore a.yaml", "sweep run s.yaml", "sweep status s.yaml"):
@@ -57,7 +57,7 @@ class Summary(CliTest):
         self.expect(OK, self.conclave("sweep", "run", "s.yaml", "--shard", "1/1", "--journals", "parts"))
         self.expect(OK, self.conclave("sweep", "merge", "merged.sqlite", "parts"))
         self.assertRegex(self.conclave("sweep", "export", "merged.sqlite", "--format", "jsonl").stdout,
-                         r'"detail":"[^"]*hears of the end[^"]*","state":"violated","reworded":"[^"]*after its deadline')
+                         r'"detail":"job 1 of [^"]*after its deadline[^"]*","state":"violated"}')
 
     def test_a_sample_of_losing_bidders_is_marked(self):
         for bidders, sampled in ((5, False), (70, True)):
@@ -71,7 +71,7 @@ class Summary(CliTest):
         lenient = JOB.replace("500ms", "5s")
         printed = self.printed(lenient, "--verbose")
         details = " ".join(check["detail"] for check in self.run_json("a.yaml")["checks"])
-        for shown, kept in (("1 root,", "1 roots,"), ("1 job,", "1 jobs,"), ("proven optimal", "within 0‰ of the optimum")):
+        for shown, kept in (("1 root,", "1 roots,"), ("1 job,", "1 jobs,"), ("proven optimal", "proven optimal")):
             self.assertIn(shown, printed)
             self.assertIn(kept, details)
         for says in ("1 job,", "1 jobs,"):

@@ -161,6 +161,10 @@ class HalfDoneBy8fe675c0(ReleasedHalfDone):
 class HalfDoneBy4d5b46ee(ReleasedHalfDone):
     commit = "4d5b46ee"
 
+    def test_the_consoles_wording_replaces_the_stored_detail(self):
+        exported = self.export("results/loss.sqlite", "--format", "jsonl")
+        self.assertIn('"detail":"3 of 3 requests missed their deadline. The first: request 1', exported)
+
 
 class HalfDoneByD728c291(ReleasedHalfDone):
     """This release also stores settings. `settings.csv` is its `export --settings` after it has merged the journal."""

@@ -91,7 +91,7 @@ class Failures(RaftSweeps):
                          (row["fingerprint"], row["failed_checks"]))
         self.assertEqual(["", ""], [row["failed_checks"] for row in self.rows("--wide", "--where", "failed_check != progress")])
         line = json.loads(self.export("sweep.yaml", "--format", "jsonl").splitlines()[2])
-        self.assertIn("missed their deadline", line["failed_checks"][-1].pop("reworded"))
+        self.assertIn("missed their deadline", line["failed_checks"][-1]["detail"])
         self.assertEqual([{key: check[key] for key in ("name", "detail", "state")} for check in failed], line["failed_checks"])
         self.assertEqual(2, self.status()["by_failed_check"]["progress"])
 

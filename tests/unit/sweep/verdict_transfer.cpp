@@ -14,8 +14,8 @@ RunVerdict sample_verdict() {
           .seed = 7,
           .fingerprint = std::string(300, 'x'),
           .decisions_fingerprint = std::string("a\0b\n", 4),
-          .checks = {{"agreement", "two values", "", CheckState::violated, "violation", {agent(2)}, {{"slot", 1}}},
-                     {"progress", "", "no request", CheckState::vacuous}},
+          .checks = {{"agreement", "two values", CheckState::violated, "violation", {agent(2)}, {{"slot", 1}}},
+                     {"progress", "no request", CheckState::vacuous}},
           .advisories = {{AdvisoryLevel::note, "saturated", "the backlog grew", "saturated requests"}},
           .expectations = {{"verdict", {"expected pass"}}},
           .drawn = {"loss"}};

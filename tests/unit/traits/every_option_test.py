@@ -46,7 +46,7 @@ ANY_MODE = {"hierarchy_member.hysteresis"}
 RESULTS = ("checks", "metrics", "outcome", "work", "work_timing")
 # The results that repeat an option, or that are a hash or a sum of options.
 REPEATED_INPUTS = {
-    "checks": {"detail", "reworded", "values"},
+    "checks": {"detail", "values"},
     "consensus": {"proposal", "decision", "digest", "name", "option", "value_ns"},
     "auction": {"mechanism", "scoring", "weights", "worths", "requirements", "name"},
     "hierarchy": {"coordination", "complexity", "abilities", "capacity", "remaining", "roles_max", "roles_left", "name"},

@@ -84,11 +84,8 @@ class DeliveryChecker : public Checker {
   }
   bool failed() const { return violations_ > 0; }
   /// The verdict on a run of so many cases: the first violation, or `holds` if there was none.
-  Verdict verdict(std::string holds, std::optional<std::uint64_t> judged = {}, const std::string& reworded = {}) const {
-    if (violations_ == 0)
-      return {.detail = prefix_ + std::move(holds),
-              .judged = judged,
-              .reworded = reworded.empty() ? "" : prefix_ + reworded};
+  Verdict verdict(std::string holds, std::optional<std::uint64_t> judged = {}) const {
+    if (violations_ == 0) return {.detail = prefix_ + std::move(holds), .judged = judged};
     Verdict verdict = violation_.verdict(judged);
     verdict.detail = prefix_ + verdict.detail;
     verdict.values.emplace_back("violations", violations_);

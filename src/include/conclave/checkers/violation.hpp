@@ -59,12 +59,9 @@ class Violation {
     values_ = std::move(values);
   }
 
-  /// Gives the violation that has just been noted its Verdict::reworded. Requires that it is the first.
-  void reword(std::string text) { reworded_ = std::move(text); }
-
   /// Requires that a violation has been noted.
   Verdict verdict(std::optional<std::uint64_t> judged) const {
-    return {false, text_, judged, subject_, kind_, values_, false, reworded_};
+    return {false, text_, judged, subject_, kind_, values_};
   }
 
  private:
@@ -72,7 +69,6 @@ class Violation {
   Subject subject_;
   std::string kind_;
   NamedValues values_;
-  std::string reworded_;
 };
 
 }  // namespace conclave

@@ -96,7 +96,6 @@ struct Verdict {
   NamedValues values{};  ///< the facts behind `detail`
   /// The property is an upper bound that a run without cases meets, so a count of 0 does not make the check vacuous.
   bool holds_without_cases = false;
-  std::string reworded{};  ///< `detail` in the manual's terms, if it must keep other words; the console prints it
   /// Without it, each of `judged` counts as a case that could have failed.
   std::optional<CaseCounts> cases{};
 };

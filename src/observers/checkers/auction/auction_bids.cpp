@@ -92,9 +92,8 @@ class AuctionBids final : public Checker {
     for (const Scored& each : doubtful_) judge(each);
     if (violation_) return violation_.verdict(scored_);
     if (scored_ == 0) return no_case_.verdict("no bid has been taken");
-    return {.detail = fmt::format("{} bids, all in time, each bidder's own", scored_),
-            .judged = scored_,
-            .reworded = fmt::format("{} bids accepted, none after the deadline or in another bidder's name", scored_)};
+    return {.detail = fmt::format("{} bids accepted, none after the deadline or in another bidder's name", scored_),
+            .judged = scored_};
   }
 
  private:

@@ -48,8 +48,8 @@ class AuctionDeletion final : public Checker {
     if (deletions_ == 0) return no_case_.verdict("no losing bid whose absence could be judged");
     Verdict verdict{true, fmt::format("{} losing bids left out one by one, the winners stay", deletions_), deletions_};
     if (deletions_ < losers_)
-      verdict.reworded = fmt::format("{}; a sample of the {} losing bidders, with at most {} of each auction",
-                                     verdict.detail, losers_, kDeletionsMax);
+      verdict.detail +=
+          fmt::format("; a sample of the {} losing bidders, with at most {} of each auction", losers_, kDeletionsMax);
     return verdict;
   }
 

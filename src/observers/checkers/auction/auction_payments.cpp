@@ -61,10 +61,9 @@ class AuctionPayments final : public Checker {
     for (const auto& [name, auction] : open_.all()) judged += declined_in(auction);
     if (violation_) return violation_.verdict(judged);
     if (judged == 0) return no_case_.verdict("nobody has been paid");
-    return {.detail = fmt::format("{} payments, {} in all", payments_, units(total_)),
-            .judged = judged,
-            .reworded = fmt::format("{} payments, each as awarded, with a sum of {:.6g}", payments_,
-                                    static_cast<double>(total_) / 1e6)};
+    return {.detail = fmt::format("{} payments, each as awarded, with a sum of {:.6g}", payments_,
+                                  static_cast<double>(total_) / 1e6),
+            .judged = judged};
   }
 
  private:

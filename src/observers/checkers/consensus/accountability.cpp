@@ -69,9 +69,8 @@ class Accountability final : public Checker {
                                      caught_.size(), faulty, accusations_, proven_);
     detail += stake_caught();
     if (caught_.size() < least_) return {false, detail + fmt::format("; at least {} were expected", least_), judged};
-    std::string reworded = "no honest agent was accused" + (accusations_ > 0 ? "; " + detail : "");
-    return with_cases({.detail = std::move(detail), .judged = judged, .reworded = std::move(reworded)},
-                      {.held = any_active_ ? judged : 0});
+    detail = "no honest agent was accused" + (accusations_ > 0 ? "; " + detail : "");
+    return with_cases({.detail = std::move(detail), .judged = judged}, {.held = any_active_ ? judged : 0});
   }
 
  private:

@@ -57,9 +57,8 @@ class Belief final : public Checker {
     });
     if (wrong) return violation(*wrong, beliefs);
     if (beliefs == 0) return {true, "nothing was judged: no honest client has got an answer", beliefs};
-    return {.detail = fmt::format("{} results believed, {} of them of unordered reads", beliefs, reads),
-            .judged = beliefs,
-            .reworded = fmt::format("{} results accepted by clients, {} from unordered reads", beliefs, reads)};
+    return {.detail = fmt::format("{} results accepted by clients, {} from unordered reads", beliefs, reads),
+            .judged = beliefs};
   }
 
  private:
@@ -198,10 +197,9 @@ class Belief final : public Checker {
     }
     subject.events.push_back(completed);
     return {.holds = false,
-            .detail = fmt::format("{} believed {}", roster_.name(request.first), text),
+            .detail = fmt::format("{} accepted {}", roster_.name(request.first), text),
             .judged = beliefs,
-            .subject = std::move(subject),
-            .reworded = fmt::format("{} accepted {}", roster_.name(request.first), text)};
+            .subject = std::move(subject)};
   }
 
   const Roster& roster_;

@@ -45,11 +45,8 @@ class Commitment final : public Checker {
     if (violation_) return violation_.verdict(admitted_);
     if (admitted_ == 0) return {false, fmt::format("no message has been let in, {} refused", refused_), 0};
     return {
-        .detail =
-            fmt::format("{} messages let in, each on record with honest replicas; {} refused", admitted_, refused_),
-        .judged = admitted_,
-        .reworded =
-            fmt::format("{} messages accepted, each as honest replicas agreed; {} refused", admitted_, refused_)};
+        .detail = fmt::format("{} messages accepted, each as honest replicas agreed; {} refused", admitted_, refused_),
+        .judged = admitted_};
   }
 
  private:

@@ -102,12 +102,11 @@ class Deadlock final : public Checker {
       const std::string silence = fmt::format("for {} from {:.6f} s on: {}", rounded(excess_), seconds(silent_since_),
                                               open_.empty() ? "requests were open" : open_text());
       return {.holds = false,
-              .detail = "no replica said a word " + silence,
+              .detail = "the replicas were silent " + silence,
               .judged = asked_,
               .subject = oldest(),
               .kind = "silence",
-              .values = {{"silent_ns", excess_}, {"since_ns", silent_since_}},
-              .reworded = "the replicas were silent " + silence};
+              .values = {{"silent_ns", excess_}, {"since_ns", silent_since_}}};
     }
     return with_cases({true, fmt::format("silent for {} at most while requests were open", rounded(longest_)), asked_},
                       counts);

@@ -156,9 +156,8 @@ class Progress final : public Checker, public EndDemand {
               {{slowest_to_}, {}, {}}};
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
-      verdict.reworded = fmt::format("{} of {} {} missed their deadline. The first: {}", tally_.cases().violated,
-                                     judged_, kinds, earliest_missed_.verdict(judged_).detail);
-      verdict.detail = fmt::format("{} of {} {}: {}", tally_.cases().violated, judged_, kinds, verdict.detail);
+      verdict.detail = fmt::format("{} of {} {} missed their deadline. The first: {}", tally_.cases().violated, judged_,
+                                   kinds, earliest_missed_.verdict(judged_).detail);
       verdict.values.emplace_back("count", tally_.cases().violated);
       return verdict;
     }
@@ -334,9 +333,9 @@ class Progress final : public Checker, public EndDemand {
   /// The longest wait of an open unit that is shorter than the bound.
   Duration longest_unjudged_{};
   Duration longest_latency_{};
-  /// The first late unit in the order of the accounts, which list completed units as they ended. `says` matches it.
+  /// The first late unit in the order of the accounts, which list completed units as they ended. It is the subject.
   Violation violation_;
-  Violation earliest_missed_;             ///< The late unit with the earliest deadline, which the summary names.
+  Violation earliest_missed_;             ///< The late unit with the earliest deadline, which the message names.
   std::pair<Time, Time> earliest_order_;  ///< Its deadline and the time of its offer.
   Subscription demand_;
 };

@@ -39,11 +39,7 @@ class TotalOrder final : public Checker {
   }
 
   Verdict conclude(const RunEnd&) override {
-    if (violation_) {
-      Verdict verdict = violation_.verdict(executions_);
-      if (reworded_) verdict.reworded = reworded_.verdict(executions_).detail;
-      return verdict;
-    }
+    if (violation_) return violation_.verdict(executions_);
     if (executions_ == 0) return {true, "nothing was judged: no honest replica has executed anything", executions_};
     std::string detail = fmt::format("{} requests in one order, {} executions", log_.entries.size(), executions_);
     if (transfers_ > 0) detail += fmt::format("; {} times a replica took over a state", transfers_);
@@ -120,17 +116,13 @@ class TotalOrder final : public Checker {
     const Entry::Content content(executed);
     const Entry& entry = *log.insert(replica.position, {content, PackedPlace(event)}).first;
     if (const Entry::Content& first = entry.content; first != content) {
-      const auto difference = [&](std::string_view position) {
-        return fmt::format(
-            "executed request {} of {} at slot {} {} {}, where {} had executed request {} of {} at "
-            "slot {}{}",
-            executed.request, roster_.name(executed.client), executed.sequence, position, replica.position + 1,
-            roster_.name(entry.by.place().agent), first.request,
-            roster_.name(agent(static_cast<std::uint32_t>(first.client))), first.sequence,
-            first.digest == content.digest ? ", with another result" : "");
-      };
-      if (!violation_) reworded_.note(roster_, event, difference("in position"));
-      fail(event, executed.sequence, difference("as its number"), entry.by.place());
+      const std::string difference = fmt::format(
+          "executed request {} of {} at slot {} in position {}, where {} had executed request {} of {} at slot {}{}",
+          executed.request, roster_.name(executed.client), executed.sequence, replica.position + 1,
+          roster_.name(entry.by.place().agent), first.request,
+          roster_.name(agent(static_cast<std::uint32_t>(first.client))), first.sequence,
+          first.digest == content.digest ? ", with another result" : "");
+      fail(event, executed.sequence, difference, entry.by.place());
     }
     replica.position++;
   }
@@ -175,7 +167,6 @@ class TotalOrder final : public Checker {
   std::uint64_t executions_ = 0;
   std::uint64_t transfers_ = 0;
   Violation violation_;
-  Violation reworded_;  ///< The same violation in the words of the console, if they differ.
 };
 
 const bool registered =

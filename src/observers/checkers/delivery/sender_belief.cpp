@@ -94,11 +94,9 @@ class SenderBelief final : public DeliveryChecker, public EndDemand {
     });
     const std::string arrived = undecided_ == 0 ? "all" : std::to_string(delivered_ - undecided_);
     return with_comparisons(
-        verdict(fmt::format("{} told delivered, {} were; {} told lost, {} of them had arrived all the same", delivered_,
-                            arrived, given_up_, in_vain),
-                delivered_ + given_up_,
-                fmt::format("{} messages confirmed, {} delivered; {} given up, of which {} had been delivered",
-                            delivered_, arrived, given_up_, in_vain)),
+        verdict(fmt::format("{} messages confirmed, {} delivered; {} given up, of which {} had been delivered",
+                            delivered_, arrived, given_up_, in_vain),
+                delivered_ + given_up_),
         {.held = delivered_ + given_up_ - undecided_, .undecided = undecided_});
   }
 

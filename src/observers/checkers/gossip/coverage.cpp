@@ -143,7 +143,6 @@ class CoverageChecker final : public Checker, public TcpStalls {
       const std::uint64_t failed = tally_.cases().violated;
       Verdict verdict = violation_.verdict(judged_);
       verdict.detail = fmt::format("{} of {} messages: {}", failed, judged_, verdict.detail);
-      if (!reworded_.empty()) verdict.reworded = fmt::format("{} of {} messages: {}", failed, judged_, reworded_);
       verdict.values.emplace_back("count", failed);
       return verdict;
     }
@@ -159,12 +158,8 @@ class CoverageChecker final : public Checker, public TcpStalls {
 
     if (judged_ == 0) return {false, "no message could be judged" + detail, 0};
     if (older_ && has_queued_) detail += kQueuedWorkText;
-    Verdict verdict{true, passed(kReleasedTerm) + detail, judged_};
-    if (down_ + cut_off_ == 0) verdict.reworded = passed(kManualTerm) + detail;
-    return verdict;
+    return {true, passed() + detail, judged_};
   }
-
-  static constexpr std::string_view kReleasedTerm = "truthful", kManualTerm = "honest";
 
   using Entry = CoverageLedger::Publications::value_type;
   using TimesByAgent = std::map<AgentId, std::vector<Time>>;
@@ -183,13 +178,13 @@ class CoverageChecker final : public Checker, public TcpStalls {
     bool in_transit;  ///< some copies were neither received nor dropped
   };
 
-  std::string passed(std::string_view honest) const {
+  std::string passed() const {
     const bool whole = options_.share == Probability::of(1);
     const std::string messages =
         fmt::format("{}{} messages", judged_, too_late_ + lost_with_origin_ > 0 ? " judged" : "");
     if (down_ + cut_off_ == 0)
-      return fmt::format("{} reached {} live {} peers within {}", messages,
-                         whole ? "all" : text(options_.share) + " of the", honest, rounded(options_.within));
+      return fmt::format("{} reached {} live honest peers within {}", messages,
+                         whole ? "all" : text(options_.share) + " of the", rounded(options_.within));
     return fmt::format("{} made {} of {} receipts within {}", messages, reached_, receivers_, rounded(options_.within));
   }
 
@@ -399,15 +394,12 @@ class CoverageChecker final : public Checker, public TcpStalls {
                        {"first_missed", first_names(missed)}};
     const std::string why = reason(entry, bound, missed, values);
 
-    const auto told = [&](std::string_view honest) {
-      return fmt::format(
-          "the message that {} published at {:.6f} s reached {} of {} live {} peers within "
-          "{}, and needed {}. It missed {}. {} {}{}",
-          roster_.name(published.agent), seconds(published.time), reached, live, honest, rounded(options_.within),
-          required(live), names(missed), roster_.name(missed.front()), why, note);
-    };
-    reworded_ = told(kManualTerm);
-    violation_.note(told(kReleasedTerm),
+    std::string told = fmt::format(
+        "the message that {} published at {:.6f} s reached {} of {} live honest peers within "
+        "{}, and needed {}. It missed {}. {} {}{}",
+        roster_.name(published.agent), seconds(published.time), reached, live, rounded(options_.within), required(live),
+        names(missed), roster_.name(missed.front()), why, note);
+    violation_.note(std::move(told),
                     {{missed.front(), published.agent}, {{"reached", reached}, {"live", live}}, {published}},
                     kUnfinishedWork, std::move(values));
   }
@@ -434,7 +426,6 @@ class CoverageChecker final : public Checker, public TcpStalls {
   std::uint64_t down_ = 0;       ///< the receipts that are excused because the peer was down
   std::uint64_t cut_off_ = 0;    ///< the receipts that are excused because the peer was cut off
   Violation violation_;
-  std::string reworded_;  ///< the violation's text in the manual's terms
 };
 
 const bool registered = CheckerCatalog::add<CoverageChecker>(

@@ -50,9 +50,7 @@ class AssignmentCertificate final : public Checker {
     if (judged_ == 0) return {false, "nobody has assigned anything", 0};
     const std::string bound =
         gap_ == 0 ? "optimal" : fmt::format("to be within {:g}% of the optimum", static_cast<double>(gap_) / 10);
-    return {.detail = fmt::format("{} assignments, {} proven to be within {}‰ of the optimum", judged_, proven_, gap_),
-            .judged = judged_,
-            .reworded = fmt::format("{} assignments, {} proven {}", judged_, proven_, bound)};
+    return {.detail = fmt::format("{} assignments, {} proven {}", judged_, proven_, bound), .judged = judged_};
   }
 
  private:

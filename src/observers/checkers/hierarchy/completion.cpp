@@ -370,7 +370,7 @@ class Completion final : public Checker, public EndDemand {
                                     counted(abandoned_.without_service(), "job"));
     if (const std::uint64_t open = tally_.cases().undecided; open > 0)
       verdict.detail += fmt::format("; {} others are not due before the end", open);
-    if (reviewed_) verdict.reworded = verdict.detail + "; the reviews of a task count as one more task";
+    if (reviewed_) verdict.detail += "; the reviews of a task count as one more task";
     return verdict;
   }
 
@@ -603,14 +603,10 @@ class Completion final : public Checker, public EndDemand {
     WorkUnit unit = work_->job(accepted.job);
     if (abandoned_.on_accepted(accepted, unit)) unit.state = WorkState::completed;
     if (tally_.add(unit, due, event.time, within_) != Timeliness::late) return;
-    violation_.note(roster_, event,
-                    fmt::format("hears of the end of {}, {} at {:.6f} s, too late", job_name(roster_, accepted.job),
-                                unit.event.time - unit.offered < std::chrono::milliseconds(1) ? "submitted" : "offered",
-                                seconds(unit.offered)),
-                    {{}, {{"job", accepted.job}}, {job->second.since}}, kLateWork, values(due));
-    violation_.reword(fmt::format("{}, offered at {:.6f} s, took {} and ended {} after its deadline of {:.6f} s",
-                                  job_name(roster_, accepted.job), seconds(unit.offered),
-                                  rounded(event.time - unit.offered), rounded(event.time - due), seconds(due)));
+    violation_.note(fmt::format("{}, offered at {:.6f} s, took {} and ended {} after its deadline of {:.6f} s",
+                                job_name(roster_, accepted.job), seconds(unit.offered),
+                                rounded(event.time - unit.offered), rounded(event.time - due), seconds(due)),
+                    {{event.agent}, {{"job", accepted.job}}, {job->second.since, event}}, kLateWork, values(due));
   }
 
   void fail(const Event& event, std::uint64_t job, const std::string& what, std::vector<EventPlace> earlier = {}) {

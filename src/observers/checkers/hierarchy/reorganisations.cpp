@@ -65,15 +65,9 @@ class Reorganisations final : public Checker {
 
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(all_);
-    if (all_ == 0 && members_)
-      return {.detail = "0 changes, 0 of them of the root's own will",
-              .judged = 0,
-              .holds_without_cases = true,
-              .reworded = "no reorganisation"};
+    if (all_ == 0 && members_) return {.detail = "no reorganisation", .judged = 0, .holds_without_cases = true};
     if (all_ == 0) return {false, "nothing has been changed, so nothing could be judged", 0};
-    return {.detail = fmt::format("{} changes, {} of them of the root's own will", all_, voluntary_),
-            .judged = all_,
-            .reworded = fmt::format("{}, {} voluntary", counted(all_, "reorganisation"), voluntary_)};
+    return {.detail = fmt::format("{}, {} voluntary", counted(all_, "reorganisation"), voluntary_), .judged = all_};
   }
 
  private:

@@ -61,13 +61,10 @@ class RoleHolder final : public Checker {
 
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(holders_.size());
-    if (holders_.empty())
-      return {
-          .holds = false, .detail = "nobody has taken a place", .judged = 0, .reworded = "no member joined the tree"};
-    const std::string rest = fmt::format("{} roots, {} tasks begun under a current epoch", roots_.size(), begun_);
-    return {.detail = fmt::format("{} places taken, {}", holders_.size(), rest),
-            .judged = holders_.size(),
-            .reworded = fmt::format("{} filled, {}", counted(holders_.size(), "position"), rest)};
+    if (holders_.empty()) return {false, "no member joined the tree", 0};
+    return {.detail = fmt::format("{} filled, {} roots, {} tasks begun under a current epoch",
+                                  counted(holders_.size(), "position"), roots_.size(), begun_),
+            .judged = holders_.size()};
   }
 
  private:

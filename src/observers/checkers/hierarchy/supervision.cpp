@@ -61,10 +61,7 @@ class SupervisionJudge final : public Checker {
     for (auto& [manager, own] : managers_) close(manager, own);
     if (violation_) return violation_.verdict(incidents_);
     if (incidents_ == 0 && members_)
-      return {.detail = "no manager has lost a report",
-              .judged = 0,
-              .holds_without_cases = true,
-              .reworded = "no manager has lost a subordinate"};
+      return {.detail = "no manager has lost a subordinate", .judged = 0, .holds_without_cases = true};
     if (incidents_ == 0) return {false, "no manager has lost a report", 0};
     return {
         true,

@@ -130,19 +130,14 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
       if (!takes_part(agent, end.at)) continue;
       inside += !outside_.contains(agent);
       if (outside_.contains(agent) && (root_awaits_job(end.at) || is_spare(agent))) continue;
-      if (const Problem problem = judge(agent, place, end.at); !problem.detail.empty() && !is_just_back(agent, end.at))
-        return {.holds = false,
-                .detail = problem.detail,
-                .judged = places_.size(),
-                .subject = {{agent}, {}, {place.joined}},
-                .reworded = problem.reworded};
+      if (const std::string problem = judge(agent, place, end.at); !problem.empty() && !is_just_back(agent, end.at))
+        return {false, problem, places_.size(), {{agent}, {}, {place.joined}}};
     }
     for (const auto& [agent, outside] : outside_)
       if (const std::string problem = judge_outside(agent, outside, end.at); !problem.empty())
         return {false, problem, places_.size(), {{agent}, {}, {outside.left}}};
-    return {.detail = fmt::format("{} members in one tree, at most {} reports each", inside, most_reports_),
-            .judged = places_.size(),
-            .reworded = fmt::format("{} members in one tree, at most {} subordinates each", inside, most_reports_)};
+    return {.detail = fmt::format("{} members in one tree, at most {} subordinates each", inside, most_reports_),
+            .judged = places_.size()};
   }
 
   bool takes_part(AgentId member, Time at) const {
@@ -233,12 +228,6 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
   struct FormerTree {
     std::uint64_t members;
     Time until;
-  };
-
-  /// The texts of a Verdict.
-  struct Problem {
-    std::string detail{};
-    std::string reworded{};
   };
 
   struct Outside {
@@ -444,29 +433,29 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
   }
 
   /// What is wrong with a live member's place at the end; empty if nothing is, or if there is still time.
-  Problem judge(AgentId agent, const Place& place, Time end) const {
+  std::string judge(AgentId agent, const Place& place, Time end) const {
     if (agent == root_) return {};
     AgentId at = place.manager;
     std::set<AgentId> path{agent};
     while (at != kNobody && !is_unreliable(at)) {
-      if (!path.insert(at).second) return {fmt::format("{} is above itself", roster_.name(agent))};
+      if (!path.insert(at).second) return fmt::format("{} is above itself", roster_.name(agent));
       if (const std::optional<Time> dead = down_since(at, end)) {
         if (in_time(*dead, end) || is_kept_from_root(agent, std::max(*dead, root_since_), end)) return {};
         const Time due = std::max(*dead, repairable_since_) + orphaned_;
-        if (!roster_.honest(at)) return {judge_faulty(agent, at, end)};  // the same failure, in its released words
-        return {fmt::format("{} stands below {}, which is gone since {:.6f} s, and has no other place by {:.6f} s",
-                            roster_.name(agent), roster_.name(at), seconds(*dead), seconds(due))};
+        if (!roster_.honest(at)) return judge_faulty(agent, at, end);
+        return fmt::format("{} stands below {}, which is gone since {:.6f} s, and has no other place by {:.6f} s",
+                           roster_.name(agent), roster_.name(at), seconds(*dead), seconds(due));
       }
       if (at == root_) return {};
       const auto above = places_.find(at);
       if (above == places_.end())
-        return {fmt::format("{} reports to {}, which has no place", roster_.name(agent), roster_.name(at))};
+        return fmt::format("{} reports to {}, which has no place", roster_.name(agent), roster_.name(at));
       at = above->second.manager;
     }
     if (at != kNobody) {
       const std::optional<Time> dead = down_since(at, end);
       if (dead && is_kept_from_root(agent, std::max(*dead, root_since_), end)) return {};
-      return {judge_faulty(agent, at, end)};
+      return judge_faulty(agent, at, end);
     }
 
     const Time since = std::max(place.joined.time, root_since_);
@@ -474,8 +463,7 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
 
     // A deposed root that cannot hear of its successor has the deadline of any member outside the tree.
     if (outside_.contains(agent) && lacks_link_to_root(agent, since, end)) return {};
-    return {fmt::format("{} does not stand below the newest root, {}", roster_.name(agent), roster_.name(root_)),
-            fmt::format("{} is not in the tree of the current root, {}", roster_.name(agent), roster_.name(root_))};
+    return fmt::format("{} is not in the tree of the current root, {}", roster_.name(agent), roster_.name(root_));
   }
 
   /// A faulty manager may stand in the tree as long as it is not gone.

@@ -66,9 +66,8 @@ class ModelProgress final : public Checker {
     const CaseCounts& cases = tally_.cases();
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
-      verdict.reworded = fmt::format("{} of {} requests {}missed their deadline. The first: {}", cases.violated,
-                                     judged_, options_.complete ? "failed or " : "", verdict.detail);
-      verdict.detail = fmt::format("{} of {} requests: {}", cases.violated, judged_, verdict.detail);
+      verdict.detail = fmt::format("{} of {} requests {}missed their deadline. The first: {}", cases.violated, judged_,
+                                   options_.complete ? "failed or " : "", verdict.detail);
       verdict.values.emplace_back("count", cases.violated);
       return verdict;
     }

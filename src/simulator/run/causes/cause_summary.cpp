@@ -37,7 +37,7 @@ std::vector<AlikeChecks> alike_checks(const SummaryJson& checks) {
   const auto conclusion = [](SummaryJson check) {
     check.erase("name");
     if (check.at("result") == "needs_faults" || (check.contains("vacuous") && check.contains("without_faults")))
-      for (const char* text : {"detail", "reworded"}) check.at("without_faults").erase(text);
+      check.at("without_faults").erase("detail");
     return check;
   };
 
@@ -71,8 +71,7 @@ void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vect
         {"tested",
          fmt::format("{} without any fault too{}", fail,
                      test.contains("kept_options") ? ", but with settings that were derived for the faults" : ""),
-         shown_verdict(check.at("name").get<std::string>(),
-                       fault_free.value("reworded", fault_free.at("detail").get<std::string>()))});
+         shown_verdict(check.at("name").get<std::string>(), fault_free.at("detail").get<std::string>())});
 
   lines.push_back({"tested", fault_free.at("verdict") == "pass"
                                  ? fmt::format("{} {} without the faults", join_text(group.names, ", "),

@@ -51,7 +51,6 @@ CauseJson test_failed_check(const CauseJson& failed, std::size_t faults, CauseRu
   check["result"] = *roles.fails_without_faults ? "fails_without_faults" : "needs_faults";
   check["without_faults"] = {{"verdict", fault_free.state == CheckState::holds ? "pass" : "fail"},
                              {"detail", fault_free.detail}};
-  if (!fault_free.reworded.empty()) check["without_faults"]["reworded"] = fault_free.reworded;
   if (*roles.fails_without_faults) return check;
 
   check["necessary"] = roles.necessary;

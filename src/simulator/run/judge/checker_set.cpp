@@ -60,15 +60,13 @@ void require_some_evidence(std::span<CheckResult> checks) {
 
 /// Adds the prefix of a vacuous verdict, unless the checker has written it itself.
 void label_as_vacuous(Verdict& verdict) {
-  for (std::string* words : {&verdict.detail, &verdict.reworded})
-    if (!words->empty() && !words->starts_with(kVacuousPrefix)) words->insert(0, kVacuousPrefix);
+  if (!verdict.detail.empty() && !verdict.detail.starts_with(kVacuousPrefix)) verdict.detail.insert(0, kVacuousPrefix);
 }
 
 void describe_service_stop(Verdict& verdict, Time stop_at) {
   const CaseCounts cases = verdict.cases.value_or(CaseCounts());
   const bool has_waited = std::ranges::count(verdict.values, kNothingCounted, &NamedValue::name) == 0;
-  for (std::string* words : {&verdict.detail, &verdict.reworded})
-    if (has_waited && !words->empty()) *words += "; " + service_stop_text(cases, stop_at);
+  if (has_waited && !verdict.detail.empty()) verdict.detail += "; " + service_stop_text(cases, stop_at);
   verdict.values.emplace_back("since_ns", cases.unserved_since);
   if (cases.decided_at > kStartOfRun) verdict.values.emplace_back("deadline_ns", cases.decided_at);
 }

@@ -44,9 +44,8 @@ void judge_check(const ExpectedCheck& expected, const Report& report, std::vecto
       break;
     }
     verdict_met = verdict_met || met;
-    for (const std::string& words : {last, fmt::format("{}: {}", wanted, check.verdict.reworded)})
-      for (const std::string& form : {words, with_singulars(words), shown_verdict(expected.name, words)})
-        words_met = words_met || (met && with_hours(form).find(with_hours(expected.says)) != std::string::npos);
+    for (const std::string& form : {last, with_singulars(last), shown_verdict(expected.name, last)})
+      words_met = words_met || (met && with_hours(form).find(with_hours(expected.says)) != std::string::npos);
   }
   if (!found) {
     problems.push_back(fmt::format("check {}: expected {}, and it is not there", expected.name, wanted));

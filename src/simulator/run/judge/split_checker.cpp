@@ -40,8 +40,8 @@ std::string listed_parts(std::span<const std::string> names) {
   return named.size() == names.size() ? text : fmt::format("{} and {} more", text, names.size() - named.size());
 }
 
-std::string labelled_text(const PartVerdict& part, bool reworded) {
-  std::string_view text = reworded && !part.verdict.reworded.empty() ? part.verdict.reworded : part.verdict.detail;
+std::string labelled_text(const PartVerdict& part) {
+  std::string_view text = part.verdict.detail;
   if (text.starts_with(kVacuousPrefix)) text.remove_prefix(kVacuousPrefix.size());
   return fmt::format("`{}`: {}", part.name, text);
 }
@@ -53,8 +53,7 @@ Verdict verdict_of_first(const PartVerdicts& parts) {
   const std::string others = names.size() > 1 ? "; likewise " + listed_parts(std::span(names).subspan(1)) : "";
 
   Verdict verdict = parts.front()->verdict;
-  verdict.detail = labelled_text(*parts.front(), false) + others;
-  if (!verdict.reworded.empty()) verdict.reworded = labelled_text(*parts.front(), true) + others;
+  verdict.detail = labelled_text(*parts.front()) + others;
   verdict.values.emplace_back("instances", std::move(names));
   return verdict;
 }
@@ -63,17 +62,13 @@ Verdict verdict_of_first(const PartVerdicts& parts) {
 Verdict verdict_of_all(PartVerdicts parts) {
   std::stable_partition(parts.begin(), parts.end(),
                         [](const PartVerdict* part) { return !part->verdict.subject.events.empty(); });
-  const auto text = [&](bool reworded) {
-    std::vector<std::string> texts;
-    for (std::size_t i = 0; i < std::min(parts.size(), kPartsNamed); i++)
-      texts.push_back(labelled_text(*parts[i], reworded));
-    if (parts.size() > kPartsNamed) texts.push_back(fmt::format("holds in {} more", parts.size() - kPartsNamed));
-    return join_text(texts, " · ");
-  };
+
+  std::vector<std::string> texts;
+  for (std::size_t i = 0; i < std::min(parts.size(), kPartsNamed); i++) texts.push_back(labelled_text(*parts[i]));
+  if (parts.size() > kPartsNamed) texts.push_back(fmt::format("holds in {} more", parts.size() - kPartsNamed));
 
   Verdict verdict = parts.front()->verdict;
-  verdict.detail = text(false);
-  verdict.reworded = text(true) == verdict.detail ? "" : text(true);
+  verdict.detail = join_text(texts, " · ");
   if (verdict.subject.events.empty()) verdict.values.clear();
   return verdict;
 }

@@ -61,7 +61,6 @@ Json value_of(const CheckResult& check, const Roster& roster) {
   out["state"] = name_of(passes_untested ? CheckState::vacuous : check.state());
   out["kind"] = verdict_kind(check);
   out["values"] = named_values_json(verdict.values);
-  if (!verdict.reworded.empty()) out["reworded"] = verdict.reworded;
   return out;
 }
 
@@ -189,13 +188,8 @@ std::string Report::verdict() const {
 CheckVerdict verdict_of(const CheckResult& check) {
   const Verdict& verdict = check.verdict;
   const Things& things = verdict.subject.things;
-  return {check.name,
-          verdict.detail,
-          verdict.reworded,
-          check.state(),
-          verdict_kind(check),
-          verdict.subject.agents,
-          {things.begin(), things.end()}};
+  return {check.name,          verdict.detail,         check.state(),
+          verdict_kind(check), verdict.subject.agents, {things.begin(), things.end()}};
 }
 
 RunVerdict verdict_of(const Report& report) {

@@ -63,7 +63,6 @@ struct FailingScenario {
   Value document;  ///< with an `expect` section that names the failure
   std::string check;
   std::string detail;
-  std::string reworded;            ///< see Verdict
   bool complete = true;            ///< no limit ended the shrinking
   std::vector<FaultStory> causes;  ///< Each fault has one, if the faults were explained.
   Robustness held;

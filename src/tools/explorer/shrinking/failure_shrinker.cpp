@@ -92,7 +92,6 @@ class FailureShrinker {
 
     make_faults_exact(shrunk);
     shrunk.detail = failure_.detail;
-    shrunk.reworded = failure_.reworded;
     shrunk.runs = control_.schedules();
     shrunk.trials = trials_;
 

@@ -82,7 +82,7 @@ Finding unconfirmed_finding(const SearchedDocuments& documents, const std::strin
                             const ExactCounterexample& exact, std::optional<Value> document = std::nullopt) {
   const std::string& out = documents.request.out;
   Finding found{{document ? std::move(*document) : documents.of(exact.failing, exact.stop_at, exact.cut_at), check,
-                 exact.detail, "", exact.complete, exact.causes}};
+                 exact.detail, exact.complete, exact.causes}};
   if (exact.failing.seed != documents.variant.quick.seed) found.seed = exact.failing.seed;
 
   expect_failure(found.document, check, exact.detail, exact.causes);
@@ -114,7 +114,6 @@ std::optional<Finding> confirmed_finding(const SearchedDocuments& documents, con
   found.confirmed = true;
   found.detail = violation->detail;
   found.document.find("expect")->set("because", Value::scalar(found.detail, true));
-  found.reworded = violation->reworded;
   found.at_no_return = trial->figures;
   found.held = test_robustness(found, out, control);
   return found;

@@ -232,7 +232,7 @@ std::string sentence_of_pass(const Json& checks) {
   return text + ".";
 }
 
-/// A check's message as the console shows it.
+/// A check's message as the console shows it. A folder of an earlier release can have that text in `reworded`.
 std::string shown_detail(const Json& check) {
   return shown_verdict(check.at("name").get<std::string>(),
                        check.value("reworded", check.at("detail").get<std::string>()));

@@ -111,7 +111,6 @@ Json to_json(const RunRecord& run) {
   std::vector<std::size_t> vacuous;  // positions in `failed_checks`
   for (const CheckVerdict& check : run.failed_checks) {
     line["failed_checks"].push_back(Json::array({check.name, check.detail}));
-    if (!check.reworded.empty()) line["failed_checks"].back().push_back(check.reworded);
     if (check.state == CheckState::vacuous) vacuous.push_back(line["failed_checks"].size() - 1);
   }
   if (!vacuous.empty()) line["vacuous_checks"] = vacuous;
@@ -144,8 +143,8 @@ RunRecord run_of(const Json& line) {
   for (const Json& metric : line.at("metrics")) run.metrics.push_back({metric.at(0), metric.at(1), metric.at(2)});
   const auto vacuous = line.value("vacuous_checks", std::vector<std::size_t>());
   for (const Json& check : line.value("failed_checks", Json::array())) {
-    CheckVerdict failure = stored_failure(check.at(0), check.at(1));
-    if (check.size() > 2) failure.reworded = check.at(2).get<std::string>();
+    // Earlier releases added the console's wording as a third item.
+    CheckVerdict failure = stored_failure(check.at(0), check.at(check.size() > 2 ? 2 : 1));
     if (std::ranges::count(vacuous, run.failed_checks.size()) > 0) failure.state = CheckState::vacuous;
     run.failed_checks.push_back(std::move(failure));
   }

@@ -26,7 +26,7 @@ void store_verdict(const RunVerdict& verdict, RunRecord& run) {
 
   for (const CheckVerdict& check : verdict.checks)
     if (check.state != CheckState::holds)
-      run.failed_checks.push_back({check.name, table_line(check.detail), table_line(check.reworded), check.state});
+      run.failed_checks.push_back({check.name, table_line(check.detail), check.state});
   for (const RunAdvisory& advisory : verdict.advisories) {
     auto& texts = advisory.level == AdvisoryLevel::note ? run.notes : run.warnings;
     texts.push_back(table_line(advisory.text));
@@ -54,7 +54,7 @@ RunVerdict stored_verdict(const RunRecord& run) {
 
 CheckVerdict stored_failure(std::string name, std::string detail) {
   const CheckState state = detail.starts_with(kVacuousPrefix) ? CheckState::vacuous : CheckState::violated;
-  return {std::move(name), std::move(detail), {}, state};
+  return {std::move(name), std::move(detail), state};
 }
 
 }  // namespace conclave

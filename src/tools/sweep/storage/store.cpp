@@ -89,10 +89,6 @@ CREATE TABLE IF NOT EXISTS failed_checks (
   run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, name TEXT NOT NULL, detail TEXT NOT NULL
 ) STRICT;
 CREATE INDEX IF NOT EXISTS failed_checks_of_run ON failed_checks (run);
-CREATE TABLE IF NOT EXISTS reworded_checks (
-  run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, detail TEXT NOT NULL, reworded TEXT NOT NULL
-) STRICT;
-CREATE INDEX IF NOT EXISTS reworded_checks_of_run ON reworded_checks (run);
 CREATE TABLE IF NOT EXISTS vacuous_checks (  -- those of failed_checks that had no case to examine
   run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, name TEXT NOT NULL, detail TEXT NOT NULL
 ) STRICT;
@@ -206,7 +202,7 @@ struct Store::Parts {
   bool has_run_notes = false;
   bool has_advisories = false;
   bool has_settings = false;
-  bool has_reworded_checks = false;
+  bool has_reworded_checks = false;  ///< only in a file that an earlier version has written
   bool has_states = false;  ///< the tables vacuous_checks and missed_expectations
   bool has_whole_results = false;
   bool has_announced_wait = false;
@@ -447,17 +443,17 @@ struct Store::Parts {
              [&](const std::string& name, const std::string& detail) {
                run.failed_checks.push_back(stored_failure(name, detail));
              });
-    if (has_reworded_checks && !run.failed_checks.empty())
-      each_row("SELECT detail, reworded FROM reworded_checks WHERE run = ?",
-               [&](const std::string& detail, const std::string& reworded) {
-                 for (CheckVerdict& check : run.failed_checks)
-                   if (check.detail == detail) check.reworded = reworded;
-               });
     if (has_states && !run.failed_checks.empty())
       each_row("SELECT name, detail FROM vacuous_checks WHERE run = ?",
                [&](const std::string& name, const std::string& detail) {
                  for (CheckVerdict& check : run.failed_checks)
                    if (check.name == name && check.detail == detail) check.state = CheckState::vacuous;
+               });
+    if (has_reworded_checks && !run.failed_checks.empty())  // after the states, which refer to the stored `detail`
+      each_row("SELECT detail, reworded FROM reworded_checks WHERE run = ?",
+               [&](const std::string& detail, const std::string& reworded) {
+                 for (CheckVerdict& check : run.failed_checks)
+                   if (check.detail == detail) check.detail = reworded;
                });
     if (has_states)
       each_row("SELECT name, detail FROM missed_expectations WHERE run = ? ORDER BY rowid",
@@ -491,8 +487,6 @@ struct Store::Parts {
     };
     for (const CheckVerdict& check : run.failed_checks) {
       insert_row("INSERT INTO failed_checks VALUES (?, ?, ?)", check.name, check.detail);
-      if (!check.reworded.empty())
-        insert_row("INSERT INTO reworded_checks VALUES (?, ?, ?)", check.detail, check.reworded);
       if (check.state == CheckState::vacuous)
         insert_row("INSERT INTO vacuous_checks VALUES (?, ?, ?)", check.name, check.detail);
     }

@@ -32,7 +32,7 @@ CheckState stored_check_state(const nlohmann::ordered_json& check) {
 }
 
 std::string CheckVerdict::text() const {
-  std::string_view words = reworded.empty() ? detail : reworded;
+  std::string_view words = detail;
   if (state == CheckState::vacuous && words.starts_with(kVacuousPrefix)) words.remove_prefix(kVacuousPrefix.size());
   return shown_verdict(name, words);
 }
@@ -99,7 +99,6 @@ nlohmann::ordered_json checks_json(const std::vector<CheckVerdict>& checks) {
   for (const CheckVerdict& check : checks) {
     list.push_back({{"name", check.name}, {"detail", check.detail}, {"state", name_of(check.state)}});
     if (!check.kind.empty()) list.back()["kind"] = check.kind;
-    if (!check.reworded.empty()) list.back()["reworded"] = check.reworded;
   }
   return list;
 }

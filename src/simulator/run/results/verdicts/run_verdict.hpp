@@ -26,8 +26,7 @@ inline constexpr std::string_view kVacuousPrefix = "nothing was judged: ";
 
 struct CheckVerdict {
   std::string name;
-  std::string detail;      ///< as the results store it, and as users match it
-  std::string reworded{};  ///< see Verdict
+  std::string detail;  ///< as the results store it, and as users match it
   CheckState state = CheckState::violated;
   std::string kind{};
   // The subject of a failure, without the numbers of its events, which differ from run to run.
@@ -40,7 +39,7 @@ struct CheckVerdict {
   std::string shown() const;
 
   bool operator==(const CheckVerdict&) const = default;
-  auto members() { return std::tie(name, detail, reworded, state, kind, agents, things); }
+  auto members() { return std::tie(name, detail, state, kind, agents, things); }
 };
 
 enum class AdvisoryLevel : std::uint8_t { warning, note };
