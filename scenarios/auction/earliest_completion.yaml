@@ -1,5 +1,5 @@
 # Five equal robots accept queues of tasks. The auctioneer scores the promised time of completion, so each task goes to
-# an idle robot and is done 10.1 s after its request. With the default criteria, known robots collect long queues.
+# an idle robot and is done 10 s after its request. With the default criteria, known robots collect long queues.
 title: an auction that scores the time of completion
 seed: 7
 platform: { star: { hosts: 6 } }

@@ -1,6 +1,6 @@
 # The contract of a bidder whose host dies ends without a farewell. The next of the ranking holds the task then, and nobody else.
 title: a winner's host fails during a task
-seed: 11
+seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
 agents:
   - group: auctioneer

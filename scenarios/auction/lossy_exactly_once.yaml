@@ -1,5 +1,5 @@
 # The auction of lossy.yaml, draw for draw, over a layer that sends again what was lost: no contract is executed although its
-# auctioneer believes that it has failed (there 18 of 200 were), and every task is done, for 2.3 times the messages and 1.8
+# auctioneer believes that it has failed (there 17 of 200 were), and every task is done, for 2.1 times the messages and 1.8
 # times the bytes.
 title: a contract net with exactly-once delivery and 10% message loss
 seed: 7

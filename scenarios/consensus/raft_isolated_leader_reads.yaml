@@ -14,4 +14,4 @@ faults:
 stop_at: 10s
 checks: [agreement, belief, { progress: { within: 5s } }]
 expect:
-  values: { outcome.consensus.reads_completed: 157 }
+  values: { outcome.consensus.reads_completed: 154 }

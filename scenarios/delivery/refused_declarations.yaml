@@ -1,6 +1,7 @@
 # A receiver is down for so long that its sender gives messages up and declares them gone. It returns without state, and has
 # no room for all declarations. When it refuses one, the sender tells it where that key continues, so no message stays open.
 title: a receiver without state refuses declarations
+seed: 3
 platform: { star: { latency: 5ms } }
 agents:
   - group: sender

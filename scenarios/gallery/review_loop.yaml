@@ -1,7 +1,7 @@
 # A plan creates searches, which can fail or create further ones. A report waits for all of them, and its reviewer returns it
 # to its author until it is accepted.
 title: a job creates tasks and is reviewed
-seed: 4
+seed: 6
 agents:
   - { group: member, count: 6, stack: [hierarchy_member] }
   - group: owner

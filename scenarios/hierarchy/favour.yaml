@@ -1,5 +1,5 @@
-# A manager gives everything to one of its reports. All is done, but later. At the end of the job the root compares what the workers
-# of each team have done: one much, the others nothing. The manager has to go, and the second job takes a third less.
+# A manager gives everything to one of its reports. All is done, but later. At the end of each job the root compares what the workers
+# of each team have done: one much, the others nothing. After the second job, the manager has to go.
 title: a manager that favours one subordinate is removed
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

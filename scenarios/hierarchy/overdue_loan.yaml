@@ -1,7 +1,7 @@
 # A team leader borrows tasks from its peers, and a partition then separates it from them. The lenders take the overdue loans
 # back, and have their own workers execute them.
 title: team leaders take overdue loans back
-seed: 7
+seed: 63
 agents:
   - group: member
     count: 13

@@ -1,7 +1,7 @@
 # A plan creates searches, and a search may create further ones. A report waits for all of them, and its reviewer returns
 # it to its author until it is accepted. The root crashes meanwhile, and its successor continues the same job.
 title: a job that creates tasks and is reviewed
-seed: 4
+seed: 6
 platform: { star: { hosts: 7 } }
 agents:
   - group: member

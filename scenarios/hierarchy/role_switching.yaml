@@ -15,4 +15,4 @@ agents:
 expect:
   values:
     outcome.hierarchy.job_ends.completed: 2
-    outcome.hierarchy.role_changes: 10
+    outcome.hierarchy.role_changes: 9

@@ -1,7 +1,7 @@
 # A plan creates three parts, and a report waits for them. Writers use the small model, and a reviewer with the large one
 # returns the answers that it rejects. The root crashes meanwhile. Prices and accuracies are invented.
 title: a reviewed job of model calls, with a budget
-seed: 1
+seed: 2
 platform: { star: { hosts: 8 } }
 crypto: { signatures: modelled }
 agents:

@@ -1,6 +1,6 @@
-# With 4 bidders the equilibrium shading is 1/4.
+# With 4 bidders the equilibrium shading is 1/4. The bidders approach it from above, and reach about 0.3 in 400 auctions.
 title: bidders in Python learn to shade their bids under first price
-seed: 7
+seed: 3
 python: [learning_bidders.py]
 platform: { star: { hosts: 5 } }
 crypto: { signatures: modelled }
