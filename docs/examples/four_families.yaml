@@ -1,6 +1,5 @@
 # A hierarchy divides jobs into tasks and auctions them, a PBFT board agrees on every award,
 # and delivery layers carry all messages, which `witness` reports to their checkers. No timer is set.
-edition: 4
 title: a thousand agents in all four families
 platform:
   regions:

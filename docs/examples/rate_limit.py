@@ -41,7 +41,7 @@ class Assistant(ModelAgent):
 MODEL = {"name": "small", "first_token": "1s", "per_token": "10ms",
          "prices": {"input": 1, "output": 10}}
 SCENARIO = {
-    "edition": 4, "python": [__file__], "stop_at": "1h",
+    "python": [__file__], "stop_at": "1h",
     "agents": [
         {"group": "provider", "stack": ["model_provider"],
          "model_provider": {"models": [MODEL], "limits": {"requests": 60}, "retry_after": True}},

@@ -1,4 +1,3 @@
-edition: 2
 seed: 1
 platform: { star: { hosts: 2 } }
 agents:
@@ -11,4 +10,4 @@ agents:
     stack: [python_application]
     python_application: { run: client.py, arguments: ["http://service-0:8000"] }
 stop_at: 10s
-strict: true  # a client that never ends, or an exception in a handler, causes a warning
+strict: true  # an exception in a handler causes only a warning

@@ -1,4 +1,3 @@
-edition: 4
 agents:
   - group: service
     stack: [python_application]

@@ -1,6 +1,5 @@
 # Five auctioneers, one in each region, sell 100 tasks to 1,000 bidders. 10% of the bidders are Byzantine, and one auctioneer
 # crashes in the middle of an auction. No timer is set. Every task of the other auctioneers is done.
-edition: 4
 title: 1,000 bidders in five regions, 100 of them Byzantine
 seed: 7
 platform:

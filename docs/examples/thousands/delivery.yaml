@@ -1,6 +1,5 @@
 # A thousand peers in five regions exchange unicasts while ten publishers broadcast to all of them. A tenth of the peers
 # are Byzantine or crash. No timer is set. Every message between honest agents must arrive exactly once and in order.
-edition: 4
 title: exactly-once FIFO delivery among a thousand agents
 seed: 7
 platform: { file: platforms/wan_5_regions.xml }

@@ -1,6 +1,5 @@
 # 1,000 members in five regions execute two jobs of 3,000 tasks. 10% of the members are Byzantine, and the root crashes during
 # the first job. No timer is set. Every task is done.
-edition: 4
 title: 1,000 members in five regions, 100 of them Byzantine
 seed: 7
 platform:

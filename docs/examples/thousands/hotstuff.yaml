@@ -1,5 +1,4 @@
 # 1,000 HotStuff replicas in 21 regions, of which 100 are Byzantine. The first leader crashes during its reign. No timer is set.
-edition: 4
 title: 1,000 HotStuff replicas replace a crashed leader
 seed: 1
 platform: { file: platforms/wan_21_regions.xml }

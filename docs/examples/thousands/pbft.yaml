@@ -1,6 +1,5 @@
 # 1,000 PBFT replicas in 21 regions, of which 100 are Byzantine. The primary crashes after the first request. No timer is set.
 # With signature lists and a full NEW-VIEW, the view change alone would send tens of gigabytes.
-edition: 4
 title: 1,000 PBFT replicas replace a crashed primary
 seed: 1
 platform: { file: platforms/wan_21_regions.xml }

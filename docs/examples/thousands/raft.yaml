@@ -1,5 +1,4 @@
 # 1,000 Raft replicas in 21 regions. First 100 of them crash, then the leader. No timer is set.
-edition: 4
 title: 1,000 Raft replicas elect a new leader
 seed: 1
 platform: { file: platforms/wan_21_regions.xml }

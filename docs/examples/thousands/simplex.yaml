@@ -1,5 +1,4 @@
 # 1,000 Simplex replicas in 21 regions, of which 100 are Byzantine. The leader of the second view crashes. No timer is set.
-edition: 4
 title: 1,000 Simplex replicas nullify the view of a crashed leader
 seed: 1
 platform: { file: platforms/wan_21_regions.xml }

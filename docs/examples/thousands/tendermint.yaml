@@ -1,5 +1,4 @@
 # 1,000 Tendermint replicas in 21 regions, of which 100 are Byzantine. The proposer of the second height crashes. No timer is set.
-edition: 4
 title: 1,000 Tendermint replicas pass over a crashed proposer
 seed: 1
 platform: { file: platforms/wan_21_regions.xml }

@@ -1,5 +1,4 @@
 # Each message has its own fixed timer and a deadline. Peers restart with their state, but lose their timers.
-edition: 4
 x-components: [at_least_once]
 platform: { star: { latency: 5ms } }
 agents:

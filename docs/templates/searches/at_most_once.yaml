@@ -1,5 +1,4 @@
 # Duplicates arrive after the window has moved on, or after their sender has lost its state.
-edition: 4
 x-components: [at_most_once]
 platform: { star: { latency: 5ms } }
 agents:

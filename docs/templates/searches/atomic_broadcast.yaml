@@ -1,5 +1,4 @@
 # All peers broadcast at once, while leaders change and a peer can fall behind the history.
-edition: 4
 x-components: [atomic_broadcast]
 platform: { star: { latency: 1ms } }
 agents:

@@ -1,5 +1,4 @@
 # The members of a hierarchy sell their tasks.
-edition: 4
 x-components: [auctioned, least_loaded]
 platform: { star: { latency: 1ms } }
 agents:

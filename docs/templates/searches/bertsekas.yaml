@@ -1,5 +1,4 @@
 # Two buyers each assign two tasks at once, in rounds of falling prices.
-edition: 4
 x-components: [bertsekas]
 platform: { star: { latency: 5ms } }
 agents:

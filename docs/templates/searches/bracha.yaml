@@ -1,5 +1,4 @@
 # Two members broadcast at once, and any one member may be Byzantine.
-edition: 4
 x-components: [bracha]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Chains of unicasts among three peers. Headers have little room, so some messages wait for a permit.
-edition: 4
 x-components: [causal]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Broadcasts and their answers fill a small buffer, and some are given up.
-edition: 4
 x-components: [causal]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Robots in a ring share out a fixed set of tasks, so they learn some bids only through others.
-edition: 4
 x-components: [cbba]
 platform: { star: { latency: 5ms } }
 agents:

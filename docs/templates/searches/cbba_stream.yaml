@@ -1,5 +1,4 @@
 # Tasks keep arriving, and those of a crashed robot are allocated again.
-edition: 4
 x-components: [cbba]
 platform: { star: { latency: 1ms } }
 agents:

@@ -1,5 +1,4 @@
 # Two buyers have replicas agree on their awards.
-edition: 4
 x-components: [committed]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Bids reserve nothing, so a seller can win more tasks than it can hold. Tasks have data, and sellers can lose their state.
-edition: 4
 x-components: [confirmed_contract_net, spotis]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Two buyers compete for sellers that can hold one task each.
-edition: 4
 x-components: [contract_net, auctioneer, bidder, weighted_sum]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Four conversations with different orders share one reliable layer.
-edition: 4
 x-components: [conversations]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Messages depend on earlier ones, which may be given up or forgotten.
-edition: 4
 x-components: [dag]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # A search invents no forged bids or poor results, so this scenario states them.
-edition: 4
 x-components: [auctioneer]
 platform: { star: { latency: 5ms } }
 agents:

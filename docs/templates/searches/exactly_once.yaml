@@ -1,5 +1,4 @@
 # Full windows and delayed acknowledgements, while peers restart without their state.
-edition: 4
 x-components: [exactly_once, traffic]
 platform: { star: { latency: 5ms } }
 agents:

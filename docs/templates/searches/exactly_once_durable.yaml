@@ -1,5 +1,4 @@
 # Messages, their order and their confirmations must survive power failures.
-edition: 4
 x-components: [exactly_once, fifo]
 platform: { star: { latency: 5ms } }
 agents:

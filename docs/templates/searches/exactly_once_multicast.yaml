@@ -1,5 +1,4 @@
 # Multicasts are given up after few attempts, so the receivers have to skip gaps.
-edition: 4
 x-components: [exactly_once, per_key]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # A receiver's disk must remember what was delivered. No layer above it discards a duplicate.
-edition: 4
 x-components: [exactly_once]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Without a reliable layer, the receiver asks for missing messages, and skips those that the sender has forgotten.
-edition: 4
 x-components: [fifo]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # New messages arrive after any loss. The sender has forgotten most of a burst, so the receiver must still have room for it.
-edition: 4
 x-components: [fifo]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Two sellers always tie, and work starts without an acceptance.
-edition: 4
 x-components: [first_price]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Bids differ in price and quality, and tasks have a deadline.
-edition: 4
 x-components: [first_score, quasi_linear]
 platform: { star: { latency: 5ms } }
 agents:

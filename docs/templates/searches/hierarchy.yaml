@@ -1,5 +1,4 @@
 # A tree with two levels of managers serves two owners, while members fail and the root is replaced.
-edition: 4
 x-components: [hierarchy_member, job_owner, adaptive]
 platform: { star: { latency: 1ms } }
 agents:

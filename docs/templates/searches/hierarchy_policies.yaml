@@ -1,5 +1,4 @@
 # A hierarchy with spares gives up on failed jobs and on tasks that lose workers, while members fail and the root is replaced.
-edition: 4
 x-components: [hierarchy_member, job_owner]
 platform: { star: { latency: 1ms } }
 agents:

@@ -1,5 +1,4 @@
 # Locks, view changes, snapshots and power failures, with a Byzantine replica.
-edition: 4
 x-components: [hotstuff]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Skipped leaders, garbage collection, snapshots and power failures, with a Byzantine validator.
-edition: 4
 x-components: [mysticeti]
 platform: { star: { latency: 5ms } }
 agents:

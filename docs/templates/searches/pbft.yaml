@@ -1,5 +1,4 @@
 # View changes, checkpoints, a full window, state transfer and power failures, with a Byzantine replica.
-edition: 4
 x-components: [pbft]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Reads that bypass the log, and the short form of view changes. Checkpoints are rarer, so new views repeat more slots.
-edition: 4
 x-components: [pbft]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Two of three members are replaced, while the leader answers reads under a lease and clocks drift.
-edition: 4
 x-components: [raft]
 platform: { star: { latency: 1ms } }
 agents:

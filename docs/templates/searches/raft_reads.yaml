@@ -1,5 +1,4 @@
 # Reads that bypass the log, and PreVote. It takes five replicas before a vote that is counted twice can form a majority.
-edition: 4
 x-components: [raft]
 platform: { star: { latency: 1ms } }
 agents:

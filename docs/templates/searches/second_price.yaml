@@ -1,5 +1,4 @@
 # One seller costs more than the lower reserve, and any one may be Byzantine.
-edition: 4
 x-components: [second_price, truthful]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Bids differ in price and quality. The bidding has a fixed deadline, and a task has few attempts.
-edition: 4
 x-components: [second_score]
 platform: { star: { latency: 5ms } }
 agents:

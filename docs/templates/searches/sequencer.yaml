@@ -1,5 +1,4 @@
 # All peers broadcast at once. The sequencer may restart, but keeps its state.
-edition: 4
 x-components: [sequencer]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Nullified views, snapshots and power failures, with a Byzantine replica.
-edition: 4
 x-components: [simplex]
 platform: { star: { latency: 5ms } }
 agents:

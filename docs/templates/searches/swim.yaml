@@ -1,5 +1,4 @@
 # Members crash, or return without their state. Without faults, nobody may be declared dead.
-edition: 4
 x-components: [swim]
 platform: { star: { latency: 5ms } }
 agents:

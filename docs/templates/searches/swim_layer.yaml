@@ -1,5 +1,4 @@
 # SWIM runs beside other traffic. Members crash, or restart with their state but without their timers.
-edition: 4
 x-components: [swim_layer]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,6 +1,5 @@
 # Under the faults of a search, a live member may be declared dead. Under these it may not, because indirect probes bypass a
 # broken link, and a member that was briefly cut off refutes its suspicion.
-edition: 4
 x-components: [swim]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Locks, later rounds, snapshots and power failures, with a Byzantine validator.
-edition: 4
 x-components: [tendermint]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Validators have unequal stakes, and one of them is replaced.
-edition: 4
 x-components: [tendermint]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # Two buyers each assign two tasks at once.
-edition: 4
 x-components: [vcg]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # The delivery checks judge the messages of an ordinary protocol.
-edition: 4
 x-components: [witness]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,5 +1,4 @@
 # An auctioneer buys the execution of tasks from bidders. Each request is one auction.
-edition: 4
 platform: { star: { latency: 5ms } }
 agents:
   - group: auctioneer

@@ -1,5 +1,4 @@
 # Replicas spread large proposals as erasure-coded fragments.
-edition: 4
 platform: { star: { latency: 5ms, bandwidth: 100Mbps } }
 agents:
   - { group: replica, count: 10, stack: [coded, tendermint] }

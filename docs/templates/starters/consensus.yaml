@@ -1,5 +1,4 @@
 # Replicas agree on the order of requests. The checks and the end of the run follow from the stacks.
-edition: 4
 platform: { star: { latency: 5ms } }   # or { file: platforms/wan_5_regions.xml }
 agents:
   - group: replica

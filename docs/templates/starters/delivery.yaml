@@ -1,5 +1,4 @@
 # Peers send each other messages through layers that repair what the links do to them.
-edition: 4
 platform: { star: { latency: 10ms } }
 agents:
   - group: peer

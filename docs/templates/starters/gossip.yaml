@@ -1,5 +1,4 @@
 # Peers spread messages over a random graph.
-edition: 4
 platform: { star: { latency: 25ms, bandwidth: 50Mbps } }
 agents:
   - group: peer

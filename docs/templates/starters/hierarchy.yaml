@@ -1,5 +1,4 @@
 # Members elect a root, which arranges them in a tree and delegates tasks. Each request is one job.
-edition: 4
 platform: { star: { latency: 5ms } }
 agents:
   - group: member

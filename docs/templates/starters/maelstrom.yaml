@@ -1,6 +1,5 @@
 # External programs speak Maelstrom's protocol. Replace the shipped program with your own.
 # Each node is a process, so your program decides how many fit into the memory.
-edition: 4
 agents:
   - { group: n, count: 3, program: [tests/programs/node.py, broadcast], speaks: maelstrom }
   - group: c

@@ -1,5 +1,4 @@
 # Members detect each other's failures with SWIM.
-edition: 4
 agents:
   - { group: member, count: 20, stack: [swim] }
 faults:

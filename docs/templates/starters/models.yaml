@@ -1,5 +1,4 @@
 # A client holds conversations with a simulated language model. No real service is called.
-edition: 4
 agents:
   - group: provider
     stack: [model_provider]

@@ -2,25 +2,21 @@
 # An error shows the first one that shares the most names with the mistake, including those in comments.
 # The tables beside this file hold invented numbers.
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 platform: { star: { latency: 5ms } }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 platform:
   regions: { names: [east, west], round_trips: [[2ms, 70ms], [70ms, 2ms]] }
 ---
-edition: 4
 platform: { file: platforms/wan_21_regions.xml }   # shipped, with the regions of AWS
 agents:
   - { group: replica, count: 4, stack: [pbft], hosts: ["us-east-1-*", "eu-west-1-*"] }
@@ -29,32 +25,27 @@ agents:
     hosts: ["us-east-1-*"]   # the hosts of the region us-east-1
     workload: { rate: 10/s, duration: 5s }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 platform: { cluster: { racks: 2, uplink_bandwidth: 10Gbps } }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 platform:
   graph: { file: docs/templates/starters/links.csv, columns: { from: source, to: target } }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 network: { transport: tcp }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 crypto: { sign: 20us, verify: 50us }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft], pbft: { context: { facts: { rows: "> 0" } } } }
   - group: client
@@ -63,7 +54,6 @@ agents:
       proposals: [{ name: full, facts: { rows: 9 } }, { name: empty, facts: { rows: 0 } }]
     workload: { requests: 2 }
 ---
-edition: 4
 agents:
   - { group: replica, count: 10, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
@@ -73,7 +63,6 @@ faults:
   - { behaviour: equivocate, agents: "replica[9]" }   # Byzantine
   - { link: slow, by: 50ms, agents: "replica[leader]", from: 4s }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
@@ -81,7 +70,6 @@ faults:
   - { behaviour: crash, agents: "replica[leader]", at: 1s }
   - { link: loss, probability: 1% }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
@@ -89,14 +77,12 @@ faults:
   - { link: loss, probability: 20%, when: { phase: commit, slot: 2 } }
   - { behaviour: crash, agents: "replica[3]", after: { kinds: [prepare] } }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 faults:
   - { behaviour: churn, agents: "replica[3]", up: { mean: 1s }, down: { mean: 200ms }, until: 4s }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
@@ -109,14 +95,12 @@ faults:
     repeats: [{ kinds: [commit] }]
     alters: [{ agents: ["replica[3]"], field: sequence, says: next }]
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 faults:
   - { behaviour: withhold, agents: "replica[3]", when: { role: vote }, shown: { role: new_view } }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [exactly_once, fifo, pbft] }
   - { group: client, stack: [exactly_once, fifo, consensus_client], workload: { rate: 10/s, duration: 5s } }
@@ -124,7 +108,6 @@ messages:
   - { kinds: [reply], delivery: best_effort }
   - { when: { role: vote }, order: none }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
@@ -132,33 +115,28 @@ swarm:
   of: replica
   draw: [{ behaviour: crash, at: 1s..4s }, { link: loss, probability: 1%..5% }]
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 outages: [{ host: host-3, at: 1s, until: 2s }]
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 results: { trace: always }
 over_time: { every: 1s, after: 1s }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 stop_at: 10s
 checks: [agreement, { progress: { within: 1s } }]
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 expect: { values: { performance.latency_ns.p99: "< 50ms" } }
 ---
-edition: 4
 agents:
   - group: replica
     count: 4
@@ -167,7 +145,6 @@ agents:
     access_link: { upload: 10Mbps }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 ---
-edition: 4
 agents:
   - group: replica
     count: 4
@@ -175,7 +152,6 @@ agents:
     disk: { sync: 1ms, jitter: { mean: 500us } }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 ---
-edition: 4
 agents:
   - group: replica
     count: 4
@@ -183,7 +159,6 @@ agents:
     stake: { distribution: exponential }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 ---
-edition: 4
 agents:
   - group: replica
     count: 4
@@ -191,7 +166,6 @@ agents:
     stake: { file: docs/templates/starters/stake.csv, columns: { stake: weight } }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 ---
-edition: 4
 agents:
   - group: replica
     count: 4
@@ -200,7 +174,6 @@ agents:
     changes: [{ at: 2s, add: "replica[3]" }]
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - group: client
@@ -212,7 +185,6 @@ agents:
       payload: 1kB
       sizes: { distribution: exponential }
 ---
-edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - group: client
@@ -220,17 +192,14 @@ agents:
     workload:
       replay: { file: docs/templates/starters/log.csv, columns: { time: submitted, payload: bytes } }
 ---
-edition: 4
 agents:
   - { group: member, count: 21, stack: [hierarchy_member] }
   - { group: owner, stack: [job_owner], workload: { requests: 3 } }
 ---
-edition: 4
 agents:
   - { group: auctioneer, stack: [auctioneer], workload: { requests: 3 } }
   - { group: bidder, count: 4, stack: [bidder] }
 ---
-edition: 4
 agents:
   - { group: member, count: 7, stack: [hierarchy_member] }
   - group: owner
@@ -238,14 +207,12 @@ agents:
     workload:
       replay: { file: docs/templates/starters/log.csv, time: submitted, jobs: { run_time: runtime } }
 ---
-edition: 4
 agents:
   - group: peer
     count: 5
     stack: [exactly_once, causal, traffic]   # reliable delivery, an order, and a protocol
     workload: { rate: 10/s, duration: 5s }
 ---
-edition: 4
 agents:
   - group: peer
     count: 100
@@ -253,7 +220,6 @@ agents:
     gossip_peer: { messages: 3 }
     overlay: { random_regular: { degree: 4 } }
 ---
-edition: 4
 agents:
   - group: peer
     count: 20
@@ -261,7 +227,6 @@ agents:
     gossip_peer: { messages: 3 }
     overlay: { k_out: { k: 3 } }
 ---
-edition: 4
 agents:
   - group: peer
     count: 20
@@ -269,7 +234,6 @@ agents:
     gossip_peer: { messages: 3 }
     overlay: { small_world: { degree: 4, rewire: 10% } }
 ---
-edition: 4
 agents:
   - group: peer
     count: 20
@@ -277,7 +241,6 @@ agents:
     gossip_peer: { messages: 3 }
     overlay: { scale_free: { links: 2 } }
 ---
-edition: 4
 agents:
   - group: peer
     count: 20
@@ -286,7 +249,6 @@ agents:
     places: { area: [300, 300] }
 network: { range: { within: 150 } }
 ---
-edition: 4
 agents:
   - group: peer
     count: 2
@@ -297,7 +259,6 @@ agents:
       columns: { agent: robot, time: t, x: east, y: north }
 network: { range: { within: 150 } }
 ---
-edition: 4
 agents:
   - group: auctioneer
     stack: [auctioneer]
@@ -313,7 +274,6 @@ agents:
     bidder:
       members: [{ cost: 10, quality: 0.6 }, { cost: 20, quality: 0.9 }]
 ---
-edition: 4
 agents:
   - group: robot
     count: 2
@@ -323,7 +283,6 @@ agents:
       travel: shuttle
       members: [{ x: 0, y: 0 }, { x: 1, y: 1 }]
 ---
-edition: 4
 agents:
   - { group: member, count: 7, stack: [hierarchy_member] }
   - group: owner
@@ -332,7 +291,6 @@ agents:
       job: { tasks: 24, layers: 3, work: 20Mf }
     workload: { requests: 3 }
 ---
-edition: 4
 agents:
   - group: member
     count: 7
@@ -342,7 +300,6 @@ agents:
       profiles: [{ first: 0, count: 7, abilities: [90, 85] }]
   - { group: owner, stack: [job_owner], workload: { requests: 3 } }
 ---
-edition: 4
 agents:
   - group: member
     count: 7
@@ -351,7 +308,6 @@ agents:
       machine: { cores: 1, speed: 1Gf }
   - { group: owner, stack: [job_owner], workload: { requests: 3 } }
 ---
-edition: 4
 agents:
   - { group: member, count: 7, stack: [hierarchy_member] }
   - group: owner
@@ -364,7 +320,6 @@ agents:
         types: [{ name: detail, work: 10Mf, variation: { distribution: exponential } }]
     workload: { requests: 3 }
 ---
-edition: 4
 agents:
   - group: provider
     stack: [model_provider]
@@ -383,7 +338,6 @@ agents:
         tool_time: { mean: 1s }
     workload: { requests: 3 }
 ---
-edition: 4
 agents:
   - group: provider
     stack: [model_provider]
@@ -398,7 +352,6 @@ agents:
       caller: { model: small, fallbacks: [{ model: large }], pace: { requests: 60 } }
     workload: { requests: 3 }
 ---
-edition: 4
 agents:
   - group: provider
     stack: [model_provider]
@@ -414,7 +367,6 @@ agents:
       escalate_to: [{ model: large }]
     workload: { requests: 3 }
 ---
-edition: 4
 agents:
   - group: provider
     stack: [model_provider]
@@ -432,7 +384,6 @@ agents:
       calls: { input_tokens: 2000, output_tokens: 300 }
     workload: { requests: 3 }
 ---
-edition: 4
 agents:
   - group: provider
     stack: [model_provider]
@@ -505,7 +456,6 @@ sensitivity:
   metric: p99
   settings: [{ path: platform.star.latency, value: 500us, origin: stated }]
 ---
-edition: 4
 agents:
   - { group: replica, count: 3, stack: [raft] }
   - { group: client, count: 2, stack: [consensus_client], workload: { requests: 6 } }

@@ -1,5 +1,4 @@
 # Searches for a wrong award or payment while bids are lost or late, and two buyers compete for the same bidders.
-edition: 4
 platform: { star: { latency: 5ms } }
 agents:
   - group: auctioneer

@@ -1,6 +1,5 @@
 # Differs from the other scenarios in all that a protocol could take for granted. The clients come first, so no replica is agent 0.
 # Eight replicas need six votes, so two of them may crash. The network is slow, and more requests wait than fit into a batch.
-edition: 4
 platform: { star: { latency: 150ms, bandwidth: 10Mbps } }
 agents:
   - group: customer

@@ -1,6 +1,5 @@
 # Searches for a request that never completes, and for a replica that stays behind. The protocol needs reliable links and a
 # correct leader for that, but any other replica may be Byzantine or crash.
-edition: 4
 platform: { star: { latency: 5ms } }
 agents:
   - { group: replica, count: 4, stack: [unison] }

@@ -1,6 +1,5 @@
 # Differs from the other scenarios in all that a protocol could take for granted. The owners come first, so the foreman is not
 # agent 0. There is only one worker, the network is slow, and the tasks are long and depend on many others.
-edition: 4
 platform: { star: { latency: 150ms, bandwidth: 10Mbps, speed: 10Gf } }
 agents:
   - group: customer

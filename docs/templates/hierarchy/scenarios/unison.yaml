@@ -1,5 +1,4 @@
 # The network duplicates some results, which must not be counted twice.
-edition: 4
 title: a foreman and eight workers do three jobs
 seed: 7
 platform: { star: { latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,6 +1,5 @@
 # Differs from the other scenarios in all that a mechanism could take for granted. The bidders come first, and are in three groups.
 # Amounts range from fractions to thousands, and each task has its own reserve, which admits the bids of one, two or all groups.
-edition: 4
 python: [../unison.py]
 platform: { star: { latency: 150ms, bandwidth: 10Mbps } }
 agents:

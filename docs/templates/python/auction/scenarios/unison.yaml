@@ -1,4 +1,3 @@
-edition: 4
 title: fifty errands at a price that the buyer names
 seed: 7
 python: [../unison.py]

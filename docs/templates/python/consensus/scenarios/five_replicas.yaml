@@ -1,5 +1,4 @@
 # With 3f + 1 replicas, many formulas give the right quorum. Five need four votes, so one of them may still crash.
-edition: 4
 python: [../unison.py]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,7 +1,6 @@
 # Two other groups, listed before and after the replicas, run the protocol a little earlier. Most of their agents send their
 # messages to any agent. Their signatures are valid, but the replicas must not count them.
 # The option `f` lowers the replicas' quorum from six votes to five, so the last request completes after three replicas crash.
-edition: 4
 python: [../unison.py]
 platform: { star: { latency: 5ms } }
 agents:

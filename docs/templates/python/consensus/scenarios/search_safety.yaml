@@ -1,6 +1,5 @@
 # Searches for a violation of safety under any fault, also with a Byzantine leader. Once your protocol replaces its leader and
 # retransmits, delete `promised_checks`, so that progress is checked too.
-edition: 4
 python: [../unison.py]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,6 +1,5 @@
 # The leader runs as two instances with one identity and key, and each client reaches one of them. Each slot therefore
 # has two valid proposals. One gets a quorum, and the replicas that received the other one stall.
-edition: 4
 title: a leader that equivocates
 seed: 7
 python: [../unison.py]

@@ -1,4 +1,3 @@
-edition: 4
 title: four replicas agree on fifty requests
 seed: 7
 python: [../unison.py]

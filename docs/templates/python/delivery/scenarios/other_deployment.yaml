@@ -1,6 +1,5 @@
 # Differs from the other scenarios in all that a layer could take for granted. The receivers come first, and each message
 # goes to all of them. The run lasts hours, and an outsider passes the envelopes that it receives on to any agent.
-edition: 4
 python: [../unison.py]
 platform: { star: { latency: 150ms, bandwidth: 10Mbps } }
 agents:

@@ -1,6 +1,5 @@
 # Searches for a duplicate or an overtaken update under any fault of the links, and while senders restart without their state.
 # Updates that are sent after the faults must arrive.
-edition: 4
 python: [../unison.py]
 platform: { star: { latency: 5ms } }
 agents:

@@ -1,4 +1,3 @@
-edition: 4
 title: updates over a network that loses, duplicates and reorders messages
 seed: 7
 python: [../unison.py]

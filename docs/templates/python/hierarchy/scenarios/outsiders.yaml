@@ -1,6 +1,5 @@
 # A second group runs the protocol, and also sends its messages to any agent. So members get messages from strangers,
 # for unknown jobs, and for a role that they do not have. A member that obeys a stranger repeats a task.
-edition: 4
 python: [../unison.py]
 platform: { star: { latency: 5ms } }
 agents:

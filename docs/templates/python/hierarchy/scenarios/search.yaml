@@ -1,6 +1,5 @@
 # Searches for a job that ends wrongly or never. The layer repairs losses. Once your protocol repeats the tasks that a restart
 # has aborted, delete `without`.
-edition: 4
 python: [../unison.py]
 platform: { star: { latency: 5ms } }
 agents:
