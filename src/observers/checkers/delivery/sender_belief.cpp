@@ -168,7 +168,7 @@ const bool registered = CheckerCatalog::add<SenderBelief>(
      .family = "delivery",
      .summary = "confirmed messages were delivered, and each outcome is reported once",
      .about = "A case is a message whose sender is told that it was delivered or given up.",
-     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
+     .traits = {.checker = {.property = PropertyKind::safety, .promised_by_senders = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

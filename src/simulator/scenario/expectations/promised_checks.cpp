@@ -73,7 +73,8 @@ class PromiseTable {
       const std::string name(checker->name);
       const std::set<std::size_t>& groups = groups_by_check_.at(checker->name);
       if (!can_run(name)) continue;
-      if (!contains(checker->params->names(), "group") || groups == groups_by_family_.at(checker->family)) {
+      if (!contains(checker->params->names(), "group") || checker->traits.checker.promised_by_senders ||
+          groups == groups_by_family_.at(checker->family)) {
         list.items.push_back(Value::scalar(name));
         continue;
       }
