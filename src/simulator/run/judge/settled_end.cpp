@@ -6,6 +6,7 @@
 #include "core/faults/fault_traits.hpp"
 #include "core/messages/message_selected.hpp"
 #include "core/offers.hpp"
+#include "simulator/run/judge/liveness_bounds.hpp"
 #include "simulator/scenario/faults/link_loss.hpp"
 
 namespace conclave {
@@ -130,8 +131,11 @@ Duration SettledEnd::quiet_after_faults() const {
     for (const std::string& component : group.stack)
       if (const Value* options = estimate_.options(group.name, component))
         longest = std::max(longest, longest_duration_in(*options));
-  for (const CheckerCatalog::Chosen& check : scenario_.checks)
-    longest = std::max(longest, longest_duration_in(check.options));
+
+  // A run folder states the derived bounds, and its scenario must end at the same time.
+  const LivenessBounds bounds(scenario_, estimate_);
+  for (std::size_t i = 0; i < scenario_.checks.size(); i++)
+    longest = std::max(longest, longest_duration_in(bounds.check(i).options));
   return kQuietAfterFaultsLeast + longest;
 }
 
