@@ -167,8 +167,11 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
     CaseCounts counts = cases(end);
     if (counts.held > 0 || !last_tree_ || !in_time(last_tree_->until, end)) return counts;
 
-    counts.held = std::min(last_tree_->members, counts.undecided);
-    counts.undecided -= counts.held;
+    // Without a majority of electors, no member is owed a place any more.
+    counts.held = std::min(last_tree_->members, counts.undecided + counts.excused);
+    const std::uint64_t undecided = std::min(counts.held, counts.undecided);
+    counts.undecided -= undecided;
+    counts.excused -= counts.held - undecided;
     return counts;
   }
 
