@@ -13,6 +13,7 @@
 #include "core/estimates/lossy_rate.hpp"
 #include "core/estimates/tcp.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/member_plan.hpp"
 #include "core/offers.hpp"
 #include "protocols/consensus/client/options.hpp"
 #include "protocols/consensus/client_messages.hpp"
@@ -93,6 +94,17 @@ Duration idle_latency(const Deployment& deployment, const Group& replicas, const
   return std::clamp(latency, Duration(1), kLongestDuration);
 }
 
+/// The size of the largest configuration of a group with planned members.
+std::uint32_t most_members(const MemberPlan& plan, std::uint32_t replicas) {
+  std::uint32_t most = 0;
+  for (PlanStage stage = 0; stage <= plan.last_stage(); stage += 2) {
+    std::uint32_t members = 0;
+    for (std::uint32_t rank = 0; rank < replicas; rank++) members += plan.is_member(rank, stage);
+    most = std::max(most, members);
+  }
+  return most;
+}
+
 /// How often the busiest replica transmits a request under load.
 std::uint64_t transmissions_per_request(const Deployment& deployment, const Group& replicas) {
   const ReplicaTraits& traits = replica_traits(replicas);
@@ -101,7 +113,10 @@ std::uint64_t transmissions_per_request(const Deployment& deployment, const Grou
   if (traits.every_replica_proposes) return bulk ? bulk->copies : 1;
   // A leader that only collects votes sends each follower a message of its own, which no layer relays.
   if (bulk && traits.votes != VotePattern::to_leader) return bulk->transmissions;
-  return std::max(replicas.agents.count, 2U) - 1;
+
+  // Such a leader sends nothing to the spare agents of its group.
+  const bool has_spares = replicas.plan && traits.votes == VotePattern::to_leader;
+  return std::max(has_spares ? most_members(*replicas.plan, replicas.agents.count) : replicas.agents.count, 2U) - 1;
 }
 
 /// The replicas that share the messages of these clients. For `ask: nearest` it is a lower bound, from the first
