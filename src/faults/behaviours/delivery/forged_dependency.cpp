@@ -43,8 +43,9 @@ const bool registered = BehaviourCatalog::add<ForgedDependency>(
      .family = "delivery",
      .summary = "claims that its messages depend on messages that were never sent",
      .about = "In its messages of the `causal` layer, it raises the counts of messages that others have sent to the "
-              "same receivers. A receiver then buffers this message and all later ones of the Byzantine agent. It "
-              "harms only its own messages and fills a bounded buffer.",
+              "same receivers. A receiver then buffers this message and all later ones of the Byzantine agent, in "
+              "a bounded buffer. Honest agents that deliver its other messages can inherit the dependency, and their "
+              "messages then wait too.",
      .example = "- { behaviour: forged_dependency, agents: \"peer[3]\", probability: 10% }",
      .traits = {.idle_when_silent = true}});
 
