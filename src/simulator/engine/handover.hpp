@@ -6,6 +6,7 @@
 
 #include "simulator/engine/network/inflow.hpp"
 #include "simulator/engine/simulation.hpp"
+#include "simulator/engine/world_request.hpp"
 
 namespace conclave {
 
