@@ -46,9 +46,14 @@ std::string VerdictChange::text() const {
   };
   std::vector<std::string> parts;
   parts.reserve(changed_.size());
-  for (const auto& [change, names] : changed_)
+  for (const auto& [change, names] : changed_) {
+    const auto [now, before] = change;
+    // A record names only the checks that did not pass, so it does not say whether another one ran.
     parts.push_back(
-        fmt::format("{} changed from {} to {}", join_text(names, ", "), word(change.second), word(change.first)));
+        before == CheckState::holds
+            ? fmt::format("{} changed to {} (before: passed or not checked)", join_text(names, ", "), word(now))
+            : fmt::format("{} changed from {} to {}", join_text(names, ", "), word(before), word(now)));
+  }
   return join_text(parts, "; ");
 }
 

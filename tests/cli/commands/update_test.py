@@ -29,12 +29,12 @@ class Updating(CliTest):
         before = self.recorded()
         self.write("t.yaml", SOUND)
         refusal = self.update(SOUND + FORK, code=CHECK_FAILED)
-        self.assertRegex(refusal, "not recorded: agreement.* changed from pass to fail")
+        self.assertRegex(refusal, "not recorded: agreement.* changed to fail")
         self.assertLess(set(before.splitlines()), set(self.recorded().splitlines()))
         self.assertIn("t.yaml pass", self.recorded())
         self.assertNotIn("--update", self.expect(CHECK_FAILED, self.conclave("test", ".")).stdout)
         advice = refusal.split("add to the scenario: ")[1].splitlines()[0]
-        self.assertRegex(self.update(SOUND + FORK + advice), "s.yaml: agreement.* changed from pass to fail")
+        self.assertRegex(self.update(SOUND + FORK + advice), "s.yaml: agreement.* changed to fail")
         self.expect(OK, self.conclave("test", "."))
         self.assertRegex(self.update(SOUND), "agreement.* changed from fail to pass")
 
@@ -118,10 +118,10 @@ class Updating(CliTest):
         self.update(SOUND)
         stall = SOUND.replace("stop_at: 10s\n", "") + FORK.replace("two_faced", "silent")
         refusal = self.update(stall, code=CHECK_FAILED)
-        self.assertIn("not recorded: progress changed from pass to fail\n", refusal)
+        self.assertIn("not recorded: progress changed to fail (before: passed or not checked)\n", refusal)
         self.update(stall + refusal.split("add to the scenario: ")[1].splitlines()[0])
         refusal = self.update(SOUND + FORK + "expect: { verdict: fail, because: a stall }", code=CHECK_FAILED)
-        self.assertIn("agreement, durability, total_order changed from pass to fail", refusal)
+        self.assertIn("agreement, durability, total_order changed to fail (before: passed or not checked)", refusal)
 
     def test_a_record_without_its_failed_checks_still_holds(self):
         self.update(LATE)
