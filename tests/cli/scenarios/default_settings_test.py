@@ -101,9 +101,16 @@ class RemovedKeys(CliTest):
             self.assertNotIn("edition", (self.folder / "out/scenario.yaml").read_text())
 
     def test_an_unknown_edition_is_an_error(self):
-        for edition in ("0", "5", "latest", "[4]"):
+        for edition in ("0", "5"):
             result = self.expect(USAGE, self.conclave("validate", self.write("new.yaml", f"edition: {edition}\n{PBFT}")))
             self.assertIn("new.yaml:1:10: error: unknown edition", result.stderr)
+
+    def test_a_value_of_the_wrong_type_gets_the_usual_error(self):
+        for line, error in (('edition: "4"', "remove the quotes"), ("edition: latest", "expected an integer"),
+                            ("edition: [4]", "expected an integer"), ('merge_checks: "true"', "remove the quotes"),
+                            ('merge_checks: "True"', "remove the quotes"), ("merge_checks: yes", "expected `true` or `false`")):
+            with self.subTest(line):
+                self.assertIn(error, self.expect(USAGE, self.conclave("validate", self.write("s.yaml", f"{line}\n{PBFT}"))).stderr)
 
     def test_the_present_value_of_a_removed_key_is_ignored(self):
         scenario = self.write("pipeline.yaml", PIPELINE)

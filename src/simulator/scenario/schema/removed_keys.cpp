@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -50,14 +51,12 @@ const RemovedKey* removed_key_of(const ParamTable& table, std::string_view name)
 }
 
 void check_removed_value(const RemovedKey& key, const Value::Entry& entry, Diagnostics& diagnostics) {
-  if (key.value.empty()) {
-    ParamType<bool>::read(entry.value, diagnostics);
+  if (key.value.empty() || key.value == "true") {
+    const std::optional<bool> flag = ParamType<bool>::read(entry.value, diagnostics);
+    if (!flag.has_value() || *flag || key.value.empty()) return;
+  } else if (key.value == entry.value.text) {
     return;
   }
-
-  Diagnostics no_flag;
-  const bool is_true = ParamType<bool>::read(entry.value, no_flag) == true;
-  if (key.value == (is_true ? "true" : entry.value.text)) return;
 
   diagnostics.error(
       entry.at,
@@ -94,18 +93,17 @@ void drop_edition(Value& document, Diagnostics& diagnostics) {
   const auto entry = std::ranges::find(document.entries, "edition", &Value::Entry::key);
   if (entry == document.entries.end()) return;
 
-  Diagnostics no_number;
-  const std::uint32_t edition = ParamType<std::uint32_t>::read(entry->value, no_number).value_or(0);
-  if (edition < 1 || edition > 4)
+  const std::optional<std::uint32_t> edition = ParamType<std::uint32_t>::read(entry->value, diagnostics);
+  if (edition && (*edition < 1 || *edition > 4))
     diagnostics.error(entry->value.at, fmt::format("unknown edition: found {}", entry->value.describe()),
                       "remove the key `edition`, because all scenarios have the same defaults");
-  else if (edition < 4)
+  else if (edition && *edition < 4)
     diagnostics.note(
         "ignored_edition",
         fmt::format("`edition: {}` has no effect: all scenarios have the same defaults, so the results can "
                     "differ from those of that edition; remove the key",
-                    edition),
-        {{"edition", edition}});
+                    *edition),
+        {{"edition", *edition}});
 
   document.entries.erase(entry);
 }
