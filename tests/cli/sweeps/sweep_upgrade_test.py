@@ -132,6 +132,11 @@ class Status(Upgrade):
         self.assertEqual(self.exported, self.export("loss.yaml"))
         self.assertNotIn("did these runs", self.command("status", again[-1]).stdout)
 
+    def test_a_command_that_reproduces_a_run_names_the_release_that_it_needs(self):
+        self.assertIn("reproduce with Conclave 0.14.0: conclave run", self.command("status", DATABASE).stdout)
+        self.command("run", "loss.yaml")
+        self.assertIn("reproduce: conclave run", self.command("status", DATABASE).stdout)
+
     def test_an_edited_scenario_points_to_the_database(self):
         self.write("raft.yaml", (self.folder / "raft.yaml").read_text().replace("5ms", "6ms"))
         refusal = self.command("status", "loss.yaml", code=USAGE).stderr

@@ -26,7 +26,8 @@ constexpr std::size_t kSweepNotesShown = 20;
 constexpr std::size_t kPrecisionsShown = 10;
 
 void print_first_run(const VerdictTally::Count& count, const SweepPlan& plan) {
-  fmt::print("  {:>8}    reproduce: {}\n", "",
+  const std::string& release = plan.provenance.version;
+  fmt::print("  {:>8}    reproduce{}: {}\n", "", release == CONCLAVE_VERSION ? "" : " with Conclave " + release,
              reproduce_command(plan, RunRecord{.point = count.first.point, .seed = count.first.seed}));
 }
 
