@@ -79,6 +79,13 @@ class Copies(Upgrade):
         self.assertEqual(["0.14.0"] * 4, self.column(second, "version"))
         self.assertEqual(first, (self.folder / self.copy).read_bytes())
 
+    def test_a_copy_takes_no_runs_of_this_release(self):
+        self.command("run", "loss.yaml")
+        kept = (self.folder / self.copy).read_bytes()
+        for command in (("run", "loss.yaml"), ("sensitivity", "tiny.yaml", "--path", "latency", "--seeds", 1)):
+            self.assertIn("is the copy that keeps the runs of 0.14.0", self.command(*command, "--db", self.copy, code=USAGE).stderr)
+        self.assertEqual(([self.copy], kept), (self.copies(), (self.folder / self.copy).read_bytes()))
+
     def test_another_file_with_the_name_of_the_copy_stays(self):
         self.write(self.copy, "my notes")
         self.command("run", "loss.yaml")

@@ -84,6 +84,7 @@ class SweepRunner {
   using Clock = std::chrono::steady_clock;
 
   void open_database() {
+    refuse_kept_copy(options_.database, campaign_.plan.provenance.version);  // opening it to write would change it
     Store& store = store_.emplace(options_.database, Store::Access::write);
     if (const auto kept = keep_runs_of_other_release(store, campaign_.plan.provenance.version))
       callbacks_.note(kept->text_before_running());

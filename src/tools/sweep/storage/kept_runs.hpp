@@ -21,9 +21,12 @@ struct KeptRuns {
   std::string text_before_running() const;
 };
 
+/// Throws UserError if the database is such a copy, and has the runs of another release than `version`. It only reads.
+void refuse_kept_copy(const std::filesystem::path& database, const std::string& version);
+
 /// If the database shows runs of another release than `version`, makes sure that `NAME.before-VERSION.sqlite` has them.
 /// An existing file is never replaced: if it lacks some of these runs, the new copy's name gets a number. Throws
-/// StoreError.
+/// StoreError, and UserError if the database is itself a copy.
 std::optional<KeptRuns> keep_runs_of_other_release(const Store& store, const std::string& version);
 
 }  // namespace conclave
