@@ -52,15 +52,47 @@ void print_two_releases(const RecordedRun& a, const RecordedRun& b) {
   if (!sentence.empty()) fmt::print("{}\n", sentence);
 }
 
+void add_verdicts_json(const std::vector<ChangedVerdict>& verdicts, nlohmann::ordered_json& out) {
+  out["verdicts_agree"] = verdicts_agree(verdicts);
+  out["verdicts"] = nlohmann::ordered_json::array();
+  for (const ChangedVerdict& each : verdicts)
+    out["verdicts"].push_back(
+        {{"check", text_or_null(each.check)}, {"a", text_or_null(each.a)}, {"b", text_or_null(each.b)}});
+}
+
+void print_changed_verdicts(const DiffCommand& command, const std::vector<ChangedVerdict>& verdicts) {
+  fmt::print("\nA → B: {} → {}\n", command.runs.first, command.runs.second);
+
+  const auto shown = [](const std::string& verdict) { return verdict.empty() ? "not checked" : verdict; };
+  for (const ChangedVerdict& each : verdicts)
+    fmt::print("  {}: {} → {}\n", each.check.empty() ? "verdict" : "check " + each.check, shown(each.a), shown(each.b));
+}
+
+/// `evidence` says how the events are known to be equal.
+void print_equal_events(const DiffCommand& command, const RecordedRun& a, const RecordedRun& b,
+                        std::string_view evidence, const std::vector<ChangedVerdict>& verdicts) {
+  if (verdicts.empty()) {
+    fmt::print("the two runs are equal, {}\n", evidence);
+    return;
+  }
+
+  print_two_releases(a, b);
+  fmt::print("the two runs are equal, {}, but their {} differ\n", evidence,
+             verdicts_agree(verdicts) ? "checks" : "verdicts");
+  print_changed_verdicts(command, verdicts);
+}
+
 int compare_events(const DiffCommand& command, const RecordedRun& a, const RecordedRun& b) {
   const auto [from, compared, parting] = compare_runs(a.folder, b.folder);
+  const std::vector<ChangedVerdict> verdicts = compare_stored_verdicts(a.folder, b.folder);
   if (command.json) {
     nlohmann::ordered_json out{
         {"equal", !parting}, {"versions", versions_json(a, b)}, {"compared_from", from}, {"compared", compared}};
+    add_verdicts_json(verdicts, out);
     if (parting) out["number"] = parting->number, out["a"] = side_json(parting->a), out["b"] = side_json(parting->b);
     fmt::print("{}\n", json_line(out));
   } else if (!parting) {
-    fmt::print("the two runs are equal, event by event\n");
+    print_equal_events(command, a, b, "event by event", verdicts);
   } else {
     const Style style(colour_allowed(stdout));
     print_two_releases(a, b);
@@ -70,18 +102,14 @@ int compare_events(const DiffCommand& command, const RecordedRun& a, const Recor
     fmt::print("\n");
     print_side("B", command.runs.second, parting->b, style);
   }
-  return parting ? kExitCheckFailed : kExitOk;
+  return parting || !verdicts_agree(verdicts) ? kExitCheckFailed : kExitOk;
 }
 
 nlohmann::ordered_json stored_difference_json(const StoredDifference& difference, const RecordedRun& a,
                                               const RecordedRun& b) {
   nlohmann::ordered_json out{{"equal", difference.equal}, {"versions", versions_json(a, b)}};
+  add_verdicts_json(difference.verdicts, out);
   if (difference.equal) return out;
-
-  out["verdicts"] = nlohmann::ordered_json::array();
-  for (const ChangedVerdict& each : difference.verdicts)
-    out["verdicts"].push_back(
-        {{"check", text_or_null(each.check)}, {"a", text_or_null(each.a)}, {"b", text_or_null(each.b)}});
 
   const auto number = [](std::optional<double> value) {
     return value ? nlohmann::ordered_json(*value) : nlohmann::ordered_json();
@@ -93,12 +121,8 @@ nlohmann::ordered_json stored_difference_json(const StoredDifference& difference
 }
 
 void print_stored_difference(const DiffCommand& command, const StoredDifference& difference) {
-  fmt::print("the fingerprints differ; the first event that differs is unknown\n\nA → B: {} → {}\n", command.runs.first,
-             command.runs.second);
-
-  const auto shown = [](const std::string& verdict) { return verdict.empty() ? "not checked" : verdict; };
-  for (const ChangedVerdict& each : difference.verdicts)
-    fmt::print("  {}: {} → {}\n", each.check.empty() ? "verdict" : "check " + each.check, shown(each.a), shown(each.b));
+  fmt::print("the fingerprints differ; the first event that differs is unknown\n");
+  print_changed_verdicts(command, difference.verdicts);
   for (const FigureChange& each : difference.figures) {
     const auto [of_a, of_b] = each.shown_values();
     fmt::print("  {}: {} → {}\n", each.label(), of_a, of_b);
@@ -112,12 +136,12 @@ int compare_stored_results(const DiffCommand& command, const RecordedRun& a, con
   if (command.json) {
     fmt::print("{}\n", json_line(stored_difference_json(difference, a, b)));
   } else if (difference.equal) {
-    fmt::print("the two runs are equal, by their stored fingerprints\n");
+    print_equal_events(command, a, b, "by their stored fingerprints", difference.verdicts);
   } else {
     print_two_releases(a, b);
     print_stored_difference(command, difference);
   }
-  if (difference.equal) return kExitOk;
+  if (difference.equal) return verdicts_agree(difference.verdicts) ? kExitOk : kExitCheckFailed;
 
   static_cast<void>(std::fflush(stdout));  // so that the notes follow the list in a pipe too
   for (const RecordedRun* run : {&a, &b})

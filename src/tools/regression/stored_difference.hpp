@@ -1,4 +1,4 @@
-// Compares two runs by their stored results, for when the events of one are not available.
+// Compares two runs by their stored results. Equal events can have other verdicts, because the checks can differ.
 #pragma once
 
 #include <filesystem>
@@ -13,13 +13,20 @@ struct ChangedVerdict {
   std::string check;  ///< It is empty for the verdict of the whole run.
   std::string a;      ///< It is empty if the run has no such check, and so is `b`.
   std::string b;
+  bool only_passes = true;  ///< Wherever it was checked, it has passed.
 };
 
 struct StoredDifference {
-  bool equal = false;  ///< The fingerprints are equal, so the events are too. The lists are then empty.
+  bool equal = false;  ///< The fingerprints are equal, so the events are too. `figures` is then empty.
   std::vector<ChangedVerdict> verdicts{};
   std::vector<FigureChange> figures{};  ///< `before` is the value of A. A figure that a run lacks has no value there.
 };
+
+/// True unless the run or a check has another outcome. A passed check that only one run has is no disagreement.
+bool verdicts_agree(const std::vector<ChangedVerdict>& changes);
+
+/// Takes the folders of two runs. The list is empty if one of them has only a trace. Throws UserError.
+std::vector<ChangedVerdict> compare_stored_verdicts(const std::filesystem::path& a, const std::filesystem::path& b);
 
 /// Takes the folders of two runs. Throws UserError.
 StoredDifference compare_stored_runs(const std::filesystem::path& a, const std::filesystem::path& b);

@@ -108,7 +108,7 @@ class Diff(ReleasedFolders):
     def test_a_folder_equals_its_copy(self):
         shutil.copytree(self.folder / "large", self.folder / "copy")
         self.assertIn("equal, by their stored fingerprints", self.expect(OK, self.conclave("diff", "large", "copy")).stdout)
-        self.assertEqual({"equal": True, "versions": {"a": "0.14.0", "b": "0.14.0"}},
+        self.assertEqual({"equal": True, "versions": {"a": "0.14.0", "b": "0.14.0"}, "verdicts_agree": True, "verdicts": []},
                          json.loads(self.expect(OK, self.conclave("diff", "large", "copy", "--json")).stdout))
 
     def test_verdicts_and_figures_that_differ_are_listed(self):
@@ -124,6 +124,28 @@ class Diff(ReleasedFolders):
         self.assertEqual((False, False), (found["equal"], "number" in found))
         self.assertIn({"check": "durability", "a": "pass", "b": None}, found["verdicts"])
         self.assertIn({"path": "work.requests.completed", "a": 1000, "b": 2}, found["figures"])
+
+    def test_equal_events_do_not_hide_another_verdict(self):
+        self.run_json("tiny.yaml", "--out", "old")
+        self.change_verdict("old", version="0.14.0")
+        stricter = ("diff", "old", "tiny.yaml", "--set-b", "checks[3].progress.within=1ms")
+        said = self.expect(CHECK_FAILED, self.conclave(*stricter)).stdout
+        self.assertRegex(said, "^A is a run of Conclave 0.14.0 and B of .*\n.*event by event, but their verdicts differ")
+        self.assertIn("check progress: pass → fail", said)
+
+        found = json.loads(self.expect(CHECK_FAILED, self.conclave(*stricter, "--json")).stdout)
+        self.assertEqual((True, False), (found["equal"], found["verdicts_agree"]))
+        self.assertIn({"check": None, "a": "pass", "b": "fail"}, found["verdicts"])
+
+    def test_further_checks_that_pass_are_only_listed(self):
+        said = self.expect(OK, self.conclave("diff", "tiny.yaml", "tiny.yaml", "--set-b", "promised_checks=false")).stdout
+        self.assertRegex(said, "(?s)but their checks differ.*check durability: pass → not checked")
+
+    def test_equal_fingerprints_do_not_hide_another_verdict(self):
+        shutil.copytree(self.folder / "large", self.folder / "copy")
+        self.change_verdict("copy", version="0.13.0", verdict="fail")
+        self.assertRegex(self.expect(CHECK_FAILED, self.conclave("diff", "large", "copy")).stdout,
+                         "(?s)0.14.0 and B of 0.13.0.*stored fingerprints, but their verdicts differ.*verdict: pass → fail")
 
     def test_two_releases_are_named_only_if_their_runs_differ(self):
         differ = self.conclave("diff", "run", "tiny.yaml", "--set-b", "platform.star.latency=510us")
