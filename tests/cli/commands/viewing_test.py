@@ -73,6 +73,14 @@ class Viewing(CliTest):
         self.assertRegex(self.expect(USAGE, self.view(*EXPORT)).stderr,
                          f"viewing it must not change real files\n.*would have removed `{self.file}`")
 
+    def test_the_advice_says_that_a_new_run_changes_real_files(self):
+        self.record_application("os.remove(sys.argv[1])")
+        self.assertRegex(self.expect(USAGE, self.view(*EXPORT)).stderr,
+                         "would have removed .*; a new run can do this\n.*can change real files.*`outside_changes: report`\n")
+
+        self.record_component(on_import="FILE.write_text('')")
+        self.assertIn("can change real files, because the scenario has Python modules", self.view(*EXPORT).stderr)
+
     def test_an_included_file_cannot_allow_it(self):
         self.record_application("open(sys.argv[1], 'w').close()")
         self.write("out/base.yaml", (self.folder / "out/scenario.yaml").read_text())

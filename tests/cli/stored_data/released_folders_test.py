@@ -13,6 +13,7 @@ import json
 import pathlib
 import shlex
 import shutil
+import subprocess
 import unittest
 
 from support import CHECK_FAILED, OK, USAGE, CliTest
@@ -170,6 +171,16 @@ class UnloadableScenario(ReleasedFolders):
         for code, command in ((OK, ("waits", "large")), (OK, ("report", "large")), (USAGE, (*EXPORT, "large"))):
             self.assertRegex(self.expect(code, self.conclave(*command)).stderr,
                              "(?s)without a trace, and its scenario.yaml no longer loads.*forgotten_key.*--out large-again\n")
+
+    def test_the_advice_gives_a_new_run(self):
+        stored = self.contents("large")
+        advice = self.expect(OK, self.conclave("waits", "large")).stderr
+        subprocess.run(shlex.split(advice.split("correct the copy: ")[1].splitlines()[0]), cwd=self.folder, check=True)
+        copy = self.folder / "large-corrected/scenario.yaml"
+        copy.write_text(copy.read_text().replace("forgotten_key: 1\n", ""))
+
+        self.expect(OK, self.conclave(*shlex.split(advice.partition("its settings: ")[2])[1:]))
+        self.assertEqual(stored, self.contents("large"))
 
 
 if __name__ == "__main__":

@@ -112,7 +112,8 @@ std::string obstacle_of_other_fingerprint(const nlohmann::json& stored, const nl
   const nlohmann::json known = stored.value("advisories", nlohmann::json::array());
   for (const nlohmann::json& advisory : repeated.at("advisories"))
     if (advisory.at("kind") == "refused_operation" && std::find(known.begin(), known.end(), advisory) == known.end())
-      return fmt::format("viewing it must not change real files\n      = {}", advisory.value("text", ""));
+      return fmt::format("viewing it must not change real files\n      = {}; a new run can do this",
+                         advisory.value("text", ""));
 
   if (stored.value("version", "") != CONCLAVE_VERSION) return "this version runs it differently";
   return fmt::format(
@@ -132,7 +133,7 @@ std::string repeat_run(const fs::path& original, const fs::path& folder, Repeate
   fs::create_directory(python_confinement);
   const auto load = [&] { return load_stored(original, inputs); };
   Loaded loaded = with_code ? load() : load_without_code(load);
-  if (!loaded.scenario) return "its scenario.yaml no longer loads:\n" + loaded.errors;
+  if (!loaded.scenario) return std::string(kUnloadableScenario) + loaded.errors;
   Scenario scenario = for_report(std::move(loaded));
   if (has_external_programs(scenario)) return "it has external programs, which are not started to view a folder";
 

@@ -540,7 +540,7 @@ ReportPage report_of_run(const RunResults& run) {
     about["lost"] = lost_json(about, resolved, *trace);
     about["rows"] = {{"all", trace->rows().size()}, {"shown", chosen.size()}, {"share", share}, {"sampled", sampled}};
   } else {
-    about["no_trace"] = {{"reason", run.not_repeated}, {"command", command_for_new_run(run.folder)}};
+    about["no_trace"] = {{"reason", run.not_repeated}, {"command", command_for_new_run(run.folder, run.not_repeated)}};
   }
 
   add_work_data(about, run.folder, trace ? &*trace : nullptr);
