@@ -154,6 +154,9 @@ std::string checks(const MaelstromTest& test) {
                                ? fmt::format("{{ operations: {{ available: {:.6g}% }} }}", test.available * 100)
                                : std::string("operations");
   std::string checker = kCheckers.find(test.workload)->second;
+
+  // Without operations, Maelstrom's other checkers have nothing to report.
+  if (test.rate == 0 && checker != "set_full" && checker != "counter" && checker != "transactions") return "[programs]";
   if (checker == "transactions")
     checker = fmt::format("{{ transactions: {{ isolation: {} }} }}",
                           join_text(test.consistency, " } }, { transactions: { isolation: "));
@@ -215,6 +218,9 @@ std::string maelstrom_scenario(const MaelstromTest& test) {
 
   const std::string faults = links(test) + Nemesis(test).lines();
   if (!faults.empty()) out += "faults:\n" + faults;
+
+  // A promised check needs no case, but Maelstrom's verdict `unknown` is a failure.
+  out += "promised_checks: false\n";
   out += fmt::format("heal_at: {}\nstop_at: {}\nchecks: {}\n", duration(start_s(test) + test.time_limit_s),
                      duration(kSetup_s + start_s(test) + test.time_limit_s + kCalm_s + kLastReads_s +
                               (1 + nodes_per_client(test)) * timeout_s(test)),

@@ -252,6 +252,10 @@ class Options(FidelityTest):
     def test_rate_zero(self):
         self.assertEqual(self.report("lin-kv", "none", "--rate", 0)["work"], {})
 
+    def test_a_test_that_happens_to_make_no_operation_fails(self):
+        report = self.report("echo", "echo", "--rate", 0.01, node=WORKLOADS, code=CHECK_FAILED)
+        self.assertIn("vacuous", [check["state"] for check in report["checks"] if check["name"] == "operations"])
+
     def test_test_count_stops_at_the_first_failure(self):
         result = self.command("echo", "echo", "--test-count", 2, "--seed", 5, "--twice", "--out", "out", node=WORKLOADS)
         self.assertEqual(self.expect(OK, result).stdout.count("the same fingerprint"), 2)
