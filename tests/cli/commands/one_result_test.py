@@ -188,7 +188,7 @@ class SameResult(Commands):
     def test_violated(self):
         (name, _, detail), = self.compare("violated", states=["violated"]).failures
         shown = re.search(r"✘ deadlock +(.*?) required: ", self.conclave("run", "s.yaml").stdout)[1]
-        self.assertNotEqual(detail[:20], shown[:20])
+        self.assertEqual(detail[:20], shown[:20])
         for command, console in self.consoles().items():
             self.assertIn(shown, console, command)
         for found in (self.printed("shrink", "s.yaml"), self.printed("explore", "s.yaml")["found"]):

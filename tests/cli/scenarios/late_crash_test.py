@@ -38,6 +38,15 @@ class LateCrash(CliTest):
                 for group, count in re.findall(r"group: (\w+),?\s+count: (\d+)", resolved)
                 for rank in sorted({0, choice.randrange(int(count))})]
 
+    def test_a_hierarchy_that_loses_its_electors_at_the_end_passes(self):
+        self.run_json(self.write("late.yaml", """\
+agents:
+  - { group: member, count: 4, stack: [hierarchy_member] }
+  - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 2 } }, workload: { requests: 1 } }
+faults: [{ behaviour: crash, agents: "member[0..1]", at: 4999ms }]
+stop_at: 5s
+"""))
+
     @in_both_sizes
     def test_no_verdict_changes(self):
         compared = 0

@@ -126,7 +126,9 @@ TEST_CASE("a user's events get time series and warnings") {
 }
 
 TEST_CASE("a user's context keeps a name that a later release has built in") {
-  CHECK(contains(pbft().set("agents.replica.pbft.context", "facts").run().all.dump(), "the user's own reason"));
+  const Experiment refusing =
+      pbft().set("agents.replica.pbft.context", "facts").set("agents.client.consensus_client.accept_refusals", "false");
+  CHECK(contains(refusing.run().all.dump(), "the user's own reason"));
 }
 
 TEST_CASE("a run folder is written on request") {
