@@ -12,7 +12,7 @@ from support import OK
 
 NOTE = "was tested up to Python"
 # Of seed 1 of python_event_order_test.py without its blocking agents, which need greenlet.
-RECORDED = "bfd6782e46f21f6e95f0866990c1ed02"
+RECORDED = "97f4f2b0b19098946b7be327b76d9f27"
 
 
 def newer_interpreter(test):

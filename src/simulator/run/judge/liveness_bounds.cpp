@@ -39,8 +39,6 @@ constexpr std::uint64_t kRecoveryStepsPerBound = 10;
 constexpr std::uint64_t kWaitsPerFault = 3;
 /// The copies of one broadcast. Larger groups relay, or have timers that follow their size.
 constexpr std::uint32_t kCopiesMost = 32;
-/// The option of a checker that bounds the time without any activity.
-constexpr const char* kSilenceOption = "quiet";
 
 /// Returns the longest duration at this path of the options, or zero if there is none.
 Duration timer_option(const Value* options, std::string_view path) {

@@ -6,7 +6,7 @@
 #include "core/faults/fault_traits.hpp"
 #include "core/messages/message_selected.hpp"
 #include "core/offers.hpp"
-#include "simulator/run/judge/liveness_bounds.hpp"
+#include "simulator/scenario/expectations/promised_checks.hpp"
 #include "simulator/scenario/faults/link_loss.hpp"
 
 namespace conclave {
@@ -42,6 +42,17 @@ Duration longest_duration_in(const Value& options) {
   if (options.is_scalar() && parse(options.text, longest)) return {};
   for (const Value& item : options.items) longest = std::max(longest, longest_duration_in(item));
   for (const Value::Entry& entry : options.entries) longest = std::max(longest, longest_duration_in(entry.value));
+  return longest;
+}
+
+/// A bound counts with its declared default. A run folder states the derived one, and must end at the same time.
+Duration longest_duration_of_check(const CheckerCatalog::Chosen& check) {
+  Duration longest{};
+  for (const ParamTable::Param& param : find_component(CheckerKind::kName, check.name)->params->params()) {
+    const bool is_bound = param.name == kSilenceOption || std::ranges::count(kBoundOptions, param.name) > 0;
+    const Value* value = check.options.find(param.name);
+    if (value) longest = std::max(longest, longest_duration_in(is_bound ? Value::scalar(param.default_value) : *value));
+  }
   return longest;
 }
 
@@ -131,11 +142,8 @@ Duration SettledEnd::quiet_after_faults() const {
     for (const std::string& component : group.stack)
       if (const Value* options = estimate_.options(group.name, component))
         longest = std::max(longest, longest_duration_in(*options));
-
-  // A run folder states the derived bounds, and its scenario must end at the same time.
-  const LivenessBounds bounds(scenario_, estimate_);
-  for (std::size_t i = 0; i < scenario_.checks.size(); i++)
-    longest = std::max(longest, longest_duration_in(bounds.check(i).options));
+  for (const CheckerCatalog::Chosen& check : scenario_.checks)
+    longest = std::max(longest, longest_duration_of_check(check));
   return kQuietAfterFaultsLeast + longest;
 }
 

@@ -17,6 +17,8 @@ struct Draft;
 inline constexpr const char* kPromisedChecksKey = "promised_checks";
 /// The options by which checkers bound a time.
 inline constexpr std::array<std::string_view, 2> kBoundOptions{"within", "orphaned"};
+/// The option of a checker that bounds the time without any activity.
+inline constexpr const char* kSilenceOption = "quiet";
 
 /// The entries for the promises of all stacks (core/promises.hpp). Requires valid groups.
 Value promised_entries(Draft& draft);
