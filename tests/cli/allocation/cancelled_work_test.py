@@ -19,6 +19,13 @@ def pipeline(**settings):
     return [*team(stack=("auctioned", "hierarchy_member"), work="30Gf", **settings), BIDDERS]
 
 
+def stream(**owner):
+    """Each job takes 0.1 s."""
+    return [{"group": "member", "count": 5, "stack": ["hierarchy_member"]},
+            {"group": "owner", "stack": ["job_owner"], "workload": {"requests": 10, "every": "1s"},
+             "job_owner": {"job": {"tasks": 4, "work": "100Mf"}, "cancel_after": "1s", **owner}}]
+
+
 def crash(agents, at):
     return {"behaviour": "crash", "agents": agents, "at": at}
 
@@ -45,6 +52,21 @@ class CancelledWorkTest(CliTest):
         for at, requests in (("0s", 1), ("1.9s", 1), ("3s", 2)):
             with self.subTest(at):
                 self.check(CHECK_FAILED, "completion", team(requests=requests), crash("member", at))
+
+    def test_jobs_may_be_cancelled_while_they_wait_for_each_other(self):
+        members, owner = team()
+        self.check(OK, "completion", [members, {**owner, "workload": {"requests": 5, "every": "1ms"}}])
+
+    def test_jobs_whose_results_are_lost_fail(self):
+        for agents, lost in ((stream(), {"kinds": ["hierarchy_result"]}), (stream(), {"senders": "member", "receivers": "owner"}),
+                             (team(), {"kinds": ["hierarchy_result"]})):
+            with self.subTest(lost):
+                self.check(CHECK_FAILED, "completion", agents, {"link": "loss", **lost})
+
+    def test_sales_whose_results_are_lost_fail(self):
+        members, owner = stream()
+        agents = [{**members, "stack": ["auctioned", "hierarchy_member"]}, owner, BIDDERS]
+        self.check(CHECK_FAILED, "auction_progress", agents, {"link": "loss", "kinds": ["contract_result"]})
 
     def test_idle_workers_without_a_root_fail(self):
         self.check(CHECK_FAILED, "completion", team(cancel_after="8s"), crash("member[0..2]", "1s"))

@@ -72,7 +72,11 @@ class AuctionProgress final : public Checker, public EndDemand {
     work_.observe(event);
     if (event.kind != EventKind::emitted || AgentExcuses(roster_).for_event(event.agent).is_permanent) return;
     dispatch<TaskBegun>(*event.record, [&](const auto&) { workers_.begin_task(event); });
-    dispatch<TaskLeft>(*event.record, [&](const auto&) { workers_.end_task(event); });
+    dispatch<TaskLeft>(*event.record, [&](const TaskLeft& left) {
+      workers_.end_task(event);
+      if (const auto due = due_.find({left.auctioneer, left.task}); due != due_.end() && left.executed)
+        due->second.is_executed = true;
+    });
     if (const auto* opened = event.record->as<AuctionOpened>()) {
       for (const AuctionTask& task : opened->tasks) {
         Due& due = due_[{event.agent, task.number}];
@@ -166,9 +170,11 @@ class AuctionProgress final : public Checker, public EndDemand {
   }
 
   void on_withdrawn(const TaskName& task, Time now) {
-    if (due_.erase(task) == 0) return;
+    const auto due = due_.extract(task);
+    if (!due) return;
     tally_.add_excused();
-    cancellations_.add(workers_.any_lately(now, Cancellations::kIdleMax));
+    has_lost_result_ = has_lost_result_ || due.mapped().is_executed;
+    cancellations_.add(!has_lost_result_ && workers_.any_lately(now, Cancellations::kIdleMax));
   }
 
   void on_closed(const Event& event, const TaskClosed& closed) {
@@ -277,6 +283,7 @@ class AuctionProgress final : public Checker, public EndDemand {
     Time at;
     EventPlace called;
     std::optional<EventPlace> put_off;
+    bool is_executed = false;
   };
 
   const Roster& roster_;
@@ -290,6 +297,7 @@ class AuctionProgress final : public Checker, public EndDemand {
   std::set<TaskName> may_fail_;  ///< even after the recovery, because of their terms or their model calls
   Cancellations cancellations_;
   bool has_put_off_ = false;
+  bool has_lost_result_ = false;  ///< a sale was still open, and was withdrawn, after a bidder had executed it
   Time last_done_ = kStartOfRun;
   std::uint64_t done_ = 0;
   std::uint64_t failed_ = 0;

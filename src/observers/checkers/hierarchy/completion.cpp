@@ -45,8 +45,8 @@
 #include "core/units.hpp"
 #include "observers/checkers/busy_workers.hpp"
 #include "observers/checkers/hierarchy/call_time.hpp"
+#include "observers/checkers/hierarchy/cancelled_jobs.hpp"
 #include "observers/checkers/job_name.hpp"
-#include "observers/ledgers/cancellations.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/hierarchy/job_work.hpp"
 #include "observers/ledgers/run_context.hpp"
@@ -265,6 +265,7 @@ class Completion final : public Checker, public EndDemand {
       return;
     dispatch<TaskStarted, TaskResumed>(*event.record, [&](const auto&) { workers_.begin_task(event); });
     dispatch<TaskFinished, TaskPreempted, TaskStopped>(*event.record, [&](const auto&) { workers_.end_task(event); });
+    cancelled_.observe(event);
     if (!within_) measure_demand(*event.record);
     if (const auto* ended = event.record->as<JobAbandoned>(); ended && jobs_.contains(ended->job))
       abandoned_.on_abandoned(ended->job);
@@ -334,7 +335,7 @@ class Completion final : public Checker, public EndDemand {
         cases.decided_at = std::max(cases.decided_at, due);
     if (!violation_ && !workers_.any(end.at))
       cases.unserved_since = std::min(cases.unserved_since, abandoned_.unserved_since(*work_));
-    return cancellations_.mark(with_cases(worded_verdict(), cases));
+    return cancelled_.mark(with_cases(worded_verdict(), cases));
   }
 
  private:
@@ -578,8 +579,6 @@ class Completion final : public Checker, public EndDemand {
     job->second.accepted = true;
     stopped_++;
     if (stopped.reason == JobStopped::kExpired) expired_.add(due == event.time);
-    if (stopped.reason == JobStopped::kCancelled)
-      cancellations_.add(workers_.any_lately(event.time, Cancellations::kIdleMax));
     note_end(job->second, event.time);
   }
 
@@ -633,7 +632,7 @@ class Completion final : public Checker, public EndDemand {
   std::set<std::uint64_t> unsubmitted_;  ///< the ended jobs that a Byzantine owner may have sent
   AbandonedJobs abandoned_;
   ExpiredJobs expired_;
-  Cancellations cancellations_;
+  CancelledJobs cancelled_{*work_};
   std::uint64_t accepted_ = 0;
   std::uint64_t stopped_ = 0;
   std::uint64_t completed_ = 0;
