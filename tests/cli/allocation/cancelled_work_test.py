@@ -83,5 +83,25 @@ class CancelledWorkTest(CliTest):
             self.check(CHECK_FAILED, "completion", teams, crash(dead, "1s"))
 
 
+class StoppedServiceTest(CliTest):
+    def completion(self, code, agents, *faults):
+        report = self.run_json(self.write("a.yaml", json.dumps({"agents": agents, "faults": faults})), "--cause-runs=0", code=code)
+        self.assertTrue(0 < report["work"]["jobs"]["completed"] < 10, report["work"]["jobs"])
+        return next(each for each in report["checks"] if each["name"] == "completion")
+
+    def test_cancellations_do_not_hide_a_stop(self):
+        for fault in ({"behaviour": "stall", "agents": "member[1..4]", "from": "1500ms"}, crash("member", "1500ms")):
+            with self.subTest(fault):
+                self.assertIn("no waiting work has completed since", self.completion(CHECK_FAILED, stream(), fault)["detail"])
+
+    def test_a_stall_that_ends_is_no_stop(self):
+        self.completion(OK, stream(), {"link": "loss", "kinds": ["hierarchy_result"], "from": "1500ms", "until": "5500ms"})
+
+    def test_early_cancellations_are_no_stop(self):
+        for after in ("1ms", "50ms", "103ms"):
+            with self.subTest(after):
+                self.completion(OK, stream(cancel_after=after, cancel_share="60%"))
+
+
 if __name__ == "__main__":
     unittest.main()

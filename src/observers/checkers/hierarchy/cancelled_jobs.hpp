@@ -11,6 +11,7 @@
 #include "core/checker.hpp"
 #include "observers/checkers/busy_workers.hpp"
 #include "observers/ledgers/cancellations.hpp"
+#include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/hierarchy/job_work.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/policy_events.hpp"
@@ -29,7 +30,7 @@ class CancelledJobs {
     const Record& record = *event.record;
     if (const auto* job = record.as<JobSubmitted>())
       open_.try_emplace(job->job, Progress{event.time, job->tasks, job->serial_time});
-    if (const auto* job = record.as<JobAccepted>()) open_.erase(job->job);
+    if (const auto* job = record.as<JobAccepted>()) on_accepted(job->job);
     if (const auto* job = record.as<JobStopped>()) on_stopped(*job, event.time);
 
     dispatch<TaskStarted, TaskResumed>(record, [&](const auto&) { workers_.begin_task(event); });
@@ -49,7 +50,24 @@ class CancelledJobs {
   /// See Cancellations::mark().
   Verdict mark(Verdict verdict) const { return cancellations_.mark(std::move(verdict)); }
 
+  /// Applies service_stop() as if the stalled jobs had expired. Returns kNever if the hierarchy still serves.
+  Time unserved_since(const DeadlineTally& tally, Time end) const {
+    constexpr std::size_t kSeveralJobs = 3;
+    if (newly_stalled_.size() < kSeveralJobs) return kNever;
+
+    const auto jobs = [this](Time at, const WorkAccount::Visit& visit) {
+      work_->account().each_promised(at, [&](WorkUnit job) {
+        const Request request{job.owner, job.number};
+        if (newly_stalled_.contains(request) || stalled_before_.contains(request)) job.state = WorkState::expired;
+        visit(job);
+      });
+    };
+    return tally.unserved_since(jobs, end);
+  }
+
  private:
+  using Request = std::pair<AgentId, std::uint64_t>;
+
   struct Progress {
     Time submitted;
     std::uint64_t tasks;
@@ -93,6 +111,12 @@ class CancelledJobs {
     return workers_.any(now) ? now : std::max(job.advanced, last_execution_);
   }
 
+  void on_accepted(std::uint64_t id) {
+    if (open_.erase(id) == 0 || work_->job(id).state != WorkState::completed) return;
+    longest_latency_ = std::max(longest_latency_, work_->job(id).ended - work_->job(id).offered);
+    stalled_before_.merge(newly_stalled_);
+  }
+
   void on_stopped(const JobStopped& stopped, Time now) {
     const auto entry = open_.extract(stopped.job);
     if (!entry || stopped.reason != JobStopped::kCancelled) return;
@@ -102,12 +126,22 @@ class CancelledJobs {
     const bool is_advancing = !job.is_executed() && !job.has_lost_results(now) && job.is_brief_pause(advanced, now) &&
                               workers_.any_lately(now, Cancellations::kIdleMax);
     cancellations_.add(is_advancing);
+
+    // A job that is cancelled before its first task, or while its report is under way, is no sign of a stop.
+    const WorkUnit& unit = work_->job(stopped.job);
+    if (is_advancing)
+      newly_stalled_.clear();
+    else if (longest_latency_ > Duration() && now - advanced > std::max(job.serial_time, 2 * longest_latency_))
+      newly_stalled_.emplace(unit.owner, unit.number);
   }
 
   const JobWork* work_;
   BusyWorkers workers_;
   Time last_execution_ = kStartOfRun;  ///< the last end of an execution, for any job
   std::map<std::uint64_t, Progress> open_;
+  Duration longest_latency_{};        ///< of the completed jobs
+  std::set<Request> newly_stalled_;   ///< since a job was last completed, or cancelled while it advanced
+  std::set<Request> stalled_before_;  ///< before the last completion
   Cancellations cancellations_;
 };
 

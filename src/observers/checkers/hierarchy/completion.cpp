@@ -334,7 +334,8 @@ class Completion final : public Checker, public EndDemand {
       if (const Time due = deadline(open->first, open->second, cases.decided_at); due != kNever)
         cases.decided_at = std::max(cases.decided_at, due);
     if (!violation_ && !workers_.any(end.at))
-      cases.unserved_since = std::min(cases.unserved_since, abandoned_.unserved_since(*work_));
+      cases.unserved_since = std::min(
+          {cases.unserved_since, abandoned_.unserved_since(*work_), cancelled_.unserved_since(tally_, end.at)});
     return cancelled_.mark(with_cases(worded_verdict(), cases));
   }
 
