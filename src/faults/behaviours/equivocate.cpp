@@ -43,9 +43,8 @@ class Equivocate final : public RivalValues {
     }
   };
   Equivocate(const Options& options, const Deployment& deployment)
-      : RivalValues(
-            "equivocate", deployment, options,
-            options.rival_values && options.fields.empty() ? std::optional(options.share) : std::nullopt),
+      : RivalValues("equivocate", deployment, options,
+                    options.rival_values && options.fields.empty() ? std::optional(options.share) : std::nullopt),
         share_(options.share),
         fields_(options.fields),
         named_kinds_(options.kinds.types),
@@ -61,7 +60,7 @@ class Equivocate final : public RivalValues {
     const std::optional<Outgoing> message = outgoing(view, wanted);
     if (!message || !strikes(view, *message->body)) return out.put(wanted);
     std::vector<AgentId> told_truth, told_lie;
-    each_receiver(view, wanted, [&](AgentId to) { (believes(to) ? told_lie : told_truth).push_back(to); });
+    each_receiver(view, wanted, [&](AgentId to) { (believes(view, to) ? told_lie : told_truth).push_back(to); });
     RecordPtr lie = told_lie.empty() ? nullptr : altered_message(view, *message->body);
     if (!lie) return out.put(wanted);
     const AgentId peer = told_lie.size() == 1 ? told_lie.front() : kNobody;
@@ -108,7 +107,9 @@ class Equivocate final : public RivalValues {
     Leaf best = Leaf::nothing;  ///< of those seen
   };
 
-  bool believes(AgentId receiver) const { return share_.hits(camps_.child(index(receiver)).at(0)); }
+  bool believes(const View& view, AgentId receiver) const {
+    return share_.hits(camps_.child(view.roster.random_key(receiver)).at(0));
+  }
 
   /// Alters the innermost part that allows it. An envelope's own fields say nothing to the protocol, so they are
   /// altered only if `fields` names them, or if the envelope has a role.

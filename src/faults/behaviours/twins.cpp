@@ -80,7 +80,7 @@ class Twins final : public PairedInstances {
       case TwinSplit::halves: return rank < (count + 1) / 2 ? Instance::first : Instance::second;
       case TwinSplit::drawn: break;
     }
-    return halves_.child(index(other)).at(0) % 2 == 0 ? Instance::first : Instance::second;
+    return halves_.child(view.roster.random_key(other)).at(0) % 2 == 0 ? Instance::first : Instance::second;
   }
 
   const TwinSplit split_;

@@ -14,7 +14,7 @@ class HostedDataContext final : public DataContext {
 
   std::string refusal(const RequestFacts& request) const override {
     // Random numbers depend on the request alone, so that all replicas come to the same result.
-    Random random(Stream(seed_, "python context").child(index(request.client)).child(request.number));
+    Random random(Stream(seed_, "python context").child(roster_.random_key(request.client)).child(request.number));
     Context context{.random = &random, .roster = &roster_, .self = self_};
 
     std::string reason;

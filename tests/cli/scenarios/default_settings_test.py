@@ -1,5 +1,6 @@
 """A short scenario gets safe checks and honest figures, and the keys of earlier releases load or give their upgrade step."""
 
+import json
 import unittest
 
 from support import CHECK_FAILED, OK, USAGE, CliTest
@@ -50,6 +51,12 @@ class Defaults(CliTest):
         result = self.run_json(self.write("case.yaml", scenario), code=CHECK_FAILED)
         return [check["name"] for check in result["checks"] if not check["holds"]]
 
+    def traced(self, scenario, extra_agents):
+        """The events of a run that begins with this many extra agents."""
+        out = scenario.parent / f"out_{extra_agents}"
+        self.conclave("run", scenario, f"--set=agents.extra.count={extra_agents}", "--out", out)
+        return [json.loads(line) for line in (out / "trace.jsonl").read_text().splitlines()]
+
     def test_a_fork_fails_beside_a_listed_check(self):
         fork = PBFT + 'faults: [{ behaviour: two_faced, agents: "replica[0..1]" }]\nchecks: [validity]\n'
         self.assertIn("agreement", self.failed_checks(fork))
@@ -89,6 +96,29 @@ measure: requests
 """)
         small, large = (self.run_json(scenario, "--set", f"agents.replica.count={count}") for count in (4, 7))
         self.assertEqual(small["outcome"]["auction"]["welfare"], large["outcome"]["auction"]["welfare"])
+
+    def test_the_size_of_one_group_keeps_the_lots_of_another(self):
+        scenario = self.write("ties.yaml", """\
+agents:
+  - { group: extra, count: 2, stack: [traffic], workload: { requests: 1 } }
+  - { group: auctioneer, stack: [auctioneer], auctioneer: { mechanism: first_price }, workload: { requests: 8, every: 1s } }
+  - { group: bidder, count: 4, stack: [bidder], bidder: { cost_least: 10, cost_most: 10 } }
+""")
+        few, many = ([event["record"]["bidder"] - count for event in self.traced(scenario, count)
+                      if event.get("record", {}).get("name") == "task_closed"] for count in (2, 5))
+        self.assertEqual(8, len(few))
+        self.assertEqual(few, many)
+
+    def test_the_size_of_one_group_keeps_the_victims_in_another(self):
+        extra = "  - { group: extra, count: 2, stack: [traffic], workload: { requests: 1 } }\n"
+        agents = PBFT.replace("agents:\n", f"agents:\n{extra}")
+        for seed, fault in ((1, "twins, split: drawn"), (3, "two_faced, drawn: true"), (3, "collude"),
+                            (1, "equivocate, rival_values: false")):
+            with self.subTest(fault):
+                scenario = self.write("a.yaml", f'seed: {seed}\n{agents}faults: [{{ behaviour: {fault}, agents: "replica[0]" }}]')
+                few, many = ([(event["t"], event["agent"] - count) for event in self.traced(scenario, count)
+                              if event.get("agent", 0) > count] for count in (2, 5))
+                self.assertTrue(few and few == many)
 
 
 class RemovedKeys(CliTest):

@@ -43,12 +43,12 @@ class Collude final : public Selective {
     Selective::on_effect(view, wanted, out);
   }
 
-  bool withholds(const View&, const Record& message, AgentId receiver) override {
+  bool withholds(const View& view, const Record& message, AgentId receiver) override {
     switch (deed()) {
       case Deed::silence: return true;
       case Deed::lie:  // The true vote must not reach a victim inside another message.
-      case Deed::withhold: return message.meaning().role == MessageRole::vote && is_victim(receiver);
-      case Deed::starve: return is_victim(receiver);
+      case Deed::withhold: return message.meaning().role == MessageRole::vote && is_victim(view, receiver);
+      case Deed::starve: return is_victim(view, receiver);
       case Deed::behave: break;
     }
     return false;
@@ -67,11 +67,13 @@ class Collude final : public Selective {
   };
 
   Deed deed() const { return kDeeds[plan_.child(view_).at(0) % kDeeds.size()]; }
-  bool is_victim(AgentId id) const { return victims_.hits(plan_.child(view_).child(index(id)).at(0)); }
+  bool is_victim(const View& view, AgentId id) const {
+    return victims_.hits(plan_.child(view_).child(view.roster.random_key(id)).at(0));
+  }
 
   void tell_two_stories(const View& view, const Effect& wanted, const Outgoing& message, Outbox& out) {
     std::vector<AgentId> told_truth, told_lie;
-    each_receiver(view, wanted, [&](AgentId to) { (is_victim(to) ? told_lie : told_truth).push_back(to); });
+    each_receiver(view, wanted, [&](AgentId to) { (is_victim(view, to) ? told_lie : told_truth).push_back(to); });
     if (told_lie.empty()) return out.put(wanted);
     Contrary contrary;
     RecordPtr lie = message.body->type->edit(*message.body, contrary);

@@ -49,7 +49,8 @@ class TwoFaced final : public PairedInstances {
     std::vector<std::pair<std::uint64_t, AgentId>> honest;  // the same at all accomplices
     const Stream plan(deployment.seed, "two_faced parts");
     for (const AgentId id : group_)
-      if (!std::ranges::binary_search(members(), id)) honest.emplace_back(options.drawn ? plan.at(index(id)) : 0, id);
+      if (!std::ranges::binary_search(members(), id))
+        honest.emplace_back(options.drawn ? plan.at(deployment.roster.random_key(id)) : 0, id);
     std::sort(honest.begin(), honest.end());
     const std::size_t half = (honest.size() + 1) / 2;
     const std::size_t first =
