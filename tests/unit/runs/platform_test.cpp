@@ -400,7 +400,8 @@ TEST_CASE("a trunk that is asked for too much is named where routes are looked u
 TEST_CASE("a trunk that is asked for more than it can carry is named") {
   const auto run_racks = [](const std::string& bandwidth) {
     return play("platform: { cluster: { racks: 2, hosts: 4, bandwidth: 1Gbps, uplink_bandwidth: " + bandwidth +
-                    " } }\nnetwork: { header: 0B }\nagents: [ { group: actor, count: 8, stack: [test_actor] } ]\n",
+                    " } }\nplacement: packed\nnetwork: { header: 0B }\n"
+                    "agents: [ { group: actor, count: 8, stack: [test_actor] } ]\n",
                 [](const View& view, const Input& input, Outbox& out) {
                   if (!std::holds_alternative<Start>(input) || index(view.self) >= 4) return;
                   out.send(AgentId{index(view.self) + 4}, parcel(12'500'000));
@@ -419,7 +420,7 @@ TEST_CASE("flows of several hosts share what lies between regions") {
     return play(
         "platform: { regions: { names: [x, y], hosts: 4, bandwidth: 80Mbps, core_bandwidth: 8Mbps,\n"
         "  round_trips: [[1ms, 20ms], [20ms, 1ms]] } }\nagents: [ { group: actor, count: 8, stack: [test_actor] } ]\n"
-        "network: { header: 0B, model: " +
+        "placement: packed\nnetwork: { header: 0B, model: " +
             model + " }\n",
         [](const View& view, const Input& input, Outbox& out) {  // 0 to 3 live in x; each way there are two at a time
           if (std::holds_alternative<Start>(input) && index(view.self) % 4 < 2)

@@ -75,6 +75,7 @@ TEST_CASE("a flow takes twice as long where messages take half of its sender's o
 TEST_CASE("a flow takes twice as long where messages of others take half of a trunk") {
   const std::string racks =
       "platform: { cluster: { racks: 2, hosts: 3, latency: 500us, bandwidth: 10Gbps, uplink_bandwidth: 1Gbps } }\n"
+      "placement: packed\n"
       "network: { header: 0B, flow_above: 1MB }\nagents: [ { group: actor, count: 6, stack: [test_actor] } ]\n";
   Traffic traffic{{0, 3, 125'000'000, {}}};
   add_half_a_link(1, 4, 10'000, 3s, traffic);

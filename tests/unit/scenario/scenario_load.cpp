@@ -89,7 +89,7 @@ TEST_CASE("a scenario says what the file says") {
   CHECK(scenario.outages[0].until == 2s);
   CHECK(scenario.heal_at == 3s);
   CHECK(scenario.stop_at == 60s);
-  REQUIRE(scenario.checks.size() == 2);
+  REQUIRE(scenario.checks.size() == 10);  // two are listed, and the stacks promise eight more
   CHECK(scenario.checks[1].options.find("within")->text == "5s");
 }
 
@@ -104,6 +104,7 @@ platform:
     bandwidth: 1Gbps
     speed: 1Gf
     cores: 1
+placement: spread
 network:
   model: message
   fluid: equal
@@ -119,7 +120,7 @@ network:
   max_rto: 2min
   user_timeout: 924600ms
 crypto:
-  signatures: ed25519
+  signatures: modelled
   sign: 0ns
   verify: 0ns
 processors: own
@@ -160,6 +161,7 @@ agents:
       every: 100ms
       start: 0ns
       payload: 100B
+      arrivals: periodic
     consensus_client:
       replicas: replica
       retry: 1s
@@ -177,10 +179,24 @@ outages:
     until: 2s
 heal_at: 3s
 stop_at: 1min
+stop_early: true
+results:
+  trace: small
+  lists: short
 checks:
   - agreement
   - test_checker:
       within: 5s
+promised_checks:
+  - validity
+  - integrity
+  - total_order
+  - certificates
+  - belief
+  - durability
+  - accountability
+  - progress
+  - agreement
 )";
 
 TEST_CASE("defaults are filled in and written out") {

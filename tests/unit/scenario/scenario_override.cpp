@@ -40,7 +40,7 @@ TEST_CASE("overrides make keys that are missing, and replace whole sections") {
   CHECK(changed({"network.header=60B"}).network.header.bytes == 60);
   CHECK(std::get<ClusterPlatform>(changed({"platform={cluster: {hosts: 4}}"}).platform).hosts == 4);
   CHECK(changed({"faults=[]"}).faults.empty());
-  CHECK(changed({"checks=[agreement, validity]"}).checks.size() == 2);
+  CHECK(changed({"checks=[agreement, validity]"}).resolved.find("checks")->items.size() == 2);
   CHECK(changed({"title=a = b"}).title == "a = b");
 }
 
