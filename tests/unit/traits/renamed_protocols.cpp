@@ -1,12 +1,13 @@
 // Registers `copy_of_NAME` for each consensus protocol that serves clients or broadcasts. A copy has the code, the
-// options, the traits and the timers' names of its original, and nothing else: code that compares names treats it
-// differently.
+// options, the traits, the promises and the timers' names of its original, and nothing else: code that compares names
+// treats it differently.
 
 #include <deque>
 #include <string>
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/promises.hpp"
 #include "core/timer_names.hpp"
 
 namespace conclave {
@@ -30,6 +31,7 @@ void declare_copy(ComponentInfo info) {
     return chosen;
   });
   declare_timers(name, timers_of(original));
+  declare_promises(name, Promises(promises_of(original)));
 }
 
 bool declare_copies() {

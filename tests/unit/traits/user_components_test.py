@@ -81,7 +81,7 @@ class HeldComponents(AllocationTest):
     def test_temporary_faults_excuse_messages(self):
         for names in ["a"], ["a", "b"]:
             with self.subTest(groups=names):
-                document = {"edition": 4, "seed": 3, "stop_at": "20s",
+                document = {"seed": 3, "stop_at": "20s",
                             "agents": [{"group": name, "count": 3, "stack": ["at_most_once", "traffic"],
                                         "workload": {"requests": 100, "every": "100ms"}} for name in names],
                             "faults": [{"link": "loss", "probability": "50%", "from": "2s", "until": "3s"}]}
@@ -102,14 +102,14 @@ class HeldComponents(AllocationTest):
             agents += [{"group": name, "count": 4, "stack": [protocol]},
                        {"group": f"{name}_client", "stack": ["consensus_client"], "consensus_client": {"replicas": name},
                         "workload": {"requests": 3, "every": "100ms"}}]
-        document = {"edition": 4, "agents": agents,
+        document = {"agents": agents,
                     "faults": [{"link": "loss", "probability": "100%", "receivers": "b[3]", "from": "150ms"}]}
         report = self.assert_same_run(document, {"catch_up": {"within": "5s"}}, "held_catch_up", code=CHECK_FAILED)
         self.assertEqual("violated", report["checks"][0]["state"])
         return report
 
     def test_the_run_waits_for_the_deadline_of_one_instance(self):
-        self.assertGreater(self.lagging_replica("raft")["sim_time_s"], 5)
+        self.assertGreater(self.lagging_replica("built_in_raft")["sim_time_s"], 5)
 
     def test_an_idle_run_decides_before_the_deadline(self):
         self.assertLess(self.lagging_replica("pbft")["sim_time_s"], 5)
@@ -120,7 +120,7 @@ class HeldComponents(AllocationTest):
         self.assertIn("checks: held_completion", self.expect(OK, result).stdout)
 
     def test_an_outcome_reads_the_logs(self):
-        outcomes = self.run_document({"edition": 4, "stop_at": "10s", "network": {"range": {"within": 150}}, "agents": [
+        outcomes = self.run_document({"stop_at": "10s", "network": {"range": {"within": 150}}, "agents": [
             {"group": "peer", "count": 4, "stack": ["flood", "gossip_peer"], "workload": {"requests": 1},
              "places": {"area": [100, 100], "speed": 5, "random_waypoints": True}}]})["outcome"]
         self.assertGreater(outcomes["movement"]["distance"]["total"], 0)
