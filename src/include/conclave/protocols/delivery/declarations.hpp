@@ -135,15 +135,20 @@ class Declarations {
     declaration.below = below;
     out.send(to.first, share(std::move(declaration)));
   }
+  /// The range grows by the numbers behind it that were postponed before. Otherwise declarations that are given up at
+  /// different times would never merge, and more and more of them would circulate.
   void say_later(const Lane& to, std::uint64_t first, std::uint64_t below, TimerKey timer, Outbox& out) {
     if (unsaid_.empty()) out.set_timer_after_send(timer, again_);
-    unsaid_[to].add(first, below);
+    GoneNumbers& postponed = postponed_[to];
+    postponed.add(first, below);
+    unsaid_[to].add(first, postponed.past(first));
   }
 
   const Duration again_;
   const AfterDeadLetter policy_;
   std::uint64_t epoch_ = 0;
   std::map<Lane, GoneNumbers> unsaid_;
+  std::map<Lane, GoneNumbers> postponed_;  ///< Unlike `unsaid_`, it outlasts the sending of its ranges.
   std::map<Lane, GoneNumbers> undiscarded_;
 };
 
