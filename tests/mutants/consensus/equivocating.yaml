@@ -9,5 +9,4 @@ agents:
 faults:
   - { behaviour: equivocating_primary, agents: "replica[0]" }
   - { behaviour: flatterer, agents: "replica[1]" }
-stop_at: 3s
 checks: [agreement, validity, integrity]

@@ -2,6 +2,6 @@
 set(source src/protocols/consensus/mysticeti/committer.cpp)
 replace([[slot.abstainers.weight() >= stake.quorum()]]
         [[slot.abstainers.weight() >= stake.most_faulty()]])
-set(scenario tests/mutants/consensus/mysticeti_reordered.yaml)
+set(scenario tests/mutants/consensus/mysticeti_missed_leader.yaml)
 set(checker agreement)
 set(explored tests/mutants/consensus/mysticeti_explored.yaml agreement)

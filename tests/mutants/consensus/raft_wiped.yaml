@@ -3,7 +3,7 @@ seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 crypto: { signatures: modelled }
 agents:
-  - { group: replica, count: 4, stack: [raft] }
+  - { group: replica, count: 4, stack: [raft], raft: { first_leader: 0 } }
   - { group: client, count: 1, stack: [consensus_client], consensus_client: { outstanding: 8 }, workload: { requests: 80, every: 50ms } }
 faults:
   - { behaviour: crash_recover, agents: "replica[3]", at: 1s, lasts: 10ms, state: lost }

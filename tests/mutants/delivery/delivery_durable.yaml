@@ -8,5 +8,4 @@ agents:
     exactly_once: { durable: true }
     disk: { sync: 2ms }
     workload: { requests: 6, every: 10ms }
-stop_at: 60s
 checks: [no_duplication, fifo_order, conservation]

@@ -8,6 +8,7 @@ agents:
     stack: [hierarchy_member]
     hierarchy_member:
       structure: flat
+      switch_roles: false  # otherwise the root never divides the roles anew
       calm: 8s
       profiles: [{ first: 0, count: 11, abilities: [70, 80, 20] }, { first: 11, count: 10, abilities: [70, 20, 80] }]
       roles: [{ skill: build, needs: 60, least: 40 }, { skill: test, needs: 60, least: 40 }]
