@@ -10,6 +10,7 @@ import tempfile
 
 SCHEDULES = 3000
 TIME_LIMIT_S = 300
+LISTED_CHECKS_ONLY = "--set=promised_checks=false"
 
 
 def call(*command):
@@ -19,8 +20,9 @@ def call(*command):
 
 
 def failed_checks(program, scenario):
+    """Of the listed checks only: a promised one may expose the mutant without any fault."""
     with tempfile.TemporaryDirectory() as folder:
-        result = call(program, "run", scenario, "--json", "--no-trace", "--out", folder + "/run")
+        result = call(program, "run", scenario, LISTED_CHECKS_ONLY, "--json", "--no-trace", "--out", folder + "/run")
     return [check["name"] for check in json.loads(result.stdout)["checks"] if check["verdict"] == "fail"]
 
 
@@ -28,7 +30,8 @@ def main(mutant, unmutated, scenario, checker):
     assert failed_checks(mutant, scenario) == [], "the mutant fails without any search"
     with tempfile.TemporaryDirectory() as folder:
         found = folder + "/found.yaml"
-        search = call(mutant, "explore", scenario, "--set", f"checks=[{checker}]", "--schedules", str(SCHEDULES), "-o", found)
+        search = call(mutant, "explore", scenario, LISTED_CHECKS_ONLY, f"--set=checks=[{checker}]", f"--schedules={SCHEDULES}",
+                      "-o", found)
         assert search.returncode == 1, f"the search should find a violation of {checker}"
         assert failed_checks(mutant, found) == [checker], "the counterexample does not reproduce"
         assert failed_checks(unmutated, found) == [], "the unmutated program fails the counterexample too"

@@ -15,7 +15,8 @@ from support import CHECK_FAILED, PROGRAM, PROJECT, CliTest
 class Walks(CliTest):
     def explore(self, name, method):
         card = dict(re.findall(r"^set\((\w+) (.*)\)", (PROJECT / f"tests/mutants/consensus/{name}.cmake").read_text(), re.M))
-        changes = [f"--set={each}" for each in ("faults=[]", "outages=[]", "heal_at=0s", f"checks=[{card['checker']}]")]
+        settings = ("faults=[]", "outages=[]", "heal_at=0s", "promised_checks=false", f"checks=[{card['checker']}]")
+        changes = [f"--set={each}" for each in settings]
         command = [str(pathlib.Path(PROGRAM).with_name(f"conclave_mutant_{name}")), "explore", str(PROJECT / card["scenario"]),
                    *changes, "--json", "--jobs=1", f"--method={method}", "--schedules=20000"]
         return subprocess.run(command, cwd=self.folder, capture_output=True, text=True)

@@ -70,7 +70,8 @@ class Explore(CliTest):
 
     def test_without_checks_nothing_could_fail(self):
         path = self.write("idle.yaml", "\n".join(line for line in SMALL.split("\n") if not line.startswith("checks")))
-        self.assertIn("nothing could fail", self.expect(USAGE, self.conclave("explore", path)).stderr)
+        search = self.conclave("explore", path, "--set=promised_checks=false")
+        self.assertIn("nothing could fail", self.expect(USAGE, search).stderr)
 
     def test_bad_usage_is_told_and_the_own_file_stays(self):
         for name in ("found.yaml", "found_good.yaml"):
