@@ -13,6 +13,6 @@ agents:
       mechanism: unison
       bidders: [cheap, dear, luxury]
       tasks: [{ name: generous, reserve: 0.75 }, { name: tight, reserve: 0.35 }, { name: lavish, reserve: 25000 }]
-    workload: { requests: 4, every: 1min }
+    workload: { requests: 20, every: 1min }
 checks: [auction_deletion, auction_permutation, auction_dominance]
 expect: { verdict: pass }
