@@ -6,5 +6,4 @@ agents:
   - { group: member, count: 4, stack: [bracha], workload: { requests: 4 } }
 faults:
   - { behaviour: favouring_origin, agents: "member[3]" }
-stop_at: 20s
 checks: [reliable_broadcast]

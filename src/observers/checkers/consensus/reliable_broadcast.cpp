@@ -28,13 +28,14 @@
 #include "observers/ledgers/consensus/broadcast_offers.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/older_work.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 #include "words/consensus/broadcast_events.hpp"
 
 namespace conclave {
 namespace {
 
-class ReliableBroadcast final : public Checker {
+class ReliableBroadcast final : public Checker, public EndDemand {
  public:
   struct Options {
     Duration within = std::chrono::seconds(1);
@@ -55,7 +56,8 @@ class ReliableBroadcast final : public Checker {
         after_older_work_(options.after_older_work.value_or(false)),
         offers_(facts),
         timeline_(offers_->timeline()),
-        tally_(facts, timeline_) {}
+        tally_(facts, timeline_),
+        held_open_(hold_open(facts, *this)) {}
 
   EventKinds interests() const override { return offers_->interests(); }
 
@@ -73,6 +75,22 @@ class ReliableBroadcast final : public Checker {
       on_delivered(event, *delivered);
     }
   }
+
+  /// The broadcast of a Byzantine origin is no unit of work, so only this demand lets the run reach its deadline.
+  Time latest_deadline(Time) const override {
+    Time latest = kStartOfRun;
+    for (const auto& [name, broadcast] : broadcasts_) {
+      if (broadcast.started || !broadcast.first) continue;
+      const AgentRange group = roster_.group_of(broadcast.first->at.agent).agents;
+      for (const AgentId id : group) {
+        if (!roster_.truthful(id) || broadcast.delivered.contains(group.rank(id))) continue;
+        if (const Time due = due_of(id, broadcast.first->at.time, heal_at_); due != kNever)
+          latest = std::max(latest, due + Duration(1));
+      }
+    }
+    return latest;
+  }
+  Time waits_until(Time faults_end, Time) const override { return latest_deadline(faults_end); }
 
   Advisories advisories() const override { return tally_.advisories(); }
 
@@ -254,6 +272,7 @@ class ReliableBroadcast final : public Checker {
   std::uint64_t judged_ = 0;
   std::uint64_t unjudged_ = 0;
   Violation violation_;
+  const Subscription held_open_;
 };
 
 const bool registered = CheckerCatalog::add<ReliableBroadcast>(
