@@ -90,6 +90,14 @@ std::vector<Value> faults_in(const Value& document) {
   return written ? written->items : std::vector<Value>();
 }
 
+void expect_no_violation(Value& document, const std::string& check) {
+  Value checks = Value::map();
+  checks.set(check, Value::scalar("pass"));
+  Value expect = Value::map();
+  expect.set("checks", std::move(checks));
+  document.set("expect", std::move(expect));
+}
+
 void expect_failure(Value& document, const std::string& check, const std::string& detail,
                     const std::vector<std::vector<std::string>>& causes) {
   Value checks = Value::map();

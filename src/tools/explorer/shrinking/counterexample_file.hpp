@@ -29,6 +29,9 @@ std::vector<Value> faults_in(const Value& document);
 void expect_failure(Value& document, const std::string& check, const std::string& detail,
                     const std::vector<std::vector<std::string>>& causes);
 
+/// Lets a run pass in which the check has no violation, even if the changed faults leave it without a case.
+void expect_no_violation(Value& document, const std::string& check);
+
 /// Turns a document from expect_failure() into a regression test, which `conclave test` fails until the bug is fixed.
 Value expect_pass(Value document);
 

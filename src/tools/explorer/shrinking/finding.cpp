@@ -90,6 +90,7 @@ Finding unconfirmed_finding(const SearchedDocuments& documents, const std::strin
   if (exact.no_return) expect.set("lost_from", Value::scalar(text(exact.no_return->at - kStartOfRun)));
   if (exact.no_return && exact.no_return->last_good) {
     found.good = documents.of(exact.no_return->good, exact.stop_at);
+    expect_no_violation(*found.good, check);
     expect.set("good", Value::scalar(std::filesystem::path(good_file(out)).filename(), true));
   }
   found.confirmed = false;
