@@ -58,8 +58,9 @@ void check_removed_value(const RemovedKey& key, const Value::Entry& entry, Diagn
     return;
   }
 
+  const bool is_from_command_line = entry.value.at.line == 0;
   diagnostics.error(
-      entry.at,
+      is_from_command_line ? entry.value.at : entry.at,
       fmt::format("the key `{0}` has been removed, and every run behaves as with `{0}: {1}`", key.name, key.value),
       std::string(key.upgrade_step));
 }
