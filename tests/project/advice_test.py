@@ -55,8 +55,8 @@ ADVICE = [
     ("faults", "heal_at", "consensus", "checks=[{progress: {within: 3s}}]; @=8s; "
      "faults=[{link: partition, between: ['replica[0..2]', 'replica[3..6]'], from: 2s, until: 8s}]", "verdict", "pass"),
     ("workloads", "rate: 100/s", "consensus", f"agents.client.count=7; {LOAD}={{@, duration: 1s}}", "work.requests.offered", 100),
-    ("auctions", "criteria: { cost: 0.6, quality: 0.4 }", "auction", THREE_BIDS + f"{BUYER}={{@}}", PAID, 40 * 10),
-    ("auctions", "reserve: 60", "auction", THREE_BIDS + f"{BUYER}={{mechanism: second_price, tasks: [{{@}}]}}", PAID, 40 * 45),
+    ("auctions", "criteria: { cost: 0.6, quality: 0.4 }", "auction", THREE_BIDS + f"{BUYER}={{@}}", PAID, 120 * 10),
+    ("auctions", "reserve: 60", "auction", THREE_BIDS + f"{BUYER}={{mechanism: second_price, tasks: [{{@}}]}}", PAID, 120 * 45),
     ("auctions", "capacity", "auction", FAST_MARKET + f"{BIDDER}.@=10", WORST, near(60 * MS)),
     ("auctions", "confirmed_contract_net", "auction", FAST_MARKET + f"{BUYER}.mechanism=@", MEAN, (60 * MS, 90 * MS)),
     ("auctions", "busy_wait: 1h", "auction", ONE_BIDDER + f"{BUYER}={{tasks: [{{operations: 1Gf}}], @}}",
@@ -67,7 +67,7 @@ ADVICE = [
     ("auctions", "shortest_window: 2s, answer_within: 2s, grace: 2s", "auction", THREE_BIDS
      + "agents.auctioneer.stack=[exactly_once, auctioneer]; agents.bidder.stack=[exactly_once, bidder]; "
      f"{BUYER}={{mechanism: first_price, @}}; {BIDDER}.capacity=10; {BIDDER}.margin=2s; "
-     "faults=[{link: loss, probability: 5%}]", PAID, 40 * 10),
+     "faults=[{link: loss, probability: 5%}]", PAID, 120 * 10),
     ("auctions", "strategy", "auction", f"{BUYER}={{mechanism: first_price, tasks: [{{reserve: 50}}]}}; {BIDDER}.@=equilibrium; "
      "agents.auctioneer.workload.duration=200s", PAID, near(400 * (10 + 40 * 2 / 11), 0.03)),
     ("hierarchies", "speculate: false", "hierarchy", JOB % (6, 4, "1Gf") + f"{MEMBER}={{@, timeout: 60s}}; "

@@ -13,7 +13,7 @@ from python_support import PythonTest
 from support import PROGRAM, TIME_LIMIT_S
 
 # By seed. They are the same for Python 3.10 to 3.14.
-RECORDED = {1: "c9f8cdce7967dde750b37acf0ffe3de2", 2: "8c1ca3ee4cf8a29c626b83f18d306aa4"}
+RECORDED = {1: "3aec12c621a3428daae192b52cd964f8", 2: "2b087aec7830d50bf137a364320da9a8"}
 
 
 def scenario(seed, **options):

@@ -69,7 +69,7 @@ class StatedEnd(ScaleTest):
     def test_a_setting_without_an_effect_is_reported(self):
         idle = raft() | {"checks": [], "stop_at": "5s"}
         del idle["agents"][1]
-        for scenario, option in ((idle, "stop_after_work"), (raft(requests=1) | {"stop_early": True}, "stop_early")):
+        for scenario, option in ((idle, "stop_after_work"), (raft(requests=1) | {"stop_early": False}, "stop_early")):
             self.assertEqual([option], [note["values"]["option"] for note in advisories(self.simulate(scenario), "no_effect")])
 
     def test_a_workload_without_marked_ends_is_named(self):

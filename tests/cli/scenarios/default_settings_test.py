@@ -33,7 +33,7 @@ REMOVED = [
     ("inconclusive_checks", "fail", "warn", "NAME: pass"),
     ("derived_waits", "actual", "worst_case", "`within`"),
     ("random_streams", "by_name", "by_number", "other random numbers"),
-    ("checks.progress.marked_work", "true", "false", "`within`"),
+    ("checks[0].progress.marked_work", "true", "false", "`within`"),
     ("agents.board.pbft.derive_limits", "true", "false", "`batch`"),
     ("agents.member.committed.consensus_client.follow_failover", "true", "false", "`retry`"),
     ("agents.member.auctioned.auctioneer.adaptive_window", "true", "false", "`close_early: false`"),
@@ -49,7 +49,7 @@ def kinds_of_notes(result):
 class Defaults(CliTest):
     def failed_checks(self, scenario):
         result = self.run_json(self.write("case.yaml", scenario), code=CHECK_FAILED)
-        return [check["name"] for check in result["checks"] if not check["holds"]]
+        return [check["name"] for check in result["checks"] if check["verdict"] == "fail"]
 
     def traced(self, scenario, extra_agents):
         """The events of a run that begins with this many extra agents."""

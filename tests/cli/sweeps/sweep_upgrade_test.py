@@ -179,7 +179,8 @@ class IgnoredKeys(Upgrade):
 
     def test_runs_with_an_early_edition_have_its_note(self):
         self.command("run", "held.yaml")
-        self.assertEqual([2], [kind["runs"] for kind in self.status("held.yaml")["note_kinds"]
+        # The two reference points have the same scenario, so they share the run of edition 3.
+        self.assertEqual([3], [kind["runs"] for kind in self.status("held.yaml")["note_kinds"]
                                if kind["kind"] == "ignored_edition"])
 
     def test_they_are_no_settings(self):
