@@ -167,8 +167,10 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
     CaseCounts counts = cases(end);
     if (counts.held > 0 || !last_tree_ || !in_time(last_tree_->until, end)) return counts;
 
-    // Without a majority of electors, no member is owed a place. The tree then counts for the usual time of a repair.
-    const bool is_recent = repairable_since_ == kNever && last_tree_->until + Options().orphaned > end;
+    // Without a majority of electors, no member is owed a place. The tree then counts only if the loss is so recent
+    // that no member can have missed a heartbeat of the default period.
+    constexpr Duration kUnnoticedLoss = std::chrono::milliseconds(100);
+    const bool is_recent = repairable_since_ == kNever && last_tree_->until + kUnnoticedLoss > end;
     counts.held = std::min(last_tree_->members, counts.undecided + (is_recent ? counts.excused : 0));
     const std::uint64_t undecided = std::min(counts.held, counts.undecided);
     counts.undecided -= undecided;
