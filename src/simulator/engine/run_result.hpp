@@ -38,9 +38,9 @@ struct RunResult {
   std::uint64_t events = 0;
   /// Its warnings say what of the platform does not count, and its notes give advice about the network model.
   Advisories advisories{};
-  SettledPoint settled{};          ///< by RunOptions::end_rule, whether or not it has ended the run
-  Time settled_at = kNever;        ///< the same time, if it has
-  bool trace_omitted = false;      ///< for its size; set by whoever records the run
+  SettledPoint settled{};      ///< by RunOptions::end_rule, whether or not it has ended the run
+  Time settled_at = kNever;    ///< the same time, if it has
+  bool trace_omitted = false;  ///< for its size; set by whoever records the run
   /// The agents that `[leader]` at a given time has selected, by entry of `faults`. A group without a leader has none.
   std::multimap<std::uint32_t, AgentId> leaders_found{};
   std::shared_ptr<const RunLogs> logs{};  ///< It owns `end.logs`.

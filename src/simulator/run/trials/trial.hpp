@@ -20,7 +20,7 @@ namespace conclave {
 
 struct TrialOptions {
   RunRequest request{};
-  nlohmann::json* results = nullptr;          ///< borrowed; gets the object of `conclave run --json`
+  nlohmann::json* results = nullptr;                  ///< borrowed; gets the object of `conclave run --json`
   std::function<void(const PreparedRun&)> inspect{};  ///< It is called when the run is built, before its start.
 };
 
