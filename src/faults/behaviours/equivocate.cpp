@@ -107,8 +107,10 @@ class Equivocate final : public RivalValues {
     Leaf best = Leaf::nothing;  ///< of those seen
   };
 
+  /// The draw follows the receiver's rank in its group, so it does not depend on the size of any other group.
   bool believes(const View& view, AgentId receiver) const {
-    return share_.hits(camps_.child(view.roster.random_key(receiver)).at(0));
+    const bool exists = index(receiver) < view.roster.size();
+    return share_.hits(camps_.child(exists ? view.roster.group_of(receiver).agents.rank(receiver) : 0).at(0));
   }
 
   /// Alters the innermost part that allows it. An envelope's own fields say nothing to the protocol, so they are
