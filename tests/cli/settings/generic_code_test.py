@@ -89,6 +89,7 @@ SENTENCE_READERS = {
     "outcomes/maelstrom/maelstrom.cpp": "the error of an external program",
     "programs/program.cpp": "a mark in an executable",
     "regression/test_expectations.cpp": "the heading of a stored file",
+    "run/trials/unrepeatable_run.cpp": "the obstacle that a child process returns, by a constant that both sides share",
     "scenario/files/file_kind.cpp": "the signature of a file format",
     "scenario/schema/corrections.cpp": "a selection of agents that a user wrote in words",
     "scenario/schema/error_examples.cpp": "the kind of an error, which the installed type Diagnostic does not hold",
