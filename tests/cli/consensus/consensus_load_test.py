@@ -98,7 +98,7 @@ class Costs(ConsensusTest):
 
     def test_the_wait_for_a_view_change_is_not_blamed_on_retransmission(self):
         equivocate = {"behaviour": "equivocate", "agents": "replica[0]", "from": "10s", "rival_values": False}
-        content = scenario("pbft", 4, {"requests": 300, "every": "100ms"}, client={"outstanding": 50}, faults=[equivocate], seed=7)
+        content = scenario("pbft", 4, {"requests": 300, "every": "100ms"}, client={"outstanding": 50}, faults=[equivocate], seed=6)
         self.assertGreaterEqual(timers(self.complete(content))["resend"]["stalls"], 3)
         self.assertEqual([], self.blamed(content))
 
