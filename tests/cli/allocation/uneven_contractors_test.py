@@ -39,6 +39,12 @@ class UnevenContractors(AllocationTest):
         self.assertEqual(8 * [30], shares(report))
         self.assertLess(report["performance"]["latency_ns"]["mean"], 1.3e9)
 
+    def test_a_job_may_take_as_long_as_its_only_contractor_needs(self):
+        document = firm(7, {}, {"tasks": 12, "work": "10Gf"}, {"requests": 1}, group("contractor", 1, "bidder", host_speed="500Mf"))
+        document.pop("stop_at", None)
+        report = self.run_document(document)
+        self.assertGreater(report["outcome"]["hierarchy"]["jobs"][0]["latency_ns"], 240e9)
+
     def test_nor_does_a_lost_message(self):
         report = self.run_document(firm(7, {"structure": "flat"}, {"tasks": 6, "work": "200Mf"}, {"requests": 45, "every": "2s"},
                                         group("contractor", 8, "bidder"), faults=[{"link": "loss", "probability": "3%"}],

@@ -8,7 +8,8 @@
 //
 // A job may also take twice its first prediction, which knows its roles, memory and data. Later predictions do not
 // count, or a hierarchy that degrades would extend its own deadline. If the members predict nothing, the time of all
-// tasks in turn takes the place of a prediction.
+// tasks in turn takes the place of a prediction. No prediction knows the contractors of members that sell their tasks,
+// so each sale counts with the time that it has taken. The checkers of the auction bound that time.
 //
 // A job that is cancelled, has expired or is refused has ended then, without a result. It is no evidence of service.
 // A job that was abandoned at its first failure is evidence only if the task itself was at fault, because a dead
@@ -41,6 +42,7 @@
 #include "core/estimate.hpp"
 #include "core/faults/agent_excuses.hpp"
 #include "core/faults/fault_events.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observers/checkers/busy_workers.hpp"
@@ -85,6 +87,7 @@ class JobDemand {
     if (const auto known = tasks_.find(task); known != tasks_.end() && known->second.created) count(task, elapsed);
   }
   void on_exceeded(std::uint32_t task, Duration excess) { count(task, excess); }
+  void on_sold(std::uint32_t task, Duration elapsed) { count(task, elapsed); }
 
   Duration total() const { return planned_ + unplanned_; }
   /// The first predicted makespan, which includes the wait for earlier jobs; 0 without one.
@@ -105,7 +108,7 @@ class JobDemand {
   Duration unplanned_{};
   std::optional<Duration> predicted_;
   bool ignores_fallback_ = false;
-  std::map<std::uint32_t, Task> tasks_;  ///< those that were created or exceeded their estimates
+  std::map<std::uint32_t, Task> tasks_;  ///< those that were created or sold, or exceeded their estimates
 };
 
 /// True if an owner's options, at any depth, let a task take much longer than its estimate.
@@ -123,6 +126,14 @@ bool may_exceed_estimates(const RunFacts& facts) {
     const Value* options = facts.estimate.options(group.name, group.protocol);
     return traits.serves == kJobsWork && (!traits.submits_jobs || !options || lets_work_vary(*options));
   });
+}
+
+/// The agents that leave their work to contractors.
+std::vector<AgentRange> sellers_of(const RunFacts& facts) {
+  std::vector<AgentRange> sellers;
+  for (const Group& group : facts.roster.groups())
+    if (sells_work(facts.estimate, group)) sellers.push_back(group.agents);
+  return sellers;
 }
 
 /// Decides which abandoned jobs show service, and applies rule 3 of service_stop() to a backlog. That rule counts only
@@ -242,7 +253,8 @@ class Completion final : public Checker, public EndDemand {
         healing_(options.within ? StagedHealing(facts.heal_at) : staged_healing_of(facts, "hierarchy")),
         within_(options.within),
         failed_most_(options.failed_most),
-        has_unplanned_work_(may_exceed_estimates(facts)),
+        sellers_(sellers_of(facts)),
+        has_unplanned_work_(!sellers_.empty() || may_exceed_estimates(facts)),
         demand_(hold_open(facts, *this)) {}
 
   EventKinds interests() const override { return work_->interests(); }
@@ -266,7 +278,7 @@ class Completion final : public Checker, public EndDemand {
     dispatch<TaskStarted, TaskResumed>(*event.record, [&](const auto&) { workers_.begin_task(event); });
     dispatch<TaskFinished, TaskPreempted, TaskStopped>(*event.record, [&](const auto&) { workers_.end_task(event); });
     cancelled_.observe(event);
-    if (!within_) measure_demand(*event.record);
+    if (!within_) measure_demand(event);
     if (const auto* ended = event.record->as<JobAbandoned>(); ended && jobs_.contains(ended->job))
       abandoned_.on_abandoned(ended->job);
     dispatch<JobSubmitted, JobStarted, TaskCreated, TaskSettled, JobFinished, JobAccepted, JobStopped>(
@@ -417,7 +429,12 @@ class Completion final : public Checker, public EndDemand {
 
   static NamedValues values(Time due) { return {{"work", kJobsWork}, {"deadline_ns", due}}; }
 
-  void measure_demand(const Record& record) {
+  bool is_seller(AgentId agent) const {
+    return std::ranges::any_of(sellers_, [&](const AgentRange& group) { return group.contains(agent); });
+  }
+
+  void measure_demand(const Event& event) {
+    const Record& record = *event.record;
     const auto with_demand = [&](std::uint64_t id, const auto& update) {
       if (const auto job = jobs_.find(id); job != jobs_.end() && !job->second.accepted) update(job->second.demand);
     };
@@ -429,6 +446,8 @@ class Completion final : public Checker, public EndDemand {
       with_demand(task->job, [&](JobDemand& demand) { demand.on_created(task->task); });
     if (const auto* task = record.as<TaskFinished>())
       with_demand(task->job, [&](JobDemand& demand) { demand.on_finished(task->task, task->elapsed); });
+    if (const auto* task = record.as<TaskFinished>(); task && is_seller(event.agent))
+      with_demand(task->job, [&](JobDemand& demand) { demand.on_sold(task->task, task->elapsed); });
     if (const auto* task = record.as<EstimateExceeded>())
       with_demand(task->job, [&](JobDemand& demand) { demand.on_exceeded(task->task, task->excess); });
   }
@@ -622,7 +641,8 @@ class Completion final : public Checker, public EndDemand {
   mutable StagedHealing healing_;  ///< Queries advance it too, because a fault can begin without an event.
   const std::optional<Duration> within_;
   const std::optional<std::uint32_t> failed_most_;
-  bool has_unplanned_work_;  ///< a task was created, or can exceed its estimate
+  const std::vector<AgentRange> sellers_;
+  bool has_unplanned_work_;  ///< a task was created, or can be sold or exceed its estimate
   bool awaits_predictions_ = false;
   std::map<std::uint64_t, Job> jobs_;
   std::vector<const Job*> submitted_;  ///< in that order
