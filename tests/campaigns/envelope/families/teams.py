@@ -90,5 +90,8 @@ def generate(draft: Draft) -> Case:
     checks = CHECKS + ["model_limits"] * (limit != "no limit")
     if fault != "wrong_answer":  # a Byzantine member may make all calls, and leave nothing to judge
         checks += ["model_accounting"] + ["model_budgets"] * ("budget" in job)
-    return draft.finish(f"{jobs} jobs of model calls, {options['structure']} of {count} members", stop_at, checks, oracle,
+    case = draft.finish(f"{jobs} jobs of model calls, {options['structure']} of {count} members", stop_at, checks, oracle,
                         2 * stop_at * 20 * count * 400 + jobs * calls * 100_000)
+    if "budget" in job:  # it may not cover a single task, which leaves `completion` untested
+        case.scenario["expect"] = {"checks": {"completion": "pass"}}
+    return case
