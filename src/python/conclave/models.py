@@ -58,7 +58,7 @@ class Reply(NamedTuple):
     context_tokens: int  # the input and the output of the last turn
     cost: float  # includes abandoned attempts
     calls: int  # includes retries
-    truncated: bool = False  # `max_tokens` has ended the output
+    truncated: bool = False  # `max_tokens` has ended the output, so a result with this answer is undecided
 
 
 class Review(NamedTuple):

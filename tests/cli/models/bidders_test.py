@@ -27,6 +27,7 @@ class Bidders(CliTest):
         tasks = models["tasks"]
         self.assertEqual((200, 1, 0), (models["tokens"]["output"], tasks["completed"], tasks["unattributed_cost"]))
         self.assertGreater(tasks["latency_ns"]["min"], 3600e9)
+        self.assertEqual((0, 1), (models["answers"]["correct"], models["answers"]["undecided"]))
 
     def winners(self, outcome):
         return {(task["name"], task["winner"]) for auction in outcome["auction"]["auctions"] for task in auction["tasks"]}

@@ -68,7 +68,6 @@ class Limits(unittest.TestCase):
         result = outcome(document)
         self.assertEqual(({"input": 2050, "cached": 0, "output": 100}, 2, 3),
                          (result["tokens"], result["calls"]["truncated"], round(result["latency_ns"]["max"] / 1e9, 4)))
-        self.assertEqual([{"calls": 2}], notes(document, "truncated_replies"))
 
     def test_resending_at_once_never_succeeds_if_refusals_count(self):
         eager = {"retries": 20, "backoff": "500ms", "backoff_cap": "500ms", "jitter": "0%"}
@@ -83,6 +82,47 @@ class Limits(unittest.TestCase):
         self.assertEqual(list(range(10, 20)), times(scenario(*groups, faults=faults), "call_refused"))
         faults.append({"link": "duplicate", "probability": "100%", "within": "5s"})
         self.assertEqual(10, outcome(scenario(*groups, faults=faults))["refusals"]["error"])
+
+
+class TruncatedAnswers(CliTest):
+    def answers(self, *groups):
+        answers = outcome(scenario(provider(SMALL, model()), *groups))["answers"]
+        return answers["correct"], answers["accepted_wrong"], answers["undecided"]
+
+    def test_only_whole_answers_are_correct(self):
+        self.assertEqual((10, 0, 0), self.answers(client(10, calls={"max_tokens": 200})))
+        self.assertEqual((0, 0, 10), self.answers(client(10, calls={"max_tokens": 199})))
+
+        result = outcome(scenario(provider(), client(100, calls={"output_tokens": {"mean": 200}, "max_tokens": 200})))
+        truncated = result["calls"]["truncated"]
+        self.assertTrue(0 < truncated < 100)
+        self.assertEqual((100 - truncated, truncated), (result["answers"]["correct"], result["answers"]["undecided"]))
+
+    def test_the_summary_names_the_cause(self):
+        file = self.write("short.yaml", json.dumps(scenario(provider(), client(10, calls={"max_tokens": 5}))))
+        self.assertIn("(10 truncated by `max_tokens`)", self.conclave("run", file, "--no-trace").stdout)
+
+    def test_a_truncated_review_accepts_nothing(self):
+        for most, escalations in ((10, 0), (9, 5)):
+            review = {"calls": {**REVIEW["calls"], "max_tokens": most}}
+            result = outcome(scenario(provider(SMALL, model()), client(5, review=review, escalate_to=[{"model": "large"}])))
+            self.assertEqual(escalations, result["purposes"].get("escalation", {"conversations": 0})["conversations"])
+
+    def test_a_voter_with_a_truncated_answer_abstains(self):
+        calls = {"input_tokens": 1000, "output_tokens": 200, "max_tokens": 5}
+        voters = {"group": "voter", "count": 3, "stack": ["model_voter"], "model_voter": {"calls": calls}}
+        requester = {"group": "user", "count": 1, "stack": ["vote_requester"], "workload": {"requests": 2}}
+        for groups in ([{**requester, "vote_requester": {"samples": 3, "calls": calls}}],
+                       [{**requester, "vote_requester": {"voters": "voter"}}, voters]):
+            result = simulate(scenario(provider(), *groups))["outcome"]
+            self.assertEqual((0, 2), (result["voting"]["votes"]["counted"], result["models"]["answers"]["undecided"]))
+
+    def test_a_job_with_one_truncated_task_is_undecided(self):
+        calls = {"input_tokens": 1000, "output_tokens": 200}
+        job = {"calls": calls, "graph": [{"name": "plan", "calls": {**calls, "max_tokens": 5}}, {"name": "report"}]}
+        members = {"group": "member", "count": 3, "stack": ["hierarchy_member"], "hierarchy_member": {"caller": {}}}
+        owner = {"group": "owner", "count": 1, "stack": ["job_owner"], "job_owner": {"job": job}, "workload": {"requests": 2}}
+        self.assertEqual((0, 0, 2), self.answers(members, owner))
 
 
 class Cache(unittest.TestCase):

@@ -62,6 +62,18 @@ class SharedClients(GatewayTest):
                          (tasks["completed"], tasks["cost"]["min"], tasks["cost"]["max"], tasks["unattributed_cost"]))
         self.assertEqual(3 * 4, self.connections())
 
+    def test_a_truncated_completion_is_undecided(self):
+        self.client(CLIENT, """
+            def main(self):
+                for number, most in enumerate((99, 100), 1):
+                    self.begin_task(number)
+                    self.accept(answer_of(post(max_tokens=most)["id"]))
+                self.begin_task(3)
+                self.accept(answer_of(events(max_tokens=99)[0][1]["id"]))
+            """)
+        answers = self.simulate()["outcome"]["models"]["answers"]
+        self.assertEqual((1, 0, 2), (answers["correct"], answers["accepted_wrong"], answers["undecided"]))
+
     def test_a_call_that_belongs_to_no_single_task_is_noted(self):
         self.client(CLIENT, "def main(self):\n    post(), self.begin_task(1)", gateway={})
         self.assertLessEqual({"unattributed_calls", "placeholder_tokens"}, {each["kind"] for each in self.simulate()["advisories"]})

@@ -1,4 +1,4 @@
-// Notes about defaults of callers that have kept a provider's option from acting, and about truncated replies.
+// Notes about defaults of callers that have kept a provider's option from acting.
 
 #include <fmt/format.h>
 
@@ -7,7 +7,6 @@
 
 #include "core/groups/group_stack.hpp"
 #include "core/reporting.hpp"
-#include "core/text/wording.hpp"
 #include "observers/ledgers/models/providers.hpp"
 #include "words/models/events.hpp"
 
@@ -25,7 +24,7 @@ Duration longest_limit_period(const ProviderOptions& provider) {
 class CallAdvice final : public WarningSource {
  public:
   bool reads_record(const RecordType& kind) const override {
-    return is_kind_among<CallRefused, CallSent, CallClosed>(kind);
+    return is_kind_among<CallRefused, CallSent>(kind);
   }
 
   void observe(const Event& event) override {
@@ -35,8 +34,6 @@ class CallAdvice final : public WarningSource {
       if (is_rate_limit(reason) && reason != CallResult::concurrency) limited_.emplace(refused->caller, event.agent);
     } else if (const auto* sent = event.record->as<CallSent>()) {
       called_.insert(sent->provider);
-    } else if (const auto* closed = event.record->as<CallClosed>(); closed && closed->terms) {
-      truncated_ += closed->terms->truncated ? 1 : 0;
     }
   }
 
@@ -52,12 +49,6 @@ class CallAdvice final : public WarningSource {
       const Group& group = facts.roster.group_of(caller);
       if (!noted.contains(&group) && note_ignored_times(group, *offer, facts, found)) noted.insert(&group);
     }
-
-    if (truncated_ > 0)
-      found.note("truncated_replies",
-                 fmt::format("`max_tokens` ended {} early; such answers are as accurate as whole ones here",
-                             counted(truncated_, "reply", "replies")),
-                 {{"calls", truncated_}});
     return found;
   }
 
@@ -96,7 +87,6 @@ class CallAdvice final : public WarningSource {
   std::set<AgentId> called_;
   std::set<AgentId> failing_;
   std::set<std::pair<AgentId, AgentId>> limited_;  ///< The callers, each with a provider whose rate limits refused it.
-  std::uint64_t truncated_ = 0;
 };
 
 const bool registered = add_warning_source<CallAdvice>("calls to models", "models");

@@ -2,6 +2,8 @@
 
 #include <cmath>
 
+#include "words/models/truncated_answer.hpp"
+
 namespace conclave {
 
 ShareInterval wilson_interval(std::uint64_t successes, std::uint64_t trials, double weight) {
@@ -25,8 +27,13 @@ bool ResultCount::observe(const Event& event) {
     has_plain_completion_ = true;
   } else if (const auto* accepted = event.record->as<ResultAccepted>();
              accepted && close(event.agent, accepted->task)) {
-    std::uint64_t& results = key_.is_right(*accepted) ? correct_ : wrong_;
-    results++;
+    if (has_truncated_answer(*accepted)) {
+      truncated_++;
+    } else if (key_.is_right(*accepted)) {
+      correct_++;
+    } else {
+      wrong_++;
+    }
     return true;
   } else if (const auto* lost = event.record->as<ResultAbandoned>(); lost && close(event.agent, lost->task)) {
     abandoned_++;

@@ -31,8 +31,8 @@ class ResultCount {
   std::uint64_t total() const { return correct_ + wrong_ + undecided(); }
   std::uint64_t correct() const { return correct_; }
   std::uint64_t wrong() const { return wrong_; }
-  /// The number of results that are abandoned or unfinished.
-  std::uint64_t undecided() const { return seeks_answers() ? abandoned_ + unfinished_ : 0; }
+  /// The number of results that are abandoned, truncated or unfinished.
+  std::uint64_t undecided() const { return seeks_answers() ? abandoned_ + truncated_ + unfinished_ : 0; }
   std::uint64_t unfinished() const { return seeks_answers() ? unfinished_ : 0; }
   /// The share of all results that is correct. Requires total() > 0.
   double accuracy() const { return static_cast<double>(correct_) / static_cast<double>(total()); }
@@ -46,7 +46,7 @@ class ResultCount {
 
  private:
   /// False if tasks succeed only without an answer. The failed ones alone would then give an accuracy of 0.
-  bool seeks_answers() const { return !has_plain_completion_ || correct_ + wrong_ > 0; }
+  bool seeks_answers() const { return !has_plain_completion_ || correct_ + wrong_ + truncated_ > 0; }
   void add_result(TaskKey task);
   void remove_result(TaskKey task);
   bool close(AgentId owner, TaskKey task);
@@ -60,6 +60,7 @@ class ResultCount {
   std::uint64_t correct_ = 0;
   std::uint64_t wrong_ = 0;
   std::uint64_t abandoned_ = 0;
+  std::uint64_t truncated_ = 0;
   std::uint64_t unfinished_ = 0;
   bool has_plain_completion_ = false;
 };

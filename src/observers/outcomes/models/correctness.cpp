@@ -114,7 +114,7 @@ OrderedJson Correctness::value(double cost) const {
            {{"accuracy",
              "correct results divided by all results, with a 95% Wilson interval that counts distinct tasks. It "
              "follows from each model's `accuracy`, which is an input and is not predicted"},
-            {"undecided", "results that were abandoned, or `unfinished` when the run ended"},
+            {"undecided", "results that were abandoned, truncated, or `unfinished` when the run ended"},
             {"single_agent_accuracy",
              "the expected accuracy of one attempt at each of the same tasks, without votes or reviews"}}}};
 }

@@ -156,6 +156,8 @@ class ModelsOutcome final : public Outcome {
 
   static std::string calls_text(const CallTotals& totals) {
     std::string line = fmt::format("{} of {} replied", totals.ended[CallResult::replied], counted(totals.sent, "call"));
+    if (totals.truncated > 0) line += fmt::format(" ({} truncated by `max_tokens`)", totals.truncated);
+
     std::vector<std::string> others;
     for (const auto& [count, fate] :
          {std::pair{totals.ended.refusals(), "refused"}, std::pair{totals.ended[CallResult::timeout], "timed out"},

@@ -111,9 +111,10 @@ class VotingOutcome final : public Outcome {
   RunCauses find_causes(const RunEnd& end, const CauseOptions&) const override {
     RunCauses causes;
     if (abstained_ > 0)
-      causes.push_back({fmt::format("{} votes were abstentions, because a conversation failed", abstained_),
-                        RunCause::reason,
-                        {"caller"}});
+      causes.push_back(
+          {fmt::format("{} votes were abstentions, because a conversation failed or was truncated", abstained_),
+           RunCause::reason,
+           {"caller"}});
     if (late_ > 0) causes.push_back({fmt::format("{} votes had not arrived at the `deadline`", late_)});
     if (ended(kNoTally) > 0)
       causes.push_back(

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/hash.hpp"
 #include "core/promises.hpp"
 #include "protocols/models/provider/prompt_cache.hpp"
 #include "protocols/models/provider/rate_limiter.hpp"
@@ -21,6 +22,7 @@
 #include "words/models/events.hpp"
 #include "words/models/provider_options.hpp"
 #include "words/models/seen_calls.hpp"
+#include "words/models/truncated_answer.hpp"
 
 namespace conclave {
 namespace {
@@ -113,6 +115,12 @@ class ModelProvider final : public Protocol {
   }
   static AnswerQuery question_of(const CallSubject& subject) {
     return {subject.task, subject.kind, subject.sample, subject.inputs};
+  }
+
+  static AnswerGiven answer_to(const Call& call) {
+    AnswerGiven given = call.model->answers.answer(question_of(call.body->subject));
+    if (call.usage.terms.truncated) given.answer = truncated_answer(given.task, hash64(given.model, 1) + given.sample);
+    return given;
   }
 
   std::optional<LimitAllowances> allowances_for(const Call& call) const {
@@ -268,7 +276,7 @@ class ModelProvider final : public Protocol {
     out.send(call.caller, share(ModelChunk{.id = body.id,
                                            .task = body.subject.task,
                                            .generated = call.streamed + 1,
-                                           .answer = call.model->answers.answer(question_of(body.subject)).answer,
+                                           .answer = answer_to(call).answer,
                                            .text = recorded ? options_.replies.rows->texts[*recorded] : std::string(),
                                            .usage = call.usage,
                                            .allowances = call.allowances.value_or(LimitAllowances())}));
@@ -290,15 +298,15 @@ class ModelProvider final : public Protocol {
   void reply(const Call& call, Outbox& out) const {
     const ModelCall& body = *call.body;
     const CallSubject& subject = body.subject;
-    const AnswerQuery question = question_of(subject);
     ModelReply sent{.id = body.id, .task = subject.task};
 
     if (body.last_turn && subject.reviewed) {
-      ReviewGiven given = call.model->answers.review(question, *subject.reviewed);
+      ReviewGiven given = call.model->answers.review(question_of(subject), *subject.reviewed);
+      if (call.usage.terms.truncated) given.accepted = false;  // The reply has ended before its verdict.
       sent.accepted = given.accepted;
       out.emit(std::move(given));
     } else if (body.last_turn) {
-      AnswerGiven given = call.model->answers.answer(question);
+      AnswerGiven given = answer_to(call);
       sent.answer = given.answer;
       out.emit(std::move(given));
     }

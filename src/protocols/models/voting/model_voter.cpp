@@ -1,5 +1,5 @@
 // A voter: it has its model answer each task that a requester sends, and votes for that answer. If the conversation
-// fails, it abstains, so that the poll need not wait for its deadline.
+// fails or its reply is truncated, it abstains, so that the poll need not wait for its deadline.
 
 #include <map>
 #include <optional>
@@ -104,7 +104,7 @@ class ModelVoter final : public Protocol {
     const auto& [requester, request] = asked.mapped();
     keys_.erase({requester, request.poll});
 
-    const Answer answer = ended.ok() ? ended.answer : kNoAnswer;
+    const Answer answer = ended.ok() && !ended.truncated ? ended.answer : kNoAnswer;
     out.emit(VoteCast{.requester = requester, .task = request.task, .sample = request.sample, .answer = answer});
     if (request.logged && log_)
       return log_->submit(view, {PollEntry::Kind::vote, requester, request.poll, answer}, out);

@@ -149,7 +149,7 @@ class VoteRequester final : public Protocol {
     const auto poll = polls_.find(ended.key / kSamplesMax);
     if (poll == polls_.end()) return;
     const auto sample = static_cast<std::uint32_t>(ended.key % kSamplesMax);
-    const Answer answer = ended.ok() ? ended.answer : kNoAnswer;
+    const Answer answer = ended.ok() && !ended.truncated ? ended.answer : kNoAnswer;
     out.emit(VoteCast{.requester = view.self, .task = task_of(view, poll->first), .sample = sample, .answer = answer});
     count(view, poll, sample, answer, out);
   }

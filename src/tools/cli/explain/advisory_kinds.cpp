@@ -279,7 +279,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"too_many_work_kinds", AdvisoryLevels::warning, "A user's protocol marks more kinds of work than a run counts.",
      "`units`, `kinds_max`"},
     {"transfers_without_tcp", AdvisoryLevels::note, "Bulk transfers ignored `transport: tcp`.", "`transfers`"},
-    {"truncated_replies", AdvisoryLevels::note, "`max_tokens` ended replies early.", "`calls`"},
     {"two_ordering_layers", AdvisoryLevels::note,
      "A restart can lose what the inner of [two ordering layers](delivery-rules.md#two-ordering-layers) buffers.",
      "`option`"},
