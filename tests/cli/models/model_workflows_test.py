@@ -165,12 +165,22 @@ class Routing(unittest.TestCase):
         report = simulate(scenario(provider(), client(5, caller={"pace": {"requests": 1}}), stop_at="90s"))
         self.assertEqual(["3 of 5 conversations were held back by their caller at the end (`pace`, `stop_at`)"], report["causes"])
 
-    def test_several_keys_serve_one_caller_or_a_note_says_that_they_do_not(self):
+    def test_several_keys_serve_one_caller(self):
         def document(**caller):
             return scenario(provider(count=3, limits={"requests": 60}), client(300, "500ms", caller=caller))
-        self.assertEqual([{"group": "provider", "agents": 2}], notes(document(), "idle_providers"))
-        result = outcome(document(balance="round_robin"))
+        result = outcome(document())
         self.assertEqual((300, 0), (result["tasks"]["completed"], result["refusals"]["total"]))
+        self.assertGreater(outcome(document(balance="by_rank"))["tasks"]["failed"], 0)
+
+    def test_callers_take_turns_only_at_a_group_that_is_larger_than_theirs(self):
+        def providers(*groups, **caller):
+            sent = events(scenario(*groups, client(3, "10s", count=2, caller={**caller, **ONCE})), "call_sent")
+            return [call["provider"] for call in sent if call["agent"] == sent[0]["agent"]]
+        self.assertEqual([0, 0, 0], providers(provider(count=2)))
+        self.assertEqual([0, 1, 0], providers(provider(count=2), balance="round_robin"))
+        self.assertEqual([0, 1, 2], providers(provider(count=3)))
+        self.assertEqual([0, 2, 0, 3, 0, 4], providers(provider(model(errors="100%"), count=2), provider(name="backup", count=3),
+                                                       fallbacks=[{"provider": "backup"}]))
 
     def test_a_cached_context_stays_with_its_key_and_a_retry_takes_the_next(self):
         def providers(faults=(), **calls):
@@ -201,7 +211,7 @@ class Routing(unittest.TestCase):
                              (provider(limits={"requests": 1}, count=2), "(`balance`, `backoff`, `retries`, `pace`)"),
                              (provider(limits={"requests": 1, "count_refused": True}, retry_after=True),
                               "(`count_refused`, `retries`, `pace`)")):
-            self.assertIn(named, simulate(scenario(offer, client(9, caller={"balance": "round_robin"})))["causes"][0])
+            self.assertIn(named, simulate(scenario(offer, client(9)))["causes"][0])
 
     def test_a_long_input_has_its_own_prices_and_must_leave_room_for_max_tokens(self):
         offer = provider(model(prices={**PRICES, "long_context": {"above": 1000, "input": 6, "output": 30}}, context_window=1501))

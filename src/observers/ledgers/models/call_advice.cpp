@@ -23,24 +23,18 @@ Duration longest_limit_period(const ProviderOptions& provider) {
 
 class CallAdvice final : public WarningSource {
  public:
-  bool reads_record(const RecordType& kind) const override {
-    return is_kind_among<CallRefused, CallSent>(kind);
-  }
+  bool reads_record(const RecordType& kind) const override { return is_kind_among<CallRefused>(kind); }
 
   void observe(const Event& event) override {
-    if (const auto* refused = event.record->as<CallRefused>()) {
-      failing_.insert(event.agent);
-      const CallResult reason = call_result_named(refused->reason);
-      if (is_rate_limit(reason) && reason != CallResult::concurrency) limited_.emplace(refused->caller, event.agent);
-    } else if (const auto* sent = event.record->as<CallSent>()) {
-      called_.insert(sent->provider);
-    }
+    const auto* refused = event.record->as<CallRefused>();
+    if (!refused) return;
+    const CallResult reason = call_result_named(refused->reason);
+    if (is_rate_limit(reason) && reason != CallResult::concurrency) limited_.emplace(refused->caller, event.agent);
   }
 
   Advisories advisories(const RunFacts& facts) const override {
     Advisories found;
     const ProviderGroups providers(facts);
-    for (const ProviderGroups::Entry& provider : providers.all()) note_idle_agents(*provider.group, found);
 
     std::set<const Group*> noted;
     for (const auto& [caller, provider] : limited_) {
@@ -53,21 +47,6 @@ class CallAdvice final : public WarningSource {
   }
 
  private:
-  void note_idle_agents(const Group& group, Advisories& found) const {
-    std::uint64_t idle = 0;
-    bool refusals = false;
-    for (const AgentId id : group.agents) {
-      idle += called_.contains(id) ? 0 : 1;
-      refusals = refusals || failing_.contains(id);
-    }
-    if (idle == 0 || !refusals) return;
-    found.note("idle_providers",
-               fmt::format("{} of {} agents of `{}` got no call while others refused calls; a caller uses one of them, "
-                           "unless it has `balance: round_robin`",
-                           idle, group.agents.count, group.name),
-               {{"group", group.name}, {"agents", idle}});
-  }
-
   static bool note_ignored_times(const Group& callers, const ProviderGroups::Entry& provider, const RunFacts& facts,
                                  Advisories& found) {
     const Value* options = facts.estimate.options(callers.name, callers.protocol);
@@ -84,8 +63,6 @@ class CallAdvice final : public WarningSource {
     return true;
   }
 
-  std::set<AgentId> called_;
-  std::set<AgentId> failing_;
   std::set<std::pair<AgentId, AgentId>> limited_;  ///< The callers, each with a provider whose rate limits refused it.
 };
 

@@ -9,7 +9,13 @@ RateLimitOptions::RateLimitOptions(const RunFacts& facts) : roster_(facts.roster
   for (const Group& group : roster_.groups()) {
     const Value* options = facts.estimate.options(group.name, group.protocol);
     const Value* caller = options && options->is_map() ? options->find("caller") : nullptr;
-    if (option_in<std::string>(caller, "balance") == "round_robin") rotating_.insert(group.agents.first);
+    const std::optional<std::string> balance = option_in<std::string>(caller, "balance");
+
+    for (const ProviderGroups::Entry& provider : providers_.all()) {
+      const AgentRange agents = provider.group->agents;
+      const bool in_turn = balance == "round_robin" || (balance == "automatic" && group.agents.count < agents.count);
+      if (in_turn && agents.count > 1) rotating_.emplace(group.agents.first, agents.first);
+    }
   }
 }
 
@@ -20,7 +26,7 @@ void RateLimitOptions::observe(const Event& event) {
 
   const CallResult reason = call_result_named(refused->reason);
   if (!provider->options.retry_after) without_retry_time_.insert(reason);
-  if (provider->group->agents.count > 1 && rotating_.contains(roster_.group_of(refused->caller).agents.first))
+  if (rotating_.contains({roster_.group_of(refused->caller).agents.first, provider->group->agents.first}))
     with_ignored_retry_time_.insert(reason);
   const ModelOptions* model = provider->options.find(refused->model);
   if (provider->options.limits.count_refused || (model && model->limits.count_refused)) refusals_counted_ = true;

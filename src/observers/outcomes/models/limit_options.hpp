@@ -2,6 +2,7 @@
 #pragma once
 
 #include <set>
+#include <utility>
 
 #include "core/results/run_cause.hpp"
 #include "observers/ledgers/models/providers.hpp"
@@ -21,7 +22,8 @@ class RateLimitOptions {
  private:
   const Roster& roster_;
   ProviderGroups providers_;
-  std::set<AgentId> rotating_;  ///< The first agent of each group whose calls go to providers in turn.
+  /// The first agents of each group of callers and each group of providers whose agents get its calls in turn.
+  std::set<std::pair<AgentId, AgentId>> rotating_;
   std::set<CallResult> without_retry_time_;
   std::set<CallResult> with_ignored_retry_time_;
   bool refusals_counted_ = false;

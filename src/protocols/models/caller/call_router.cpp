@@ -5,7 +5,7 @@
 namespace conclave {
 
 CallRouter::CallRouter(const CallerOptions& options, const Deployment& deployment)
-    : round_robin_(options.balance == ProviderBalance::round_robin),
+    : balance_(options.balance),
       cooldown_(options.cooldown),
       cooldown_after_(options.cooldown_after),
       pace_(options.pace) {
@@ -20,9 +20,17 @@ std::uint32_t CallRouter::add(const FallbackOptions& choice, const Deployment& d
                                        : std::make_shared<const ProviderOptions>(
                                              provider_options(deployment.estimate, group).value_or(ProviderOptions{}));
 
+  // By rank, fewer callers than providers would leave some of those idle.
+  const AgentRange callers = deployment.group.agents;
+  const bool in_turn = balance_ == ProviderBalance::round_robin ||
+                       (balance_ == ProviderBalance::automatic && callers.count < group.agents.count);
+
   const ModelOptions* model = offer->find(choice.model.value_or(""));
-  choices_.push_back(
-      {group.agents, std::move(offer), model, deployment.group.agents.rank(deployment.self) % group.agents.count});
+  choices_.push_back({.group = group.agents,
+                      .offer = std::move(offer),
+                      .model = model,
+                      .next = callers.rank(deployment.self) % group.agents.count,
+                      .rotates = in_turn && group.agents.count > 1});
   return static_cast<std::uint32_t>(choices_.size() - 1);
 }
 
@@ -41,7 +49,7 @@ bool CallRouter::is_cooling(AgentId provider, const std::string& model, Time now
 std::optional<std::uint32_t> CallRouter::first_ready(std::uint32_t number, std::uint32_t start,
                                                      const std::string& model, Time now) const {
   const AgentRange group = choices_[number].group;
-  for (std::uint32_t i = 0; i < (round_robin_ ? group.count : 1); i++)
+  for (std::uint32_t i = 0; i < (rotates(number) ? group.count : 1); i++)
     if (const std::uint32_t rank = (start + i) % group.count; !is_cooling(group[rank], model, now)) return rank;
   return std::nullopt;
 }

@@ -22,6 +22,7 @@ class CallRouter {
     std::shared_ptr<const ProviderOptions> offer;
     const ModelOptions* model;  ///< It points into `offer`.
     std::uint32_t next;         ///< The rank of the agent whose turn it is.
+    bool rotates;               ///< Successive calls can go to different agents.
   };
 
   /// It begins with options.choices().
@@ -33,7 +34,7 @@ class CallRouter {
   /// The agent that gets the calls of all callers with these options; nothing if there are several.
   std::optional<AgentId> sole_provider() const;
   /// True if successive calls of this choice can go to different agents.
-  bool rotates(std::uint32_t number) const { return round_robin_ && choices_[number].group.count > 1; }
+  bool rotates(std::uint32_t number) const { return choices_[number].rotates; }
 
   bool is_cooling(AgentId provider, const std::string& model, Time now) const;
   /// True if no agent that the choice can use is outside a cooldown.
@@ -61,7 +62,7 @@ class CallRouter {
                                            Time now) const;
 
   std::vector<Choice> choices_;
-  bool round_robin_;
+  ProviderBalance balance_;
   std::optional<Duration> cooldown_;
   std::uint32_t cooldown_after_;
   ModelRates pace_;

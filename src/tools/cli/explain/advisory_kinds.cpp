@@ -99,8 +99,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"idle_behaviour", AdvisoryLevels::warning, "A behaviour never triggered.", "`behaviour`, `selection`"},
     {"idle_link_fault", AdvisoryLevels::warning, "A link fault affected no message.", "`link`, `line`"},
     {"idle_nemesis", AdvisoryLevels::warning, "A Maelstrom nemesis never acted.", "`nemesis`"},
-    {"idle_providers", AdvisoryLevels::note,
-     "Some agents of a group of providers got no call, while others refused calls.", "`group`, `agents`"},
     {"idle_run", AdvisoryLevels::note, "A long idle run could [end early](run-length.md#early-end).",
      "`components`, `time_ns`"},
     {"idle_sampled_fault", AdvisoryLevels::note, "A fault that a swarm sampled never triggered.", "`fault`"},

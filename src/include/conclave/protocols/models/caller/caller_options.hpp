@@ -18,11 +18,13 @@ struct FallbackOptions {
 };
 
 /// How a caller chooses among the agents of a group of providers.
-enum class ProviderBalance : std::uint8_t { by_rank, round_robin };
+enum class ProviderBalance : std::uint8_t { by_rank, round_robin, automatic };
 template <>
 struct Choices<ProviderBalance> {
   static constexpr std::pair<ProviderBalance, std::string_view> kNames[] = {
-      {ProviderBalance::by_rank, "by_rank"}, {ProviderBalance::round_robin, "round_robin"}};
+      {ProviderBalance::automatic, "automatic"},
+      {ProviderBalance::by_rank, "by_rank"},
+      {ProviderBalance::round_robin, "round_robin"}};
 };
 
 /// The defaults for retries and the timeout are those of the client library openai-python. Its version 2.29 still has
@@ -38,7 +40,7 @@ struct CallerOptions {
   Duration retry_after_cap = std::chrono::seconds(120);
   Duration timeout = std::chrono::seconds(600);
   std::optional<Money> budget{};
-  ProviderBalance balance = ProviderBalance::by_rank;
+  ProviderBalance balance = ProviderBalance::automatic;
   ModelRates pace{};
   std::optional<Duration> cooldown{};
   std::uint32_t cooldown_after = 3;
