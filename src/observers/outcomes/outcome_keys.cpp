@@ -281,6 +281,7 @@ std::vector<ResultKeys> models_result_keys() {
       reasons + "}";
   return {
       {usage + " spending_limit", "cost, tokens and calls of all providers"},
+      {"placeholders", "replies without a stated length; with any, costs and latencies are null"},
       {"tasks{begun completed failed open unattributed_cost " + summary_keys("latency_ns") + " " +
            summary_keys("cost") + "}",
        "tasks that call models"},

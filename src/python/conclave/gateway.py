@@ -17,6 +17,7 @@ from typing import Any, ClassVar, NamedTuple
 from ._components._agent import Agent, _AsyncEntry, protocol
 from ._components._component import Entry
 from ._declarations._options import option
+from ._declarations._records import BuiltIn
 from ._declarations._traits import Traits
 from ._declarations._types import Duration
 from ._gateway._api_chat import ChatCompletions
@@ -71,6 +72,10 @@ def answer_of(completion_id: str) -> TaskAnswer:
     if not parts:
         raise ValueError(f"expected the `id` of a gateway's completion, found {completion_id!r}")
     return TaskAnswer(int(parts[1]), int(parts[2]))
+
+
+class _PlaceholderCounted(BuiltIn, kind="placeholder_counted"):
+    """A generated reply is much shorter than a real one, so the run's costs and latencies are unknown."""
 
 
 class _Setup(NamedTuple):
@@ -248,8 +253,7 @@ class _Relay:
         if setup.has_output_tokens or (not scripted and (setup.has_replies or (model or setup.model) in setup.recorded_models)):
             return None
         if not scripted:
-            _warnings.remark("placeholder_tokens", "a gateway counts the output tokens of its short generated replies, so costs "
-                             "and latencies are too low: give it `calls.output_tokens`")
+            self._gateway.emit(_PlaceholderCounted())
         return self._tokens(characters_of(self._message) if self._message else ANSWER_CHARACTERS)
 
     def _tokens(self, characters: int) -> int:

@@ -6,6 +6,7 @@ import unittest
 
 import jsonschema
 from gateway_support import GatewayTest
+from support import OK
 
 CLIENT = """
     import http.client, time
@@ -76,7 +77,40 @@ class SharedClients(GatewayTest):
 
     def test_a_call_that_belongs_to_no_single_task_is_noted(self):
         self.client(CLIENT, "def main(self):\n    post(), self.begin_task(1)", gateway={})
-        self.assertLessEqual({"unattributed_calls", "placeholder_tokens"}, {each["kind"] for each in self.simulate()["advisories"]})
+        self.assertIn("unattributed_calls", {each["kind"] for each in self.simulate()["advisories"]})
+
+
+class Placeholders(GatewayTest):
+    def figures(self, gateway):
+        """The costs and the latencies of a run with two tasks."""
+        self.client(CLIENT, """
+            async def on_request(self, number, payload_bytes):
+                self.begin_task(number)
+                self.accept(answer_of((await asyncio.to_thread(post))["id"]))
+            """, gateway=gateway, requests=2, over_time={"every": "1h"})
+        result = self.simulate("--strict")
+        models, performance = result["outcome"]["models"], result["performance"]
+        small, series = models["providers"]["provider"]["models"]["small"], result["over_time"]["model_requests"]
+        self.assertEqual((2, 2), (performance["completed"], models["answers"]["correct"]))
+
+        costs = [models["cost"], models["tasks"]["cost"]["mean"], models["answers"]["cost_per_correct"], small["cost"],
+                 models["purposes"]["work"]["cost"], performance["cost_per_unit"]]
+        latencies = [models["latency_ns"], models["call_latency_ns"], models["tasks"]["latency_ns"], small["call_latency_ns"],
+                     performance["latency_ns"], result["work_timing"]["model_requests"]["latency_ns"], series["latency_ns"]]
+        return [*costs, *(each["mean"] for each in latencies), series["steps"][0]["latency_ns"]]
+
+    def test_cost_and_latency_are_known_only_if_the_replies_have_a_length(self):
+        self.assertEqual({None}, set(self.figures({})))
+        for gateway in ({"calls": {"output_tokens": 100}}, {"script": ["Paris"]}):
+            self.assertNotIn(None, self.figures(gateway))
+
+    def test_the_summary_says_what_to_give_and_the_run_has_a_page(self):
+        self.figures({})
+        for more in ((), ("--verbose", "--waits")):
+            shown = self.expect(OK, self.conclave("run", "mine.yaml", "--no-trace", *more)).stdout
+            self.assertIn("cost and latency unknown: 2 replies had no stated length", shown)
+            self.assertNotRegex(shown, r"(latency|per task:) +median")
+        self.expect(OK, self.conclave("report", "run"))
 
 
 class Streams(ApiTest):

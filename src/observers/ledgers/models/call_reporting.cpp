@@ -2,6 +2,7 @@
 
 #include "core/reporting.hpp"
 #include "core/work/work_path.hpp"
+#include "words/models/placeholder_counted.hpp"
 
 namespace conclave {
 namespace {
@@ -17,6 +18,8 @@ const bool registered = add_phrases({
     {"conversation_began", "begins conversation {conversation} ({purpose})"},
     {"conversation_ended", "ends conversation {conversation} ({result})"},
     {"conversation_paused", "pauses conversation {conversation} for {~duration} ({reason})"},
+    // Only Python emits this event, and finds it by name.
+    {PlaceholderCounted().type->name, "knows no length for a reply, and counts that of a placeholder"},
     {"provider_avoided", "avoids {model} at {@provider} for {~duration}"},
     {"provider_started", "starts with its full allowances, and has billed nothing"},
 });

@@ -5,6 +5,7 @@
 #include "core/dispatch_to.hpp"
 #include "core/faults/fault_events.hpp"
 #include "words/models/answer_events.hpp"
+#include "words/models/placeholder_counted.hpp"
 #include "words/models/review_inverted.hpp"
 
 namespace conclave {
@@ -12,7 +13,8 @@ namespace conclave {
 bool is_tracked_record(const RecordType& kind) {
   return is_kind_among<CallSent, CallEnded, CallAdmitted, CallClosed, CallRefused, CallStreamed, ConversationBegan,
                        ConversationEnded, ConversationPaused, ProviderStarted, AnswerGiven, ReviewGiven, ReviewInverted,
-                       ResultWanted, ResultAccepted, ResultAbandoned, TaskCompleted, FaultInjected>(kind);
+                       ResultWanted, ResultAccepted, ResultAbandoned, TaskCompleted, PlaceholderCounted,
+                       FaultInjected>(kind);
 }
 
 void CallTracker::observe(const Event& event) {

@@ -78,7 +78,7 @@ std::optional<double> Correctness::single_agent_accuracy() const {
   return single_.count > 0 ? std::optional(single_.value()) : std::nullopt;
 }
 
-OrderedJson Correctness::value(double cost) const {
+OrderedJson Correctness::value(std::optional<double> cost) const {
   const std::uint64_t total = results_.total();
   const auto right = static_cast<double>(correct());
   const ShareInterval interval = total > 0 ? results_.interval(correct()) : ShareInterval{};
@@ -103,7 +103,7 @@ OrderedJson Correctness::value(double cost) const {
           {"accuracy_high", total > 0 ? OrderedJson(interval.high) : OrderedJson()},
           {"accuracy_of_accepted", quotient_or_null(right, correct() + results_.wrong())},
           {"single_agent_accuracy", single ? OrderedJson(in_option_steps(*single)) : OrderedJson()},
-          {"cost_per_correct", quotient_or_null(cost, correct())},
+          {"cost_per_correct", cost ? quotient_or_null(*cost, correct()) : OrderedJson()},
           {"reviews",
            {{"accepted_right", of_right_.accepted},
             {"accepted_wrong", of_wrong_.accepted},
@@ -119,12 +119,12 @@ OrderedJson Correctness::value(double cost) const {
              "the expected accuracy of one attempt at each of the same tasks, without votes or reviews"}}}};
 }
 
-void Correctness::add_figures(double cost, SummaryFigures& figures) const {
+void Correctness::add_figures(std::optional<double> cost, SummaryFigures& figures) const {
   if (const std::uint64_t total = results_.total(); total > 0) {
     figures.add(fmt::format("{} of {} correct · {} accepted wrong · {} undecided", correct(), counted(total, "result"),
                             results_.wrong(), results_.undecided()));
-    if (cost > 0 && correct() > 0)
-      figures.add(fmt::format("cost {} per correct result", rounded_number(cost / static_cast<double>(correct()))));
+    if (cost && *cost > 0 && correct() > 0)
+      figures.add(fmt::format("cost {} per correct result", rounded_number(*cost / static_cast<double>(correct()))));
     figures.new_line();
 
     const ShareInterval interval = results_.interval(correct());

@@ -22,9 +22,9 @@ class Correctness {
   void observe(const Event& event);
 
   std::uint64_t correct() const { return results_.correct(); }
-  /// `cost` is that of all calls of the run, in the currency of the prices; 0 if there are none.
-  nlohmann::ordered_json value(double cost) const;
-  void add_figures(double cost, SummaryFigures& figures) const;
+  /// `cost` is that of all calls of the run, in the currency of the prices, if it is known.
+  nlohmann::ordered_json value(std::optional<double> cost) const;
+  void add_figures(std::optional<double> cost, SummaryFigures& figures) const;
 
  private:
   struct Mean {

@@ -8,6 +8,7 @@
 
 #include "core/component.hpp"
 #include "core/outcome.hpp"
+#include "core/results/placeholders.hpp"
 #include "core/results/result_detail.hpp"
 #include "core/results/run_cause.hpp"
 #include "core/text/join_text.hpp"
@@ -62,16 +63,17 @@ class ModelsOutcome final : public Outcome {
     const CallTotals totals = usage_.totals();
     const std::optional<double> limit = usage_.spending_limit();
 
-    OrderedJson out = totals.value(usage_.priced());
+    OrderedJson out = totals.value(usage_.has_cost());
     out["spending_limit"] = limit ? OrderedJson(*limit) : OrderedJson();
-    out["tasks"] = ModelTaskTotals(work_->tasks()).value(totals.cost, usage_.priced());
+    out[std::string(kPlaceholdersKey)] = usage_.placeholders();
+    out["tasks"] = task_totals().value(totals.cost, usage_.has_cost());
     out["conversations"] = conversations_.counts_value();
     out["failures"] = conversations_.results().value(true);
-    out["latency_ns"] = conversations_.latency().value();
-    out["waiting_ns"] = conversations_.waiting().value();
+    out["latency_ns"] = usage_.if_known(conversations_.latency()).value();
+    out["waiting_ns"] = usage_.if_known(conversations_.waiting()).value();
     out["call_latency_ns"] = usage_.latency().value();
-    out["answers"] = correctness_.value(totals.cost.value());
-    out["purposes"] = conversations_.purposes_value(usage_.priced());
+    out["answers"] = correctness_.value(known_cost(totals));
+    out["purposes"] = conversations_.purposes_value(usage_.has_cost());
     out["providers"] = usage_.value();
     return out;
   }
@@ -82,7 +84,7 @@ class ModelsOutcome final : public Outcome {
     SummaryFigures figures;
     if (usage_.empty()) return figures;
     const CallTotals totals = usage_.totals();
-    const ModelTaskTotals tasks(work_->tasks());
+    const ModelTaskTotals tasks = task_totals();
     const auto add_line = [&figures](const std::string& line, const std::string& key = {}) {
       figures.add(line, key);
       figures.new_line();
@@ -98,7 +100,7 @@ class ModelsOutcome final : public Outcome {
 
     figures.add_key(total_cost_text(totals));
     add_line(tokens_text(totals));
-    if (usage_.priced() && tasks.completed + tasks.failed > 0) {
+    if (usage_.has_cost() && tasks.completed + tasks.failed > 0) {
       figures.add_key(fmt::format("cost per task: median {}, p99 {}", cost_text(tasks.cost_p50.value()),
                                   cost_text(tasks.cost_p99.value())));
       figures.new_line();
@@ -112,12 +114,12 @@ class ModelsOutcome final : public Outcome {
     }
     for (const std::string& line : models) add_line(line);
 
-    correctness_.add_figures(totals.cost.value(), figures);
+    correctness_.add_figures(known_cost(totals), figures);
     return figures;
   }
 
   std::vector<Advisory> notes(const RunEnd&) const override {
-    return model_task_notes(work_->tasks(), usage_.totals().cost, usage_.priced());
+    return model_task_notes(work_->tasks(), usage_.totals().cost, usage_.has_cost());
   }
 
   std::vector<const WorkAccount*> work_accounts() const override {
@@ -138,9 +140,19 @@ class ModelsOutcome final : public Outcome {
   }
 
  private:
+  ModelTaskTotals task_totals() const {
+    ModelTaskTotals tasks(work_->tasks());
+    tasks.latency = usage_.if_known(tasks.latency);
+    return tasks;
+  }
+
+  std::optional<double> known_cost(const CallTotals& totals) const {
+    return usage_.has_cost() ? std::optional(totals.cost.value()) : std::nullopt;
+  }
+
   static std::string tasks_line(const ModelTaskTotals& tasks) {
     std::string line = fmt::format("{} of {} completed", tasks.completed, counted(tasks.begun, "task"));
-    if (tasks.completed > 0)
+    if (tasks.latency.count > 0)
       line += fmt::format(" · latency median {}, p99 {}", rounded(tasks.latency.p50), rounded(tasks.latency.p99));
     return line;
   }
@@ -148,7 +160,7 @@ class ModelsOutcome final : public Outcome {
   std::string conversations_line() const {
     std::string line = fmt::format("{} of {} completed", conversations_.results()[CallResult::replied],
                                    counted(conversations_.begun(), "conversation"));
-    if (const DurationSummary latency = conversations_.latency(); latency.count > 0)
+    if (const DurationSummary latency = usage_.if_known(conversations_.latency()); latency.count > 0)
       line += fmt::format(" · latency median {}, p99 {} · mean waiting time {}", rounded(latency.p50),
                           rounded(latency.p99), rounded(conversations_.waiting().mean));
     return line;
@@ -167,9 +179,13 @@ class ModelsOutcome final : public Outcome {
   }
 
   std::string total_cost_text(const CallTotals& totals) const {
-    std::string line = usage_.priced() ? "cost " + cost_text(totals.cost.value()) : "no prices";
+    if (usage_.placeholders() > 0)
+      return fmt::format("cost and latency unknown: {} had no stated length; give the gateway `calls.output_tokens`",
+                         counted(usage_.placeholders(), "reply", "replies"));
+
+    std::string line = usage_.has_cost() ? "cost " + cost_text(totals.cost.value()) : "no prices";
     if (const std::optional<double> limit = usage_.spending_limit()) line += " of at most " + cost_text(*limit);
-    if (usage_.priced() && totals.abandoned > 0)
+    if (usage_.has_cost() && totals.abandoned > 0)
       line += fmt::format(" ({} for abandoned calls)", cost_text(totals.abandoned_cost.value()));
     return line;
   }

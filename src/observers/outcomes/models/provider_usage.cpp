@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "observers/outcomes/values.hpp"
+#include "words/models/placeholder_counted.hpp"
 
 namespace conclave {
 
@@ -40,6 +41,8 @@ void ProviderUsage::observe(const Event& event, const CallTracker& tracker) {
       model->totals.refusals.add(call_result_named(refused->reason));
   } else if (const auto* closed = record.as<CallClosed>()) {
     on_closed(event, *closed, change);
+  } else if (record.as<PlaceholderCounted>()) {
+    placeholders_++;
   }
 }
 
@@ -100,25 +103,25 @@ CallTotals ProviderUsage::totals() const {
 DurationSummary ProviderUsage::latency() const {
   std::vector<Duration> all;
   for (const Model& model : models_) all.insert(all.end(), model.latencies.begin(), model.latencies.end());
-  return DurationSummary(std::move(all));
+  return if_known(DurationSummary(std::move(all)));
 }
 
 OrderedJson ProviderUsage::value() const {
   OrderedJson out = OrderedJson::object();
   for (const ProviderGroups::Entry& provider : providers_.all()) {
     CallTotals sum;
-    bool any_prices = false;
+    bool any_cost = false;
     OrderedJson models = OrderedJson::object();
     for (const Model& model : models_) {
       if (model.provider != &provider) continue;
       sum.add(model.totals);
       if (!model.options) continue;
-      any_prices = any_prices || model.options->prices;
-      OrderedJson& entry = models[model.options->name] = model.totals.value(model.options->prices.has_value());
-      entry["call_latency_ns"] = DurationSummary(model.latencies).value();
+      any_cost = any_cost || has_cost(*model.options);
+      OrderedJson& entry = models[model.options->name] = model.totals.value(has_cost(*model.options));
+      entry["call_latency_ns"] = if_known(DurationSummary(model.latencies)).value();
     }
 
-    OrderedJson& entry = out[provider.group->name] = sum.value(any_prices);
+    OrderedJson& entry = out[provider.group->name] = sum.value(any_cost);
     entry["models"] = std::move(models);
   }
   return out;
@@ -132,7 +135,7 @@ std::vector<std::string> ProviderUsage::model_lines() const {
     lines.push_back(fmt::format("{} at {}: {} of {} calls replied, {} refused{}", model.options->name,
                                 model.provider->group->name, totals.ended[CallResult::replied], totals.sent,
                                 totals.refusals.refusals(),
-                                model.options->prices ? " · cost " + cost_text(totals.cost.value()) : ""));
+                                has_cost(*model.options) ? " · cost " + cost_text(totals.cost.value()) : ""));
   }
   if (lines.size() == 1) lines.clear();
   return lines;

@@ -25,6 +25,13 @@ class ProviderUsage {
   bool empty() const { return providers_.all().empty(); }
   /// True if any model has prices.
   bool priced() const;
+  /// The number of calls that had the length of a placeholder. With any, all costs and latencies are unknown.
+  std::uint64_t placeholders() const { return placeholders_; }
+  bool has_cost() const { return priced() && placeholders_ == 0; }
+  /// Returns the summary, or an empty one if latencies are unknown.
+  DurationSummary if_known(const DurationSummary& times) const {
+    return placeholders_ == 0 ? times : DurationSummary();
+  }
   /// The sum of all spending limits; nothing if a provider has none.
   std::optional<double> spending_limit() const;
   CallTotals totals() const;
@@ -43,12 +50,14 @@ class ProviderUsage {
     std::vector<Duration> latencies{};
   };
 
+  bool has_cost(const ModelOptions& model) const { return model.prices && placeholders_ == 0; }
   Model* find(AgentId provider, std::string_view model);
   void on_ended(const Event& event, const CallEnded& ended, const TrackedCall& call, const std::string& name);
   void on_closed(const Event& event, const CallClosed& closed, const CallChange& change);
 
   const ProviderGroups providers_;
   std::vector<Model> models_;
+  std::uint64_t placeholders_ = 0;
 };
 
 }  // namespace conclave

@@ -15,6 +15,7 @@
 #include "simulator/run/judge/plan_coverage.hpp"
 #include "simulator/run/results/usage/group_zones.hpp"
 #include "simulator/run/results/usage/measurement_period.hpp"
+#include "simulator/run/results/work/unknown_latencies.hpp"
 #include "simulator/run/results/work/work_summary.hpp"
 #include "simulator/run/results/work/work_table.hpp"
 
@@ -191,6 +192,7 @@ MeasuredWork RunObservers::measure(const FinishedRun& finished, const Verdicts& 
 
   for (const auto& [name, outcome] : outcomes_) performance_->add_cost(name, *outcome, result.end);
   figures.performance = performance_->conclude(ledger, finished, figures.work_timing, figures.over_time, advisories);
+  for (const auto& [name, outcome] : outcomes_) clear_unknown_latencies(name, *outcome, result.end, figures);
   return {std::move(figures), std::move(ledger), std::move(instances.work), std::move(outcome_notes)};
 }
 

@@ -186,8 +186,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"overloaded_link", AdvisoryLevels::warning,
      "A link carried more than it can, because the network model does not share it.", "`link`, `peak_load`, `links`"},
     {"passed_over_jobs", AdvisoryLevels::note, "Jobs expired without starting, while later ones completed.", "`jobs`"},
-    {"placeholder_tokens", AdvisoryLevels::note,
-     "A gateway counted its short generated replies, so costs and latencies are too low."},
     {"platform_file", AdvisoryLevels::warning, "A platform file needed an omission or assumption."},
     {"promised_speed", AdvisoryLevels::note, "The `speed` that bidders promise differs from that of their hosts.",
      "`option`, `bidders`"},

@@ -148,7 +148,10 @@ nlohmann::ordered_json work_plots(const std::filesystem::path& folder, const nlo
   auto out = nlohmann::ordered_json::object();
   for (const std::string& kind : kinds) {
     const auto completed = std::ranges::count(units[kind], WorkState::completed, &WorkUnit::state);
-    if (const auto& timed = timing.at(kind).at("latency_ns").at("count"); timed != completed)
+    const auto& timed = timing.at(kind).at("latency_ns").at("count");
+    // The run has completed these units, but reports their latencies as unknown.
+    if (timed == 0 && completed > 0 && verdict.at("work").at(kind).at("completed") == completed) continue;
+    if (timed != completed)
       throw UserError(fmt::format("{}: damaged: it has {} completed units of `{}`, and the run had {}", file.native(),
                                   completed, kind, timed.get<std::uint64_t>()));
 

@@ -35,6 +35,7 @@ function reviewRow(reviews) {
 }
 
 function costText(outcome, served) {
+  if (outcome.placeholders > 0) return 'unknown, like the latency, until the gateway has `calls.output_tokens`';
   if (outcome.cost == null) return 'no prices';
   const unpriced = served.filter((row) => row.cost == null && row.calls.billed > 0).map((row) => row.model);
   return money(outcome.cost) +
