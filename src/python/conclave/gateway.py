@@ -25,7 +25,7 @@ from ._gateway._api_dialect import Allowance, Completion, Dialect, EventStream, 
 from ._gateway._api_embeddings import Embeddings
 from ._gateway._api_messages import Messages
 from ._gateway._api_prompt import CACHE_STEP_TOKENS, BilledReplies, all_prefixes, blocks_of, characters_of, marked_prefixes, text_of
-from ._gateway._api_replies import ToolLoops, assistant_message, cut_off, fitting_message
+from ._gateway._api_replies import ToolLoops, assistant_message, cut_at_stop, cut_off, fitting_message
 from ._gateway._api_request import InvalidRequest, Json, check_request, field, parse_body
 from ._gateway._api_responses import Responses
 from ._gateway._api_unsimulated import unsimulated
@@ -150,6 +150,8 @@ class _Relay:
 
         self._position: int | None = None  # the reply's position in its history
         self._message: Json | None = None  # the reply's message, if it is known before the call
+        self._stop: str | list[str] | None = None  # the request's stop sequences
+        self._stopped_by: str | None = None  # the sequence that has ended `_message`
         self._streams = False
         self._stream: EventStream | None = None
 
@@ -215,15 +217,17 @@ class _Relay:
 
     def _completion_call(self, request: Json) -> _Request:
         gateway, key, model = self._gateway, None, self._model_for(request["model"])
+        self._stop = request.get("stop")
         if (scripted := gateway.respond(request)) is not None:
-            self._message = assistant_message(scripted, self._tool_call_id)
+            self._message, self._stopped_by = cut_at_stop(assistant_message(scripted, self._tool_call_id), self._stop)
         elif not self._setup.has_replies:
             function = gateway._conclave_tool_loops.next_function(request, (self._client, self._task))
             self._message = fitting_message(request, function, self._tool_call_id)
         elif not (key := gateway.replay_key(request)):
             raise InvalidRequest("the key of the recorded reply is empty", "messages", code="reply_not_recorded")
 
-        blocks = [] if self._setup.has_input_tokens else blocks_of(request, gateway._conclave_billed, self._task)
+        settings = self._dialect.message_settings
+        blocks = [] if self._setup.has_input_tokens else blocks_of(request, gateway._conclave_billed, self._task, settings)
         input_tokens = None if self._setup.has_input_tokens else self._tokens(sum(len(block.text) for block in blocks))
         step = math.ceil(CACHE_STEP_TOKENS * gateway.characters_per_token)
         read, written = marked_prefixes(blocks) if self._dialect.caches_only_marked else ([], list(all_prefixes(blocks, step)))
@@ -298,14 +302,21 @@ class _Relay:
         tokens, text = Tokens(*ended.tokens), ended.text if self._setup.has_replies else str(ended.answer)
         message = self._message or assistant_message(text, self._tool_call_id)
 
+        stopped_by = self._stopped_by
+        if self._setup.has_replies and not self._message:
+            message, stopped_by = cut_at_stop(message, self._stop)
+            if stopped_by is not None:
+                _warnings.remark("unsimulated_api_feature", "a gateway bills a recorded reply in full although a stop sequence "
+                                 "has ended its text, so a real bill would differ")
+
         characters = math.ceil(tokens.output * self._gateway.characters_per_token)
         if ended.truncated:
-            message = cut_off(message, characters)
+            message, stopped_by = cut_off(message, characters), None
         if characters - characters_of(message) >= self._gateway.characters_per_token:
             self._gateway._conclave_billed.add(message, (self._task, self._position), characters)
 
         return Completion(f"{self._call.task}-{ended.answer}-{self._number}", int(time.time()), ended.model, message, tokens,
-                          ended.cache_written, ended.truncated)
+                          ended.cache_written, ended.truncated, stopped_by)
 
 
 def _allowances(ended: _Ended) -> list[Allowance]:

@@ -289,6 +289,77 @@ class Rules(ApiTest):
                 yield post("/v1/messages", max_tokens=100, messages=[user(parts)])["usage"]["cache_read_input_tokens"]
             """, model={"cache": {}}))
 
+    def test_a_request_has_at_most_four_markers(self):
+        self.assertEqual([200, 400, 400, 400, 400, 200], self.values("""
+            def status(marked, **fields):
+                return send("/v1/messages", max_tokens=100, system=[text] * marked, **fields).status
+
+            text = {"type": "text", "text": "a", **MARK}
+            used = {"role": "assistant", "content": [{"type": "tool_use", "id": "t", "name": "f", "input": {}, **MARK}]}
+            yield from (status(4), status(5))
+            yield status(4, tools=[{"name": "f", "input_schema": CITY, **MARK}])
+            yield status(3, messages=[user("a"), used, user([{"type": "tool_result", "tool_use_id": "t", "content": [text]}])])
+            yield from (status(4, **MARK), status(3, messages=[user([text])], **MARK))
+            """))
+
+    def test_a_marker_on_a_tool_caches_up_to_that_tool(self):
+        self.assertEqual([[0, 2000], [2000, 0], [2000, 4000], [0, 2000]], self.values("""
+            for names in ("Abc", "Abd", "abC", "Ebc"):  # a capital has the marker
+                tools = [{"name": each.lower(), "description": "x" * 8000, "input_schema": {}, **(MARK if each.isupper() else {})}
+                         for each in names]
+                usage = post("/v1/messages", max_tokens=100, tools=tools)["usage"]
+                yield [round(usage[f"cache_{what}_input_tokens"], -3) for what in ("read", "creation")]
+            """, model={"cache": {}}))
+
+    def test_another_tool_choice_invalidates_only_the_messages_and_only_at_anthropic(self):
+        self.assertEqual([0, 3000, 1000, 3000, 0, 1000], self.values("""
+            system, question = ([{"type": "text", "text": "x" * length, **MARK}] for length in (4000, 8000))
+            for choice in (None, {"type": "auto"}, {"type": "any"}, {"type": "any"}):
+                usage = post("/v1/messages", max_tokens=100, tools=[{"name": "f", "input_schema": CITY}], tool_choice=choice,
+                             system=system, messages=[user(question)])["usage"]
+                yield round(usage["cache_read_input_tokens"], -3)
+            for choice in ("auto", "required"):
+                yield round(post(tools=TOOLS, tool_choice=choice)["usage"]["prompt_tokens_details"]["cached_tokens"], -3)
+            """, model={"cache": {}}))
+
+
+class StopSequences(ApiTest):
+    SCRIPT = {"script": ["Action: go. Observation: invented. End"]}
+
+    def test_the_text_and_its_bill_end_before_the_first_sequence(self):
+        whole, stopped = [self.SCRIPT["script"][0], "stop", 10], ["Action: go. ", "stop", 3]
+        self.assertEqual([stopped, stopped, whole, ["", "stop", 0], ["Action: ", "length", 2]], self.values("""
+            for fields in ({"stop": "Observation:"}, {"stop": ["End", "Observation:"]}, {"stop": ["absent", ""]},
+                           {"stop": "Action"}, {"stop": "Observation:", "max_tokens": 2}):
+                completion = post(**fields)
+                choice, = completion["choices"]
+                yield choice["message"]["content"], choice["finish_reason"], completion["usage"]["completion_tokens"]
+            """, gateway=self.SCRIPT))
+
+    def test_anthropic_names_the_sequence_also_in_a_stream(self):
+        stopped = ["Action: go. ", "stop_sequence", "Observation:"]
+        self.assertEqual([stopped, ["Action: ", "max_tokens", None], stopped], self.values("""
+            for most in (100, 2):
+                reply = post("/v1/messages", max_tokens=most, stop_sequences=["Observation:"])
+                yield reply["content"][0]["text"], reply["stop_reason"], reply["stop_sequence"]
+            stream = events("/v1/messages", max_tokens=100, stop_sequences=["Observation:"])
+            *pieces, end = [each["delta"] for _, each in stream if "delta" in each]
+            yield "".join(each["text"] for each in pieces), end["stop_reason"], end["stop_sequence"]
+            """, gateway=self.SCRIPT))
+
+    def test_a_recorded_text_ends_too_and_its_whole_bill_is_noted(self):
+        self.write("replies.jsonl", json.dumps({"key": "plan", "text": "1. read 2. write", "input_tokens": 70, "output_tokens": 9}))
+        self.assertEqual(["1. read "], self.values('yield message(messages=[user("plan")], stop="2.")["content"]',
+                                                   gateway={}, provider={"replies": "replies.jsonl"}))
+        self.assertIn("bills a recorded reply in full", (self.folder / "run/verdict.json").read_text())
+
+    def test_sequences_that_a_service_refuses(self):
+        self.assertEqual([200] + [400] * 6, self.values("""
+            yield from (send(stop=each).status for each in (list("abcd"), list("abcde"), [1], 1))
+            yield from (send("/v1/messages", max_tokens=100, stop_sequences=each).status for each in ("a", [" "]))
+            yield send("/v1/responses", input="a", stop=["a"]).status
+            """))
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -3,7 +3,9 @@
 from typing import Iterator
 
 from ._api_dialect import Completion, Dialect, Part
-from ._api_request import Json, optional
+from ._api_request import Json, optional, require, texts
+
+STOP_SEQUENCES_MAX = 4
 
 
 class ChatCompletions(Dialect):
@@ -12,6 +14,9 @@ class ChatCompletions(Dialect):
     def translate(self, body: Json) -> Json:
         self._streams_usage = optional(body, "stream_options", dict).get("include_usage")
         self._calls_begun = 0
+
+        if not isinstance(body.get("stop"), str):
+            require(body, "stop", len(texts(body, "stop")) <= STOP_SEQUENCES_MAX, f"at most {STOP_SEQUENCES_MAX} sequences")
         return body
 
     def whole(self, completion: Completion) -> Json:

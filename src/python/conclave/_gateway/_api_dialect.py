@@ -34,6 +34,7 @@ class Completion(NamedTuple):
     tokens: Tokens
     cache_written: int
     truncated: bool
+    stop_sequence: str | None  # the one that has ended the text
 
     def parts(self) -> list[Part]:
         content, calls = self.message["content"], self.message.get("tool_calls") or []
@@ -44,6 +45,7 @@ class Completion(NamedTuple):
 class Dialect:
     """An instance serves one request."""
     caches_only_marked = False
+    message_settings: object = None  # the parameters of the request on which its cached messages depend
     stream_end = b""
 
     def translate(self, body: Json) -> Json:

@@ -8,8 +8,9 @@ from typing import Iterator
 from ..models import BudgetExceeded, ModelError
 from ._api_dialect import Allowance, Completion, Dialect, Part, tightest
 from ._api_prompt import MARKER
-from ._api_request import ApiError, InvalidRequest, Json, compact, field, objects, optional, require, tool_call
+from ._api_request import ApiError, InvalidRequest, Json, compact, field, objects, optional, require, texts, tool_call
 
+MARKERS_MAX = 4
 _ERROR_TYPES = {404: "not_found_error", 429: "rate_limit_error", 500: "api_error", 504: "timeout_error"}
 
 
@@ -19,25 +20,36 @@ class Messages(Dialect):
     def translate(self, body: Json) -> Json:
         require(body, "max_tokens", body.get("max_tokens") is not None, "an integer, which this API requires")
         require(body, "messages", objects(body, "messages"), "at least one message")
+        stop = texts(body, "stop_sequences")
+        require(body, "stop_sequences", all(each.strip() for each in stop), "sequences that are not only white space")
+
+        messages = [each for message in body["messages"] for each in _messages(message)]
+        if (markers := _count_markers(body)) > MARKERS_MAX:
+            raise InvalidRequest(f"expected at most {MARKERS_MAX} blocks with `{MARKER}`, found {markers}",
+                                 summary=f"more than {MARKERS_MAX} blocks have `{MARKER}`")
+
+        choice = optional(body, "tool_choice", dict)
+        self.message_settings = _choice(choice) or "auto", bool(choice.get("disable_parallel_tool_use"))
 
         system = [{"role": "system", "content": body["system"]}] if optional(body, "system", str, list) else []
         wanted = optional(optional(body, "output_config", dict), "format", dict) or optional(body, "output_format", dict)
-        return {**body, "messages": system + [each for message in body["messages"] for each in _messages(message)],
-                "tools": list(map(_tool, objects(body, "tools"))), "tool_choice": _choice(optional(body, "tool_choice", dict)),
+        return {**body, "messages": system + messages, "stop": stop,
+                "tools": list(map(_tool, objects(body, "tools"))), "tool_choice": _choice(choice),
                 "response_format": {"type": wanted.get("type", "text"), "json_schema": wanted}}
 
     def whole(self, completion: Completion) -> Json:
         tokens, written = completion.tokens, completion.cache_written
-        reason = "max_tokens" if completion.truncated else "tool_use" if completion.message.get("tool_calls") else "end_turn"
         return {"id": f"msg_{completion.id}", "type": "message", "role": "assistant", "model": completion.model,
-                "content": list(map(_block, completion.parts())), "stop_reason": reason, "stop_sequence": None,
+                "content": list(map(_block, completion.parts())),
+                "stop_reason": _stop_reason(completion), "stop_sequence": completion.stop_sequence,
                 "usage": {"input_tokens": tokens.input - tokens.cached - written, "cache_creation_input_tokens": written,
                           "cache_read_input_tokens": tokens.cached, "output_tokens": tokens.output}}
 
     def opening(self, completion: Completion) -> Iterator[Json]:
         whole = self.whole(completion)
         usage = {**whole["usage"], "output_tokens": min(1, completion.tokens.output)}
-        yield {"type": "message_start", "message": {**whole, "content": [], "stop_reason": None, "usage": usage}}
+        begun: Json = {**whole, "content": [], "stop_reason": None, "stop_sequence": None, "usage": usage}
+        yield {"type": "message_start", "message": begun}
 
     def part_began(self, completion: Completion, part: Part) -> Iterator[Json]:
         yield {"type": "content_block_start", "index": part.position, "content_block": _block(part._replace(text=""))}
@@ -51,7 +63,7 @@ class Messages(Dialect):
 
     def closing(self, completion: Completion) -> Iterator[Json]:
         whole = self.whole(completion)
-        delta = {"stop_reason": whole["stop_reason"], "stop_sequence": None}
+        delta = {"stop_reason": whole["stop_reason"], "stop_sequence": whole["stop_sequence"]}
         yield {"type": "message_delta", "delta": delta, "usage": whole["usage"]}
         yield {"type": "message_stop"}
 
@@ -74,6 +86,31 @@ class Messages(Dialect):
                 reset = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(math.ceil(time.time() + found.reset)))
                 headers |= {f"{name}-limit": str(found.limit), f"{name}-remaining": str(found.remaining), f"{name}-reset": reset}
         return headers
+
+
+def _stop_reason(completion: Completion) -> str:
+    if completion.truncated:
+        return "max_tokens"
+    if completion.stop_sequence is not None:
+        return "stop_sequence"
+    return "tool_use" if completion.message.get("tool_calls") else "end_turn"
+
+
+def _listed_blocks(content: object) -> list[Json]:
+    return [each for each in content if isinstance(each, dict)] if isinstance(content, list) else []
+
+
+def _count_markers(body: Json) -> int:
+    """A marker on the request itself stands for one on the last block, so it counts unless that block has its own."""
+    blocks = [*objects(body, "tools"), *_listed_blocks(body.get("system"))]
+    for message in body["messages"]:
+        for block in _listed_blocks(message["content"]):
+            blocks += [block, *_listed_blocks(block.get("content"))]
+    explicit = sum(bool(each.get(MARKER)) for each in blocks)
+
+    last_blocks = _listed_blocks(body["messages"][-1]["content"])
+    is_last_marked = bool(last_blocks and last_blocks[-1].get(MARKER))
+    return explicit + 1 if body.get(MARKER) and not is_last_marked else explicit
 
 
 def _marker(block: Json) -> Json:

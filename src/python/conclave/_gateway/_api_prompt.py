@@ -55,8 +55,10 @@ def _part_text(part: Json) -> str:
 
 
 def _json_blocks(items: list[Json] | None) -> Iterator[Block]:
-    if items:
-        yield Block(None, compact([_unmarked(each) for each in items]), any(each.get(MARKER) for each in items))
+    """Each tool or call is a block, which a marker can end. Together they are as long as the JSON of their list."""
+    for at, item in enumerate(items or ()):
+        opening = "[" if at == 0 else ""
+        yield Block(None, f"{opening}{compact(_unmarked(item))},", bool(item.get(MARKER)))
 
 
 def _message_blocks(message: Json) -> list[Block]:
@@ -97,9 +99,16 @@ def _identity(message: Json) -> tuple[str, ...]:
     return (text_of(message), *(str(call.get("id")) for call in message.get("tool_calls") or ()))
 
 
-def blocks_of(request: Json, billed: BilledReplies, task: object) -> list[Block]:
-    """The place of a reply is its task and its position in the history."""
-    of_messages = (block for at, message in enumerate(request["messages"]) for block in billed.blocks_of(message, (task, at)))
+def blocks_of(request: Json, billed: BilledReplies, task: object, message_settings: object = None) -> list[Block]:
+    """The place of a reply is its task and its position in the history.
+
+    A change of `message_settings` invalidates the cached messages, but not the tools and the system prompt.
+    """
+    of_messages: list[Block] = []
+    for at, message in enumerate(request["messages"]):
+        settings = None if message["role"] == "system" else message_settings
+        of_messages += [block._replace(context=(block.context, settings)) for block in billed.blocks_of(message, (task, at))]
+
     schema = ((request.get("response_format") or {}).get("json_schema") or {}).get("schema")
     given = [Block(None, compact(each), False) for each in (request.get("functions"), schema) if each]
     return _mark_last([*_json_blocks(request.get("tools")), *given, *of_messages], request)

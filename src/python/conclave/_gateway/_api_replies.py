@@ -122,6 +122,20 @@ def _function_to_call(request: Json, called: list[object]) -> Json | None:
     return None if any(each["name"] in called for each in functions) else functions[0]
 
 
+def cut_at_stop(message: Json, stop: str | list[str] | None) -> tuple[Json, str | None]:
+    """Ends the text before the stop sequence that a model would complete first. Also returns that sequence, if one occurs."""
+    text = message["content"]
+    sequences = [stop] if isinstance(stop, str) else stop or []
+    occurring = [each for each in sequences if each and isinstance(text, str) and each in text]
+    if not occurring:
+        return message, None
+
+    first = min(occurring, key=lambda each: (text.index(each) + len(each), text.index(each)))
+    stopped = {**message, "content": text[:text.index(first)]}
+    stopped.pop("tool_calls", None)  # they would have followed the text
+    return stopped, first
+
+
 def cut_off(message: Json, characters: int) -> Json:
     """Truncates a message that `max_tokens` has ended. The arguments of its last call are incomplete."""
     cut = dict(message)

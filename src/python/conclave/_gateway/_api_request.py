@@ -59,6 +59,12 @@ def objects(owner: Json, name: str) -> list[Json]:
     return listed
 
 
+def texts(owner: Json, name: str) -> list[str]:
+    listed: list[str] = optional(owner, name, list)
+    require(owner, name, all(isinstance(each, str) for each in listed), "a list of texts")
+    return listed
+
+
 def count(owner: Json, name: str, most: int = TOKENS_MAX) -> int | None:
     value = owner.get(name)
     require(owner, name, value is None or (type(value) is int and 1 <= value <= most), f"an integer from 1 to {most}")

@@ -18,6 +18,7 @@ class Responses(Dialect):
     def translate(self, body: Json) -> Json:
         for name in ("conversation", "background", "prompt"):
             require(body, name, not body.get(name), "nothing, because the gateway does not simulate it")
+        require(body, "stop", not body.get("stop"), "nothing, because this API has no stop sequences")
 
         given = field(body, "input", str, list)
         items = [{"role": "user", "content": given}] if isinstance(given, str) else objects(body, "input")
