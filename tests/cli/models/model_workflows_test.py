@@ -68,7 +68,6 @@ class Limits(unittest.TestCase):
         result = outcome(document)
         self.assertEqual(({"input": 2050, "cached": 0, "output": 100}, 2, 3),
                          (result["tokens"], result["calls"]["truncated"], round(result["latency_ns"]["max"] / 1e9, 4)))
-        self.assertEqual([{"calls": 2}], notes(document, "truncated_replies"))
 
     def test_resending_at_once_never_succeeds_if_refusals_count(self):
         eager = {"retries": 20, "backoff": "500ms", "backoff_cap": "500ms", "jitter": "0%"}
@@ -83,6 +82,47 @@ class Limits(unittest.TestCase):
         self.assertEqual(list(range(10, 20)), times(scenario(*groups, faults=faults), "call_refused"))
         faults.append({"link": "duplicate", "probability": "100%", "within": "5s"})
         self.assertEqual(10, outcome(scenario(*groups, faults=faults))["refusals"]["error"])
+
+
+class TruncatedAnswers(CliTest):
+    def answers(self, *groups):
+        answers = outcome(scenario(provider(SMALL, model()), *groups))["answers"]
+        return answers["correct"], answers["accepted_wrong"], answers["undecided"]
+
+    def test_only_whole_answers_are_correct(self):
+        self.assertEqual((10, 0, 0), self.answers(client(10, calls={"max_tokens": 200})))
+        self.assertEqual((0, 0, 10), self.answers(client(10, calls={"max_tokens": 199})))
+
+        result = outcome(scenario(provider(), client(100, calls={"output_tokens": {"mean": 200}, "max_tokens": 200})))
+        truncated = result["calls"]["truncated"]
+        self.assertTrue(0 < truncated < 100)
+        self.assertEqual((100 - truncated, truncated), (result["answers"]["correct"], result["answers"]["undecided"]))
+
+    def test_the_summary_names_the_cause(self):
+        file = self.write("short.yaml", json.dumps(scenario(provider(), client(10, calls={"max_tokens": 5}))))
+        self.assertIn("(10 truncated by `max_tokens`)", self.conclave("run", file, "--no-trace").stdout)
+
+    def test_a_truncated_review_accepts_nothing(self):
+        for most, escalations in ((10, 0), (9, 5)):
+            review = {"calls": {**REVIEW["calls"], "max_tokens": most}}
+            result = outcome(scenario(provider(SMALL, model()), client(5, review=review, escalate_to=[{"model": "large"}])))
+            self.assertEqual(escalations, result["purposes"].get("escalation", {"conversations": 0})["conversations"])
+
+    def test_a_voter_with_a_truncated_answer_abstains(self):
+        calls = {"input_tokens": 1000, "output_tokens": 200, "max_tokens": 5}
+        voters = {"group": "voter", "count": 3, "stack": ["model_voter"], "model_voter": {"calls": calls}}
+        requester = {"group": "user", "count": 1, "stack": ["vote_requester"], "workload": {"requests": 2}}
+        for groups in ([{**requester, "vote_requester": {"samples": 3, "calls": calls}}],
+                       [{**requester, "vote_requester": {"voters": "voter"}}, voters]):
+            result = simulate(scenario(provider(), *groups))["outcome"]
+            self.assertEqual((0, 2), (result["voting"]["votes"]["counted"], result["models"]["answers"]["undecided"]))
+
+    def test_a_job_with_one_truncated_task_is_undecided(self):
+        calls = {"input_tokens": 1000, "output_tokens": 200}
+        job = {"calls": calls, "graph": [{"name": "plan", "calls": {**calls, "max_tokens": 5}}, {"name": "report"}]}
+        members = {"group": "member", "count": 3, "stack": ["hierarchy_member"], "hierarchy_member": {"caller": {}}}
+        owner = {"group": "owner", "count": 1, "stack": ["job_owner"], "job_owner": {"job": job}, "workload": {"requests": 2}}
+        self.assertEqual((0, 0, 2), self.answers(members, owner))
 
 
 class Cache(unittest.TestCase):
@@ -125,12 +165,22 @@ class Routing(unittest.TestCase):
         report = simulate(scenario(provider(), client(5, caller={"pace": {"requests": 1}}), stop_at="90s"))
         self.assertEqual(["3 of 5 conversations were held back by their caller at the end (`pace`, `stop_at`)"], report["causes"])
 
-    def test_several_keys_serve_one_caller_or_a_note_says_that_they_do_not(self):
+    def test_several_keys_serve_one_caller(self):
         def document(**caller):
             return scenario(provider(count=3, limits={"requests": 60}), client(300, "500ms", caller=caller))
-        self.assertEqual([{"group": "provider", "agents": 2}], notes(document(), "idle_providers"))
-        result = outcome(document(balance="round_robin"))
+        result = outcome(document())
         self.assertEqual((300, 0), (result["tasks"]["completed"], result["refusals"]["total"]))
+        self.assertGreater(outcome(document(balance="by_rank"))["tasks"]["failed"], 0)
+
+    def test_callers_take_turns_only_at_a_group_that_is_larger_than_theirs(self):
+        def providers(*groups, **caller):
+            sent = events(scenario(*groups, client(3, "10s", count=2, caller={**caller, **ONCE})), "call_sent")
+            return [call["provider"] for call in sent if call["agent"] == sent[0]["agent"]]
+        self.assertEqual([0, 0, 0], providers(provider(count=2)))
+        self.assertEqual([0, 1, 0], providers(provider(count=2), balance="round_robin"))
+        self.assertEqual([0, 1, 2], providers(provider(count=3)))
+        self.assertEqual([0, 2, 0, 3, 0, 4], providers(provider(model(errors="100%"), count=2), provider(name="backup", count=3),
+                                                       fallbacks=[{"provider": "backup"}]))
 
     def test_a_cached_context_stays_with_its_key_and_a_retry_takes_the_next(self):
         def providers(faults=(), **calls):
@@ -161,7 +211,7 @@ class Routing(unittest.TestCase):
                              (provider(limits={"requests": 1}, count=2), "(`balance`, `backoff`, `retries`, `pace`)"),
                              (provider(limits={"requests": 1, "count_refused": True}, retry_after=True),
                               "(`count_refused`, `retries`, `pace`)")):
-            self.assertIn(named, simulate(scenario(offer, client(9, caller={"balance": "round_robin"})))["causes"][0])
+            self.assertIn(named, simulate(scenario(offer, client(9)))["causes"][0])
 
     def test_a_long_input_has_its_own_prices_and_must_leave_room_for_max_tokens(self):
         offer = provider(model(prices={**PRICES, "long_context": {"above": 1000, "input": 6, "output": 30}}, context_window=1501))

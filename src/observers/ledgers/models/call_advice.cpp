@@ -1,4 +1,4 @@
-// Notes about defaults of callers that have kept a provider's option from acting, and about truncated replies.
+// Notes about defaults of callers that have kept a provider's option from acting.
 
 #include <fmt/format.h>
 
@@ -7,7 +7,6 @@
 
 #include "core/groups/group_stack.hpp"
 #include "core/reporting.hpp"
-#include "core/text/wording.hpp"
 #include "observers/ledgers/models/providers.hpp"
 #include "words/models/events.hpp"
 
@@ -24,26 +23,18 @@ Duration longest_limit_period(const ProviderOptions& provider) {
 
 class CallAdvice final : public WarningSource {
  public:
-  bool reads_record(const RecordType& kind) const override {
-    return is_kind_among<CallRefused, CallSent, CallClosed>(kind);
-  }
+  bool reads_record(const RecordType& kind) const override { return is_kind_among<CallRefused>(kind); }
 
   void observe(const Event& event) override {
-    if (const auto* refused = event.record->as<CallRefused>()) {
-      failing_.insert(event.agent);
-      const CallResult reason = call_result_named(refused->reason);
-      if (is_rate_limit(reason) && reason != CallResult::concurrency) limited_.emplace(refused->caller, event.agent);
-    } else if (const auto* sent = event.record->as<CallSent>()) {
-      called_.insert(sent->provider);
-    } else if (const auto* closed = event.record->as<CallClosed>(); closed && closed->terms) {
-      truncated_ += closed->terms->truncated ? 1 : 0;
-    }
+    const auto* refused = event.record->as<CallRefused>();
+    if (!refused) return;
+    const CallResult reason = call_result_named(refused->reason);
+    if (is_rate_limit(reason) && reason != CallResult::concurrency) limited_.emplace(refused->caller, event.agent);
   }
 
   Advisories advisories(const RunFacts& facts) const override {
     Advisories found;
     const ProviderGroups providers(facts);
-    for (const ProviderGroups::Entry& provider : providers.all()) note_idle_agents(*provider.group, found);
 
     std::set<const Group*> noted;
     for (const auto& [caller, provider] : limited_) {
@@ -52,31 +43,10 @@ class CallAdvice final : public WarningSource {
       const Group& group = facts.roster.group_of(caller);
       if (!noted.contains(&group) && note_ignored_times(group, *offer, facts, found)) noted.insert(&group);
     }
-
-    if (truncated_ > 0)
-      found.note("truncated_replies",
-                 fmt::format("`max_tokens` ended {} early; such answers are as accurate as whole ones here",
-                             counted(truncated_, "reply", "replies")),
-                 {{"calls", truncated_}});
     return found;
   }
 
  private:
-  void note_idle_agents(const Group& group, Advisories& found) const {
-    std::uint64_t idle = 0;
-    bool refusals = false;
-    for (const AgentId id : group.agents) {
-      idle += called_.contains(id) ? 0 : 1;
-      refusals = refusals || failing_.contains(id);
-    }
-    if (idle == 0 || !refusals) return;
-    found.note("idle_providers",
-               fmt::format("{} of {} agents of `{}` got no call while others refused calls; a caller uses one of them, "
-                           "unless it has `balance: round_robin`",
-                           idle, group.agents.count, group.name),
-               {{"group", group.name}, {"agents", idle}});
-  }
-
   static bool note_ignored_times(const Group& callers, const ProviderGroups::Entry& provider, const RunFacts& facts,
                                  Advisories& found) {
     const Value* options = facts.estimate.options(callers.name, callers.protocol);
@@ -93,10 +63,7 @@ class CallAdvice final : public WarningSource {
     return true;
   }
 
-  std::set<AgentId> called_;
-  std::set<AgentId> failing_;
   std::set<std::pair<AgentId, AgentId>> limited_;  ///< The callers, each with a provider whose rate limits refused it.
-  std::uint64_t truncated_ = 0;
 };
 
 const bool registered = add_warning_source<CallAdvice>("calls to models", "models");
