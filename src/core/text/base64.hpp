@@ -7,7 +7,7 @@
 namespace conclave {
 
 std::string to_base64(std::string_view bytes);
-/// Stops at the padding, or at any other character that is no digit of Base64.
+/// Returns no bytes for a text that is not padded Base64.
 std::string from_base64(std::string_view text);
 
 }  // namespace conclave
