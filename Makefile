@@ -17,7 +17,7 @@ FUZZ_SECONDS := $(if $(filter command line,$(origin SECONDS)),$(SECONDS),60)
 # Python, which scenarios with `python:` load.
 PACKAGES := g++ ccache cmake ninja-build pkg-config libsimgrid-dev libboost-dev libyaml-cpp-dev libeigen3-dev doctest-dev libfmt-dev \
             libsqlitecpp-dev libsodium-dev libxxhash-dev libzstd-dev libprotozero-dev liblemon-dev libcli11-dev nlohmann-json3-dev python3 perl \
-            libpython3-dev zlib1g-dev duktape-dev python3-jsonschema python3-yaml python3-greenlet
+            libpython3-dev zlib1g-dev duktape-dev libutf8proc-dev libpugixml-dev python3-jsonschema python3-yaml python3-greenlet
 
 # What only analysis/ needs on top.
 ANALYSIS := python3-pandas python3-matplotlib zstd

@@ -2,7 +2,7 @@
 # wheel_user.sh WHEEL: what an ordinary user does with the wheel on a system without SimGrid. wheel_test.sh runs it.
 set -euo pipefail
 [ "$(id -u)" -ne 0 ] || { echo "expected an ordinary user"; exit 1; }
-if /sbin/ldconfig -p | grep 'simgrid\|ns3\|yaml-cpp\|libfmt\|sodium'; then echo "expected a system without these"; exit 1; fi
+if /sbin/ldconfig -p | grep 'simgrid\|ns3\|yaml-cpp\|libfmt\|sodium\|utf8proc\|pugixml'; then echo "expected a system without these"; exit 1; fi
 cd "$(mktemp -d)"
 python3 -m venv "my venv"
 bin=$PWD/"my venv/bin"  # not activated: the command must still embed this interpreter

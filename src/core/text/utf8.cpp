@@ -1,6 +1,6 @@
 #include "core/text/utf8.hpp"
 
-#include <cstdint>
+#include <utf8proc.h>
 
 namespace conclave {
 
@@ -20,18 +20,11 @@ std::string cut_off(std::string_view text, std::size_t bytes_max) {
 }
 
 std::size_t character_length(std::string_view text) {
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-  if (byte(0) < 0x80) return 1;
-  const std::size_t length = byte(0) >= 0xf0 ? 4 : byte(0) >= 0xe0 ? 3 : 2;
-  if (byte(0) < 0xc2 || byte(0) > 0xf4 || text.size() < length) return 0;
-  std::uint32_t code = byte(0) & (0x7fu >> length);
-  for (std::size_t i = 1; i < length; i++) {
-    if (starts_character(text[i])) return 0;
-    code = code << 6 | (byte(i) & 0x3fu);
-  }
-  const bool overlong = (length == 3 && code < 0x800) || (length == 4 && code < 0x10000);
-  const bool surrogate = code >= 0xd800 && code < 0xe000;
-  return overlong || surrogate || code > 0x10ffff ? 0 : length;
+  if (static_cast<unsigned char>(text[0]) < 0x80) return 1;
+  utf8proc_int32_t code = 0;
+  const utf8proc_ssize_t length = utf8proc_iterate(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
+                                                   static_cast<utf8proc_ssize_t>(text.size()), &code);
+  return length < 0 ? 0 : static_cast<std::size_t>(length);
 }
 
 std::size_t find_bad_byte(std::string_view text) {

@@ -44,6 +44,8 @@ conclave_find_module(SODIUM libsodium libsodium-dev)
 conclave_find_module(XXHASH libxxhash libxxhash-dev 0.8)
 conclave_find_module(ZSTD libzstd libzstd-dev 1.4)
 conclave_find_module(ZLIB zlib zlib1g-dev)
+conclave_find_module(UTF8PROC libutf8proc libutf8proc-dev)
+conclave_find_module(PUGIXML pugixml libpugixml-dev)
 conclave_find_module(DUKTAPE duktape duktape-dev 2)
 conclave_find_module(LEMON lemon liblemon-dev)
 conclave_find_package(Eigen3 libeigen3-dev 3.3)
@@ -63,6 +65,9 @@ if(CONCLAVE_UNMET)
   message(FATAL_ERROR "Conclave cannot be built without these dependencies:\n${CONCLAVE_UNMET}"
                       "If one is installed under another prefix, add that prefix to CMAKE_PREFIX_PATH.")
 endif()
+
+# utf8proc's pkg-config file passes on a definition that is meant for building the library itself.
+set_property(TARGET PkgConfig::UTF8PROC PROPERTY INTERFACE_COMPILE_OPTIONS "")
 
 # The target of yaml-cpp has a namespace since version 0.8.
 set(CONCLAVE_YAML yaml-cpp)

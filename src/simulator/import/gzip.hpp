@@ -13,4 +13,8 @@ inline bool is_gzip(std::string_view bytes) {
 /// The content of all members of the file. Throws TableError if it is damaged or larger than kInputBytesMax.
 std::string gunzip(std::string_view bytes);
 
+inline std::string unpacked(std::string_view bytes) {
+  return is_gzip(bytes) ? gunzip(bytes) : std::string(bytes);
+}
+
 }  // namespace conclave

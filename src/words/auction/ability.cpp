@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "core/distribution.hpp"
-#include "core/text/utf8.hpp"
+#include "core/text/text_forms.hpp"
 #include "words/auction/joined_columns.hpp"
 #include "words/auction/rules.hpp"
 
@@ -13,13 +13,14 @@ namespace conclave {
 namespace {
 
 bool is_same_column_name(std::string_view first, std::string_view second) {
-  return std::ranges::equal(first, second, [](char a, char b) { return a == b || (is_letter(a) && (a ^ 0x20) == b); });
+  return normalised(first, TextForm::caseless) == normalised(second, TextForm::caseless);
 }
 
-/// FNV-1a of the name in lower case.
+/// FNV-1a of the name without letter case.
 std::uint32_t column_name_hash(std::string_view name) {
   std::uint32_t hash = 2'166'136'261;
-  for (const char letter : name) hash = (hash ^ (static_cast<unsigned char>(letter) | 0x20U)) * 16'777'619U;
+  for (const char letter : normalised(name, TextForm::caseless))
+    hash = (hash ^ static_cast<unsigned char>(letter)) * 16'777'619U;
   return hash;
 }
 

@@ -263,7 +263,9 @@ bool accepted_as_table(std::string_view text, std::string (*meaning)(std::string
   };
   const std::string result = read(text);
   if (result.empty() || text.starts_with("\xef\xbb\xbf") || text.find('\r') != text.npos) return !result.empty();
-  if (is_gzip(text)) return true;
+  // A byte-order mark would replace the encoding of XML in UTF-16, or of XML that declares one.
+  const bool is_wide = text.find('\0') != text.npos;
+  if (is_gzip(text) || is_wide || (text.starts_with("<?xml") && text.find("encoding") != text.npos)) return true;
   std::string windows = "\xef\xbb\xbf";
   for (const char c : text) windows += c == '\n' ? "\r\n" : std::string(1, c);
   require_import(read(windows) == result, "a table saved on Windows means the same");

@@ -115,9 +115,9 @@ class Overlays(Graphs):
     def test_guesses_and_unused_columns_are_reported(self):
         self.milliseconds("city,partner\nBern,Gent\nGent,Oslo\n", STAR)
         self.assertIn("line 2: the edges are taken to begin here", self.report["warnings"][0])
-        for twin, words in (("gent", "`Gent` and `gent` are read as two nodes"), ("Ge\u0301nt", "encode accents in two ways")):
-            self.milliseconds(f"from,to\nBérn,Gent\nBérn,{twin}\n", STAR)
-            self.assertIn(words, self.report["warnings"][0])
+        self.milliseconds("from,to\nBérn,Gent\nBérn,gent\n", STAR)
+        self.assertIn("`Gent` and `gent` are read as two nodes", self.report["warnings"][0])
+        self.assertEqual([0, 1, 1], self.milliseconds("from,to\nBérn,Gent\nBe\u0301rn,Oslo\n", STAR))
         self.milliseconds(GRAPHML, STAR)
         self.assertIn("from `n0` as peer[0] to `n10` as peer[3]", self.report["notes"][0])
         self.assertIn("an overlay does not use the column `latency_ms`", self.report["notes"][1])

@@ -74,13 +74,13 @@ TEST_CASE("a table that cannot be read says where and why") {
   CHECK(problem(",a,b\na,1,-2\nb,2,1\n").starts_with("line 2: round-trip time from `a` to `b`: found `-2`"));
   CHECK(problem(",a,b\na,1,inf\nb,inf,1\n") == "there is no round-trip time between `a` and `b`");
   CHECK(problem(",a,b\na,1,\"2\nb,2,1\n") == "line 2: a cell begins with `\"` but has no closing quote");
-  CHECK(problem("PK\x03\x04").starts_with("the file is a spreadsheet workbook"));
+  CHECK(problem("PK\x03\x04").find("export a workbook as CSV") != std::string::npos);
   CHECK(problem(",a,b\na,1,2\nbb,2,1\n").starts_with("line 3: no column is called `bb`; did you mean `b`?"));
   CHECK(problem(",a,b\na,1,far\nb,2,1\n").find("line 2: round-trip time from `a` to `b`: found `far`") == 0);
   CHECK(problem(",a,b,c\na,1,2,3\nb,2,1,\nc,,,\n") == "there is no round-trip time between `b` and `c`");
   CHECK(problem(",a,a\na,1,2\n") == "line 1: there are two columns `a`");
-  CHECK(problem("\xff\xfe,\0a").find("UTF-16") != std::string::npos);
-  CHECK(problem(",S\xe3o,b\nb,1,2\n") == "line 1: the text is not valid UTF-8; save the file as CSV in UTF-8");
+  CHECK(problem("\xff\xfe,\0a").starts_with("line 1: the byte 0xff is not text in UTF-8; save the file in UTF-8"));
+  CHECK(problem(",a,b\rS\xe3o,1,2\r").starts_with("line 2: the byte 0xe3 is not text in UTF-8"));
 }
 
 TEST_CASE("round trips: numbers follow the rules of all tables") {

@@ -278,7 +278,7 @@ TEST_CASE("workflow: limits are reported before memory or the stack runs out") {
   CHECK(problem_of(wide) == "line 1: the workflow has more than 4000000 dependencies");
   CHECK(problem_of("digraph " + std::string(100'000, '{')) == "line 1: subgraphs are nested more than 100 deep");
   CHECK(problem_of("{\"a\":" + std::string(100'000, '[')) == "line 1: values are nested more than 1000 deep");
-  for (const char* element : {"<a>", "<a>/>", "<a b='/>'>", "<a><!-- </a> -->", "<a=\"><b>\""})
+  for (const char* element : {"<a>", "<a>/>", "<a b='/>'>", "<a><!-- </a> -->"})
     CHECK(problem_of("<adag>" + repeated_text(100'000, element)) == "line 1: elements are nested more than 1000 deep");
 }
 

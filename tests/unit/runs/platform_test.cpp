@@ -164,13 +164,13 @@ TEST_CASE("what a platform file holds for others is left out, and said") {
   const std::string folder = source_dir() + "/platforms";
   const PlatformText tidied = tidy_platform(text, folder, keep, KeptProfiles::without_states);
   CHECK(tidied.text ==
-        "<platform>\n\n\n<config id='c'><prop id='network/x' value='2'></prop></config>\n<host id='state_file'\n  "
-        "speed='1'/>\n\n<link /></platform>\n");
+        "<platform>\n\n\n<config id=\"c\"><prop id=\"network/x\" value=\"2\"/></config>\n"
+        "<host id=\"state_file\" speed=\"1\"/>\n\n\n<link/></platform>");
   REQUIRE(tidied.notes.size() == 2);
   CHECK(tidied.notes[0].ends_with("left out: smpi/os"));
   CHECK(tidied.notes[1].ends_with("not there: nowhere"));
   CHECK(tidied.profiled.any);
-  CHECK(tidy_platform(text, folder, keep, KeptProfiles::all).text.find("state_file = ") != std::string::npos);
+  CHECK(tidy_platform(text, folder, keep, KeptProfiles::all).text.find("state_file=") != std::string::npos);
 }
 
 namespace {

@@ -38,7 +38,7 @@ const std::map<std::string, std::set<std::string>> kArrows{
     {"trace", {"core"}},
     {"import", {"core"}},
     {"scenario", {"core", "host", "import"}},
-    {"engine", {"core", "host", "ledgers", "links", "scenario", "trace"}},
+    {"engine", {"core", "host", "ledgers", "links", "import", "scenario", "trace"}},
     {"process", {"core", "trace"}},
     {"python", {"core", "words", "ledgers", "protocols", "scenario", "process"}},
     {"run", {"core", "host", "ledgers", "import", "scenario", "trace", "engine", "process"}},
@@ -62,7 +62,9 @@ const std::map<std::string, std::set<std::string>> kLibraries{{"simgrid", {"engi
                                                               {"sodium.h", {"core"}},
                                                               {"duktape.h", {"report"}},
                                                               {"xxhash.h", {"core"}},
-                                                              {"boost", {"import", "regression", "run", "sweep"}}};
+                                                              {"utf8proc.h", {"core", "import"}},
+                                                              {"pugixml.hpp", {"import"}},
+                                                              {"boost", {"regression", "run", "sweep"}}};
 
 constexpr std::string_view kPublicHeaders = "src/include/conclave/";
 

@@ -7,7 +7,7 @@ namespace conclave {
 
 /// True if SimGrid keeps nothing of the file once its engine is gone. SimGrid keeps settings, profiles and plugins, and
 /// numbers the links of some cluster topologies across engines. So a file is plain only if it has nothing but zones,
-/// hosts, flat clusters, links and routes. A graph is always plain. Throws InputError.
+/// hosts, flat clusters, links and routes. A graph is always plain. Throws InputError and TableError.
 bool is_plain_platform(const PlatformFile& platform);
 
 }  // namespace conclave

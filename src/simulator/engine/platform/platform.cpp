@@ -14,6 +14,7 @@
 #include "simulator/engine/platform/graph_platform.hpp"
 #include "simulator/engine/platform/wifi_rates.hpp"
 #include "simulator/engine/platform/zones.hpp"
+#include "simulator/import/tables/sheet.hpp"
 #include "simulator/scenario/files/input_files.hpp"
 
 namespace conclave {
@@ -125,8 +126,10 @@ bool is_about_machines(const std::string& setting) {
   }
 }
 
-std::string read_whole(const std::filesystem::path& file) {
-  return *read_input(file, InputKind::external).text;
+/// A compiled platform has no text. Throws InputError, and TableError for a file that is not XML.
+PlatformText read_tidied(const std::filesystem::path& file, bool (*keep)(const std::string&), KeptProfiles profiles) {
+  const InputFile input = read_input(file, InputKind::external);
+  return file.extension() == ".so" ? PlatformText() : tidy_platform(*input.text, file.parent_path(), keep, profiles);
 }
 
 /// SimGrid looks for a profile beside the platform file and in the current folder.
@@ -139,29 +142,37 @@ void record_profiles(const PlatformText& platform, const std::filesystem::path& 
 
 PlatformText read_with_all_profiles(const PlatformFile& platform) {
   const auto any_setting = [](const std::string&) { return true; };
-  PlatformText text =
-      tidy_platform(read_whole(platform.path), platform.path.parent_path(), any_setting, KeptProfiles::all);
+  PlatformText text = read_tidied(platform.path, any_setting, KeptProfiles::all);
   record_profiles(text, platform.path.parent_path());
   return text;
 }
 
-/// SimGrid reads files only: what differs from the user's is given to it as one that lies in memory.
+/// SimGrid reads files only, so it gets the tidied text as one that lies in memory.
 PlatformText load(sg::Engine& engine, const std::filesystem::path& file, KeptProfiles profiles) {
-  const std::string whole = read_whole(file);
-  PlatformText tidied = tidy_platform(whole, file.parent_path(), is_about_machines, profiles);
+  PlatformText tidied = read_tidied(file, is_about_machines, profiles);
   record_profiles(tidied, file.parent_path());
-  const bool program = file.extension() == ".so";
-  if (program || tidied.text == whole) {
+  if (file.extension() == ".so") {
     engine.load_platform(file.string());
-    return program ? PlatformText() : tidied;
+    return tidied;
   }
+
   sg::Engine::set_config("path", file.parent_path().string());  // where it looks for files that the platform names
   const int memory = memfd_create("platform", MFD_CLOEXEC);
   std::string_view rest = tidied.text;
   for (ssize_t written; !rest.empty() && (written = write(memory, rest.data(), rest.size())) > 0;)
     rest.remove_prefix(static_cast<std::size_t>(written));
   if (!rest.empty()) throw PlatformError("no memory to read the platform file into");
-  engine.load_platform(fmt::format("/proc/self/fd/{}", memory));
+
+  const std::string copy = fmt::format("/proc/self/fd/{}", memory);
+  try {
+    engine.load_platform(copy);
+  } catch (const std::runtime_error& error) {
+    close(memory);
+    std::string message = error.what();
+    if (const std::size_t at = message.find(copy); at != std::string::npos)
+      message.replace(at, copy.size(), file.string());
+    throw PlatformError(message);
+  }
   close(memory);
   return tidied;
 }
@@ -173,13 +184,16 @@ ProfileKinds profiles_of(const PlatformFile& platform) {
 }
 
 PlatformText declarations_in(const PlatformFile& platform) {
-  const std::string whole = read_whole(platform.path);
-  if (whole.find("<cluster") == std::string::npos && whole.find("<config") == std::string::npos) return {};
-  return tidy_platform(whole, platform.path.parent_path(), is_about_machines, KeptProfiles::all);
+  return platform.graph ? PlatformText() : read_tidied(platform.path, is_about_machines, KeptProfiles::all);
 }
 
 void record_platform_files(const Platform& platform) {
-  if (const auto* file = std::get_if<PlatformFile>(&platform); file && !file->graph) read_with_all_profiles(*file);
+  const auto* file = std::get_if<PlatformFile>(&platform);
+  if (!file || file->graph) return;
+  try {
+    read_with_all_profiles(*file);
+  } catch (const TableError&) {  // The file itself is recorded, and build_platform() reports the problem.
+  }
 }
 
 std::vector<std::string> build_platform(sg::Engine& engine, const Platform& platform, KeptProfiles profiles,

@@ -7,13 +7,11 @@
 
 #include "core/text/join_text.hpp"
 #include "simulator/engine/platform/host_meter.hpp"
+#include "simulator/import/xml.hpp"
 
 namespace conclave {
 
 namespace {
-
-constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
-constexpr std::string_view kBlank = " \t\r\n";
 
 /// Attributes that name a file with values over time.
 constexpr std::array<std::string_view, 5> kProfiles{"state_file", "availability_file", "speed_file", "bandwidth_file",
@@ -23,19 +21,19 @@ class Tidier {
  public:
   Tidier(std::string_view file, const std::filesystem::path& folder, bool (*keep)(const std::string&),
          KeptProfiles profiles)
-      : rest_(file), folder_(folder), keep_(keep), profiles_(profiles) {}
+      : document_(decode_xml(file, TextForm::verbatim)), folder_(folder), keep_(keep), profiles_(profiles) {}
 
   PlatformText tidy() {
-    if (rest_.starts_with(kByteOrderMark)) rest_.remove_prefix(kByteOrderMark.size());
-    while (!rest_.empty()) {
-      if (rest_.starts_with("<!--")) {
-        leave_out(take_through("-->"));
-      } else if (rest_.front() == '<') {
-        take_in(take_tag());
-      } else {
-        out_.text += take(std::min(rest_.find('<'), rest_.size()));
-      }
-    }
+    std::vector<pugi::xml_node> unwanted;
+    for (const pugi::xml_node element : document_.elements())
+      if (!take_in(element)) unwanted.push_back(element);
+    // In reverse order, an element is removed before the one that contains it.
+    for (auto element = unwanted.rbegin(); element != unwanted.rend(); ++element)
+      element->parent().remove_child(*element);
+
+    if (pugi::xml_node declaration = document_.top().first_child(); declaration.type() == pugi::node_declaration)
+      declaration.remove_attribute("encoding");
+    out_.text = document_.write_in_same_lines();
 
     if (!settings_.empty()) {
       out_.notes.push_back(fmt::format("settings of the platform file that are not about its machines are left out: {}",
@@ -55,65 +53,30 @@ class Tidier {
   }
 
  private:
-  std::string_view take(std::size_t count) {
-    const std::string_view taken = rest_.substr(0, count);
-    rest_.remove_prefix(taken.size());
-    return taken;
-  }
-  std::string_view take_through(std::string_view end) {
-    const std::size_t at = rest_.find(end);
-    return take(at == std::string_view::npos ? rest_.size() : at + end.size());
-  }
-  /// Takes the text up to the first `>` outside a quoted value.
-  std::string_view take_tag() {
-    char quote = 0;
-    for (std::size_t i = 0; i < rest_.size(); i++) {
-      const char c = rest_[i];
-      if (quote) {
-        if (c == quote) quote = 0;
-      } else if (c == '"' || c == '\'') {
-        quote = c;
-      } else if (c == '>') {
-        return take(i + 1);
-      }
-    }
-    return take(rest_.size());
-  }
-
-  void leave_out(std::string_view text) { out_.text.append(std::count(text.begin(), text.end(), '\n'), '\n'); }
+  static std::string value_of(pugi::xml_node element, const char* name) { return element.attribute(name).value(); }
 
   static void note(std::vector<std::string>& list, std::string_view name) {
     if (std::find(list.begin(), list.end(), name) == list.end()) list.emplace_back(name);
   }
 
-  void take_in(std::string_view tag) {
-    const std::string_view name = tag.substr(1, tag.find_first_of(" \t\r\n/>", 1) - 1);
-    const bool closed = tag.ends_with("/>");
-    if ((name == "trace" && lacks_file(tag)) || (name == "trace_connect" && !connects(tag))) {
-      leave_out(tag);
-      if (!closed) leave_out(take_through(fmt::format("</{}>", name)));
-      return;
+  /// Returns false for an element that is left out.
+  bool take_in(pugi::xml_node element) {
+    const std::string_view name = name_of(element);
+    if ((name == "trace" && lacks_file(element)) || (name == "trace_connect" && !connects(element))) return false;
+
+    const std::string id = value_of(element, "id");
+    if (name == "prop" && id == kWattages) out_.profiled.wattages = true;
+    if (name == "cluster" && value_of(element, "sharing_policy") == "FATPIPE") out_.fatpipe_clusters.push_back(id);
+    if (name == "link") out_.bandwidths[id] = value_of(element, "bandwidth");
+
+    if (name == "prop" && name_of(element.parent()) == "config") {
+      const bool kept = keep_(id);
+      note(kept ? out_.settings : settings_, id);
+      return kept;
     }
 
-    if (name == "prop" && value_of(tag, "id") == kWattages) out_.profiled.wattages = true;
-    if (name == "cluster" && value_of(tag, "sharing_policy") == "FATPIPE")
-      out_.fatpipe_clusters.push_back(value_of(tag, "id"));
-    if (name == "link") out_.bandwidths[value_of(tag, "id")] = value_of(tag, "bandwidth");
-
-    if (name == "config") in_config_ = !closed;
-    if (tag.starts_with("</config")) in_config_ = false;
-    if (in_config_ && name == "prop") {
-      const std::string setting = value_of(tag, "id");
-      if (!keep_(setting)) {
-        note(settings_, setting);
-        leave_out(tag);
-        if (!closed) leave_out(take_through("</prop>"));
-        return;
-      }
-      note(out_.settings, setting);
-    }
-
-    take_profiles(tag);
+    take_profiles(element);
+    return true;
   }
 
   bool exists(const std::string& file) {
@@ -124,18 +87,18 @@ class Tidier {
   }
 
   /// True for a trace whose file is missing. The resource that it is connected to then keeps its initial value.
-  bool lacks_file(std::string_view tag) {
-    const std::string file = value_of(tag, "file");
+  bool lacks_file(pugi::xml_node element) {
+    const std::string file = value_of(element, "file");
     if (file.empty() || exists(file)) return false;
     note(missing_, file);
-    note(absent_, value_of(tag, "id"));
+    note(absent_, value_of(element, "id"));
     return true;
   }
 
   /// True if this `trace_connect` is passed on to SimGrid.
-  bool connects(std::string_view tag) {
-    if (std::find(absent_.begin(), absent_.end(), value_of(tag, "trace")) != absent_.end()) return false;
-    const std::string kind = value_of(tag, "kind");
+  bool connects(pugi::xml_node element) {
+    if (std::find(absent_.begin(), absent_.end(), value_of(element, "trace")) != absent_.end()) return false;
+    const std::string kind = value_of(element, "kind");
     const bool of_host = kind != "BANDWIDTH" && kind != "LATENCY" && kind != "LINK_AVAIL";
     out_.profiled.any = out_.profiled.any || of_host;
     links_connected_ = links_connected_ || !of_host;
@@ -150,69 +113,32 @@ class Tidier {
     return true;
   }
 
-  struct Attribute {
-    std::size_t begin;
-    std::string_view name;
-    std::string_view value;
-    std::size_t end;
-  };
-  /// The attribute that begins at or after a place in a tag; its name is empty if there is none.
-  static Attribute next_attribute(std::string_view tag, std::size_t from) {
-    const Attribute none{tag.size(), {}, {}, tag.size()};
-    const std::size_t begin = tag.find_first_not_of(kBlank, from);
-    const std::size_t equals = tag.find('=', from);
-    if (begin == std::string_view::npos || equals == std::string_view::npos || equals < begin) return none;
+  /// Removes the profiles that are not for SimGrid, or whose files are missing.
+  void take_profiles(pugi::xml_node element) {
+    std::vector<pugi::xml_attribute> profiles;
+    for (const pugi::xml_attribute attribute : element.attributes())
+      if (std::ranges::count(kProfiles, std::string_view(attribute.name())) > 0) profiles.push_back(attribute);
 
-    const std::size_t open = tag.find_first_not_of(kBlank, equals + 1);
-    if (open == std::string_view::npos || (tag[open] != '"' && tag[open] != '\'')) return none;
-    const std::size_t close = tag.find(tag[open], open + 1);
-    if (close == std::string_view::npos) return none;
-
-    std::string_view name = tag.substr(begin, equals - begin);
-    name = name.substr(0, name.find_first_of(kBlank));
-    return {begin, name, tag.substr(open + 1, close - open - 1), close + 1};
-  }
-  static std::size_t first_attribute(std::string_view tag) { return std::min(tag.find_first_of(kBlank), tag.size()); }
-
-  static std::string value_of(std::string_view tag, std::string_view name) {
-    for (std::size_t at = first_attribute(tag); at < tag.size();) {
-      const Attribute attribute = next_attribute(tag, at);
-      if (attribute.name == name) return std::string(attribute.value);
-      at = attribute.end;
-    }
-    return {};
-  }
-
-  /// Copies the tag without the profiles that are not for SimGrid, or whose files are missing.
-  void take_profiles(std::string_view tag) {
-    std::size_t copied = 0;
-    for (std::size_t at = first_attribute(tag); at < tag.size();) {
-      const Attribute attribute = next_attribute(tag, at);
-      at = attribute.end;
-      if (std::find(kProfiles.begin(), kProfiles.end(), attribute.name) == kProfiles.end()) continue;
-
-      const std::string file(attribute.value);
+    for (pugi::xml_attribute profile : profiles) {
+      const std::string name = profile.name(), file = profile.value();
       const bool there = exists(file);
       if (!there) note(missing_, file);
       out_.profiled.any = out_.profiled.any || there;
-      out_.profiled.latencies = out_.profiled.latencies || (there && attribute.name == "latency_file");
+      out_.profiled.latencies = out_.profiled.latencies || (there && name == "latency_file");
 
-      const bool kept = there && keeps(attribute.name);
-      if (kept && profiles_ != KeptProfiles::latencies_as_bandwidths) continue;
-      out_.text += tag.substr(copied, attribute.begin - copied);
-      if (kept) out_.text += "bandwidth_file";
-      copied = kept ? attribute.begin + attribute.name.size() : attribute.end;
-      leave_out(tag.substr(attribute.begin, copied - attribute.begin));
+      if (!there || !keeps(name)) {
+        element.remove_attribute(profile);
+      } else if (profiles_ == KeptProfiles::latencies_as_bandwidths) {
+        profile.set_name("bandwidth_file");
+      }
     }
-    out_.text += tag.substr(copied);
   }
 
-  std::string_view rest_;
+  XmlDocument document_;
   const std::filesystem::path& folder_;
   bool (*keep_)(const std::string&);
   const KeptProfiles profiles_;
   PlatformText out_;
-  bool in_config_ = false;
   bool links_connected_ = false;
   std::vector<std::string> settings_;
   std::vector<std::string> missing_;  ///< The profile files that do not exist.

@@ -17,9 +17,9 @@ struct ProfileKinds {
 };
 
 struct PlatformText {
-  std::string text;  ///< the text has as many lines as the file, so that SimGrid's errors name the right one
-  std::vector<std::string> notes;               ///< each note is one line on something that was left out
-  ProfileKinds profiled;                        ///< whether the hosts and links of the file have profiles or wattages
+  std::string text;                ///< each element keeps its line, so that SimGrid's errors name the right one
+  std::vector<std::string> notes;  ///< each note is one line on something that was left out
+  ProfileKinds profiled;           ///< whether the hosts and links of the file have profiles or wattages
   std::vector<std::string> profile_files{};     ///< names of the profile files that exist, as the platform spells them
   std::vector<std::string> fatpipe_clusters{};  ///< the clusters that ask for unshared links to their hosts
   std::vector<std::string> settings{};          ///< The settings of `<config>` that the text keeps.
@@ -34,7 +34,7 @@ enum class KeptProfiles {
 };
 
 /// Leaves out comments, a byte-order mark, settings of `<config>` that `keep` does not want, and profiles. Files that
-/// the platform names are looked for in `folder`.
+/// the platform names are looked for in `folder`. Throws TableError for invalid XML.
 PlatformText tidy_platform(std::string_view file, const std::filesystem::path& folder,
                            bool (*keep)(const std::string& setting), KeptProfiles profiles);
 

@@ -2,13 +2,16 @@
 // pairs of a key and a number, a quoted text or a list of pairs in brackets.
 
 #include <fmt/format.h>
+#include <utf8proc.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <functional>
 #include <optional>
 #include <set>
 
+#include "core/text/text_forms.hpp"
 #include "core/text/utf8.hpp"
 #include "simulator/import/graphs/graph_attributes.hpp"
 #include "simulator/import/tables/sheet_cell.hpp"
@@ -66,10 +69,9 @@ class GmlLexer {
 /// Encodes a character, or returns an empty text for a number that is no printable character.
 std::string utf8_of(std::uint32_t code) {
   if (code < 0x20 || code > 0x10ffff) return {};
-  const std::size_t trailing = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
-  constexpr std::uint32_t kLeads[] = {0, 0xc0, 0xe0, 0xf0};
-  std::string bytes(1, static_cast<char>(kLeads[trailing] | (code >> (6 * trailing))));
-  for (std::size_t i = trailing; i > 0; i--) bytes += static_cast<char>(0x80 | ((code >> (6 * (i - 1))) & 0x3f));
+  std::array<utf8proc_uint8_t, 4> encoded{};
+  const utf8proc_ssize_t length = utf8proc_encode_char(static_cast<utf8proc_int32_t>(code), encoded.data());
+  const std::string bytes(encoded.begin(), encoded.begin() + length);
   return find_bad_byte(bytes) == std::string::npos ? bytes : "";
 }
 
@@ -86,7 +88,7 @@ std::string without_entities(std::string_view text) {
     plain += character.empty() ? text.substr(0, 1) : std::string_view(character);
     text.remove_prefix(character.empty() ? 1 : end + 1);
   }
-  return plain;
+  return normalised(plain, TextForm::composed);
 }
 
 class GmlReader {

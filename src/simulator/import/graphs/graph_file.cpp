@@ -7,7 +7,9 @@
 #include <numeric>
 
 #include "core/text/natural_order.hpp"
+#include "simulator/import/gzip.hpp"
 #include "simulator/import/tables/sheet_cell.hpp"
+#include "simulator/import/xml.hpp"
 
 namespace conclave {
 
@@ -25,7 +27,8 @@ std::string_view unsupported_graph_format(std::string_view start) {
 }
 
 EdgeTable read_edge_table(std::string_view bytes, const GraphColumns& columns) {
-  const std::string text = decoded_text(bytes);
+  const std::string content = unpacked(bytes);
+  const std::string text = is_xml(content) ? decode_xml(content) : decoded_text(content);
   const std::string_view start = std::string_view(text).substr(std::min(text.find_first_not_of(" \t\n"), text.size()));
 
   const std::string first_word = folded(start.substr(0, 14));
@@ -46,14 +49,8 @@ EdgeTable read_edge_table(std::string_view bytes, const GraphColumns& columns) {
 
 /// Returns the label without letter case and a final period, and with full-width letters as ordinary ones.
 std::string label_as_spoken(std::string_view label) {
-  std::string plain;
-  for (std::size_t i = 0; i < label.size(); i++) {
-    const bool wide = i + 2 < label.size() && label[i] == '\xef' && (label[i + 1] == '\xbc' || label[i + 1] == '\xbd');
-    plain += wide ? static_cast<char>(0x20 + ((label[i + 1] & 1) << 6) + (label[i + 2] & 0x3f)) : label[i];
-    if (wide) i += 2;
-  }
-  if (plain.ends_with('.')) plain.pop_back();
-  return folded(plain);
+  if (label.ends_with('.')) label.remove_suffix(1);
+  return normalised(label, TextForm::spoken);
 }
 
 class GraphBuilder {
@@ -107,23 +104,13 @@ class GraphBuilder {
 
   void warn_of_similar_labels() {
     std::map<std::string, const GraphNode*> spoken;
-    const GraphNode *combining = nullptr, *composed = nullptr;
     for (const GraphNode& node : written_) {
       if (is_numbered(node)) continue;
       const GraphNode* first = spoken.try_emplace(label_as_spoken(node.label), &node).first->second;
       if (first != &node)
         return out_.table.report.warnings.push_back(
             fmt::format("line {}: `{}` and `{}` are read as two nodes", node.line, first->label, node.label));
-
-      // The first bytes of most combining accents, and of the accented letters of Latin-1.
-      if (node.label.find('\xcc') != std::string::npos) combining = &node;
-      if (node.label.find('\xc3') != std::string::npos) composed = &node;
     }
-
-    if (combining && composed && combining != composed)
-      out_.table.report.warnings.push_back(
-          fmt::format("line {}: `{}` and `{}` encode accents in two ways, so labels that look equal may be two nodes",
-                      combining->line, combining->label, composed->label));
   }
 
   /// Sorts the nodes by their labels. `3` and `3.0` become one node.

@@ -5,7 +5,9 @@
 #include <algorithm>
 
 #include "core/text/utf8.hpp"
+#include "simulator/import/gzip.hpp"
 #include "simulator/import/recordings/call_spans.hpp"
+#include "simulator/import/text_decoding.hpp"
 
 namespace conclave {
 
@@ -209,8 +211,9 @@ CallTable::CallTable(std::string_view bytes, const CallRequest& request, FileRep
 
 TableRows CallTable::read(std::string_view bytes, const CallRequest& request, FileReport& report) {
   using Format = TableRows::Format;
-  const std::string text = decoded_text(bytes);
+  std::string text = decoded_text(bytes);
   const bool json = holds_json(text);
+  if (json && request.replies) text = decode_text(unpacked(bytes), TextForm::verbatim);
   const Format format = holds_spans(text, json) ? Format::spans : json ? Format::records : Format::sheet;
   columns_ = call_columns(request, format);
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/text/text_forms.hpp"
+
 namespace conclave {
 
 std::string trimmed(std::string_view cell) {
@@ -16,10 +18,7 @@ std::string trimmed(std::string_view cell) {
 }
 
 std::string folded(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c | 0x20);
-  return lower;
+  return normalised(text, TextForm::caseless);
 }
 
 }  // namespace conclave

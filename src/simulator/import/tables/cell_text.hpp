@@ -9,7 +9,7 @@ namespace conclave {
 /// Removes spaces at both ends, and replaces non-breaking spaces with ordinary ones.
 std::string trimmed(std::string_view cell);
 
-/// Converts ASCII letters to lower case.
+/// Removes letter case in any script, and composes accents. The length can change: `ß` becomes `ss`.
 std::string folded(std::string_view text);
 
 }  // namespace conclave

@@ -74,7 +74,10 @@ std::optional<OpenAmount> open_amount(const std::string& written) {
 
 /// JSON records can hold their values in an object that is named like the key.
 std::string open_column_name(const std::string& title, const std::string& key) {
-  std::string name = folded(trimmed(split_title(title).name));
+  // Conditions spell the name, and folding would turn `Größe` into `grösse`.
+  std::string name = trimmed(split_title(title).name);
+  for (char& letter : name)
+    if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter | 0x20);
   if (name.starts_with(key + ".")) name.erase(0, key.size() + 1);
   std::ranges::replace(name, ' ', '_');
   std::ranges::replace(name, '-', '_');

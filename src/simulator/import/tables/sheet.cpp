@@ -13,6 +13,7 @@
 #include "simulator/import/tables/sheet_cell.hpp"
 #include "simulator/import/tables/sheet_units.hpp"
 #include "simulator/import/tables/timestamp.hpp"
+#include "simulator/import/text_decoding.hpp"
 
 namespace conclave {
 
@@ -314,32 +315,7 @@ void remove_bold(std::vector<SheetRow>& rows) {
 }  // namespace
 
 std::string decoded_text(std::string_view text) {
-  const std::string inflated = is_gzip(text) ? gunzip(text) : std::string();
-  if (is_gzip(text)) text = inflated;
-
-  if (text.starts_with("BZh91AY") || text.starts_with("\xfd\x37zXZ") || text.starts_with("\x28\xb5\x2f\xfd") ||
-      (text.size() > 262 && text.substr(256, 6) == std::string_view("\0ustar", 6)))
-    throw TableError("the file is an archive, or compressed with another method than gzip; unpack it");
-  if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff"))
-    throw TableError("the file is encoded in UTF-16; save it as CSV in UTF-8");
-  if (text.starts_with("PK\x03\x04") || text.starts_with("\xd0\xcf\x11\xe0"))
-    throw TableError("the file is a spreadsheet workbook; save it as CSV in UTF-8");
-
-  if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);
-  std::string plain;
-  for (std::size_t i = 0; i < text.size(); i++) {
-    if (text[i] != '\r')
-      plain += text[i];
-    else if (i + 1 == text.size() || text[i + 1] != '\n')
-      plain += '\n';
-  }
-
-  const std::size_t bad = find_bad_byte(plain);
-  if (bad == std::string::npos) return plain;
-  const auto line = std::count(plain.begin(), plain.begin() + static_cast<std::ptrdiff_t>(bad), '\n') + 1;
-  const auto byte = static_cast<unsigned char>(plain[bad]);
-  if (byte < 0x80) throw TableError(fmt::format("line {}: found the control character 0x{:02x}", line, byte));
-  throw TableError(fmt::format("line {}: the text is not valid UTF-8; save the file as CSV in UTF-8", line));
+  return decode_text(unpacked(text), TextForm::composed, ", export a workbook as CSV, or unpack an archive");
 }
 
 const std::string& SheetRow::cell(std::size_t column) const {

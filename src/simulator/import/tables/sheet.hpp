@@ -52,8 +52,7 @@ struct TableError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-/// The text of a file: decompressed if it is gzip, without a byte-order mark, and with `\n` as its only line end.
-/// Throws TableError if it is not UTF-8.
+/// The text of a table's file, unpacked and in TextForm::composed. Throws TableError if it is not UTF-8.
 std::string decoded_text(std::string_view text);
 
 /// How well a row names the columns that a reader wants; 0 if it names none.

@@ -1,14 +1,15 @@
 #include "simulator/import/workflows/workflow.hpp"
 
+#include "simulator/import/gzip.hpp"
 #include "simulator/import/workflows/workflow_graph.hpp"
+#include "simulator/import/xml.hpp"
 
 namespace conclave {
 
-Workflow read_workflow(std::string_view text, std::optional<ComputeSpeed> speed) {
-  if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff"))
-    throw WorkflowError("the file is encoded in UTF-16; save it in UTF-8");
-  if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);  // byte-order mark
-  const std::size_t first = text.find_first_not_of(" \t\r\n");
+Workflow read_workflow(std::string_view bytes, std::optional<ComputeSpeed> speed) try {
+  const std::string content = unpacked(bytes);
+  const std::string text = is_xml(content) ? decode_xml(content) : decode_text(content);
+  const std::size_t first = text.find_first_not_of(" \t\n");
   if (first == text.npos) throw WorkflowError("the file is empty");
 
   WorkflowGraph graph(text);
@@ -20,6 +21,8 @@ Workflow read_workflow(std::string_view text, std::optional<ComputeSpeed> speed)
     read_dot(graph);
   }
   return graph.finish();
+} catch (const TableError& error) {
+  throw WorkflowError(error.what());
 }
 
 }  // namespace conclave

@@ -54,6 +54,6 @@ inline constexpr ComputeSpeed kWorkflowSpeed{1'000'000'000};
 
 /// Detects the format from the content. `speed` converts run times to work; by default it is that of the machine that
 /// the file names for a task, at one operation per cycle, or else the default of the format. Throws WorkflowError.
-Workflow read_workflow(std::string_view text, std::optional<ComputeSpeed> speed);
+Workflow read_workflow(std::string_view bytes, std::optional<ComputeSpeed> speed);
 
 }  // namespace conclave

@@ -22,90 +22,73 @@ using DaxProperties = std::map<std::string, DaxProperty>;
 
 class DaxReader {
  public:
-  DaxReader(WorkflowGraph& graph, ComputeSpeed speed) : graph_(graph), speed_(speed), buffer_(graph.source().text()) {}
+  DaxReader(WorkflowGraph& graph, ComputeSpeed speed)
+      : graph_(graph), speed_(speed), document_(graph.source().text()) {}
 
   void read() {
-    const XmlNode& root = parse();
-    std::vector<const XmlNode*> jobs;
-    for (const XmlNode* node = root.first_node(); node; node = node->next_sibling())
-      if (const std::string_view name = name_of(*node); name == "job" || name == "dag" || name == "dax")
+    const pugi::xml_node root = document_.elements().front();
+    if (name_of(root) != "adag")
+      throw WorkflowError(fmt::format("the root element is `{}`, expected the `adag` of a DAX file", root.name()));
+
+    std::vector<pugi::xml_node> jobs;
+    for (const pugi::xml_node node : root.children())
+      if (const std::string_view name = name_of(node); name == "job" || name == "dag" || name == "dax")
         jobs.push_back(node);
 
-    for (const XmlNode* file = root.first_node("file"); file; file = file->next_sibling("file")) learn_size(*file);
-    for (const XmlNode* job : jobs)
-      for (const XmlNode* uses = job->first_node("uses"); uses; uses = uses->next_sibling("uses")) learn_size(*uses);
-    for (const XmlNode* program = root.first_node("executable"); program;
-         program = program->next_sibling("executable")) {
-      const DaxProperties properties = properties_of(*program);
-      for (const std::string& key : program_keys(*program)) programs_.try_emplace(key, properties);
+    for (const pugi::xml_node file : root.children("file")) learn_size(file);
+    for (const pugi::xml_node job : jobs)
+      for (const pugi::xml_node uses : job.children("uses")) learn_size(uses);
+    for (const pugi::xml_node program : root.children("executable")) {
+      const DaxProperties properties = properties_of(program);
+      for (const std::string& key : program_keys(program)) programs_.try_emplace(key, properties);
     }
 
-    for (const XmlNode* job : jobs) graph_.add_node(read_job(*job));
-    for (const XmlNode* child = root.first_node("child"); child; child = child->next_sibling("child"))
-      read_parents(*child);
+    for (const pugi::xml_node job : jobs) graph_.add_node(read_job(job));
+    for (const pugi::xml_node child : root.children("child")) read_parents(child);
   }
 
  private:
-  const XmlNode& parse() {
-    if (const std::optional<std::size_t> at = find_deep_nesting(graph_.source().text()))
-      graph_.source().fail(at, {}, fmt::format("elements are nested more than {} deep", kXmlDepthMax));
-    try {
-      document_.parse<rapidxml::parse_normalize_whitespace | rapidxml::parse_trim_whitespace>(buffer_.data());
-    } catch (const rapidxml::parse_error& error) {
-      graph_.source().fail(offset_of(error.where<char>()), {}, fmt::format("invalid XML: {}", error.what()));
-    }
+  static std::size_t offset_of(pugi::xml_node element) { return static_cast<std::size_t>(element.offset_debug()); }
 
-    if (const XmlNode* root = document_.first_node("adag")) return *root;
-    const XmlNode* other = document_.first_node();
-    throw WorkflowError(
-        fmt::format("the root element is `{}`, expected the `adag` of a DAX file", other ? name_of(*other) : ""));
-  }
-
-  std::size_t offset_of(const char* at) const { return static_cast<std::size_t>(at - buffer_.data()); }
-
-  [[noreturn]] void fail(const XmlNode& element, std::string_view message) const {
-    graph_.source().fail(offset_of(element.name()), {}, message);
+  [[noreturn]] void fail(pugi::xml_node element, std::string_view message) const {
+    graph_.source().fail(offset_of(element), {}, message);
   }
 
   /// Version 2 calls the attribute `file`, version 3 `name`.
-  static std::string file_of(const XmlNode& uses) {
+  static std::string file_of(pugi::xml_node uses) {
     std::string file = attribute_of(uses, "file");
     return file.empty() ? attribute_of(uses, "name") : file;
   }
 
   /// An element's own attributes come first, then its profiles and metadata, then those of its physical files.
-  DaxProperties properties_of(const XmlNode& element) const {
+  static DaxProperties properties_of(pugi::xml_node element) {
     DaxProperties properties;
-    for (const auto* attribute = element.first_attribute(); attribute; attribute = attribute->next_attribute())
-      if (attribute->value_size() > 0)
-        properties.try_emplace({attribute->name(), attribute->name_size()},
-                               DaxProperty{{attribute->value(), attribute->value_size()}, offset_of(element.name())});
+    for (const pugi::xml_attribute attribute : element.attributes())
+      if (*attribute.value() != '\0')
+        properties.try_emplace(attribute.name(), DaxProperty{attribute.value(), offset_of(element)});
     add_profiles(element, properties);
-    for (const XmlNode* file = element.first_node("pfn"); file; file = file->next_sibling("pfn"))
-      add_profiles(*file, properties);
+    for (const pugi::xml_node file : element.children("pfn")) add_profiles(file, properties);
     return properties;
   }
 
   /// Profiles of the namespace `env` are environment variables.
-  void add_profiles(const XmlNode& element, DaxProperties& properties) const {
-    for (const XmlNode* child = element.first_node(); child; child = child->next_sibling()) {
-      if (name_of(*child) != "profile" && name_of(*child) != "metadata") continue;
-      const std::string key = attribute_of(*child, "key");
-      DaxProperty property{{}, offset_of(child->name())};
-      for (const XmlNode* part = child->first_node(); part; part = part->next_sibling())
-        property.text.append(part->value(), part->value_size());
-      if (!property.text.empty() && (key == "runtime" || attribute_of(*child, "namespace") != "env"))
+  static void add_profiles(pugi::xml_node element, DaxProperties& properties) {
+    for (const pugi::xml_node child : element.children()) {
+      if (name_of(child) != "profile" && name_of(child) != "metadata") continue;
+      const std::string key = attribute_of(child, "key");
+      DaxProperty property{content_of(child), offset_of(child)};
+      if (!property.text.empty() && (key == "runtime" || attribute_of(child, "namespace") != "env"))
         properties.try_emplace(key, std::move(property));
     }
   }
 
   /// A job names its executable by name, and perhaps by namespace and version. The most specific key is the first.
-  static std::array<std::string, 3> program_keys(const XmlNode& element) {
+  static std::array<std::string, 3> program_keys(pugi::xml_node element) {
     const std::string name = attribute_of(element, "name"), spaced = name + "\n" + attribute_of(element, "namespace");
     return {spaced + "\n" + attribute_of(element, "version"), spaced, name};
   }
 
-  void learn_size(const XmlNode& element) {
+  void learn_size(pugi::xml_node element) {
     const DaxProperties properties = properties_of(element);
     if (const auto size = properties.find("size"); size != properties.end())
       sizes_.try_emplace(file_of(element), size->second);
@@ -127,7 +110,7 @@ class DaxReader {
     return nullptr;
   }
 
-  void read_needs(const XmlNode& job, WorkflowTask& task) {
+  void read_needs(pugi::xml_node job, WorkflowTask& task) {
     constexpr double kMebibyte = 1024 * 1024, kBytesMax = 1e18;
     const DaxProperties own = properties_of(job);
     std::vector<const DaxProperties*> owners{&own};
@@ -153,19 +136,19 @@ class DaxReader {
           graph_.ignores(key, is_datum(std::string(property.text)) || key.starts_with("request_"));
   }
 
-  WorkflowNode read_job(const XmlNode& job) {
-    WorkflowNode node{.at = offset_of(job.name())};
+  WorkflowNode read_job(pugi::xml_node job) {
+    WorkflowNode node{.at = offset_of(job)};
     WorkflowTask& task = node.task;
     task.id = attribute_of(job, "id");
     task.skill = attribute_of(job, "name");
     if (task.id.empty()) fail(job, fmt::format("the job `{}` has no `id`", task.skill));
     task.name = task.skill.empty() ? task.id : task.skill;
     read_needs(job, task);
-    for (const XmlNode* uses = job.first_node("uses"); uses; uses = uses->next_sibling("uses")) read_uses(*uses, node);
+    for (const pugi::xml_node uses : job.children("uses")) read_uses(uses, node);
     return node;
   }
 
-  void read_uses(const XmlNode& uses, WorkflowNode& node) {
+  void read_uses(pugi::xml_node uses, WorkflowNode& node) {
     const std::string file = file_of(uses), link = folded(attribute_of(uses, "link"));
     const bool reads = link == "input" || link == "inout";
     const bool writes = link == "output" || link == "inout" || link == "checkpoint" || link.empty();
@@ -184,22 +167,21 @@ class DaxReader {
     node.outputs[file] = size ? graph_.source().bytes(size->text, size->at, file) : 0;
   }
 
-  void read_parents(const XmlNode& child) {
+  void read_parents(pugi::xml_node child) {
     const std::string id = attribute_of(child, "ref");
     const std::optional<std::uint32_t> after = graph_.find(id);
     if (!after) return fail(child, fmt::format("the child `{}` is not a job", id));
-    for (const XmlNode* parent = child.first_node("parent"); parent; parent = parent->next_sibling("parent")) {
-      const std::string parent_id = attribute_of(*parent, "ref");
+    for (const pugi::xml_node parent : child.children("parent")) {
+      const std::string parent_id = attribute_of(parent, "ref");
       const std::optional<std::uint32_t> before = graph_.find(parent_id);
-      if (!before) return fail(*parent, fmt::format("`{}` depends on `{}`, which is not a task", id, parent_id));
+      if (!before) return fail(parent, fmt::format("`{}` depends on `{}`, which is not a task", id, parent_id));
       graph_.add_dependency(*before, *after);
     }
   }
 
   WorkflowGraph& graph_;
   const ComputeSpeed speed_;
-  std::string buffer_;  ///< the parser overwrites it, and its nodes point into it
-  rapidxml::xml_document<char> document_;
+  const XmlDocument document_;
   DaxProperties sizes_;  ///< the first size that is given for each file
   /// the properties of each executable, under each of its program_keys()
   std::map<std::string, DaxProperties> programs_;

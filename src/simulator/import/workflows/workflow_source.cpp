@@ -32,10 +32,7 @@ std::string WorkflowSource::line(SourceOffset at, std::string_view word) const {
   if (!at) at = find_whole_word(text_, word);
   if (!at) return {};
 
-  std::size_t number = 1;
-  for (std::size_t i = 0; i < std::min(*at, text_.size()); i++)
-    number += text_[i] == '\n' || (text_[i] == '\r' && !text_.substr(i + 1).starts_with('\n'));
-  return fmt::format("line {}: ", number);
+  return fmt::format("line {}: ", std::ranges::count(text_.substr(0, *at), '\n') + 1);
 }
 
 void WorkflowSource::fail(SourceOffset at, std::string_view word, std::string_view message) const {

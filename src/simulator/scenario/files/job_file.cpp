@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <charconv>
 #include <cmath>
+#include <map>
 #include <set>
 
 #include "core/groups/group_stack.hpp"
 #include "core/text/join_text.hpp"
+#include "core/text/text_forms.hpp"
 #include "core/text/utf8.hpp"
 #include "core/work/offered_jobs.hpp"
 #include "simulator/import/workflows/workflow.hpp"
@@ -67,13 +69,19 @@ void match_roles(Workflow& workflow, const Value* roles) {
   if (!roles) return;
 
   std::set<std::string> offered, unmatched;
-  for (const Value& role : roles->items)
-    if (const Value* skill = role.is_map() ? role.find("skill") : nullptr) offered.insert(skill->text);
+  std::map<std::string, std::string> spellings;  // The file's accents are composed, and the scenario's may not be.
+  for (const Value& role : roles->items) {
+    const Value* skill = role.is_map() ? role.find("skill") : nullptr;
+    if (!skill) continue;
+    offered.insert(skill->text);
+    spellings.emplace(normalised(skill->text, TextForm::composed), skill->text);
+  }
 
   bool matched = false;
   for (WorkflowTask& task : workflow.tasks) {
     for (const std::string& alias : task.skill_aliases)
-      if (!offered.contains(task.skill) && offered.contains(alias)) task.skill = alias;
+      if (!spellings.contains(task.skill) && spellings.contains(alias)) task.skill = alias;
+    if (const auto spelling = spellings.find(task.skill); spelling != spellings.end()) task.skill = spelling->second;
     matched = matched || offered.contains(task.skill);
     if (!task.skill.empty() && unmatched.size() < kListedMax) unmatched.insert(cut_off(task.skill, kListedBytesMax));
   }

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <variant>
 
+#include "simulator/import/tables/sheet.hpp"
+#include "simulator/import/xml.hpp"
 #include "simulator/scenario/files/named_file.hpp"
 #include "simulator/scenario/platform_graph.hpp"
 
@@ -22,18 +24,20 @@ std::set<ComputeSpeed> written_host_speeds(const Generated& platform) {
   return {platform.speed};
 }
 
-/// Only the engine parses a SimGrid file, so this searches its text. A host starts at the first speed of its list.
-std::set<ComputeSpeed> written_host_speeds(const PlatformFile& file) {
+/// A host starts at the first speed of its list.
+std::set<ComputeSpeed> written_host_speeds(const PlatformFile& file) try {
   if (file.graph) return {file.graph->section.speed};
+  if (file.path.empty()) return {};
 
   std::set<ComputeSpeed> speeds;
-  const std::string xml = file.path.empty() ? std::string() : text_of_file(file.path);
-  constexpr std::string_view kAttribute = "speed=";
-  for (std::size_t at = xml.find(kAttribute); at != xml.npos; at = xml.find(kAttribute, at + 1)) {
-    const std::string_view value = std::string_view(xml).substr(std::min(at + kAttribute.size() + 1, xml.size()));
-    if (ComputeSpeed speed; !parse(value.substr(0, value.find_first_of("\"',")), speed)) speeds.insert(speed);
+  const XmlDocument document(decode_xml(text_of_file(file.path)));
+  for (const pugi::xml_node element : document.elements()) {
+    const std::string_view list = element.attribute("speed").value();
+    if (ComputeSpeed speed; !parse(list.substr(0, list.find(',')), speed)) speeds.insert(speed);
   }
   return speeds;
+} catch (const TableError&) {
+  return {};  // The engine reports a file that is not XML.
 }
 
 /// Work and speeds have the same units, so only the name tells them apart.
