@@ -61,7 +61,7 @@ BAD = [
     ("time\n1700000000\n17\n", "line 3, column 1: `17` is not a Unix time"),
     ("time (s)\n1e400\n", "is too large"),
     ("time\n2023-02-29 10:00\n", "does not exist"),
-    ("time\n03/04/2024 10:00\n04/04/2024 10:00\n", "whether `03/04/2024 10:00` has the day or the month first"),
+    ("time\n03/04/2024 10:00\n04/04/2024 10:00\n", "whether `04/04/2024 10:00` has the day or the month first"),
     ("time\n2024-03-04T10:00Z\n2024-03-04T10:01\n", "line 3, column 1: `2024-03-04T10:01` cannot be compared"),
     ("time\nFeb 28 23:59:59\nMar  1 00:00:01\n", "line 3, column 1: the time between `Mar  1 00:00:01` and"),
     ("time\nDec 31 23:59:59\nJan  1 00:00:01\n", "depends on the year"),

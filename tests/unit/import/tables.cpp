@@ -227,7 +227,8 @@ TEST_CASE("tables: units in titles are read in any letter case") {
   CHECK(records("NAME,PRICE,WITHIN (MIN)\na,60,2\n") == R"([{name: "a", price: 60, within: 2min}])");
   CHECK(records("within [Seconds],size (mb)\n2,3\n5 MS,4 KIB\n") ==
         "[{within: 2s, size: 3MB}, {within: 5ms, size: 4KiB}]");
-  CHECK(contains(records("size (Mb)\n3\n"), "`3Mb` has the unknown unit `Mb`"));  // megabits
+  CHECK(contains(records("size (Mb)\n3\n"), "`size (Mb)` has the unknown unit `Mb`"));  // megabits
+  CHECK(records("within (15min)\n2\n") == records("within\n30min\n"));
   CHECK(records("within （min）\n2\n") == "[{within: 2min}]");
   CHECK(records("name,price,within\n,EUR,[min]\na,60,2\n") == R"([{name: "a", price: 60, within: 2min}])");
   CHECK(records("price,within_min\n1,2\n") == "[{price: 1, within: 2min}]");

@@ -9,9 +9,11 @@
 #include <utility>
 
 #include "core/diagnostics.hpp"
+#include "core/text/text_forms.hpp"
 #include "core/text/utf8.hpp"
 #include "core/units.hpp"
 #include "simulator/import/graphs/edge_table.hpp"
+#include "simulator/import/tables/column_unit.hpp"
 #include "simulator/import/tables/sheet_caption.hpp"
 #include "simulator/import/tables/sheet_matrix.hpp"
 #include "simulator/import/tables/sheet_numbers.hpp"
@@ -23,10 +25,10 @@ namespace {
 
 /// The cell above the row labels may also end with its unit: `us`, `rtt_us`, `RTT in us`.
 std::string corner_time_unit(const std::string& title) {
-  if (title.find_first_of("([") != title.npos) return bracketed_time_unit(title);
-  const SplitTitle parts = split_unit("_" + title, QuantityKind::duration);
-  const std::string unit = bracketed_time_unit(fmt::format("{}({})", parts.key, parts.unit));
-  return unit == "min" || unit == "h" ? "" : unit;  // `rtt_min` is a minimum
+  const std::string unit = unit_stated_by("_" + title, QuantityKind::duration, false);
+  const bool is_country = unit == "US" && !is_about_time(title);
+  const bool is_minimum = folded(unit) == "min" && split_title(title).unit.empty();
+  return is_country || is_minimum ? "" : unit;
 }
 
 class RoundTripReader {
@@ -90,12 +92,35 @@ class RoundTripReader {
     return texts;
   }
 
+  /// The text in brackets that all titles share, unless it belongs to the names of the regions.
+  std::string unit_of_all_titles() const {
+    const std::string text = split_title(matrix_.header.cell(columns_.front())).unit;
+    const auto has_it = [&](std::size_t column) { return split_title(matrix_.header.cell(column)).unit == text; };
+    const bool is_in_names = std::ranges::count(labels_, matrix_.header.cell(columns_.front())) > 0 || text == "US";
+    return columns_.size() > 1 && !is_in_names && std::ranges::all_of(columns_, has_it) ? text : "";
+  }
+
+  bool has_number_without_unit() const {
+    for (const SheetRow& row : matrix_.rows)
+      for (std::size_t to = 0; to < regions_in(row); to++)
+        if (units_[to].empty() && is_number(row.cells[columns_[to]])) return true;
+    return false;
+  }
+
   /// The unit in the corner cell or in the text around the table; milliseconds if there is none.
   std::string table_unit() {
-    if (std::string unit = corner_time_unit(corner()); !unit.empty()) return unit;
-    const CaptionVerdict verdict = unit_of_captions(captions(), matrix_.rows[0].line, QuantityKind::duration);
-    if (!verdict.doubt.empty()) out_.report.warnings.push_back(verdict.doubt);
-    return verdict.unit.empty() ? "ms" : verdict.unit;
+    const std::string in_corner = corner_time_unit(corner());
+    const std::size_t column = in_corner.empty() ? columns_.front() : matrix_.label_column.value_or(0);
+    const std::vector<SheetRow> texts = captions();
+    const ResolvedUnit unit = resolve_unit({.title = matrix_.header.cell(column),
+                                            .at = cell_place(matrix_.header, column),
+                                            .written = in_corner.empty() ? unit_of_all_titles() : in_corner,
+                                            .may_be_remark = true,
+                                            .captions = texts,
+                                            .first_data_line = matrix_.rows[0].line,
+                                            .default_unit = "ms"});
+    if (!unit.warning.empty()) out_.report.warnings.push_back(unit.warning);
+    return unit.text;
   }
 
   /// Reports one entry for each run of columns with the same unit.
@@ -110,8 +135,9 @@ class RoundTripReader {
   void read_names() {
     for (const SheetRow& row : matrix_.rows)
       if (matrix_.label_column) labels_.push_back(row.cell(*matrix_.label_column));
-    units_.assign(columns_.size(), table_unit());
+    units_.resize(columns_.size());
     if (matrix_.has_header()) read_titles();
+    if (has_number_without_unit()) std::ranges::replace(units_, std::string(), table_unit());
 
     const bool named_by_titles = matrix_.has_header() && !counts_up(out_.names);
     const auto has_column = [&](const std::string& label) { return regions_.contains(label); };
@@ -259,7 +285,8 @@ void select_regions(const std::vector<std::string>& names, MeasuredRoundTrips& t
   if (names.empty()) return;
   std::vector<std::size_t> kept;
   for (const std::string& name : names) {
-    kept.push_back(static_cast<std::size_t>(std::ranges::find(table.names, name) - table.names.begin()));
+    const auto region = std::ranges::find(table.names, normalised(name, TextForm::composed));
+    kept.push_back(static_cast<std::size_t>(region - table.names.begin()));
     if (kept.back() == table.names.size())
       throw TableError(fmt::format("the table has no region `{}`; {}", name, suggestion(name, table.names)));
   }

@@ -5,6 +5,7 @@
 
 #include "core/diagnostics.hpp"
 #include "core/text/utf8.hpp"
+#include "simulator/import/tables/column_unit.hpp"
 #include "simulator/import/tables/sheet.hpp"
 #include "simulator/import/tables/sheet_cell.hpp"
 
@@ -34,11 +35,12 @@ bool begins_word(std::string_view title, std::size_t at) {
   return at > 0 && title[at] >= 'A' && title[at] <= 'Z' && title[at - 1] >= 'a' && title[at - 1] <= 'z';
 }
 
-/// Splits `rtt_avg (us)` and `latencyMs`, but not `kBps` and `Mbit/s`.
+/// Splits `rtt_avg (us)` and `latencyMs`, but not `kBps` and `Mb/s`.
 std::vector<std::string> title_words(std::string_view title) {
   std::vector<std::string> words(1);
   for (std::size_t i = 0; i < title.size(); i++) {
-    const bool rate = title[i] == '/' && folded(words.back()).ends_with("bit");
+    const bool rate = title[i] == '/' && (folded(words.back()).ends_with("bit") ||
+                                          standard_unit(QuantityKind::bandwidth, words.back() + "/s"));
     const bool separator = !rate && std::string_view(" _-./()[]").find(title[i]) != std::string_view::npos;
     if ((separator || (begins_word(title, i) && words.back().size() > 1)) && !words.back().empty())
       words.emplace_back();
@@ -58,22 +60,46 @@ std::optional<int> position_among(const std::vector<std::string>& titles, const 
   return std::nullopt;
 }
 
-/// The unit of a measurement can be any word of its title, as in `rtt_ms_avg`.
-SplitTitle split_statistic(const std::string& title, QuantityKind kind) {
-  SplitTitle parts;
+/// The unit of a measurement can be any word of its title, as in `rtt_ms_avg`. In `rtt_min` and `rtt_peak_hour`, a word
+/// says which measurement it is.
+bool is_unit_of_statistic(const std::string& word, QuantityKind kind) {
+  return !is_one_of(folded(word), {"min", "minute", "hour", "d", "day"}) && !scan_number(word) &&
+         parse_scaled_unit(kind, word);
+}
+
+/// Returns the title's key without its unit, and without words such as `mean`.
+std::string key_of_statistic(const std::string& title, QuantityKind kind) {
+  std::string key;
+  bool has_unit = false;
   for (const std::string& word : title_words(title)) {
-    const std::optional<std::string> unit = standard_unit(kind, word);
-    if (unit && unit != "min" && unit != "h" && parts.unit.empty())
-      parts.unit = *unit;
-    else if (const std::string key = title_key(word); !is_central_word(key) && key != "in")
-      parts.key += key;
+    if (!has_unit && is_unit_of_statistic(word, kind)) {
+      has_unit = true;
+    } else if (const std::string part = title_key(word); !is_central_word(part) && part != "in") {
+      key += part;
+    }
   }
-  if (parts.unit.empty()) parts.unit = split_title(title).unit;
-  return parts;
+  return key;
+}
+
+std::string unit_outside_brackets(const std::string& name, QuantityKind kind, bool is_statistic) {
+  if (!is_statistic) return split_unit(name, kind).unit;
+  for (const std::string& word : title_words(name))
+    if (is_unit_of_statistic(word, kind)) return word;
+  return {};
+}
+
+/// Returns the last word if it is evidently a unit of time, but not a known one. The number in `rtt_5min` may be a
+/// factor or a period, so that word keeps its separator and is no known unit.
+std::string unknown_time_unit_at_end(const std::string& name) {
+  const std::vector<std::string> words = title_words(name);
+  if (words.size() < 2) return {};
+  if (is_other_time_unit(words.back())) return words.back();
+  return scan_number(words.back()) && parse_scaled_unit(QuantityKind::duration, words.back()) ? "_" + words.back() : "";
 }
 
 std::string unit_in_title(const Column& column, const std::string& title) {
-  return (column.words.empty() ? split_unit(title, column.kind) : split_statistic(title, column.kind)).unit;
+  if (!has_known_units(column.kind)) return split_unit(title, column.kind).unit;
+  return unit_stated_by(title, column.kind, !column.words.empty());
 }
 
 std::optional<int> rank_of_choice(const Column& column, const std::string& chosen, const std::string& title,
@@ -93,8 +119,10 @@ std::optional<int> rank_of_choice(const Column& column, const std::string& chose
 }
 
 std::optional<int> rank_of_statistic(const Column& column, const std::string& title) {
-  const SplitTitle parts = split_statistic(title, column.kind);
-  const bool has_unit = standard_unit(column.kind, parts.unit).has_value();
+  // Letter case does not count here, so that `capacity (MB/s)` is refused instead of being left unread.
+  const bool has_unit =
+      !column.words_with_unit.empty() && (parse_scaled_unit(column.kind, unit_in_title(column, title)) ||
+                                          parse_scaled_unit(column.kind, unit_in_title(column, folded(title))));
   bool central = false, named = false;
   for (const std::string& written : title_words(title)) {
     const std::string word = folded(written);
@@ -103,7 +131,8 @@ std::optional<int> rank_of_statistic(const Column& column, const std::string& ti
             (has_unit && std::ranges::count(column.words_with_unit, word) > 0);
   }
 
-  if (position_among(column.titles, parts.key)) return central ? kCentralExactRank : kExactRank;
+  if (position_among(column.titles, key_of_statistic(title, column.kind)))
+    return central ? kCentralExactRank : kExactRank;
   if (!named) return std::nullopt;
   const bool weak =
       std::ranges::none_of(column.words, [&](const std::string& word) { return title_has(title, {word}); });
@@ -162,6 +191,28 @@ SplitTitle split_unit(std::string_view title, QuantityKind kind) {
   return {title_key(name), parts.unit};
 }
 
+std::string unit_stated_by(std::string_view title, QuantityKind kind, bool is_statistic) {
+  // A factor or `min` can also be a remark beside another unit, as in `rtt_ms (5 min)`.
+  std::string doubtful, unknown;
+  ColumnTitle parts = split_title(title);
+  while (true) {
+    std::string unit = unit_in_brackets(kind, parts.unit);
+    const bool is_known = parse_scaled_unit(kind, unit).has_value();
+    if (is_known && unit != "min" && !scan_number(unit)) return unit;
+
+    std::string& kept = is_known ? doubtful : unknown;
+    if (kept.empty()) kept = std::move(unit);
+    if (parts.name.find_first_of("([") == std::string::npos) break;
+    parts = split_title(parts.name);
+  }
+
+  const std::size_t closing = title.find_last_of(")]");
+  const std::string name = parts.name + std::string(closing == title.npos ? "" : title.substr(closing + 1));
+  if (std::string unit = unit_outside_brackets(name, kind, is_statistic); !unit.empty()) return unit;
+  if (!doubtful.empty()) return doubtful;
+  return unknown.empty() && kind == QuantityKind::duration ? unknown_time_unit_at_end(name) : unknown;
+}
+
 bool title_has(std::string_view title, std::initializer_list<std::string_view> wanted) {
   return std::ranges::any_of(title_words(title),
                              [&](const std::string& word) { return std::ranges::count(wanted, folded(word)) > 0; });
@@ -182,7 +233,8 @@ std::vector<ColumnMatch> match_title(std::span<const Column> columns, const std:
     const std::optional<std::string>& chosen = columns[i].chosen;
     const std::optional<int> rank = chosen ? rank_of_choice(columns[i], *chosen, title, position) : std::nullopt;
     if (!chosen || !rank) continue;
-    const std::string unit = title == *chosen ? "" : split_title(*chosen).unit;
+    std::string unit = title_key(title) == title_key(*chosen) ? "" : split_title(*chosen).unit;
+    if (!unit.empty() && has_known_units(columns[i].kind)) unit = unit_in_brackets(columns[i].kind, unit);
     matches.push_back({i, *rank, unit.empty() ? unit_in_title(columns[i], title) : unit});
   }
 

@@ -78,6 +78,10 @@ struct SplitTitle {
 /// and `Arrival time in ms` give the same result.
 SplitTitle split_unit(std::string_view title, QuantityKind kind);
 
+/// The unit that a title states for a kind with known units, or the empty string. It is unknown if the title has no
+/// known one, but other text than a remark in brackets. In a statistic, any word can be the unit: `rtt_ms_avg`.
+std::string unit_stated_by(std::string_view title, QuantityKind kind, bool is_statistic);
+
 /// Whether one of the title's words, which `_`, spaces or capitals separate, is among these words in lower case.
 bool title_has(std::string_view title, std::initializer_list<std::string_view> wanted);
 

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "core/text/utf8.hpp"
+#include "simulator/import/tables/column_unit.hpp"
 #include "simulator/import/tables/sheet_cell.hpp"
 
 namespace conclave {
@@ -31,8 +32,38 @@ std::optional<CaptionUnit> caption_unit(const std::string& previous, std::string
   const std::size_t next = rest.find_first_not_of(' ');
   const bool ends_clause = next == rest.npos || kCaptionBreaks.find(rest[next]) != rest.npos;
   const bool only_a_unit = lower.ends_with("seconds") || lower == "ms" || (*unit == "us" && lower != "us");
-  const bool possible = word != "US" && *unit != "min" && *unit != "h";
-  return CaptionUnit{std::string(word), *unit, possible && introduces_unit(previous) && (ends_clause || only_a_unit)};
+  const bool stated = word != "US" && introduces_unit(previous) && (ends_clause || only_a_unit);
+  return CaptionUnit{std::string(word), *unit, stated};
+}
+
+std::vector<std::string_view> caption_words(std::string_view text) {
+  std::vector<std::string_view> words;
+  for (std::size_t at = text.find_first_not_of(kCaptionBreaks); at != text.npos;) {
+    const std::size_t end = std::min(text.find_first_of(kCaptionBreaks, at), text.size());
+    words.push_back(text.substr(at, end - at));
+    at = text.find_first_not_of(kCaptionBreaks, end);
+  }
+  return words;
+}
+
+/// Returns what stands in the place of a unit of time but cannot be taken for one: `in ticks`, `unit: slots`, or the
+/// brackets of `RTT (min)` and `RTT (10 ms)`, which may be a statistic and a period.
+std::string unclear_time_unit(const std::string& text) {
+  const ColumnTitle parts = split_title(text);
+  const std::vector<std::string_view> before = caption_words(parts.name), words = caption_words(text);
+  const bool follows_time =
+      !before.empty() && (is_about_time(before.back()) || title_has(before.back(), {"trip", "trips", "duration"}));
+  if (follows_time && parts.unit != "US" && parse_scaled_unit(QuantityKind::duration, parts.unit)) return parts.unit;
+  if (parts.unit.find(' ') == std::string::npos && is_other_time_unit(parts.unit)) return parts.unit;
+
+  for (std::size_t i = 1; i < words.size(); i++) {
+    const std::string previous = folded(words[i - 1]);
+    const bool is_declared =
+        i == 1 && is_one_of(previous, {"unit", "units"}) && text.find_first_of(":=") != std::string::npos;
+    if ((is_declared && !is_any_unit(std::string(words[i]))) || (previous == "in" && is_other_time_unit(words[i])))
+      return std::string(words[i]);
+  }
+  return {};
 }
 
 std::string unit_at_end_of_captions(std::span<const SheetRow> captions, QuantityKind kind) {
@@ -69,12 +100,10 @@ std::vector<CaptionUnit> caption_units(std::string_view text) {
 
   std::vector<CaptionUnit> units;
   std::string previous;
-  for (std::size_t at = text.find_first_not_of(kCaptionBreaks); at != text.npos;) {
-    const std::size_t end = std::min(text.find_first_of(kCaptionBreaks, at), text.size());
-    const std::string_view word = text.substr(at, end - at);
-    if (auto unit = caption_unit(previous, word, text.substr(end), about_values)) units.push_back(*std::move(unit));
+  for (const std::string_view word : caption_words(text)) {
+    const std::string_view rest = text.substr(static_cast<std::size_t>(word.data() - text.data()) + word.size());
+    if (auto unit = caption_unit(previous, word, rest, about_values)) units.push_back(*std::move(unit));
     previous = folded(word);
-    at = text.find_first_not_of(kCaptionBreaks, end);
   }
   return units;
 }
@@ -82,7 +111,8 @@ std::vector<CaptionUnit> caption_units(std::string_view text) {
 std::string bracketed_time_unit(const std::string& title) {
   const ColumnTitle parts = split_title(title);
   if (parts.unit == "US" && !is_about_time(parts.name)) return "";
-  return standard_unit(QuantityKind::duration, parts.unit).value_or("");
+  const std::optional<ScaledUnit> unit = parse_scaled_unit(QuantityKind::duration, parts.unit);
+  return unit && !is_one_of(folded(parts.unit), {"d", "day"}) ? unit->text() : "";
 }
 
 TimeSpan time_span_of(std::string_view title, std::span<const SheetRow> captions) {
@@ -98,8 +128,10 @@ CaptionVerdict unit_of_captions(std::span<const SheetRow> captions, std::size_t 
   if (kind != QuantityKind::duration) return {unit_at_end_of_captions(captions, kind), {}};
 
   for (auto row = captions.rbegin(); row != captions.rend(); ++row) {
-    std::string unit = row->line < first_data_line ? bracketed_time_unit(caption_text(*row)) : "";
-    if (!unit.empty() && unit != "min" && unit != "h") return {std::move(unit), {}};
+    if (row->line >= first_data_line) continue;
+    const std::string text = caption_text(*row), written = split_title(text).unit;
+    std::string unit = bracketed_time_unit(text);
+    if (!unit.empty() && !title_has(written, {"min"}) && !scan_number(written)) return {std::move(unit), {}};
   }
 
   std::set<std::string> stated;
@@ -114,7 +146,12 @@ CaptionVerdict unit_of_captions(std::span<const SheetRow> captions, std::size_t 
             row.line, found.written, found.unit == "s" || found.unit == "ns" ? found.unit : "us");
     }
   }
-  return stated.size() == 1 ? CaptionVerdict{*stated.begin(), {}} : CaptionVerdict{{}, doubt};
+  if (stated.size() == 1) return {*stated.begin(), {}};
+
+  for (const SheetRow& row : captions)
+    if (std::string unclear = unclear_time_unit(caption_text(row)); !unclear.empty())
+      return {{}, doubt, std::move(unclear), cell_place(row, 0)};
+  return {{}, doubt};
 }
 
 }  // namespace conclave

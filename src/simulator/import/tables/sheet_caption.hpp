@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "simulator/import/file_report.hpp"
 #include "simulator/import/tables/column.hpp"
 #include "simulator/import/tables/sheet.hpp"
 #include "simulator/import/tables/sheet_units.hpp"
@@ -35,8 +36,10 @@ std::string bracketed_time_unit(const std::string& title);
 TimeSpan time_span_of(std::string_view title, std::span<const SheetRow> captions);
 
 struct CaptionVerdict {
-  std::string unit;   ///< empty unless the captions state exactly one
-  std::string doubt;  ///< a warning for a reader that assumes milliseconds, if they mention another unit
+  std::string unit;       ///< empty unless the captions state exactly one
+  std::string doubt;      ///< a warning for a reader that assumes milliseconds, if they mention another unit
+  std::string unclear{};  ///< a text that may be the unit, but is unknown or has another meaning too
+  Location unclear_at{};
 };
 
 /// For a time, a unit in brackets above `first_data_line` counts first, and then the prose of all captions. For another

@@ -7,12 +7,24 @@
 #include <cmath>
 
 #include "core/text/utf8.hpp"
+#include "simulator/import/tables/column_unit.hpp"
 
 namespace conclave {
 
 namespace {
 
-DecimalNumber magnitude_of(const WrittenNumber& number, char decimal_mark) {
+std::string multiplied_digits(std::string digits, std::uint64_t factor) {
+  __extension__ unsigned __int128 carry = 0;
+  for (auto digit = digits.rbegin(); digit != digits.rend(); ++digit) {
+    carry += static_cast<decltype(carry)>(*digit - '0') * factor;
+    *digit = static_cast<char>('0' + carry % 10);
+    carry /= 10;
+  }
+  return std::to_string(static_cast<std::uint64_t>(carry)) + digits;
+}
+
+/// Returns the number times the factor of the unit.
+DecimalNumber magnitude_of(const WrittenNumber& number, char decimal_mark, const ScaledUnit& unit = {}) {
   std::string digits;
   long exponent = number.exponent;
   bool decimals = false;
@@ -22,7 +34,8 @@ DecimalNumber magnitude_of(const WrittenNumber& number, char decimal_mark) {
     digits += c;
     exponent -= decimals;
   }
-  return {std::move(digits), exponent};
+  if (unit.digits != 1) digits = multiplied_digits(std::move(digits), unit.digits);
+  return {std::move(digits), exponent + unit.exponent};
 }
 
 /// The decimal mark of the programs that write this separator. It is 0 for a tab, which is common with both marks.
@@ -113,13 +126,17 @@ std::string SheetNumbers::quantity(const std::string& cell, std::size_t line, Qu
   const bool plain = kind == QuantityKind::number || kind == QuantityKind::integer;
   if (!number || (plain && !number->suffix.empty())) return cell;
 
+  const bool is_titled = !plain && number->suffix.empty() && !title_unit.empty();
+  const std::optional<ScaledUnit> written =
+      is_titled ? parse_scaled_unit(kind, title_unit) : ScaledUnit{number->suffix};
+  if (!written) throw TableError(fmt::format("the title has the unknown unit `{}`", title_unit));
+
   note_unusual_mark(*number, cell, line);
   const char mark = decimal_mark(*number);
-  const DecimalNumber value = magnitude_of(*number, mark != 0 ? mark : assumed_mark(*number, cell, line));
+  const DecimalNumber value = magnitude_of(*number, mark != 0 ? mark : assumed_mark(*number, cell, line), *written);
   const std::string sign = number->negative && !value.is_zero() ? "-" : "";
-  const std::string& written_unit = number->suffix.empty() ? title_unit : number->suffix;
-  const std::optional<std::string> unit = plain ? std::string() : standard_unit(kind, written_unit);
-  if (!unit) return sign + value.text() + written_unit;
+  const std::optional<std::string> unit = plain ? std::string() : standard_unit(kind, written->name);
+  if (!unit) return sign + value.text() + written->name;
 
   const std::optional<std::string> text = value.rounded_text(kind, *unit);
   if (!text) throw TableError(fmt::format("`{}` is too large", cell));

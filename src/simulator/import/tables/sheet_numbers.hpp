@@ -26,9 +26,10 @@ class SheetNumbers {
   /// Learns the decimal mark from a cell. Call it for all numeric cells before the first call of quantity().
   void learn(const std::string& cell, std::size_t line);
 
-  /// The cell in the notation of core/units.hpp, rounded if necessary. `title_unit` applies if the cell has no unit.
-  /// A cell that is not such a quantity is returned for the option's parser to report. Throws TableError, without a
-  /// position, for an ambiguous, infinite or oversized number and for a spreadsheet error.
+  /// The cell in the notation of core/units.hpp, rounded if necessary. `title_unit` may have a factor, and applies if
+  /// the cell has no unit. A cell that is not such a quantity is returned for the option's parser to report. Throws
+  /// TableError, without a position, for an ambiguous, infinite or oversized number, an unknown `title_unit` and a
+  /// spreadsheet error.
   std::string quantity(const std::string& cell, std::size_t line, QuantityKind kind, const std::string& title_unit);
 
   /// Throws TableError if the first or last row holds the sums of these columns, and is labelled as a total or alone

@@ -15,13 +15,14 @@ namespace {
 struct UnitSpellings {
   QuantityKind kind;
   std::string_view unit;
-  std::string_view others;  ///< in lower case, each between spaces
+  std::string_view others;  ///< folded, each between spaces
 };
 
 constexpr UnitSpellings kUnitSpellings[] = {
-    {QuantityKind::duration, "ns", " nsec nanos nanosecond nanoseconds "},
-    {QuantityKind::duration, "us", " \u00b5s \u03bcs \u039cs usec usecs micros microsecond microseconds "},
-    {QuantityKind::duration, "ms", " msec msecs millis millisecond milliseconds "},
+    {QuantityKind::duration, "ns", " nsec nsecs nanos nanosec nanosecs nanosecond nanoseconds "},
+    {QuantityKind::duration, "us",
+     " \u03bcs \u03bcsec \u03bcsecs usec usecs micros microsec microsecs microsecond microseconds "},
+    {QuantityKind::duration, "ms", " msec msecs millis millisec millisecs millisecond milliseconds "},
     {QuantityKind::duration, "s", " sec secs second seconds "},
     {QuantityKind::duration, "min", " mins minute minutes "},
     {QuantityKind::duration, "h", " hr hrs hour hours "},
@@ -32,11 +33,11 @@ constexpr UnitSpellings kUnitSpellings[] = {
     {QuantityKind::size, "MiB", ""},
     {QuantityKind::size, "GB", ""},
     {QuantityKind::size, "GiB", ""},
-    {QuantityKind::bandwidth, "bps", " bit/s "},
-    {QuantityKind::bandwidth, "kbps", " kbit/s kbit "},
-    {QuantityKind::bandwidth, "Mbps", " mbit/s mbit "},
-    {QuantityKind::bandwidth, "Gbps", " gbit/s gbit "},
-    {QuantityKind::bandwidth, "Tbps", " tbit/s "},
+    {QuantityKind::bandwidth, "bps", " b/s bit/s bits/s "},
+    {QuantityKind::bandwidth, "kbps", " kb/s kbit/s kbits/s kbit "},
+    {QuantityKind::bandwidth, "Mbps", " mb/s mbit/s mbits/s mbit "},
+    {QuantityKind::bandwidth, "Gbps", " gb/s gbit/s gbits/s gbit "},
+    {QuantityKind::bandwidth, "Tbps", " tb/s tbit/s tbits/s "},
     {QuantityKind::speed, "f", " flop flops "},
     {QuantityKind::speed, "kf", " kflop kflops "},
     {QuantityKind::speed, "Mf", " mflop mflops "},
@@ -100,9 +101,13 @@ QuantityKind quantity_kind(std::string_view type) {
 }
 
 std::optional<std::string> standard_unit(QuantityKind kind, std::string_view written) {
+  if (written.ends_with('.')) written.remove_suffix(1);
+  if (written.ends_with("/sec")) written.remove_suffix(2);
+
   const std::string lower = folded(written);
   if (kind == QuantityKind::size && written.ends_with('b') && written != lower) return std::nullopt;
-  if (kind == QuantityKind::bandwidth && written.ends_with("Bps")) return std::nullopt;
+  if (kind == QuantityKind::bandwidth && (written.ends_with("Bps") || written.find("B/") != written.npos))
+    return std::nullopt;
   if (lower.empty() || lower.find(' ') != lower.npos) return std::nullopt;
 
   for (const UnitSpellings& known : kUnitSpellings) {

@@ -14,7 +14,7 @@ enum class QuantityKind { number, integer, duration, size, bandwidth, speed, pro
 QuantityKind quantity_kind(std::string_view type);
 
 /// The standard spelling of a unit of this kind: `min` for `MIN` and `minutes`. Returns nothing for an unknown unit,
-/// and for one that confuses bits with bytes (`Mb` as a size, `MBps` as a bandwidth).
+/// and for one that confuses bits with bytes (`Mb` as a size, `MB/s` as a bandwidth).
 std::optional<std::string> standard_unit(QuantityKind kind, std::string_view written);
 bool is_any_unit(const std::string& text);
 

@@ -4,8 +4,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <cmath>
-#include <cstdlib>
 #include <map>
 #include <utility>
 
@@ -51,6 +49,10 @@ std::string unit_text(QuantityKind kind, std::uint64_t unit) {
   return written.size() > 1 && written[0] == '1' && is_letter(written[1]) ? written.substr(1) : written;
 }
 
+std::string smallest_unit_text(QuantityKind kind, std::uint64_t count) {
+  return ScaledUnit{kind == QuantityKind::duration ? "ns" : "B", count}.text();
+}
+
 /// `Latency in ms` is not about a column `time`, if the table has a column `latency` too.
 bool is_about_other_column(const SheetRow& caption, const SheetRow& header, std::size_t own) {
   constexpr std::size_t kComparedMax = 100;
@@ -68,16 +70,21 @@ bool is_about_other_column(const SheetRow& caption, const SheetRow& header, std:
   return false;
 }
 
-/// A column of times can also count steps of a given length or rate: `frame (40ms)`, `frame (25 fps)`.
-std::optional<std::uint64_t> step_value(const std::string& written) {
-  const std::optional<WrittenNumber> number = scan_number(written);
-  if (!number) return std::nullopt;
-  const double value = std::strtod(written.c_str(), nullptr);
-  const double step = is_one_of(folded(number->suffix), {"fps", "hz"})
-                          ? 1e9 / std::max(value, 1e-9)
-                          : value * static_cast<double>(unit_value(QuantityKind::duration, number->suffix).value_or(0));
-  if (step < 1 || step > static_cast<double>(kLongestDuration.count())) return std::nullopt;
-  return static_cast<std::uint64_t>(std::llround(step));
+/// A spreadsheet saves a date without a format as its days since 1900. Read as seconds, such times have fractions, and
+/// are close together compared with their size.
+bool may_be_serial_dates(std::span<const std::optional<WideCount>> times) {
+  constexpr WideCount kSecondNs = 1'000'000'000;
+  constexpr WideCount kFirst = 30'000 * kSecondNs, kLast = 60'000 * kSecondNs;  // These are the years 1982 and 2064.
+  WideCount earliest = kLast, latest = kFirst;
+  bool has_fractions = false;
+  for (const std::optional<WideCount>& time : times) {
+    if (!time) continue;
+    if (*time < kFirst || *time > kLast) return false;
+    earliest = std::min(earliest, *time);
+    latest = std::max(latest, *time);
+    has_fractions = has_fractions || *time % kSecondNs != 0;
+  }
+  return has_fractions && latest - earliest < earliest / 10;
 }
 
 std::string first_value(std::span<const SheetRow> rows, std::size_t column) {
@@ -137,8 +144,7 @@ Table::Table(const TableRows& rows, std::span<const Column> columns, FileReport&
       report_(report),
       rules_(rules),
       numbers_(rows.separator, rules.ambiguous, report),
-      sources_(columns.size()),
-      fallback_units_(columns.size()) {
+      sources_(columns.size()) {
   bind_titles();
   if (!rows_.is_sheet()) {
     numbers_.learn("0.5", 0);  // JSON has decimal points
@@ -344,32 +350,38 @@ CellError Table::missing(std::size_t row, std::size_t column, std::string_view s
               : fmt::format("expected a value in the {} {}", noun(), expected_titles(column))};
 }
 
-std::optional<std::uint64_t> Table::stated_unit(Source& source, const std::string& cell) const {
+const ResolvedUnit& Table::unit_of(Source& source) {
+  if (source.unit) return *source.unit;
   const Column& column = columns_[source.match.column];
-  std::optional<std::uint64_t> unit = unit_value(column.kind, source.match.unit);
-  if (!unit && column.kind == QuantityKind::duration) unit = step_value(source.match.unit);
-  if (!unit && column.chosen && title_key(*column.chosen) != title_key(source.title) &&
-      !split_title(*column.chosen).unit.empty() && !column.default_unit.empty())
-    throw CellError(source.at, fmt::format("`{}` has an unknown unit", *column.chosen),
-                    "expected one such as `(ms)`, `(40ms)` or `(25 fps)`");
 
-  if (column.option_unit && (column.option_unit_first || !unit)) unit = column.option_unit;
-  if (unit && source.unit_used.empty() && is_number(cell)) source.unit_used = unit_text(column.kind, *unit);
+  // A share needs no unit, so the `%` of a caption may belong to any other column.
+  std::vector<SheetRow> captions;
+  for (const SheetRow& caption : rows_.captions)
+    if (column.kind != QuantityKind::probability && !is_about_other_column(caption, rows_.header, source.index))
+      captions.push_back(caption);
+
+  const ResolvedUnit& unit = source.unit.emplace(
+      resolve_unit({.kind = column.kind,
+                    .title = source.title,
+                    .at = source.at,
+                    .written = source.match.unit,
+                    .counts_steps = column.kind == QuantityKind::duration && !column.unit_option.empty(),
+                    .option_unit = column.option_unit ? smallest_unit_text(column.kind, *column.option_unit) : "",
+                    .option_is_first = column.option_unit_first,
+                    .captions = captions,
+                    .first_data_line = rows_.rows.front().line,
+                    .default_unit = column.default_unit}));
+  source.unit_assumed = unit.origin == ResolvedUnit::Origin::assumed;
+  if (!unit.warning.empty()) report_.warnings.push_back(unit.warning);
   return unit;
 }
 
-std::string Table::fallback_unit(Source& source) {
-  const Column& column = columns_[source.match.column];
-  std::optional<std::string>& unit = fallback_units_[source.match.column];
-  if (unit) return *unit;
-
-  std::vector<SheetRow> captions;
-  for (const SheetRow& caption : rows_.captions)
-    if (!is_about_other_column(caption, rows_.header, source.index)) captions.push_back(caption);
-  const CaptionVerdict verdict = unit_of_captions(captions, rows_.rows.front().line, column.kind);
-  source.unit_assumed = verdict.unit.empty() && !column.default_unit.empty();
-  if (source.unit_assumed && !verdict.doubt.empty()) report_.warnings.push_back(verdict.doubt);
-  return unit.emplace(verdict.unit.empty() ? column.default_unit : verdict.unit);
+std::optional<std::uint64_t> Table::unit_size(Source& source) {
+  const std::string& unit = unit_of(source).text;
+  const std::optional<std::uint64_t> size = unit_value(columns_[source.match.column].kind, unit);
+  if (!size && !unit.empty())
+    throw CellError(source.at, fmt::format("the unit `{}` of `{}` is out of range", unit, source.title));
+  return size;
 }
 
 CellError Table::lacks_unit(const Cell& cell) const {
@@ -385,8 +397,8 @@ std::string Table::quantity(const Cell& cell) {
   Source& source = *cell.source;
   const QuantityKind kind = columns_[source.match.column].kind;
   const bool plain = is_number(*cell.text), needs_unit = !example_unit(kind).empty();
-  const std::string unit = plain && needs_unit && source.match.unit.empty() ? fallback_unit(source) : source.match.unit;
-  if (plain && source.unit_used.empty()) source.unit_used = standard_unit(kind, unit).value_or(unit);
+  const std::string& unit = plain && has_known_units(kind) ? unit_of(source).text : source.match.unit;
+  if (plain && source.unit_used.empty()) source.unit_used = unit;
 
   // An amount of any other kind keeps only the unit in its cell.
   std::string written = at_cell(cell, [&] {
@@ -410,15 +422,29 @@ std::uint32_t Table::count(const Cell& cell, std::string_view things, std::uint3
 WideCount Table::scaled(const Cell& cell) {
   Source& source = *cell.source;
   const QuantityKind kind = columns_[source.match.column].kind;
-  std::optional<std::uint64_t> unit = stated_unit(source, *cell.text);
-  if (!unit && is_number(*cell.text)) {
-    source.unit_used = fallback_unit(source);
-    unit = unit_value(kind, source.unit_used);
-  }
+  const std::optional<std::uint64_t> unit = is_number(*cell.text) ? unit_size(source) : std::nullopt;
+  if (unit && source.unit_used.empty()) source.unit_used = unit_text(kind, *unit);
 
   const auto value = at_cell(cell, [&] { return scaled_cell(*cell.text, cell.at.line, kind, unit, numbers_); });
   if (!value) throw lacks_unit(cell);
   return *value;
+}
+
+TimeColumn Table::time_reader(Source& source) {
+  const std::optional<std::uint64_t> unit = source.unit ? unit_size(source) : std::nullopt;
+  if (!unit || source.unit->origin != ResolvedUnit::Origin::stated) return {std::nullopt, unit, numbers_, dates_};
+
+  source.unit_used = unit_text(QuantityKind::duration, *unit);
+  return {unit, std::nullopt, numbers_, dates_};
+}
+
+void Table::learn_dates_of_all_columns() {
+  for (std::size_t column = 0; column < columns_.size(); column++) {
+    if (!columns_[column].instants || !find(column)) continue;
+    for (const SheetRow& row : rows_.rows)
+      if (const auto stamp = scan_timestamp(row.cell(find(column)->index)); stamp && stamp->date)
+        dates_.learn(*stamp->date);
+  }
 }
 
 Table::Instants Table::instants(std::size_t column, std::optional<std::size_t> dates) {
@@ -429,19 +455,21 @@ Table::Instants Table::instants(std::size_t column, std::optional<std::size_t> d
   };
   const auto is_known = [](const Cell& own) { return own.has_value() && *own.text != "Unknown"; };  // Slurm's word
 
+  // Only plain numbers need a unit, so the brackets of a title above dates can hold anything.
+  for (std::size_t row = 0; row < size(); row++)
+    if (const Cell own = cell(row, column); is_known(own) && !own.source->unit && is_number(*own.text))
+      unit_of(*own.source);
+
   std::map<std::size_t, TimeColumn> readers;  // by the index of a source
   for (std::size_t row = 0; row < size(); row++) {
     const Cell own = cell(row, column);
     if (!is_known(own)) continue;
     auto reader = readers.find(own.source->index);
-    if (reader == readers.end()) {
-      const std::optional<std::uint64_t> unit = stated_unit(*own.source, *own.text);
-      const std::string fallback = !unit && is_number(*own.text) ? fallback_unit(*own.source) : "";
-      reader =
-          readers.try_emplace(own.source->index, unit, unit_value(QuantityKind::duration, fallback), numbers_).first;
-    }
+    if (reader == readers.end()) reader = readers.emplace(own.source->index, time_reader(*own.source)).first;
     reader->second.learn(text_of(own, row), own.at.line);
   }
+  if (std::ranges::any_of(readers, [](const auto& reader) { return reader.second.has_ambiguous_dates(); }))
+    learn_dates_of_all_columns();
 
   Instants found{.times = std::vector<std::optional<WideCount>>(size())};
   std::optional<WideCount> earliest;
@@ -461,6 +489,12 @@ Table::Instants Table::instants(std::size_t column, std::optional<std::size_t> d
       found.absolute = reader.absolute(*time);
     }
   }
+
+  const Source* source = find(column);
+  if (source && source->unit_assumed && !found.absolute && may_be_serial_dates(found.times))
+    throw CellError(source->at,
+                    fmt::format("the numbers under `{}` may be seconds, or a spreadsheet's dates", source->title),
+                    "add `(days)` or `(s)` to the title, set `time_unit`, or write dates as `2024-03-04 10:00:00`");
   return found;
 }
 

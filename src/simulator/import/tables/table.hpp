@@ -23,6 +23,7 @@
 #include <string>
 #include <vector>
 
+#include "simulator/import/tables/column_unit.hpp"
 #include "simulator/import/tables/table_rows.hpp"
 #include "simulator/import/tables/time_column.hpp"
 
@@ -47,8 +48,9 @@ class Table {
     std::string title;      ///< the title, or the column's number if it has none
     Location at;
     bool read = false;
-    bool unit_assumed = false;  ///< a number has taken the column's default unit
-    std::string unit_used{};    ///< the unit in which plain numbers were read
+    bool unit_assumed = false;           ///< a number has taken the column's default unit
+    std::string unit_used{};             ///< the unit in which plain numbers were read
+    std::optional<ResolvedUnit> unit{};  ///< resolved when the first plain number needs it
   };
   struct Cell {
     const std::string* text = nullptr;  ///< null if the table lacks the column, or the record the member
@@ -116,18 +118,20 @@ class Table {
   std::optional<NearTitle> near(std::size_t column) const;
   CellError two_titles(const Source& first, const Source& second, Location at) const;
   CellError lacks_unit(const Cell& cell) const;
-  /// Returns the unit that the title, the row of units or an option states.
-  std::optional<std::uint64_t> stated_unit(Source& source, const std::string& cell) const;
-  /// Returns the unit of the captions, or else the column's default. It may be empty.
-  std::string fallback_unit(Source& source);
+  /// Returns the unit of plain numbers, for a kind with known units.
+  const ResolvedUnit& unit_of(Source& source);
+  /// Returns that unit in nanoseconds or bytes, if there is one.
+  std::optional<std::uint64_t> unit_size(Source& source);
+  TimeColumn time_reader(Source& source);
+  void learn_dates_of_all_columns();
 
   const TableRows& rows_;
   const std::span<const Column> columns_;
   FileReport& report_;
   const TableRules rules_;
   SheetNumbers numbers_;
-  std::vector<std::vector<Source>> sources_;                ///< the titles of each column, in descending order of rank
-  std::vector<std::optional<std::string>> fallback_units_;  ///< the result of fallback_unit() for each column
+  DateOrder dates_;                           ///< shared by all columns, because a start is subtracted from an end
+  std::vector<std::vector<Source>> sources_;  ///< the titles of each column, in descending order of rank
 };
 
 }  // namespace conclave

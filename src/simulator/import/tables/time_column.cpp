@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/units.hpp"
+#include "simulator/import/tables/column_unit.hpp"
 
 namespace conclave {
 
@@ -23,17 +24,16 @@ std::optional<std::uint64_t> unix_time_unit(WideCount number) {
 }  // namespace
 
 std::optional<std::uint64_t> unit_value(QuantityKind kind, std::string_view written) {
-  const std::optional<std::string> unit = standard_unit(kind, written);
+  const std::optional<ScaledUnit> unit = parse_scaled_unit(kind, written);
   if (!unit) return std::nullopt;
+  const std::optional<std::string> text =
+      DecimalNumber(std::to_string(unit->digits), unit->exponent).rounded_text(kind, unit->name);
 
   Duration time{};
   ByteCount size;
-  if (kind == QuantityKind::duration) {
-    parse("1" + *unit, time);
-    return static_cast<std::uint64_t>(time.count());
-  }
-  parse("1" + *unit, size);
-  return size.bytes;
+  if (!text || (kind == QuantityKind::duration ? parse(*text, time) : parse(*text, size))) return std::nullopt;
+  const std::uint64_t value = kind == QuantityKind::duration ? static_cast<std::uint64_t>(time.count()) : size.bytes;
+  return value > 0 ? std::optional(value) : std::nullopt;
 }
 
 std::optional<WideCount> scaled_cell(const std::string& cell, std::size_t line, QuantityKind kind,
@@ -44,7 +44,7 @@ std::optional<WideCount> scaled_cell(const std::string& cell, std::size_t line, 
 
   const std::optional<WrittenNumber> number = scan_number(cell);
   const std::size_t suffix = number ? number->suffix.size() : 0;
-  if (suffix > 0) unit = unit_value(kind, number->suffix);
+  if (suffix > 0) unit = scan_number(number->suffix) ? std::nullopt : unit_value(kind, number->suffix);
   const std::string text =
       numbers.quantity(trimmed(cell.substr(0, cell.size() - suffix)), line, QuantityKind::integer, {});
 
@@ -69,12 +69,9 @@ std::optional<WideCount> scaled_cell(const std::string& cell, std::size_t line, 
 void TimeColumn::learn(const std::string& cell, std::size_t line) {
   const std::optional<WrittenTimestamp> stamp = scan_timestamp(cell);
   if (!stamp) return numbers_.learn(cell, line);
-  if (!stamp->date || !stamp->date->order_unknown) return;
-
-  several_dates_ = several_dates_ || (unordered_date_ && unordered_date_ != stamp->date);
-  unordered_date_ = stamp->date;
-  day_first_ = day_first_ || stamp->date->month > 12;
-  month_first_ = month_first_ || stamp->date->day > 12;
+  if (!stamp->date || !stamp->date->is_ambiguous()) return;
+  has_ambiguous_dates_ = true;
+  dates_.learn(*stamp->date);
 }
 
 std::optional<WideCount> TimeColumn::read(const std::string& cell, std::size_t line) {
@@ -84,7 +81,7 @@ std::optional<WideCount> TimeColumn::read(const std::string& cell, std::size_t l
 
   WideCount time = stamp ? (stamp->time - stamp->zone.value_or(Duration{})).count() : number.value_or(0);
   if (stamp && stamp->date) {
-    const std::int64_t day = days_of(*stamp->date, cell);
+    const std::int64_t day = dates_.days(*stamp->date, cell);
     if (stamp->date->year == 0) check_without_year(day, cell);
     time += day * kDayNs;
   }
@@ -119,16 +116,6 @@ std::optional<WideCount> TimeColumn::read_number(const std::string& cell, std::s
   if (unix_time_unit(plain) != unix_unit_)
     throw TableError(fmt::format("`{}` is not a Unix time like `{}` above", cell, first_cell_));
   return scaled_cell(cell, line, QuantityKind::duration, unix_unit_, numbers_);
-}
-
-std::int64_t TimeColumn::days_of(const WrittenDate& date, const std::string& cell) const {
-  // If all rows have one date, the order does not matter.
-  if (date.order_unknown && several_dates_ && day_first_ == month_first_)
-    throw TableError(fmt::format(
-        "the table does not show whether `{}` has the day or the month first; write dates as `2024-03-04`", cell));
-  const std::optional<std::int64_t> days = (date.order_unknown && day_first_ ? date.swapped() : date).days();
-  if (!days) throw TableError(fmt::format("the date of `{}` does not exist", cell));
-  return *days;
 }
 
 void TimeColumn::check_without_year(std::int64_t day, const std::string& cell) {

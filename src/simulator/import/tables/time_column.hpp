@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/time.hpp"
+#include "simulator/import/tables/date_order.hpp"
 #include "simulator/import/tables/sheet_numbers.hpp"
 #include "simulator/import/tables/timestamp.hpp"
 
@@ -19,18 +20,22 @@ __extension__ using WideCount = __int128;
 std::optional<WideCount> scaled_cell(const std::string& cell, std::size_t line, QuantityKind kind,
                                      std::optional<std::uint64_t> unit, SheetNumbers& numbers);
 
-/// The nanoseconds or bytes in a unit as people spell it; nothing if it is no unit of this kind.
+/// The whole nanoseconds or bytes in a unit as people spell it, with its factor; nothing if it is no unit of this kind,
+/// or out of range.
 std::optional<std::uint64_t> unit_value(QuantityKind kind, std::string_view written);
 
 class TimeColumn {
  public:
   /// Units are the nanoseconds of the number 1. Without `unit`, numbers are Unix times or else have the unit
-  /// `fallback`. Borrows `numbers`.
-  TimeColumn(std::optional<std::uint64_t> unit, std::optional<std::uint64_t> fallback, SheetNumbers& numbers)
-      : unit_(unit), fallback_(fallback), numbers_(numbers) {}
+  /// `fallback`. Borrows `numbers` and `dates`.
+  TimeColumn(std::optional<std::uint64_t> unit, std::optional<std::uint64_t> fallback, SheetNumbers& numbers,
+             DateOrder& dates)
+      : unit_(unit), fallback_(fallback), numbers_(numbers), dates_(dates) {}
 
   /// Learns the form of the column from a cell. Call it for all cells before the first call of read().
   void learn(const std::string& cell, std::size_t line);
+  /// Whether a cell had a date whose order only other dates can show.
+  bool has_ambiguous_dates() const { return has_ambiguous_dates_; }
   /// Returns a cell's time, or nothing for a number without a unit. Call it in the order of the rows. Throws
   /// TableError, without a position.
   std::optional<WideCount> read(const std::string& cell, std::size_t line);
@@ -45,19 +50,18 @@ class TimeColumn {
   enum class Form { number, elapsed, time_of_day, local_date, zoned_date };
 
   std::optional<WideCount> read_number(const std::string& cell, std::size_t line);
-  std::int64_t days_of(const WrittenDate& date, const std::string& cell) const;
   /// Throws if the distance of a date without a year from the others depends on the year.
   void check_without_year(std::int64_t day, const std::string& cell);
 
   std::optional<std::uint64_t> unit_, fallback_;
   SheetNumbers& numbers_;
+  DateOrder& dates_;
   std::optional<Form> form_;
   std::string first_cell_;
   std::optional<WideCount> previous_;
   std::optional<std::uint64_t> unix_unit_;
-  std::optional<WrittenDate> unordered_date_;
   std::optional<bool> after_february_;  ///< whether the dates without a year are after February
-  bool several_dates_ = false, day_first_ = false, month_first_ = false;
+  bool has_ambiguous_dates_ = false;
 };
 
 }  // namespace conclave

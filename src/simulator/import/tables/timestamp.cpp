@@ -112,11 +112,10 @@ class TimestampScanner {
   }
 
   std::optional<int> year() {
-    constexpr unsigned kFirstShortYear = 69;  // as in POSIX
     const bool is_short = digits() == 2;
     const std::optional<unsigned> value = is_short ? number(2, 2) : number(4, 4);
     if (!value) return std::nullopt;
-    return static_cast<int>(!is_short ? *value : *value + (*value < kFirstShortYear ? 2000 : 1900));
+    return is_short ? full_year(*value) : static_cast<int>(*value);
   }
 
   std::optional<WrittenDate> date() {
@@ -126,6 +125,7 @@ class TimestampScanner {
     if (digits() == 4) written_year = year();
     skip(kSeparators);
 
+    const bool begins_like_year = digits() == 2;
     const std::optional<unsigned> first_name = name(kMonthNames), first = first_name ? first_name : day_or_month();
     const bool dotted = rest_.starts_with('.');
     skip(kSeparators);
@@ -135,9 +135,12 @@ class TimestampScanner {
     if (written_year) return second_name ? std::nullopt : std::optional(WrittenDate{*written_year, *first, *second});
 
     skip(kSeparators);
+    const bool has_short_year = digits() == 2 && !only_time_follows();
     written_year = only_time_follows() ? 0 : year();
     if (!written_year) return std::nullopt;
-    const WrittenDate month_first{*written_year, *first, *second, !first_name && !second_name && !dotted};
+    const bool is_numeric = !first_name && !second_name;
+    const WrittenDate month_first{*written_year, *first, *second, is_numeric && !dotted,
+                                  is_numeric && begins_like_year && has_short_year};
     return second_name || (dotted && !first_name) ? month_first.swapped() : month_first;
   }
 

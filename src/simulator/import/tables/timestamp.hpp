@@ -14,12 +14,20 @@ struct WrittenDate {
   unsigned month = 0, day = 0;
   /// True for a date such as `03/04/2024`, where only other dates can show the order. `month` is then the first number.
   bool order_unknown = false;
+  /// True for three short numbers such as `17/06/09`. `year` is then the last one.
+  bool year_may_be_first = false;
 
-  WrittenDate swapped() const { return {year, day, month, order_unknown}; }
+  bool is_ambiguous() const { return order_unknown || year_may_be_first; }
+  WrittenDate swapped() const { return {year, day, month, order_unknown, year_may_be_first}; }
   /// Days since 1970-01-01; nothing if there is no such date.
   std::optional<std::int64_t> days() const;
   bool operator==(const WrittenDate&) const = default;
 };
+
+/// The year that two digits stand for, from 1969 to 2068 as in POSIX.
+constexpr int full_year(unsigned digits) {
+  return static_cast<int>(digits + (digits < 69 ? 2000 : 1900));
+}
 
 struct WrittenTimestamp {
   std::optional<WrittenDate> date;

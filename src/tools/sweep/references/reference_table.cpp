@@ -44,6 +44,16 @@ std::string expected_unit_text(const std::string& found, const std::string& want
   return fmt::format("a unit such as `{}` {}", join_text(examples, "`, `"), place);
 }
 
+/// A reference can have units that tables do not know, such as `MB/s`. They reach the caller as the unit of the cell.
+std::string quantity_in_any_unit(Table& table, Table::Cell cell) {
+  const std::string& unit = cell.source->match.unit;
+  const QuantityKind kind = table.column(cell.source->match.column).kind;
+  const std::string with_unit = *cell.text + " " + unit;
+  if (has_known_units(kind) && is_number(*cell.text) && is_letter(unit[0]) && !parse_scaled_unit(kind, unit))
+    cell.text = &with_unit;
+  return table.quantity(cell);
+}
+
 /// The columns are the sweep's parameters in their order, and then the metric.
 class ReferenceTable {
  public:
@@ -127,7 +137,7 @@ class ReferenceTable {
   /// Returns the cell's value in the unit of its column.
   double number(Table& table, std::size_t row, std::size_t column) {
     const Table::Cell cell = table.cell(row, column);
-    const std::string text = table.quantity(cell), &wanted = units_[column];
+    const std::string text = quantity_in_any_unit(table, cell), &wanted = units_[column];
     const auto reject = [&](const std::string& expected) {
       return CellError(cell.at, fmt::format("found `{}` below `{}`, expected {}", cut_off(*cell.text, kQuotedBytesMax),
                                             cell.source->title, expected));

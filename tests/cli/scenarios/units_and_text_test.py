@@ -1,0 +1,114 @@
+"""Units, dates and text in users' files are read as they are meant, or refused with their cause."""
+
+import unittest
+
+from support import USAGE, CliTest
+
+PBFT = """agents:
+  - { group: replica, count: 4, stack: [pbft] }
+  - { group: client, stack: [consensus_client], workload: %s }
+"""
+REGIONS = "platform: { regions: { file: data } }\n" + PBFT % "{ requests: 2 }"
+GRAPH = "platform: { graph: { file: data } }\n" + PBFT % "{ requests: 2 }"
+PLATFORM = "platform: { file: data.xml }\n" + PBFT % "{ requests: 2 }"
+JOBS = """agents:
+  - { group: member, count: 3, stack: [hierarchy_member], hierarchy_member: { heartbeat: 5s } }
+  - { group: owner, stack: [job_owner], workload: { replay: { file: data, jobs: true } } }
+"""
+WORKFLOW = """agents:
+  - group: member
+    count: 4
+    stack: [hierarchy_member]
+    hierarchy_member:
+      structure: flat
+      roles: [{ skill: %s }, { skill: tri }]
+      profiles: [{ first: 0, count: 2, abilities: [50, 90, 0] }, { first: 2, count: 2, abilities: [60, 0, 90] }]
+  - { group: owner, stack: [job_owner], job_owner: { job: { file: data } }, workload: { requests: 1 } }
+"""
+CLUSTER = """<?xml version="1.0" encoding="%s"?>
+<!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">
+<!-- Five hosts
+     in Zürich -->
+<platform version="4.1">
+  <cluster id="rack" prefix="h" suffix="" radical="0-4" speed="1Gf" bw="1GBps" lat="1ms"/>
+</platform>
+"""
+
+
+class UnitsAndText(CliTest):
+    def fingerprint(self, scenario, data, name="data"):
+        self.write(name, data)
+        return self.run_json(self.write("a.yaml", scenario), "--strict")["fingerprint"]
+
+    def refusal(self, scenario, data, name="data"):
+        self.write(name, data)
+        return " ".join(self.expect(USAGE, self.conclave("validate", self.write("a.yaml", scenario))).stderr.split())
+
+    def test_a_matrix_has_the_unit_of_its_title(self):
+        def matrix(title, time):
+            return f"{title},Lima,Oslo\nLima,,{time}\nOslo,{time},\n"
+
+        expected = self.fingerprint(REGIONS, matrix("RTT (ms)", 200))
+        for title, time in (("RTT (µsec)", 200000), ("RTT (10 ms)", 20), ("RTT (s) (median)", 0.2)):
+            self.assertEqual(expected, self.fingerprint(REGIONS, matrix(title, time)), title)
+        self.assertIn("`RTT (ticks)` has the unknown unit `ticks`", self.refusal(REGIONS, matrix("RTT (ticks)", 200)))
+
+    def test_a_factor_multiplies_and_bits_per_second_are_read(self):
+        def edges(titles, values):
+            return f"source,target,{titles}\n" + "".join(f"{a},{b},{values}\n" for a, b in zip("abcd", "bcde"))
+
+        self.assertEqual(self.fingerprint(GRAPH, edges("delay (ms),bandwidth (Mbps)", "20,2")),
+                         self.fingerprint(GRAPH, edges("delay (10ms),capacity (Gb/s)", "2,0.002")))
+        self.assertIn("unknown unit `MB/S`", self.refusal(GRAPH, edges("DELAY (MS),CAPACITY (MB/S)", "20,2")))
+
+    def test_a_job_log_does_not_take_seconds_for_another_unit(self):
+        self.assertEqual(self.fingerprint(JOBS, "submit_time (s),run_time (s)\n0,3\n4,6\n"),
+                         self.fingerprint(JOBS, "submit_time (s),run_time (min.)\n0,0.05\n4,0.1\n"))
+        self.assertIn("unknown unit `Minuten`", self.refusal(JOBS, "submit_time (s),run_time (Minuten)\n0,1\n"))
+
+    def test_ambiguous_dates_are_refused(self):
+        serial = "45364.9999,1\n45365.0001,1\n"
+        self.assertIn("a spreadsheet's dates", self.refusal(JOBS, "submit_time,run_time (s)\n" + serial))
+        self.assertEqual(self.fingerprint(JOBS, "submit_time (s),run_time (s)\n0,1\n17.28,1\n"),
+                         self.fingerprint(JOBS, "submit_time (days),run_time (s)\n" + serial))
+        self.assertIn("has the day or the year first; write dates as `2024-03-04`",
+                      self.refusal(JOBS, "submit_time,run_time (s)\n17/06/09 23:59:58,1\n17/06/10 00:00:01,1\n"))
+        self.assertIn("has the day or the month first",
+                      self.refusal(JOBS, "submit_time (s),start,end\n0,03/04/2024 23:59:59,04/04/2024 00:00:01\n"))
+
+    def test_where_finds_equal_text_in_joined_exports(self):
+        scenario = PBFT % "{ replay: { file: data, where: { city: zürich } } }"
+        exports = "\ufefftime (s),city\n1,Zürich\n2,ZÜRICH\n\ufefftime (s),city\n3,Zu\u0308rich\n4,zürich\n5,Bern\n"
+        self.assertEqual(self.fingerprint(PBFT % "{ replay: { file: data } }", "time (s)\n1\n2\n3\n4\n"),
+                         self.fingerprint(scenario, exports))
+
+    def test_a_task_finds_its_costs_in_any_letter_case(self):
+        scenario = """agents:
+  - { group: seller, stack: [auctioneer], auctioneer: { tasks: [{ name: Zürich, reserve: 50 }] }, workload: { requests: 1 } }
+  - { group: truck, count: 2, stack: [bidder], bidder: { costs: { file: data } } }
+"""
+        self.write("data", "truck,Bern,ZÜRICH\nAnna,1,7\nCarl,2,9\n")
+        self.assertEqual("pass", self.run_json(self.write("a.yaml", scenario), "--strict")["verdict"])
+
+    def test_a_workflow_keeps_its_skills_in_any_encoding(self):
+        def dax(encoding, skill="rédaction"):
+            jobs = "".join(f'<job id="A{number}" name="{skill}" runtime="1"/>' for number in range(3))
+            return f'<?xml version="1.0" encoding="{encoding}"?>\n<adag name="w">{jobs}</adag>'.encode(encoding)
+
+        scenario = WORKFLOW % "rédaction"
+        expected = self.fingerprint(scenario, dax("UTF-8"))
+        for data in (dax("ISO-8859-1"), dax("UTF-16"), dax("UTF-8", "re\u0301daction")):
+            self.assertEqual(expected, self.fingerprint(scenario, data))
+        self.fingerprint(WORKFLOW % "re\u0301daction", dax("UTF-8"))  # `--strict` fails if no task has a role's skill.
+        self.assertIn("line 2: the byte 0xe9 is not text in UTF-8",
+                      self.refusal(scenario, 'digraph {\na [label="rédaction"] }'.encode("latin-1")))
+
+    def test_a_platform_can_be_in_utf_16_and_its_errors_have_their_lines(self):
+        self.assertEqual(self.fingerprint(PLATFORM, CLUSTER % "UTF-8", "data.xml"),
+                         self.fingerprint(PLATFORM, (CLUSTER % "UTF-16").encode("utf-16"), "data.xml"))
+        for old, new, words in (("radical", "range", "data.xml:6"), ('"1ms"', "1ms", "line 6: invalid XML")):
+            self.assertIn(words, self.refusal(PLATFORM, CLUSTER.replace(old, new) % "UTF-8", "data.xml"))
+
+
+if __name__ == "__main__":
+    unittest.main()
