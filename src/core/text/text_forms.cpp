@@ -7,6 +7,8 @@
 #include <memory>
 #include <new>
 
+#include "core/text/utf8.hpp"
+
 namespace conclave {
 
 namespace {
@@ -37,15 +39,25 @@ bool is_plain_ascii(char byte) {
   return static_cast<unsigned char>(byte) < 0x80 && byte != '\r';
 }
 
+/// utf8proc needs four bytes for each character, and quadratic time for a run of accents, so it gets a text in blocks.
+/// A block ends before an ASCII character, which never composes with what precedes it. Only a run of 4 kB without one
+/// is cut elsewhere, where one accent can stay uncomposed.
+std::string_view first_block(std::string_view text) {
+  constexpr std::size_t kBytesMin = 1024, kBytesMax = kBytesMin + 4096;
+  for (std::size_t end = kBytesMin; end < text.size(); end++) {
+    const bool is_safe = is_plain_ascii(text[end]) && text[end - 1] != '\r';
+    if (is_safe || (end >= kBytesMax && starts_character(text[end]) && text[end] != '\n')) return text.substr(0, end);
+  }
+  return text;
+}
+
 }  // namespace
 
 std::string normalised(std::string_view text, TextForm form) {
-  // utf8proc needs four bytes for each character, so it gets a large file in blocks of whole lines.
-  constexpr std::size_t kBlockBytes = 1 << 16;
   std::string result;
   result.reserve(text.size());
   while (!text.empty()) {
-    const std::string_view block = text.substr(0, std::min(text.find('\n', kBlockBytes), text.size()) + 1);
+    const std::string_view block = first_block(text);
     text.remove_prefix(block.size());
 
     // Readers fold most cells several times, and ASCII needs no tables for that.

@@ -40,6 +40,15 @@ TEST_CASE("text forms: equal texts get equal bytes") {
   CHECK((decode_text(large) == expected));
 }
 
+TEST_CASE("text forms: a long run of accents takes linear time, and loses none") {
+  std::string accents;
+  for (int pair = 0; pair < 20'000; pair++) accents += "\u0301\u0323";
+  const std::string sorted = normalised(accents, TextForm::composed);
+  CHECK(sorted.size() == accents.size());
+  // Sorting the whole run, which is quadratic, would put every dot below before the first acute accent.
+  CHECK(sorted.find("\u0301") < sorted.size() / 10);
+}
+
 TEST_CASE("XML: each encoding gives the same text and the same lines") {
   const std::string body = "<a b='\xe9\xe9\xe9\xe9\xe9\xe9\xe9\xe9'>\r\n<c/>\r\n<d/>\r\n</a>";
   for (const std::string& bytes : {"<?xml version='1.0' encoding='ISO-8859-1'?>" + body, latin1_as_utf16(body)}) {
