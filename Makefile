@@ -17,7 +17,7 @@ FUZZ_SECONDS := $(if $(filter command line,$(origin SECONDS)),$(SECONDS),60)
 # Python, which scenarios with `python:` load.
 PACKAGES := g++ ccache cmake ninja-build pkg-config libsimgrid-dev libboost-dev libyaml-cpp-dev libeigen3-dev doctest-dev libfmt-dev \
             libsqlitecpp-dev libsodium-dev libxxhash-dev libzstd-dev libprotozero-dev liblemon-dev libcli11-dev nlohmann-json3-dev python3 perl \
-            libpython3-dev zlib1g-dev duktape-dev python3-jsonschema python3-yaml python3-greenlet
+            libpython3-dev zlib1g-dev duktape-dev libseccomp-dev python3-jsonschema python3-yaml python3-greenlet
 
 # What only analysis/ needs on top.
 ANALYSIS := python3-pandas python3-matplotlib zstd
@@ -34,7 +34,7 @@ PYTHON_VERSION = $(shell /usr/bin/python3 -c 'import sysconfig; print(sysconfig.
 # What the tests of the Python package need on top.
 PYTHON_TESTS = python3-pip python3-venv python3-wheel git python3-scipy python3-networkx python3-anyio libpython$(PYTHON_VERSION)-testsuite \
                python3-aiohttp python3-httpx python3-requests python3-pytest python3-pytest-cov jq python3-fastapi python3-uvicorn \
-               python3-uvloop python3-flask python3-tornado python3-zmq python3-pysyncobj
+               python3-uvloop python3-flask python3-tornado python3-zmq python3-lxml python3-pysyncobj
 
 # What only `make wheel` needs on top.
 WHEEL_TOOLS := python3-pip python3-wheel python3-setuptools patchelf dpkg-dev

@@ -10,7 +10,7 @@ find_dependency(yaml-cpp)
 find_dependency(SQLiteCpp)
 find_dependency(nlohmann_json)
 find_dependency(Eigen3)
-pkg_check_modules(CONCLAVE_NEEDS REQUIRED QUIET IMPORTED_TARGET simgrid libsodium libxxhash libzstd zlib duktape)
+pkg_check_modules(CONCLAVE_NEEDS REQUIRED QUIET IMPORTED_TARGET simgrid libsodium libxxhash libzstd zlib duktape libseccomp)
 
 get_filename_component(CONCLAVE_PREFIX ${CMAKE_CURRENT_LIST_DIR}/../../.. REALPATH)
 include(${CMAKE_CURRENT_LIST_DIR}/ConclaveProgram.cmake)

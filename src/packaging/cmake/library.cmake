@@ -31,7 +31,7 @@ function(conclave_linkable_target target alias)
   target_include_directories(${target} INTERFACE ${CONCLAVE_API})
   target_link_libraries(${target} INTERFACE
     -Wl,--whole-archive ${archives} -Wl,--no-whole-archive
-    PkgConfig::SIMGRID PkgConfig::SODIUM PkgConfig::XXHASH PkgConfig::ZSTD PkgConfig::ZLIB PkgConfig::DUKTAPE
+    PkgConfig::SIMGRID PkgConfig::SODIUM PkgConfig::XXHASH PkgConfig::ZSTD PkgConfig::ZLIB PkgConfig::DUKTAPE PkgConfig::SECCOMP
     fmt::fmt ${CONCLAVE_YAML} SQLiteCpp nlohmann_json::nlohmann_json Eigen3::Eigen Threads::Threads ${CMAKE_DL_LIBS})
   if(CONCLAVE_SANITIZE)
     target_compile_options(${target} INTERFACE -fsanitize=address,undefined)

@@ -26,6 +26,6 @@ set(CPACK_DEBIAN_CONCLAVE-DEV_PACKAGE_NAME conclave-dev)
 set(CPACK_DEBIAN_CONCLAVE-DEV_PACKAGE_SECTION libdevel)
 set(CPACK_DEBIAN_CONCLAVE-DEV_PACKAGE_DEPENDS
     "conclave (= ${PROJECT_VERSION}), cmake, pkg-config, libsimgrid-dev, libfmt-dev, libyaml-cpp-dev, libsqlitecpp-dev, \
-libsodium-dev, libxxhash-dev, libzstd-dev, zlib1g-dev, duktape-dev, nlohmann-json3-dev, libeigen3-dev")
+libsodium-dev, libxxhash-dev, libzstd-dev, zlib1g-dev, duktape-dev, libseccomp-dev, nlohmann-json3-dev, libeigen3-dev")
 set(CPACK_DEBIAN_CONCLAVE-DEV_PACKAGE_RECOMMENDS "g++, python3")
 include(CPack)

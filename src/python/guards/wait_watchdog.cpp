@@ -11,6 +11,7 @@
 
 #include "python/context.hpp"
 #include "python/cpython/native.hpp"
+#include "simulator/process/guard/call_guard.hpp"
 #include "simulator/process/stack_signal.hpp"
 
 namespace conclave::python {
@@ -83,6 +84,7 @@ void on_watch_tick(int) {
                      now.cpu_microseconds - before.cpu_microseconds < kIdleCpuMicroseconds &&
                      now.disk_operations == before.disk_operations;
   if (!waits) idle_ticks = 0;
+  if (waits) await_guard_supervisor();  // no ticks pass while a stopped supervisor holds the call
   // a preempted thread may only be waiting for a busy machine
   if (waits && now.preemptions == before.preemptions) idle_ticks = idle_ticks + 1;
 

@@ -60,6 +60,7 @@ const std::map<std::string, std::set<std::string>> kLibraries{{"simgrid", {"engi
                                                               {"sqlite3.h", {"sweep"}},
                                                               {"zstd.h", {"trace", "report"}},
                                                               {"sodium.h", {"core"}},
+                                                              {"seccomp.h", {"process"}},
                                                               {"duktape.h", {"report"}},
                                                               {"xxhash.h", {"core"}},
                                                               {"boost", {"import", "regression", "run", "sweep"}}};

@@ -1,6 +1,6 @@
 """The run of a folder is repeated only to view it, so its code may change no file outside one temporary folder.
 
-This is no sandbox, because compiled code raises no audit events.
+These refusals name the file. The kernel also refuses the changes of compiled code (simulator/process/guard/confinement.hpp).
 """
 
 import errno

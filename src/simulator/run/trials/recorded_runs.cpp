@@ -11,6 +11,7 @@
 #include "core/text/json.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
+#include "simulator/process/guard/confinement.hpp"
 #include "simulator/process/jobs.hpp"
 #include "simulator/run/judge/judged_run.hpp"
 #include "simulator/run/results/files/stored_scenario.hpp"
@@ -131,6 +132,11 @@ std::string repeat_run(const fs::path& original, const fs::path& folder, Repeate
 
   python_confinement = folder.string() + "-temporary";
   fs::create_directory(python_confinement);
+  if (with_code) {
+    ::setenv("TMPDIR", python_confinement.c_str(), 1);
+    confine_process(folder.parent_path());
+  }
+
   const auto load = [&] { return load_stored(original, inputs); };
   Loaded loaded = with_code ? load() : load_without_code(load);
   if (!loaded.scenario) return std::string(kUnloadableScenario) + loaded.errors;

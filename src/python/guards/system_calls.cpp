@@ -1,0 +1,31 @@
+// Connects conclave/_applications/_compiled_code.py to the guard of the process.
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "python/cpython/native.hpp"
+#include "simulator/process/guard/call_guard.hpp"
+
+namespace conclave::python {
+
+namespace {
+
+/// Each is a tuple of `is_refused`, the action and the path.
+std::vector<Object> guard_findings() {
+  std::vector<Object> findings;
+  for (const GuardFinding& each : take_guard_findings())
+    findings.push_back(tuple_of(std::array{to_python(each.is_refused).get(), to_python(Bytes{each.action}).get(),
+                                           to_python(Bytes{each.path}).get()}));
+  return findings;
+}
+
+const bool registered =
+    add_native<1>("begin_call_guard", [](Arguments given) { return begin_call_guard(as<Bytes>(given[0]).content); }) &&
+    add_native<1>("set_guarded_step", [](Arguments given) { return set_guarded_step(as<bool>(given[0])); }) &&
+    add_native<1>("set_guard_refuses_changes", [](Arguments given) { set_guard_refuses_changes(as<bool>(given[0])); }) &&
+    add_native<0>("take_guard_findings", [](Arguments) { return guard_findings(); });
+
+}  // namespace
+
+}  // namespace conclave::python

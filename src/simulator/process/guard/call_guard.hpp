@@ -1,0 +1,35 @@
+// Keeps the compiled code of applications from changing real files, using real sockets and starting programs.
+//
+// The kernel holds each such system call (seccomp), and a supervisor decides it by the present state of the caller. A
+// restriction such as Landlock's could not be lifted for the results that the same thread writes, and would not tell
+// the path. This guards against accidents, and is no sandbox.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace conclave {
+
+/// Begins an execution whose applications may change `own_folder`, which is absolute and has no links. Returns false if
+/// this system cannot guard the process. From then on, all threads but the main one are always guarded.
+bool begin_call_guard(std::string_view own_folder);
+
+/// The main thread is guarded while `is_in_step`. Returns the previous value.
+bool set_guarded_step(bool is_in_step);
+/// Unless changes outside the folder are refused, they are only reported.
+void set_guard_refuses_changes(bool refuses);
+
+struct GuardFinding {
+  bool is_refused = false;
+  std::string action;  ///< such as "removed", or "connected a real socket to 10.0.0.1:80"
+  std::string path;    ///< empty unless a file is changed
+};
+
+/// Returns the findings since the last call, oldest first.
+std::vector<GuardFinding> take_guard_findings();
+
+/// Blocks while the supervisor's process is stopped, as by Ctrl-Z. A signal handler may call it.
+void await_guard_supervisor();
+
+}  // namespace conclave

@@ -1,0 +1,12 @@
+// A restriction of the whole process, for one that only repeats the run of a stored folder.
+#pragma once
+
+#include <filesystem>
+
+namespace conclave {
+
+/// From now on, the calling thread and its descendants can change files only below `folder` (Landlock, from Linux 5.19
+/// on), and can neither connect, listen nor send a datagram (seccomp). Each part is left out if the kernel lacks it.
+void confine_process(const std::filesystem::path& folder);
+
+}  // namespace conclave
