@@ -73,6 +73,7 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
       : section_(std::move(section)),
         rebooted_(std::move(rebooted)),
         owner_(std::move(owner)),
+        self_(deployment.self),
         draws_(Stream(deployment.seed, "disk")
                    .child(deployment.roster.random_key(deployment.self))
                    .child(deployment.instance)) {
@@ -164,6 +165,15 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
     return {file_changes_, owner_ && owner_->note_file_change(file_changes_)};
   }
 
+  bool can_lose_power() const override {
+    return (owner_ && owner_->has_power_failure()) || rebooted_(self_, kStartOfRun, kNever);
+  }
+  bool syncs_take_time() const override {
+    return section_->sync > Duration::zero() || section_->jitter || section_->bandwidth || stalls_ > 0 ||
+           !slowdowns_.empty();
+  }
+  void attach(std::unique_ptr<UnsyncedFiles> files) const override { files_ = std::move(files); }
+
   void keep_step() override {
     written_before_step_.reset();
     step_events_.clear();
@@ -189,7 +199,7 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
   void execute(const View& view, const DiskRequest& request, Outbox& out) {
     using Operation = DiskRequest::Operation;
     switch (request.operation) {
-      case Operation::write: return note_write(request.record->type->name, log_.append(request.record), out);
+      case Operation::write: return write(request.record, out);
       case Operation::compact: return note_write("snapshot", log_.replace(request.snapshot), out);
       case Operation::emit_held: return hold(Emit{request.record}, out);
       case Operation::emit_with_writes: return emit_with_writes(request.record, out);
@@ -202,6 +212,11 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
 
     const std::uint64_t covered = process_.flush ? process_.flush->through : log_.synced();
     if (log_.written() > covered && !process_.requested) process_.requested = view.now;
+  }
+
+  void write(const RecordPtr& record, Outbox& out) {
+    if (const auto* data = record->as<FileData>()) return log_.write_file_data(data->bytes);
+    note_write(record->type->name, log_.append(record), out);
   }
 
   void note_write(std::string_view what, std::uint64_t bytes, Outbox& out) {
@@ -331,7 +346,8 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
     out.cancel_timer(timer(kNotify));
   }
 
-  std::uint64_t random_prefix() { return Random(draws_.child(kLosses).child(failures_++)).below(log_.unsynced() + 1); }
+  std::uint64_t unsynced_writes() { return files_ ? files_->writes() : log_.unsynced(); }
+  std::uint64_t random_prefix() { return Random(draws_.child(kLosses).child(failures_++)).below(unsynced_writes() + 1); }
 
   void interrupt(const StopPlan& cause, Outbox& out) override {
     if (cause.kind == StopPlan::Kind::kill) return stop(std::nullopt, out);
@@ -369,11 +385,12 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
 
   /// Ends the process. With `keeps` the power fails as well.
   void stop(std::optional<std::uint64_t> keeps, Outbox& out) {
-    const std::uint64_t unsynced = log_.unsynced();
+    const std::uint64_t unsynced = unsynced_writes();
     out.emit(DiskInterrupted{.unsynced = unsynced,
                              .lost = unsynced - std::min(unsynced, keeps.value_or(unsynced)),
                              .held = held_messages(log_.written())});
     if (keeps) log_.lose_power(*keeps);
+    if (keeps && files_) files_->lose_power(*keeps);
     process_ = {};
   }
 
@@ -389,8 +406,10 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
   const std::shared_ptr<const DiskSection> section_;
   const HostRebooted rebooted_;
   const std::shared_ptr<Process> owner_;  ///< null if the agent has no stops
+  const AgentId self_;
   const Stream draws_;
   DiskLog log_;
+  mutable std::unique_ptr<UnsyncedFiles> files_;  ///< null unless the protocol has attached its own files
   Volatile process_;
   AwaitedInputs pending_;
   std::vector<DiskCommand::Slowdown> slowdowns_;

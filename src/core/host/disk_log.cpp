@@ -28,6 +28,11 @@ std::uint64_t DiskLog::replace(std::vector<RecordPtr> snapshot) {
   return add({nullptr, std::move(snapshot), bytes});
 }
 
+void DiskLog::write_file_data(std::uint64_t bytes) {
+  CONCLAVE_ASSERT(size_ == 0);
+  add({nullptr, {}, bytes});
+}
+
 std::uint64_t DiskLog::add(Write write) {
   unsynced_bytes_ += write.bytes;
   return unsynced_.emplace_back(std::move(write)).bytes;

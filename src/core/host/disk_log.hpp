@@ -15,6 +15,8 @@ class DiskLog {
   /// Each returns the size of the write in bytes.
   std::uint64_t append(RecordPtr record);
   std::uint64_t replace(std::vector<RecordPtr> snapshot);
+  /// A write to a file, which leaves no record. Requires a log without records.
+  void write_file_data(std::uint64_t bytes);
 
   /// Makes the writes up to this number durable. Requires synced() <= through <= written().
   void sync(std::uint64_t through);

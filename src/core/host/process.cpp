@@ -261,6 +261,10 @@ bool Process::counts_writes() const {
   return std::ranges::any_of(stops_, [](const Entry& stop) { return stop.plan.after_write.has_value(); });
 }
 
+bool Process::has_power_failure() const {
+  return std::ranges::any_of(stops_, [](const Entry& stop) { return stop.plan.kind == StopPlan::Kind::power_failure; });
+}
+
 bool Process::note_file_change(std::uint64_t write) {
   bool stops = false;
   for (Entry& stop : stops_)

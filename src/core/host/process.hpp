@@ -109,6 +109,7 @@ class Process {
   State state() const;
   /// Whether a stop has `after_write`.
   bool counts_writes() const;
+  bool has_power_failure() const;
   bool has_pause() const { return paused_until_.has_value(); }
   /// Requires has_pause().
   Time paused_until() const { return *paused_until_; }
