@@ -3,7 +3,7 @@
 # The suites hold the tests that need further packages, and most tests of Python agents and external programs. The first entry
 # SUITE:REGEX that matches AREA/NAME counts. `make test` runs the tests of `base`, which has a short one of each feature.
 set(SUITE_RULES
-    "base:python/python_(agent_api|applications|checking|models|streams|structure)$"
+    "base:python/python_(agent_api|application_syncs|applications|checking|models|streams|structure)$"
     "base:reports/folder_code$"
     "base:programs/maelstrom_services$"
     "python:python/|sweeps/analysis$"

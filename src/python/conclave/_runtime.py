@@ -15,7 +15,8 @@ from ._components._reached import reached_code
 from ._declarations._read_only import JsonArray, ReadOnlyDict
 from ._declarations._records import wrap_built_in
 from ._declarations._types import Record
-from ._interpreter import _carried_files, _cleanup, _debugging, _guards, _imports, _open_files, _shared_variables, _waits, _warnings
+from ._interpreter import (_bypassing, _carried_files, _cleanup, _debugging, _guards, _imports, _open_files, _shared_variables,
+                           _waits, _warnings)
 from ._interpreter._cleanup import begin as begin_cleanup
 from ._interpreter._confinement import confine_to
 from ._interpreter._library import Library, active_counters
@@ -44,6 +45,7 @@ def start() -> None:
     _http_clients.install()
     _warnings.install()
     _waits.install()
+    _bypassing.install()
     _imports.after_import("logging", _cleanup.patch_logging)
     _imports.finder.after_imports = _shared_variables.watch_imported_packages
 
@@ -98,11 +100,6 @@ def written_files() -> list[Any]:
     return list(protocol.written_files()) if protocol else []
 
 
-def changed_real_files() -> list[Any]:
-    protocol = sys.modules.get(f"{__package__}._applications._protocol")
-    return list(protocol.changed_real_files()) if protocol else []
-
-
 def logged_connection_errors() -> list[Any]:
     logged = sys.modules.get(f"{__package__}._applications._logged_errors")
     return list(logged.connection_errors.values()) if logged else []
@@ -121,6 +118,9 @@ def run_notes() -> list[list[str]]:
 
 
 def unobserved_exceptions() -> list[Any]:
+    if protocol := sys.modules.get(f"{__package__}._applications._protocol"):
+        protocol.report_compiled_code()
+
     futures = sys.modules.get(f"{__package__}._loop._futures")
     found = [*(futures.take_unobserved() if futures else []), *_warnings.lost_exceptions]
     _warnings.lost_exceptions.clear()

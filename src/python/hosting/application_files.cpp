@@ -1,4 +1,4 @@
-// Examines the files of applications at the end of a run, before their folders are removed.
+// Collects the files of applications at the end of a run, before their folders are removed.
 
 #include <fmt/format.h>
 
@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "core/reporting.hpp"
-#include "core/text/wording.hpp"
 #include "python/guards/failures.hpp"
 #include "python/guards/final_advisories.hpp"
 #include "python/library.hpp"
@@ -19,11 +18,8 @@ namespace {
 class ApplicationFiles final : public FinalAdvisories {
  protected:
   Advisories collect(const RunFacts& facts) const override {
-    Advisories found;
     if (ApplicationOutputs* outputs = ApplicationOutputs::current()) outputs->collect(written_files(facts.roster));
-    for (const Object& each : elements_of(runtime("changed_real_files")().get()))
-      add_real_changes(each, facts.roster.name(each["agent"].as<AgentId>()), found);
-    return found;
+    return {};
   }
 
  private:
@@ -38,32 +34,6 @@ class ApplicationFiles final : public FinalAdvisories {
            path});
     }
     return files;
-  }
-
-  static void add_real_changes(const Object& changes, const std::string& name, Advisories& found) {
-    if (const auto folders = changes["partly_compared"].as<std::vector<std::string>>(); !folders.empty())
-      found.note(
-          "real_files_unchecked",
-          fmt::format("compiled code of {} can have changed real files in {}, where there are too many to compare all",
-                      name, first_file_names(folders)),
-          {{"files", folders}});
-
-    const auto files = changes["files"].as<std::vector<std::string>>();
-    if (files.empty()) return;
-    if (changes["is_attributed"].as<bool>()) {
-      found.warn("real_file_changed",
-                 fmt::format("compiled code of {} has changed {}, which no fault or new run resets: {}; let it write "
-                             "to the working directory instead",
-                             name, counted(files.size(), "real file"), first_file_names(files)),
-                 {{"files", files}});
-    } else {
-      found.note(
-          "real_files_unchecked",
-          fmt::format("{} changed during the run; whether compiled code of an application did that is unknown, because "
-                      "the temporary folder records no access times",
-                      first_file_names(files)),
-          {{"files", files}});
-    }
   }
 };
 

@@ -1,14 +1,11 @@
-"""A run keeps the files that its applications wrote, and names the real files that compiled code has changed."""
+"""A run keeps the files that its applications wrote."""
 
 import json
-import os
-import tempfile
 import textwrap
-import threading
 import unittest
 
 from application_support import ApplicationTest
-from support import CHECK_FAILED, OK, USAGE
+from support import OK, USAGE
 
 PRELUDE = """\
 import ctypes, os, pathlib, tempfile
@@ -61,32 +58,6 @@ class KeptFiles(OutputsTest):
         self.write("out/outputs/app-0/home/table", "mine")
         self.run_program("", code=USAGE)
         self.assertEqual({"home/table": "mine"}, self.kept())
-
-
-class RealFiles(OutputsTest):
-    def test_a_change_by_compiled_code_is_named(self):
-        has_access_times = not os.statvfs(tempfile.gettempdir()).f_flag & os.ST_NOATIME
-        kind, code = ("real_file_changed", CHECK_FAILED) if has_access_times else ("real_files_unchecked", OK)
-        self.write("app/results/report.xml", "mine")
-        self.write("app/large", "x" * (2 << 20))
-        self.write("sibling/deep/old", "mine")
-        for name in ["results/report.xml", "large"] + ["../sibling/deep/new"] * has_access_times:
-            with self.subTest(name):
-                advice = self.run_program(f"compiled_write(here / {name!r}); (here / 'results/report.xml').read_text()", code=code)
-                self.assertIn(f"`{(self.folder / 'app' / name).resolve()}`", advice[kind])
-
-    def test_a_change_by_another_program_is_not_blamed_on_the_application(self):
-        edited, is_over = [self.write(name, "mine") for name in ("app/results/notes", "sibling/notes")], threading.Event()
-
-        def edit():
-            while not is_over.wait(0.001):
-                for file in edited:
-                    file.write_text("edited")
-        editor = threading.Thread(target=edit)
-        editor.start()
-        self.addCleanup(editor.join)
-        self.addCleanup(is_over.set)
-        self.assertNotIn("real_file_changed", self.run_program("[each.stat() for each in here.parent.rglob('notes')]"))
 
 
 if __name__ == "__main__":

@@ -91,6 +91,15 @@ class Memory(ApplicationTest):
         self.assertEqual({"node[0]": ["1"], "node[1]": ["1"]}, self.output())
         self.assertEqual({}, self.advice)
 
+    def test_a_killed_process_loses_the_state_of_an_installed_package(self):
+        self.write("site-packages/registry.py", "known = []\n")
+        self.write("site-packages/plugin.py", "from registry import known\n")
+        self.environment["PYTHONPATH"] = str(self.folder / "site-packages")
+        self.application("import plugin, registry, time; plugin.known.append(1); print(registry.known); time.sleep(2)",
+                         more="faults: [{ behaviour: process_kill, agents: node, at: 1s, lasts: 1s }]")
+        self.assertEqual({"node[0]": ["[1]", "[1]"]}, self.output())
+        self.assertEqual({}, self.advice)
+
     def test_a_package_that_keeps_the_standard_streams_writes_as_the_running_process(self):
         self.write("site-packages/banner.py", "from sys import stderr, stdout\n")
         self.environment["PYTHONPATH"] = str(self.folder / "site-packages")
@@ -99,6 +108,12 @@ class Memory(ApplicationTest):
 
 
 class Folders(ApplicationTest):
+    def test_compiled_code_cannot_remove_a_real_file(self):
+        file = self.write("mine.txt", "")
+        self.application(f"import ctypes; ctypes.CDLL(None).unlink({bytes(file)!r})")
+        self.run_json("run.yaml", code=CHECK_FAILED)
+        self.assertTrue(file.exists())
+
     def test_each_agent_gets_a_copy_and_the_result_folder_has_all_inputs(self):
         self.write("project/data/deep/start.txt", "given")
         self.write("project/shop/__init__.py", "")

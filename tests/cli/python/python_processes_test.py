@@ -120,11 +120,10 @@ class Notes(ProcessTest):
 
 
 class CompiledCode(ProcessTest):
-    def test_a_wait_fails_the_agent_and_the_library_gets_a_note(self):
+    def test_a_wait_fails_the_agent(self):
         self.main("zmq.Context.instance().socket(zmq.PULL).recv()\n", "import zmq\n", scenario=ALONE)
         result = self.simulate(code=CHECK_FAILED)
         self.assertRegex(result["checks"][0]["detail"], r"(?s)peer\[0\].*waits in compiled code.*mine.py\", line \d+, in main")
-        self.assertIn("bypassing_library", [each["kind"] for each in result["advisories"]])
 
     def test_a_wait_that_no_signal_ends(self):
         self.main("""

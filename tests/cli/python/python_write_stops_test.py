@@ -73,7 +73,6 @@ class WriteStops(ApplicationTest):
     def test_a_kill_falls_after_each_change_of_a_file(self):
         self.assert_states(FILES, [{"a": ""}, {"a": "12"}, {"a": "12", "b": ""},
                                    *({"a": text, "b": "12"} for text in ("12", "", "345", "34", "3")), {"b": "3"}, {}])
-        self.assertNotIn("unsynced_files_kept", self.advice)
 
     def test_a_kill_falls_after_each_commit(self):
         self.assert_states(DATABASE, [list(range(1, last + 1)) for last in (0, 0, 2, 3, 5, 6, 7, 0)])
@@ -101,15 +100,14 @@ print(open("a").read()) if time.monotonic() else asyncio.run(main())
         self.scenario(group("reader", "reader.py"), group("node", "main.py"), more=faults(kill(3)))
         self.assertEqual({"reader[0]": ["['before']"], "node[0]": ["12"]}, self.output())
 
-    def test_writes_count_across_lives_and_a_power_failure_states_its_limit(self):
+    def test_writes_count_across_lives(self):
         self.application("""
             with open("a", "ab", 0) as file:
                 for digit in b"123":
                     file.write(bytes([digit]))
             print(open("a").read())
-            """, more=faults(kill(2), kill(4, behaviour="power_failure")))
+            """, more=faults(kill(2), kill(4, behaviour="power_failure") | {"keeps": "all"}))
         self.assertEqual({"node[0]": ["112123"]}, self.output())
-        self.assertIn("fsync", self.advice["unsynced_files_kept"])
 
     def test_segments_have_the_given_size_within_the_period(self):
         self.write("reader.py", READER)

@@ -10,24 +10,21 @@ from .._stdlib._determinism import START_OF_RUN
 from ._initial_files import SMALL_FILES_MAX
 from ._mirror import Mirror
 from ._sources import Sources
-
-# Unless they are set, programs derive these folders from HOME and TMPDIR.
-_FOLDER_VARIABLES = ("XDG_CACHE_HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME", "XDG_RUNTIME_DIR", "TMP", "TEMP")
-_LASTING_FOLDERS = ("HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME")
+from ._unsynced import UnsyncedWrites
 
 
 class AgentFolder:
-    def __init__(self, path: str, sources: Sources) -> None:
+    def __init__(self, path: str, sources: Sources, is_guarded: bool) -> None:
         """Creates the folder."""
         self.path, self._initial = path, sources.initial_files
-        self.variables = {name: os.path.join(path, name.lower()) for name in _FOLDER_VARIABLES if name in os.environ}
-        self.variables |= {"HOME": os.path.join(path, "home"), "TMPDIR": os.path.join(path, "tmp")}
+        self.variables = {"HOME": os.path.join(path, "home"), "TMPDIR": os.path.join(path, "tmp")}
+        self.unsynced: UnsyncedWrites | None = None  # they outlast a process that is killed
 
         with _open_files.copying():
             for folder in self.variables.values():
                 os.makedirs(folder)
                 os.utime(folder, (START_OF_RUN, START_OF_RUN))
-            self.mirror = Mirror(os.path.join(path, _open_files.MIRROR_NAME))
+            self.mirror = Mirror(os.path.join(path, _open_files.MIRROR_NAME), is_guarded)
             self._copy_initial_files()
             self._add_source(sources.source)
 
@@ -44,10 +41,8 @@ class AgentFolder:
 
         Temporary files and caches are left out. Requires _open_files.copying().
         """
-        names: dict[str, str] = {}
-        for variable in _LASTING_FOLDERS:
-            if folder := self.variables.get(variable):
-                names |= {path: variable.lower() + path.removeprefix(folder) for path in self._written_below(folder)}
+        home = self.variables["HOME"]
+        names = {path: "home" + path.removeprefix(home) for path in self._written_below(home)}
 
         mirrored = [path for path in self._written_below(self.mirror.top) if path not in names]
         project = os.path.commonpath([self.source, *mirrored])
@@ -90,3 +85,5 @@ class AgentFolder:
         with contextlib.suppress(OSError):
             if len(os.listdir(os.path.dirname(source))) <= SMALL_FILES_MAX:
                 self.mirror.fill(os.path.dirname(self.mirror.top + source))
+                if not self.mirror.is_guarded:
+                    self.mirror.copy_ahead(os.path.dirname(source))

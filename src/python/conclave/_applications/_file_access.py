@@ -1,6 +1,6 @@
 """Sees each path before a process uses it. It prepares the paths in the mirror, and reports or refuses changes elsewhere.
 
-This guards against accidents. It is no sandbox, because compiled code raises no audit events.
+Compiled code raises no audit events, so it has a guard of its own (_compiled_code.py).
 """
 
 import errno
@@ -14,16 +14,18 @@ from .._stdlib._file_times import is_stamping
 from ._file_changes import FileChanges
 from ._mirror import Mirror
 from ._stubs import real_entry_of
+from ._syncs import Syncs
 
 REPORTS_MAX = 10  # in one execution
 _SQLITE_SUFFIXES = ("-wal", "-shm", "-journal")
+_SQLITE_WAL_HEADER = (18, b"\x02")  # the offset and the value of the byte that marks the journal mode WAL
 _OPERATIONS = {"os.remove": "remove", "os.rmdir": "remove", "os.rename": "rename", "os.truncate": "truncate", "os.mkdir": "create",
                "os.symlink": "create", "os.link": "create"}  # the events after which a stop can fall
 _LISTINGS = ("os.listdir", "os.scandir", "os.chdir")
-EVENTS = frozenset({"open", "sqlite3.connect", "ctypes.dlopen", *_LISTINGS, *CHANGES})
+EVENTS = frozenset({"open", "sqlite3.connect", "ctypes.dlopen", "mmap.__new__", *_LISTINGS, *CHANGES})
 
 reported: set[str] = set()  # the actions that the current execution has reported
-changed_outside: set[str] = set()  # the real paths that Python code has changed in this execution
+changed_outside: set[str] = set()  # the real paths that applications have changed in this execution
 
 
 def is_private(path: str) -> bool:
@@ -41,11 +43,17 @@ def _operation_of_open(path: str, flags: int) -> str | None:
     return "truncate" if empties else None
 
 
+def _has_write_ahead_log(database: str) -> bool:
+    offset, mark = _SQLITE_WAL_HEADER
+    with open(database, "rb") as file:
+        return file.read(offset + 1)[offset:] == mark
+
+
 class FileAccess:
     """Prepares, counts and reports the file operations of one process."""
 
-    def __init__(self, mirror: Mirror, refuses: bool, changes: FileChanges | None) -> None:
-        self.mirror, self._refuses, self.changes = mirror, refuses, changes
+    def __init__(self, mirror: Mirror, refuses: bool, changes: FileChanges | None, syncs: Syncs) -> None:
+        self.mirror, self.refuses, self.changes, self.syncs = mirror, refuses, changes, syncs
 
     def audit(self, event: str, arguments: tuple[Any, ...]) -> None:
         """Takes one of EVENTS. Raises OSError."""
@@ -55,8 +63,12 @@ class FileAccess:
                          for each in CHANGES[event]]
                 if event == "os.rename" and not is_private(paths[1]):
                     self.mirror.copy_file(paths[0])  # a stub could replace its own real file
-                if self.changes and all(map(_can_succeed, CHANGES[event], paths)):
+                if (self.changes or self.syncs.unsynced) and all(map(_can_succeed, CHANGES[event], paths)):
                     self._count(_OPERATIONS.get(event), paths[-1])
+                    self._note_unsynced(event, paths, arguments)
+            elif event == "mmap.__new__":
+                if self.syncs.unsynced:
+                    self.syncs.unsynced.count_as_synced(absolute(arguments[0]), is_mapped=True)
             elif event in _LISTINGS:
                 if is_private(path := absolute(os.curdir if arguments[0] is None else arguments[0])):
                     self.mirror.fill(self.mirror.resolve(path))
@@ -77,6 +89,16 @@ class FileAccess:
             resolved = self._prepare_change(path, WRITE)
             if self.changes and (operation := _operation_of_open(resolved, flags)):
                 self._count(operation, resolved)
+            if self.syncs.unsynced and flags & os.O_TRUNC and not flags & os.O_EXCL:
+                self.syncs.unsynced.before_truncation(resolved, 0)
+
+    def _note_unsynced(self, event: str, paths: list[str], arguments: tuple[Any, ...]) -> None:
+        if not self.syncs.unsynced:
+            return
+        if event == "os.truncate":
+            self.syncs.unsynced.before_truncation(paths[0], arguments[1])
+        elif event == "os.remove" or (event == "os.rename" and paths[0] != paths[1]):
+            self.syncs.unsynced.before_removal(paths[-1])
 
     def _count(self, operation: str | None, path: str) -> None:
         """A change of attributes has no operation. It is not counted, but a stop prevents it."""
@@ -90,7 +112,15 @@ class FileAccess:
         self._prepare_open(path := absolute(name), os.O_RDWR | os.O_CREAT if writes else os.O_RDONLY)
         if self.changes and path:
             self.changes.database_files.update(self.mirror.resolve(path) + suffix for suffix in ("", *_SQLITE_SUFFIXES))
-        if is_private(path) and not real_entry_of(resolved := self.mirror.resolve(path)):
+        if not is_private(path):
+            return
+
+        resolved = self.mirror.resolve(path)
+        if self.syncs.unsynced and writes:
+            self.syncs.unsynced.count_as_synced(resolved)
+        if (real := real_entry_of(resolved)) and _has_write_ahead_log(real):  # even a reader creates files beside it
+            self.mirror.copy_file(resolved)
+        if not real_entry_of(resolved):
             for suffix in _SQLITE_SUFFIXES:
                 self.mirror.copy_file(self.mirror.resolve(resolved + suffix))
 
@@ -108,22 +138,24 @@ class FileAccess:
             if change.follows:
                 self.mirror.copy_file(path)
         elif not holds_no_data(path) and change.existing in (None, os.path.lexists(path)):
-            self._report(path, change.words.format(path))
+            report_change(path, change.words.format(path), self.refuses)
         return path
 
-    def _report(self, path: str, action: str) -> None:
-        kind = "refused_operation" if self._refuses else "shared_file"
-        if len(reported) < REPORTS_MAX:
-            reported.add(action)
 
-        if action not in reported:
-            remark(kind, f"only the first {REPORTS_MAX} changes outside the folders of applications are listed")
-        elif self._refuses:
-            remark(kind, f"refused: an application would have {action}, which is outside its folder")
-        else:
-            remark(kind, f"an application has {action}, which is outside its folder, so all agents share it, and no fault or new "
-                   "run resets it: use a path that is relative to the working directory, or remove `outside_changes: report`")
+def report_change(path: str, action: str, refuses: bool) -> None:
+    """Raises PermissionError if it refuses the change."""
+    kind = "refused_operation" if refuses else "shared_file"
+    if len(reported) < REPORTS_MAX:
+        reported.add(action)
 
-        if self._refuses:
-            raise PermissionError(errno.EACCES, "outside the application's folder, and `outside_changes` is `refuse`", path)
-        changed_outside.add(path)
+    if action not in reported:
+        remark(kind, f"only the first {REPORTS_MAX} changes outside the folders of applications are listed")
+    elif refuses:
+        remark(kind, f"refused: an application would have {action}, which is outside its folder")
+    else:
+        remark(kind, f"an application has {action}, which is outside its folder, so all agents share it, and no fault or new "
+               "run resets it: use a path that is relative to the working directory, or remove `outside_changes: report`")
+
+    if refuses:
+        raise PermissionError(errno.EACCES, "outside the application's folder, and `outside_changes` is `refuse`", path)
+    changed_outside.add(path)

@@ -22,7 +22,7 @@ from .._interpreter import _open_files
 from .._stdlib._determinism import START_OF_RUN
 from ._initial_files import SMALL_BYTES_MAX, SMALL_FILES_MAX
 from ._listings import Role, entries_of
-from ._stubs import STUB_MARK, RealChanges, make_stub, real_entry_of, target_of
+from ._stubs import make_stub, real_entry_in, real_entry_of, target_of
 
 LINKS_MAX = 40  # in one path, as on Linux
 
@@ -35,14 +35,14 @@ def _keeping_times(folder: str) -> Iterator[None]:
 
 
 class Mirror:
-    def __init__(self, top: str) -> None:
-        self.top = top
+    def __init__(self, top: str, is_guarded: bool) -> None:
+        """Only if compiled code is guarded can it reach the real files."""
+        self.top, self.is_guarded = top, is_guarded
         self.changed: set[str] = set()  # the resolved paths that the program has changed
         self.modules: dict[str, str] = {}  # the `__file__` of each module, by the real file that its code names
         self._sparse: dict[str, set[str]] = {top: set()}  # by folder, the names that have been looked up
         self._originals: dict[str, str] = {}  # the real path of each file that has been copied
         os.mkdir(top)
-        self.real_changes = RealChanges(top)
 
     def add_folder(self, real: str) -> None:
         """Makes it and its parents sparse folders, as far as they have not been looked up."""
@@ -71,8 +71,7 @@ class Mirror:
                 target = os.path.realpath(real)
                 os.symlink(target if target.startswith("/dev/") else self.top + target, path)
             elif stat.S_ISDIR(mode) or stat.S_ISREG(mode):
-                make_stub(path, real)
-                self.real_changes.stubs[path] = real
+                make_stub(path, real, self.is_guarded)
 
     def fill(self, folder: str) -> None:
         """Gives a sparse folder all its entries."""
@@ -120,9 +119,9 @@ class Mirror:
                     self.add_stub(entry, entry.removeprefix(self.top))
 
             target = target_of(entry)
-            if target.startswith(STUB_MARK):
-                if os.path.isdir(target):
-                    self._replace_by_folder(entry, target.removeprefix(STUB_MARK))
+            if real := real_entry_in(target):
+                if os.path.isdir(real):
+                    self._replace_by_folder(entry, real)
             elif target and (names or follows) and links < LINKS_MAX:
                 names += target.split(os.sep)[::-1]
                 entry, links = "" if os.path.isabs(target) else done, links + 1
@@ -132,7 +131,6 @@ class Mirror:
     def copy_file(self, path: str) -> None:
         """Has no effect unless the resolved path is a stub. If it raises OSError, the stub remains."""
         if real := real_entry_of(path):
-            self.real_changes.check(path)
             copy = shutil.copy(real, f"{self.top}.partial")
             os.utime(copy, (START_OF_RUN, START_OF_RUN))
             with _keeping_times(os.path.dirname(path)):
@@ -144,13 +142,12 @@ class Mirror:
 
     def prepare_read(self, path: str) -> None:
         """Records the real file as an input. A small one is copied, so that its locks are the agent's own."""
-        if (real := real_entry_of(path)) and os.path.getsize(real) <= SMALL_BYTES_MAX:
+        if (real := real_entry_of(path)) and (os.path.getsize(real) <= SMALL_BYTES_MAX or not self.is_guarded):
             self.copy_file(path)
         if path not in self.changed:
             _open_files.note_use(real or self._originals.get(path))
 
     def _replace_by_folder(self, stub: str, real: str) -> None:
-        self.real_changes.check(stub)
         with _keeping_times(os.path.dirname(stub)):
             os.remove(stub)
             os.mkdir(stub)

@@ -69,8 +69,7 @@ def _stat(original: Callable[..., Any], follows: bool, path: Any, **options: Any
 
 
 def _look_up(original: Callable[..., Any], path: Any, *arguments: Any, **options: Any) -> Any:
-    _real_file(path, options.get("dir_fd"), follows=True)
-    return original(path, *arguments, **options)
+    return original(_real_file(path, options.get("dir_fd"), follows=True) or path, *arguments, **options)
 
 
 def _open(original: Callable[..., Any], path: Any, *arguments: Any, **options: Any) -> Any:

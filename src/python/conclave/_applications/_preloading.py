@@ -8,35 +8,29 @@ import builtins
 import contextlib
 import functools
 import importlib
-import os
 from importlib.machinery import PathFinder
 from typing import Iterable
 
-from . import _dependents, _output
+from . import _dependents, _environment, _output
 from ._sources import Sources
 
 
 def preload(sources: Sources, run: str, arguments: Iterable[str], environment: Iterable[str], fresh: Iterable[str]) -> None:
     """An import that fails is repeated in the run, which reports it."""
-    variables = {name: value for name, _, value in (each.partition("=") for each in environment) if name and "{" not in value}
-    outer = dict(os.environ)
-    os.environ.update(variables)
     outer_import = builtins.__import__
     setattr(builtins, "__import__", _dependents.recording_import)
 
     try:
-        importer = _Importer(sources, {*fresh})
-        first = run.removesuffix(".py").partition(":")[0]
-        if sources.module_named(first) is not None or ":" in run or _is_package(first):
-            importer.visit(first)
-        for argument in arguments:
-            if sources.module_named(argument.partition(":")[0]) is not None:
-                importer.visit(argument.partition(":")[0])
+        with _environment.for_imports(environment):
+            importer = _Importer(sources, {*fresh})
+            first = run.removesuffix(".py").partition(":")[0]
+            if sources.module_named(first) is not None or ":" in run or _is_package(first):
+                importer.visit(first)
+            for argument in arguments:
+                if sources.module_named(argument.partition(":")[0]) is not None:
+                    importer.visit(argument.partition(":")[0])
     finally:
         setattr(builtins, "__import__", outer_import)
-        for name in variables:
-            os.environ.pop(name, None)
-        os.environ.update({name: outer[name] for name in variables if name in outer})
 
 
 def _is_package(name: str) -> bool:

@@ -18,19 +18,22 @@ import weakref
 from importlib.machinery import ModuleSpec
 from typing import Any, Callable, NoReturn
 
-from .._interpreter import _open_files
+from .._interpreter import _cleanup, _open_files
 from .._interpreter._cleanup import Cleanup
 from .._interpreter._imports import finder, is_installed
 from .._interpreter._warnings import refused, remark
 from .._native import native
 from .._stdlib._file_times import FileTimes
 from .._stdlib._seeding import ImportScope
-from . import _dependents, _final_state, _logged_errors, _output, _write_calls
+from . import _compiled_code, _dependents, _environment, _final_state, _logged_errors, _output, _write_calls
 from ._agent_folder import AgentFolder
+from ._compiled_code import file_of
 from ._file_access import FileAccess
 from ._file_changes import FileChanges
 from ._sources import Loader, Sources, is_known, original_module
+from ._syncs import Syncs
 from ._test_runners import PYTEST_OPTIONS
+from ._unsynced import UnsyncedWrites
 
 FIRST_PROCESS_ID = 1 << 23  # above all real process ids
 _LOGGER_SETTINGS = ("handlers", "filters", "level", "propagate", "disabled", "_cache")
@@ -39,8 +42,8 @@ current: "Process | None" = None
 
 
 class Process:
-    def __init__(self, loop: Any, files: AgentFolder, sources: Sources, fresh: tuple[str, ...], *, refuses_changes: bool,
-                 expected_state: str) -> None:
+    def __init__(self, loop: Any, disk: Any, files: AgentFolder, sources: Sources, fresh: tuple[str, ...], *,
+                 refuses_changes: bool, expected_state: str) -> None:
         folder = files.path
         self.logged_errors = _logged_errors.LoggedErrors(loop, sources.installed_program)
         self.lines = _output.Lines(native.name(loop.agent))
@@ -50,9 +53,12 @@ class Process:
 
         self._loop, self._folder, self._files, self._program = loop, folder, files, sources.installed_program
         self._changes = FileChanges(loop, folder, self.lines) if native.reports_file_changes() else None
-        if self._changes:
+        if not files.unsynced and (native.can_lose_power() or native.syncs_take_time()):
+            files.unsynced = UnsyncedWrites(folder, native.can_lose_power())
+            native.attach_unsynced_files(files.unsynced)
+        if self._changes or files.unsynced:
             _write_calls.install()
-        self._access = FileAccess(files.mirror, refuses_changes, self._changes)
+        self._access = FileAccess(files.mirror, refuses_changes, self._changes, Syncs(loop, disk, files.unsynced))
 
         self._expected_state = expected_state
         self._state_when_killed: _final_state.FinalProcess | None = None
@@ -65,22 +71,22 @@ class Process:
         self._timeout: float | None = None  # the default timeout of sockets that is not in place
         self._file_times = FileTimes(loop.agent, folder)
 
-    def configure(self, argv: list[str], environment: dict[str, str], number: int, exit_now: Callable[..., Any]) -> None:
+    def configure(self, argv: list[str], environment: list[str], number: int, exit_now: Callable[..., Any]) -> None:
         """Call it on the main thread. `number` differs from all other processes'."""
         temporary, main = self._files.variables["TMPDIR"], threading.current_thread()
         main.name = "MainThread"
 
-        variables = {**os.environ, **self._files.variables, **environment}
+        variables = _environment.of_process(self._files.variables, environment)
         variables["PYTEST_ADDOPTS"] = f"{PYTEST_OPTIONS} {variables.get('PYTEST_ADDOPTS', '')}"
         encoded = {os.fsencode(name): os.fsencode(value) for name, value in variables.items()}
+        self._compiled_environment = _environment.for_compiled_code(variables)
 
         own: list[tuple[object, dict[str, object]]] = [
             (sys, {"argv": argv, "path": [self._files.source, *sys.path], "stdin": io.TextIOWrapper(io.BytesIO()),
                    "stdout": _output.stream, "stderr": _output.stream}),
             (builtins, {"__import__": _dependents.recording_import}),
             (_open_files, {"application": self._access}), (_logged_errors, {"current": self.logged_errors}),
-            (os, {"putenv": _ignore, "unsetenv": _ignore, "getpid": lambda: FIRST_PROCESS_ID + number, "_exit": exit_now,
-                  "fsync": _ignore, "fdatasync": _ignore}),
+            (os, {"putenv": _ignore, "unsetenv": _ignore, "getpid": lambda: FIRST_PROCESS_ID + number, "_exit": exit_now}),
             (os.environ, {"_data": encoded}), (os.environb, {"_data": encoded}),
             (tempfile, {"tempdir": temporary, "_name_sequence": None}),
             (logging, {"_handlerList": [], "_handlers": weakref.WeakValueDictionary()}), (logging.root.manager, {"_disable": 0}),
@@ -104,11 +110,22 @@ class Process:
         self._module_count = len(sys.modules)
         self._file_times.enter()
 
+        native.enter_environment(self._compiled_environment)
+        native.set_guard_refuses_changes(self._access.refuses)
+        native.set_guarded_step(True)
+
     def leave(self) -> None:
         global current
         current = None
+        native.set_guarded_step(False)
+        native.leave_environment()
+
         if self._changes:
             self._changes.end_step()
+        if _cleanup.is_crashing():
+            native.take_guard_findings()  # a real crash runs no code
+        else:
+            _compiled_code.report_findings(self._loop.agent, native.true_ns())
 
         with contextlib.suppress(FileNotFoundError):
             self._working_folder = os.getcwd()
@@ -164,7 +181,7 @@ class Process:
             self._module_names.update(_python_modules_of(dependents))
 
         for name, module in list(sys.modules.items()):
-            if name not in self._module_names and (file := _file_of(module)).startswith(self._folder + os.sep):
+            if name not in self._module_names and (file := file_of(module)).startswith(self._folder + os.sep):
                 self._module_names.add(name)
                 _note_unless_listed(name, file)
 
@@ -199,15 +216,10 @@ class Process:
         self.exit_functions[:] = [each for each in self.exit_functions if each[0] != function]
 
 
-def _file_of(module: object) -> str:
-    """It does not make a lazy module load itself."""
-    return str(object.__getattribute__(module, "__dict__").get("__file__")) if issubclass(type(module), types.ModuleType) else ""
-
-
 def _python_modules_of(packages: set[str]) -> list[str]:
     """Lists the imported modules of these packages. A compiled module cannot be executed twice."""
     return [name for name, module in list(sys.modules.items())
-            if name.partition(".")[0] in packages and not _file_of(module).endswith(".so")]
+            if name.partition(".")[0] in packages and not file_of(module).endswith(".so")]
 
 
 def _move(spec: ModuleSpec, file: str) -> None:

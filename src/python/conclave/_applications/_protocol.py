@@ -21,7 +21,7 @@ from .._interpreter._imports import after_import
 from .._loop._threads import require_greenlet
 from .._native import native
 from .._net._packets import StreamCut, StreamData, StreamReset
-from . import _file_access, _logged_errors, _mirror_calls, _test_runners
+from . import _compiled_code, _dependents, _environment, _file_access, _logged_errors, _mirror_calls, _syncs, _test_runners
 from ._agent_folder import AgentFolder
 from ._final_state import FinalProcess
 from ._placeholders import expand
@@ -34,6 +34,7 @@ _sources: dict[tuple[object, ...], Sources] = {}  # by the options that determin
 
 _open_files.application_events = _file_access.EVENTS
 _mirror_calls.install()
+_syncs.install()
 _logged_errors.install()
 after_import("unittest", _test_runners.patch_unittest)
 
@@ -49,10 +50,12 @@ class _Execution:
     def __init__(self) -> None:
         self.root = RootFolder()
         _open_files.private_folder = self.root.path + os.sep
+        self.is_guarded: bool = native.begin_call_guard(os.fsencode(self.root.path))
         self.folders: dict[int, list[AgentFolder]] = collections.defaultdict(list)  # by agent; the last one is in use
         self.latest: dict[int, Process] = {}  # by agent
         self.lives: collections.Counter[int] = collections.Counter()
         self.processes: list[Process] = []
+        _shared_variables.find_changed_packages()  # an earlier execution of a search has used them
         _cleanup.at_end_of_execution.append(self._end)
 
         if _descriptors.has_searched_old_objects:  # the collection at each process's end must skip them
@@ -62,7 +65,8 @@ class _Execution:
 
     def folder_of(self, agent: int, is_kept: bool, sources: Sources) -> AgentFolder:
         if not (is_kept and self.folders[agent]):
-            self.folders[agent].append(AgentFolder(os.path.join(self.root.path, str(len(self.processes))), sources))
+            path = os.path.join(self.root.path, str(len(self.processes)))
+            self.folders[agent].append(AgentFolder(path, sources, self.is_guarded))
         return self.folders[agent][-1]
 
     def _end(self) -> None:
@@ -88,14 +92,16 @@ class Application(Agent):
     """Runs an unchanged Python program as a process, with its own memory and its own folder.
 
     The user's modules, and the package that `run` names, are executed afresh for each agent and each life. Other installed packages
-    are shared, unless `fresh` lists them. The folder has the working directory, the home and a copy of the files around the script.
+    are shared, unless `fresh` lists them or a restart finds their variables changed. The folder has the working directory, the home
+    and a copy of the files around the script. A power failure undoes the writes that no `fsync` has covered.
     Every restart loses the memory. The folder is erased only by `state: lost`. In `arguments` and `environment`, `{rank}`,
     `{count}`, `{host}`, `{hosts}`, `{peers}` and `{hosts.GROUP}` are replaced; `{peers:80}` adds a port to each host, and
     `{*peers}` gives one argument for each.
     """
     run: str = option(meaning="a script such as `shop.py`, a module as for `python -m`, or a function such as `shop:main`")
     arguments: list[str] = option([], "the command line after the script or the module")
-    environment: list[str] = option([], "additional environment variables, each as NAME=value")
+    environment: list[str] = option(
+        [], "the environment variables, each as NAME=value, or as NAME to pass on that of your shell; no others are passed on")
     source: str = option(".", "the folder in which `run` and the application's own modules are found; relative to the scenario")
     folder: str | None = option(None, "a folder of which each agent gets a copy as its working directory; by default that is empty")
     fresh: list[str] = option([], "installed packages that are also executed afresh for each agent and each life")
@@ -110,8 +116,8 @@ class Application(Agent):
     def check_options(self) -> None:
         expand(self.arguments, self.id, self.peers, may_split=True)
         for variable in expand(self.environment, self.id, self.peers, may_split=False):
-            if variable.find("=") < 1:
-                raise ValueError(f"`{variable}` in `environment` is not a variable assignment: expected NAME=value")
+            if variable.find("=") < 1 and not variable.isidentifier():
+                raise ValueError(f"`{variable}` in `environment` is not a variable: expected NAME=value, or NAME to pass it on")
         for name in self.fresh:
             if name in sys.stdlib_module_names or name in ("conclave", "greenlet"):
                 raise ValueError(f"`fresh` cannot list `{name}`, because the simulation runs on it")
@@ -133,14 +139,15 @@ class Application(Agent):
         loop = self._conclave_own_loop()
         loop.is_application = True
         _cleanup.applications.add(self.id)
-        process = self._process = Process(loop, folder, sources, tuple(self.fresh), expected_state=self.expected_final_state,
-                                          refuses_changes=self.outside_changes == "refuse" or _confinement.is_confined())
+        refuses_changes = self.outside_changes == "refuse" or _confinement.is_confined()
+        fresh = (*self.fresh, *_packages_with_state(sources, is_restart=execution.lives[self.id] > 0))
+        process = self._process = Process(loop, self.disk, folder, sources, fresh, expected_state=self.expected_final_state,
+                                          refuses_changes=refuses_changes)
 
-        variables = (each.partition("=") for each in expand(self.environment, self.id, self.peers, may_split=False))
         number = execution.lives[self.id] % 256 << 20 | self.id
         execution.lives[self.id] += 1
         process.configure([self.run, *expand(self.arguments, self.id, self.peers, may_split=True)],
-                          {name: value for name, _, value in variables}, number, self._exit)
+                          expand(self.environment, self.id, self.peers, may_split=False), number, self._exit)
 
         execution.processes.append(process)
         execution.latest[self.id] = process
@@ -213,6 +220,19 @@ class Application(Agent):
         return _ApplicationEntry(cls)
 
 
+def _packages_with_state(sources: Sources, is_restart: bool) -> set[str]:
+    """The installed packages whose variables an earlier process has changed, and their dependents. A new process must not find that
+    state, so it executes them afresh. That is impossible if one of them has a compiled module.
+    """
+    if is_restart:
+        _shared_variables.find_changed_packages()
+
+    changed = _shared_variables.changed_packages.intersection(sources.words).difference(_test_runners.RUNNERS)
+    compiled = _compiled_code.compiled_packages() if changed else set()
+    families = [_dependents.with_dependents(package) for package in changed]
+    return {package for family in families if family.isdisjoint(compiled) for package in family}
+
+
 class _ApplicationEntry(_BlockingEntry):
     """The base class takes every method of this package for a default that does nothing."""
 
@@ -243,13 +263,6 @@ class WrittenFile(NamedTuple):
     path: bytes
 
 
-class ChangedRealFiles(NamedTuple):
-    agent: int
-    files: list[str]
-    partly_compared: list[str]
-    is_attributed: bool  # the agent is known to have reached the files
-
-
 def _printable(path: str) -> str:
     return os.fsencode(path).decode(errors="backslashreplace")
 
@@ -261,18 +274,12 @@ def written_files() -> list[WrittenFile]:
             for agent in sorted(folders) for folder in folders[agent][-1:] for name, path in sorted(folder.written_files().items())]
 
 
-@_open_files.copying()
-def changed_real_files() -> list[ChangedRealFiles]:
-    """Each file appears once. Changes of Python code are left out, because they have their own note."""
-    folders = _Execution.current.folders if _Execution.current else {}
-    found, known = [], set(_file_access.changed_outside)
-    for agent, folder in ((agent, folder) for agent in sorted(folders) for folder in folders[agent]):
-        changes = folder.mirror.real_changes
-        changes.check_remaining(folder.source.removeprefix(folder.mirror.top))
-        files, large = (sorted(map(_printable, paths - known)) for paths in (changes.files, changes.partly_compared))
-        found.append(ChangedRealFiles(agent, files, large, changes.knows_followed))
-        known |= changes.files | changes.partly_compared
-    return found
+def report_compiled_code() -> None:
+    """The threads of a library can act after the last step."""
+    if execution := _Execution.current:
+        _compiled_code.report_findings(None, 0)
+        if not execution.is_guarded:
+            _compiled_code.note_unguarded_modules()
 
 
 def read_sources(run: str, source: str, arguments: list[str], environment: list[str], folder: str | None, fresh: list[str]) -> str:
@@ -283,7 +290,7 @@ def read_sources(run: str, source: str, arguments: list[str], environment: list[
     sources = Sources(run, source, [*arguments, *environment], folder, fresh)
     _sources[_key(run, source, arguments, environment, folder, fresh)] = sources
     preload(sources, run, arguments, environment, fresh)
-    return sources.identity()
+    return sources.identity() + _environment.passed_on_identity(environment)
 
 
 def _key(*options: Any) -> tuple[object, ...]:

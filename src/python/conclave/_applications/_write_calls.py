@@ -1,5 +1,6 @@
-"""Shows FileChanges the writes to open files, which raise no audit event."""
+"""Shows FileChanges and UnsyncedWrites the writes to open files, which raise no audit event."""
 
+import fcntl
 import functools
 import gc
 import io
@@ -7,53 +8,105 @@ import os
 import posix
 import stat
 import sys
-from typing import Any, Callable
+from typing import Any, Callable, NamedTuple
 
 from .._interpreter import _open_files
 from .._interpreter._path_changes import absolute, holds_no_data
 
-# The functions of `os`, with the position of the descriptor to which each writes.
-_WRITES = {"write": 0, "pwrite": 0, "writev": 0, "pwritev": 0, "sendfile": 0, "copy_file_range": 1, "splice": 1}
 _STANDARD_ERROR = 2
+
+
+class _Target(NamedTuple):
+    file: Any  # a descriptor or a FileIO
+    length: int
+    offset: int | None = None  # None is the position of the file
+
+
+def _size_of(*buffers: Any) -> int:
+    return sum(memoryview(each).nbytes for each in buffers)
+
+
+def _target_of_copy(src: int, dst: int, count: int, offset_src: Any = None, offset_dst: Any = None, flags: int = 0) -> _Target:
+    return _Target(dst, count, offset_dst)
+
+
+# The functions of `os`, each with a function that takes the same arguments.
+_WRITES: dict[str, Callable[..., _Target]] = {
+    "write": lambda file, data: _Target(file, _size_of(data)),
+    "pwrite": lambda file, data, offset: _Target(file, _size_of(data), offset),
+    "writev": lambda file, buffers: _Target(file, _size_of(*buffers)),
+    "pwritev": lambda file, buffers, offset, flags=0: _Target(file, _size_of(*buffers), None if offset == -1 else offset),
+    "sendfile": lambda out_fd, in_fd, offset, count: _Target(out_fd, count),
+    "copy_file_range": _target_of_copy,
+    "splice": _target_of_copy,
+}
 
 
 @functools.cache
 def install() -> None:
-    """Only a run that counts changes pays for it. Buffered files call these methods of FileIO by their names."""
-    for name, position in _WRITES.items():
+    """Only a run that counts or can lose changes pays for it. Buffered files call these methods of FileIO by their names."""
+    for name, target_of in _WRITES.items():
         if hasattr(os, name):
-            setattr(os, name, staticmethod(_counted(getattr(os, name), "write", position)))
+            setattr(os, name, staticmethod(_watched(getattr(os, name), "write", target_of)))
 
     methods = gc.get_referents(vars(io.FileIO))[0]
-    for name in ("write", "truncate"):
-        methods[name] = _counted(methods[name], name, 0)
+    methods["write"] = _watched(methods["write"], "write", _WRITES["write"])
+    methods["truncate"] = _watched(methods["truncate"], "truncate", lambda file, size=None: _Target(file, 0, size))
     getattr(sys, "_clear_internal_caches" if sys.version_info >= (3, 13) else "_clear_type_cache")()
 
 
-def _counted(original: Callable[..., Any], operation: str, position: int) -> Callable[..., Any]:
+def _watched(original: Callable[..., Any], operation: str, target_of: Callable[..., _Target]) -> Callable[..., Any]:
     @functools.wraps(original)
     def call(*arguments: Any, **options: Any) -> Any:
-        changes = _open_files.file_changes()
-        if not (changes and len(arguments) > position and (path := _file_at(arguments[position], changes.cut_files))):
-            return original(*arguments, **options)
+        access = None if _open_files.is_copying else _open_files.application
+        perform = functools.partial(original, *arguments, **options)
+        if not (access and (access.changes or access.syncs.unsynced)):
+            return perform()
 
-        changes.prepare(operation, path)
-        result = original(*arguments, **options)
-        if result or operation == "truncate":
-            changes.count(operation, path)
-        return result
+        try:
+            target = target_of(*arguments, **options)
+            descriptor = io.FileIO.fileno(target.file) if isinstance(target.file, io.FileIO) else target.file
+            path = _file_at(descriptor, access.changes.cut_files if access.changes else {})
+        except (OSError, OverflowError, TypeError, ValueError):  # the call itself reports it
+            path = ""
+        return _change(access, operation, path, target._replace(file=descriptor), perform) if path else perform()
 
     return call
 
 
-def _file_at(file: Any, cut_files: dict[int, str]) -> str:
-    """Empty unless it is a regular file with a name."""
-    try:
-        descriptor: int = io.FileIO.fileno(file) if isinstance(file, io.FileIO) else file
-        status = posix.fstat(descriptor)
-    except (OSError, OverflowError, TypeError, ValueError):
-        return ""
+def _change(access: Any, operation: str, path: str, target: _Target, perform: Callable[[], Any]) -> Any:
+    if access.changes:
+        access.changes.prepare(operation, path)
 
+    flags = fcntl.fcntl(target.file, fcntl.F_GETFL)
+    unsynced = access.syncs.unsynced if flags & (os.O_WRONLY | os.O_RDWR) else None
+    if unsynced:
+        with _open_files.copying():
+            _note_coming_change(unsynced, operation, path, target, appends=bool(flags & os.O_APPEND))
+
+    result = perform()
+    if unsynced and operation == "write":
+        with _open_files.copying():
+            unsynced.after_write(path, result or 0)
+        if flags & os.O_DSYNC:
+            access.syncs.sync(path)
+
+    if access.changes and (result or operation == "truncate"):
+        access.changes.count(operation, path)
+    return result
+
+
+def _note_coming_change(unsynced: Any, operation: str, path: str, target: _Target, appends: bool) -> None:
+    offset = posix.lseek(target.file, 0, os.SEEK_CUR) if target.offset is None else target.offset
+    if operation == "truncate":
+        unsynced.before_truncation(path, offset)
+    else:
+        unsynced.before_write(path, offset, 0 if appends else target.length)
+
+
+def _file_at(descriptor: int, cut_files: dict[int, str]) -> str:
+    """Empty unless it is a regular file with a name."""
+    status = posix.fstat(descriptor)
     if not stat.S_ISREG(status.st_mode):
         return cut_files.get(descriptor, "")
     path = absolute(descriptor)

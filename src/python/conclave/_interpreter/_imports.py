@@ -56,7 +56,11 @@ class _InstalledLoader:
 
     def exec_module(self, module: Any) -> None:
         module.__loader__ = module.__spec__.loader = self.original
-        native.detached(lambda: self._execute(module))
+        was_guarded = native.set_guarded_step(False)  # as for the packages that are imported before the run
+        try:
+            native.detached(lambda: self._execute(module))
+        finally:
+            native.set_guarded_step(was_guarded)
         finder.installed_imports += 1
         if not ImportScope.current:
             finder.after_imports()

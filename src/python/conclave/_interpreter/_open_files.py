@@ -29,11 +29,6 @@ def copying() -> Iterator[None]:
         is_copying = outer
 
 
-def file_changes() -> Any:
-    """The FileChanges of the process that is running; None unless its changes are counted."""
-    return application.changes if application and not is_copying else None
-
-
 def with_real_paths(text: str) -> str:
     """Replaces the paths in the mirrors of applications by those of the user's own files."""
     if not os.path.basename(private_folder[:-1]) or private_folder not in text:

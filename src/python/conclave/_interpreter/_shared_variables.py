@@ -1,7 +1,7 @@
 """Finds the variables of modules through which agents, or the lives of one agent, share state that real processes would not.
 
 The user's modules are compared before and after steps. That is slow, so after the first steps only a sample of them is inspected,
-and a change in another step has an unknown author. Installed packages are compared only at the end of the run.
+and a change in another step has an unknown author. Installed packages are compared only at restarts and between executions.
 
 Only a search has several executions in one process. After the first, it compares only their beginnings with their ends, until a
 variable has changed. State in closures and in compiled objects is not seen.
@@ -144,6 +144,7 @@ _lives: dict[int, _Life] = {}  # the latest life of each agent
 _instances: collections.Counter[type] = collections.Counter()  # by protocol
 _applications: collections.Counter[str] = collections.Counter()  # the number of processes that name each package
 _installed: dict[str, _Snapshot] = {}  # by module, from before any application has used it
+changed_packages: set[str] = set()  # like their changes, this outlasts an execution
 _is_inspecting = True  # whether the steps of this execution are inspected
 _has_inspected = False  # whether an execution of this process has been inspected
 _has_seen_change = False  # whether this process has seen a variable change
@@ -152,7 +153,7 @@ _has_seen_change = False  # whether this process has seen a variable change
 def begin_execution(user_modules: Iterable[str]) -> None:
     global _user_modules, _latest, _latest_entry, _values_compared, _has_skipped
     _user_modules, _latest, _latest_entry, _values_compared, _has_skipped = tuple(user_modules), None, None, 0, False
-    holders: list[Any] = [_authors, _lives, _instances, _applications, _installed]
+    holders: list[Any] = [_authors, _lives, _instances, _applications]
     for holder in holders:
         holder.clear()
 
@@ -210,9 +211,9 @@ def after_step(agent: int) -> int:
 
 def add_application(names: Iterable[str]) -> None:
     """Takes the names under which it may import installed packages."""
-    if native.gives_advice():
-        _applications.update(name for name in names if name not in sys.stdlib_module_names and name not in (PACKAGE, "__main__"))
-        watch_imported_packages()
+    packages = [name for name in names if name not in sys.stdlib_module_names and name not in (PACKAGE, "__main__")]
+    _applications.update(packages)
+    watch_imported_packages()
 
 
 def watch_imported_packages() -> None:
@@ -222,6 +223,13 @@ def watch_imported_packages() -> None:
     for module in list(sys.modules):
         if module not in _installed and module.partition(".")[0] in _applications and module not in _user_modules:
             _installed[module] = _Snapshot([module])
+
+
+def find_changed_packages() -> None:
+    """Updates `changed_packages`. Requires that no application is running."""
+    for module, earlier in _installed.items():
+        if (package := module.partition(".")[0]) not in changed_packages and _Snapshot([module]).changes_since(earlier):
+            changed_packages.add(package)
 
 
 def report() -> None:
@@ -241,11 +249,11 @@ def report() -> None:
 
     changed: dict[str, list[str]] = collections.defaultdict(list)
     for module, earlier in _installed.items():
-        if _applications[package := module.partition(".")[0]] > 1:
+        if _applications[package := module.partition(".")[0]] > 1 and native.gives_advice():
             changed[package] += _Snapshot([module]).changes_since(earlier)
     for package, names in changed.items():
         if names:
-            remark("shared_library", f"all applications share the installed package `{package}`, and have changed "
+            remark("shared_library", f"several applications have shared the installed package `{package}`, and have changed "
                    f"{_listed(names)}: if that is more than a cache, add `fresh: [{package}]`")
 
 

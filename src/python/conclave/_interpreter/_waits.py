@@ -1,7 +1,6 @@
 """Waits in compiled code, which are outside the simulation. The simulator (wait_watchdog.hpp) finds them, and sends a signal."""
 
 import faulthandler
-import functools
 import importlib
 import signal
 from types import FrameType
@@ -9,15 +8,7 @@ from types import FrameType
 from .._native import native
 from . import _cleanup
 from ._guards import in_debugger
-from ._imports import after_import
-from ._warnings import Unobserved, import_remarks, lost_exceptions
-
-# Libraries whose sockets, threads or timers are in compiled code, by the name of their module.
-BYPASSING_LIBRARIES = {
-    "zmq": "ZeroMQ", "grpc": "gRPC", "psycopg2": "psycopg2", "psycopg": "Psycopg", "MySQLdb": "mysqlclient", "pyodbc": "pyodbc",
-    "confluent_kafka": "librdkafka", "pycurl": "libcurl", "curl_cffi": "libcurl", "gevent": "gevent", "ray": "Ray", "mpi4py": "MPI",
-    "pynng": "NNG", "granian": "Granian", "pylibmc": "libmemcached",
-}
+from ._warnings import Unobserved, lost_exceptions
 
 
 class UnsimulatedWait(BaseException):
@@ -28,13 +19,6 @@ def install() -> None:
     interruption, stack_request = native.wait_signals()
     signal.signal(interruption, _interrupt)
     faulthandler.register(stack_request, file=2, all_threads=False)
-    for name in BYPASSING_LIBRARIES:
-        after_import(name, functools.partial(_note_library, name))
-
-
-def _note_library(name: str, module: object) -> None:
-    import_remarks[f"the module `{name}` is imported, and {BYPASSING_LIBRARIES[name]} bypasses the simulation: its connections and "
-                   "timers are real, no fault applies to them, and a call that waits fails the run"] = "bypassing_library"
 
 
 def _interrupt(number: int, frame: FrameType | None) -> None:

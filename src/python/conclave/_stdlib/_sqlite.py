@@ -181,7 +181,7 @@ class _Connection(_Base):  # type: ignore[misc]
         copy = functools.partial(super().backup, target, **options)
         commits = getattr(target, "_conclave_commits", None)
         if commits:
-            commits.replace_all(copy)
+            commits.replace_all(target, copy)
         else:
             copy()
 

@@ -1,12 +1,9 @@
 #include "simulator/run/judge/application_warnings.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "core/assert.hpp"
 #include "core/faults/fault_traits.hpp"
-#include "host/stop.hpp"
 #include "observe/fault_timeline.hpp"
 #include "simulator/run/results/phases/finished_run.hpp"
 #include "simulator/scenario/python/python_checks.hpp"
@@ -50,33 +47,6 @@ bool fault_explains_error(const Advisory& note, const FaultTimeline& faults, con
   return false;
 }
 
-bool has_lost_power(AgentId id, const FaultTimeline& faults, const Scenario& scenario) {
-  return std::ranges::any_of(faults.downtimes(id), [&](const Downtime& downtime) {
-    const auto cuts_power = [&](const BehaviourFault& fault) {
-      return restart_state(fault.behaviour) == RestartState::disk && !only_kills(fault.behaviour.name) &&
-             fault.behaviour.window.overlaps(downtime.window) && std::ranges::count(fault.agents, id) > 0;
-    };
-    return downtime.cause == Downtime::Cause::host_off || std::ranges::any_of(scenario.faults, cuts_power);
-  });
-}
-
-void note_unsynced_files(const FaultTimeline& faults, const FinishedRun& run, Advisories& advisories) {
-  for (const Group& group : run.scenario.roster.groups()) {
-    if (!traits_of(ProtocolKind::kName, group.protocol).own_files) continue;
-    for (const AgentId id : group.agents) {
-      if (!has_lost_power(id, faults, run.scenario)) continue;
-      advisories.notes.push_back(
-          {"unsynced_files_kept",
-           fmt::format("the power of {} has failed, but its files kept every write: the loss of "
-                       "unsynced writes is not simulated for applications, so this run cannot find "
-                       "a missing fsync",
-                       run.scenario.roster.name(id)),
-           {{"group", group.name}}});
-      break;
-    }
-  }
-}
-
 }  // namespace
 
 void promote_application_notes(const FaultTimeline& faults, const FinishedRun& run, Advisories& advisories) {
@@ -87,7 +57,6 @@ void promote_application_notes(const FaultTimeline& faults, const FinishedRun& r
   for (const Advisory& note : advisories.notes)
     if (is_warning(note)) advisories.warnings.emplace_back("logged_exception", note.text);
   std::erase_if(advisories.notes, is_warning);
-  note_unsynced_files(faults, run, advisories);
 }
 
 }  // namespace conclave

@@ -9,7 +9,7 @@ class FaultTimeline;
 struct FinishedRun;
 
 /// A connection error that a server has logged warns unless a fault explains it. `advisories` are those of the warning
-/// sources. It also notes the power failures of applications.
+/// sources.
 void promote_application_notes(const FaultTimeline& faults, const FinishedRun& run, Advisories& advisories);
 
 }  // namespace conclave

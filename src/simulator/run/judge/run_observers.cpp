@@ -22,7 +22,7 @@ namespace conclave {
 
 namespace {
 
-/// The files of an application do not pass through its disk.
+/// The writes of an application are no records of its disk.
 bool stores_on_disk(const GroupSection& group) {
   return group.disk && !traits_of(ProtocolKind::kName, group.protocol.name).own_files;
 }

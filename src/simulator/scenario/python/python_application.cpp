@@ -58,7 +58,7 @@ bool set_application_reader(ApplicationReader reader) {
 Value with_application(Value entry, Draft& draft) {
   if (runs_application(entry) && !entry.find("disk")) {
     Value disk = Value::map(entry.at);
-    disk.set("sync", Value::scalar("1ms"));
+    disk.set("sync", Value::scalar("0s"));
     entry.set("disk", std::move(disk));
   }
 
@@ -88,15 +88,8 @@ void complete_application(const Value& written, Draft& draft, Value& resolved) {
     draft.diagnostics.error(place_of(written, kPythonApplication), error.what());
   }
 
-  if (written.find("disk")) {
-    draft.diagnostics.note("unused_disk",
-                           fmt::format("the `disk` of `{}` has no effect on the files of its application: writes take "
-                                       "no time, and no fault loses one that was not synced",
-                                       resolved.find("group")->text),
-                           {{"group", resolved.find("group")->text}});
-  } else {
+  if (!written.find("disk"))
     std::erase_if(resolved.entries, [](const Value::Entry& key) { return key.key == "disk"; });
-  }
 }
 
 void move_application(Value& entry, const Value& resolved, const std::filesystem::path& folder) {

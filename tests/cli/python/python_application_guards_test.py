@@ -1,0 +1,224 @@
+"""An application changes no real file, uses no real socket and sees nothing of the shell, even through compiled code."""
+
+import ctypes
+import errno
+import json
+import socket
+import textwrap
+import unittest
+
+from application_support import ApplicationTest, group
+from support import CHECK_FAILED, OK, USAGE
+
+PRELUDE = """\
+import ctypes, os, pathlib, socket, struct, sys
+libc, here = ctypes.CDLL(None), pathlib.Path(__file__).parent
+"""
+ORDERS = "<orders><order/></orders>"
+EMPTY_ORDERS = """
+    from lxml import etree
+    tree = etree.parse({path})
+    tree.getroot().clear()
+    tree.write({path})
+    """
+UNIX_ADDRESS = "address = struct.pack('H108s', socket.AF_UNIX, os.fsencode(sys.argv[1]))\n"
+
+
+def without_kernel_guards():
+    """Makes this process and its children see a kernel without seccomp and Landlock."""
+    library, allow, fail = ctypes.CDLL("libseccomp.so.2"), 0x7fff0000, 0x50000
+    library.seccomp_init.restype = ctypes.c_void_p
+    rules = ctypes.c_void_p(library.seccomp_init(allow))
+    for call in (b"seccomp", b"landlock_create_ruleset"):
+        assert library.seccomp_rule_add(rules, fail | errno.ENOSYS, library.seccomp_syscall_resolve_name(call), 0) == 0
+    assert library.seccomp_load(rules) == 0
+
+
+class GuardTest(ApplicationTest):
+    before_start = None
+
+    def setUp(self):
+        super().setUp()
+        self.orders = self.write("project/orders.xml", ORDERS).resolve()
+
+    def run_program(self, code, program, *flags, argument="", options=""):
+        """Returns the detail of `no_exceptions`."""
+        self.write("project/shop/main.py", PRELUDE + textwrap.dedent(program))
+        self.scenario(group("node", "project/shop/main.py", f"arguments: ['{argument}'], {options}"))
+        result = self.run_json("run.yaml", "--out=out", *flags, code=code, preexec_fn=self.before_start)
+        self.advice = {each["kind"]: each["text"] for each in result["advisories"]}
+        return result["checks"][0]["detail"]
+
+    def own_socket(self, kind=socket.SOCK_STREAM):
+        """A Unix socket in the test's folder."""
+        own = socket.socket(socket.AF_UNIX, kind | socket.SOCK_NONBLOCK)
+        self.addCleanup(own.close)
+        own.bind(str(self.folder / f"socket{kind:d}"))
+        if kind == socket.SOCK_STREAM:
+            own.listen()
+        return own
+
+
+class OnEverySystem:
+    def test_a_file_of_the_project_is_not_overwritten(self):
+        large = self.write("project/shop/large.xml", ORDERS + " " * (2 << 20))
+        self.run_program(CHECK_FAILED, EMPTY_ORDERS.format(path="str(here / 'large.xml')"))
+        self.assertTrue(large.read_text().startswith(ORDERS))
+
+    def test_python_reads_any_file_of_the_project(self):
+        self.write("project/data/deep/large", "x" * (2 << 20))
+        self.run_program(OK, """
+            file = here.parent / "data/deep/large"
+            assert os.access(file, os.R_OK) and len(file.read_text()) == file.stat().st_size == 2 << 20
+            """)
+
+    def test_zeromq_is_refused_at_its_first_socket_even_if_the_error_is_caught(self):
+        sink = self.own_socket()
+        detail = self.run_program(CHECK_FAILED, """
+            import contextlib, zmq
+            link = zmq.Context().socket(zmq.PUSH)
+            link.bind("inproc://harmless")
+            with contextlib.suppress(Exception):
+                link.connect("ipc://" + sys.argv[1])
+            """, argument=sink.getsockname())
+        self.assertRegex(detail, r"(?s)ZeroMQ would use a real socket.*link.connect")
+        self.assertRaises(BlockingIOError, sink.accept)
+
+
+class WithoutKernelGuards(OnEverySystem, GuardTest):
+    before_start = staticmethod(without_kernel_guards)
+
+    def test_compiled_code_changes_a_copy_and_a_note_states_the_limit(self):
+        self.run_program(OK, EMPTY_ORDERS.format(path="str(here / '../orders.xml')"))
+        self.assertEqual(ORDERS, self.orders.read_text())
+        self.assertEqual("<orders/>", (self.folder / "out/outputs/node-0/project/orders.xml").read_text())
+        self.assertIn("`lxml`", self.advice["unguarded_code"])
+
+
+class WithKernelGuards(OnEverySystem, GuardTest):
+    def test_lxml_reads_a_real_file_but_cannot_write_it(self):
+        for path in ("str(here / '../orders.xml')", "sys.argv[1]"):
+            with self.subTest(path):
+                self.run_program(CHECK_FAILED, EMPTY_ORDERS.format(path=path), argument=self.orders)
+                self.assertIn(f"would have changed `{self.orders}`", self.advice["refused_operation"])
+                self.assertEqual(ORDERS, self.orders.read_text())
+
+    def test_each_change_fails_the_run_although_its_error_is_ignored(self):
+        for call in ("unlink(file)", "truncate(file, 0)", "rename(file, b'mine')", "link(file, b'mine')", "chmod(file, 0)",
+                     "creat(file + b'.new', 0o644)", "mkdir(file + b'.new', 0o755)"):
+            with self.subTest(call):
+                detail = self.run_program(CHECK_FAILED, f"file = os.fsencode(sys.argv[1]); libc.{call}", argument=self.orders)
+                self.assertIn(f"`{self.orders}", detail)
+                self.assertEqual(["orders.xml", "shop", "shop/main.py"], self.files(self.orders.parent))
+                self.assertEqual(ORDERS, self.orders.read_text())
+
+    def test_an_option_allows_the_change(self):
+        self.run_program(OK, EMPTY_ORDERS.format(path="sys.argv[1]"), argument=self.orders, options="outside_changes: report")
+        self.assertEqual("<orders/>", self.orders.read_text())
+        self.assertIn(f"has changed `{self.orders}`", self.advice["shared_file"])
+
+    def test_an_unknown_library_gets_no_real_socket_and_starts_no_program(self):
+        stream, datagrams, unused = self.own_socket(), self.own_socket(socket.SOCK_DGRAM), self.folder / "unused"
+        cases = {"libc.connect(libc.socket(1, 1, 0), address, 110)": stream.getsockname(),
+                 "libc.sendto(libc.socket(1, 2, 0), b'x', 1, 0, address, 110)": datagrams.getsockname(),
+                 "libc.bind(libc.socket(1, 1, 0), address, 110)": unused}
+        for call, path in cases.items():
+            with self.subTest(call):
+                self.assertIn(f"`{path}`", self.run_program(CHECK_FAILED, UNIX_ADDRESS + call, argument=path))
+        detail = self.run_program(CHECK_FAILED, "libc.system(b'touch ' + os.fsencode(sys.argv[1]))", argument=unused)
+
+        self.assertIn("started the program", detail)
+        self.assertRaises(BlockingIOError, stream.accept)
+        self.assertRaises(BlockingIOError, datagrams.recv, 1)
+        self.assertFalse(unused.exists())
+
+    def test_the_thread_of_a_library_is_guarded(self):
+        self.run_program(CHECK_FAILED, """
+            thread, file = ctypes.c_ulong(), os.fsencode(sys.argv[1])
+            libc.pthread_create(ctypes.byref(thread), None, libc.unlink, file)
+            libc.pthread_join(thread, None)
+            """, argument=self.orders)
+        self.assertTrue(self.orders.exists())
+
+    def test_libraries_keep_their_scratch_files(self):
+        self.run_program(OK, """
+            import getpass, multiprocessing, numpy, sqlite3
+            numpy.arange(9).tofile("numbers")
+            assert numpy.fromfile("numbers", int).sum() == 36 and getpass.getuser() and libc.tmpfile()
+            multiprocessing.Lock()
+            sqlite3.connect("db").executescript("PRAGMA temp.cache_size = 1; CREATE TEMP TABLE t AS SELECT zeroblob(9000000)")
+            """, "--twice")
+        self.assertEqual(["application_files"], list(self.advice))
+
+    def test_the_processes_of_a_search_are_guarded(self):
+        self.write("server.py", textwrap.dedent(f"""
+            import ctypes, socket, time
+            if time.monotonic():
+                ctypes.CDLL(None).unlink({bytes(self.orders)!r})
+            with socket.create_server(("", 80)) as server:
+                while True:
+                    server.accept()[0].close()
+            """))
+        self.write("client.py", "import socket\nsocket.socket().connect_ex(('server-0', 80))\n")
+        self.scenario(group("server", "server.py"), group("client", "client.py"))
+        done = self.expect(CHECK_FAILED, self.conclave("explore", "run.yaml", "--schedules=20", "--jobs=2"))
+        self.assertIn("would have removed", done.stdout)
+        self.assertTrue(self.orders.exists())
+
+    def test_viewing_a_folder_confines_the_compiled_code_of_a_protocol(self):
+        sink = self.own_socket()
+        self.write("mine.py", PRELUDE + textwrap.dedent(f"""
+            import conclave
+            libc.truncate({bytes(self.orders)!r}, 0)
+            libc.connect(libc.socket(1, 1, 0), struct.pack("H108s", 1, {sink.getsockname().encode()!r}), 110)
+            @conclave.protocol("mine")
+            class Mine(conclave.Agent):
+                def on_start(self):
+                    self.note("started")
+            """))
+        self.write("run.yaml", "python: [mine.py]\nagents: [{ group: node, stack: [mine] }]\nstop_at: 1s\n")
+        self.run_json("run.yaml", "--no-trace", "--out=out")
+        verdict = self.folder / "out/verdict.json"
+        verdict.write_text(json.dumps(json.loads(verdict.read_text()) | {"trace_omitted": True}))
+        self.orders.write_text(ORDERS)
+        sink.accept()[0].close()
+
+        done = self.expect(OK, self.conclave("trace", "export", "out", "--format=shiviz", "-o", "-"))
+        self.assertIn("started", done.stdout)
+        self.assertEqual(ORDERS, self.orders.read_text())
+        self.assertRaises(BlockingIOError, sink.accept)
+
+
+class Environment(ApplicationTest):
+    def setUp(self):
+        super().setUp()
+        self.write("site-packages/settings.py", "import os\nTOKEN = os.environ.get('TOKEN')\nos.environ['READY'] = 'yes'\n")
+        self.environment = {"TOKEN": "made-up-secret", "PYTHONPATH": str(self.folder / "site-packages")}
+
+    def tokens(self, options=""):
+        self.application("""
+            import ctypes, os, settings
+            getenv = ctypes.CDLL(None).getenv
+            getenv.restype = ctypes.c_char_p
+            print(os.environ.get("TOKEN"), getenv(b"TOKEN"), settings.TOKEN)
+            print(*sorted(os.environ))
+            """, options=options)
+        return self.output("--out=out")["node[0]"]
+
+    def test_nothing_of_the_shell_reaches_an_application(self):
+        self.assertEqual(["None None None", "HOME LANG PATH PWD PYTEST_ADDOPTS READY TMPDIR TZ"], self.tokens())
+
+    def test_a_name_passes_a_variable_on_but_the_result_folder_lacks_its_value(self):
+        tokens, names = self.tokens("environment: [TOKEN, UNSET]")
+        self.assertEqual("made-up-secret b'made-up-secret' made-up-secret", tokens)
+        self.assertNotIn("UNSET", names)
+        stored = [path.read_bytes() for path in (self.folder / "out").rglob("*") if path.is_file()]
+        self.assertNotIn(b"made-up-secret", b"".join(stored))
+
+    def test_an_entry_that_is_no_name_is_refused(self):
+        self.application("", options="environment: ['TOKEN: x']")
+        self.assertIn("expected NAME=value, or NAME", self.expect(USAGE, self.conclave("run", "run.yaml")).stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,143 @@
+"""A power failure undoes the writes of an application that no sync has covered, and a sync takes the time of its disk."""
+
+import json
+import textwrap
+import unittest
+
+from application_support import ApplicationTest, group
+
+# The first life runs the body. A later one prints the files.
+PROGRAM = """\
+import ctypes, mmap, os, pathlib, shutil, sqlite3, time
+def write(name, text, mode="a", syncs=False):
+    with open(name, mode) as file:
+        file.write(text)
+        file.flush()
+        if syncs:
+            os.fsync(file)
+if time.monotonic():
+    print({{each.name: each.read_text() for each in sorted(pathlib.Path().iterdir())}})
+else:
+{body}
+time.sleep(5)
+"""
+
+
+def program(body):
+    return PROGRAM.format(body=textwrap.indent(textwrap.dedent(body), "    "))
+
+
+def stop(behaviour="power_failure", agents="node", **options):
+    beginning = {} if "after_write" in options else {"at": "1s"}
+    return {"behaviour": behaviour, "agents": agents, "lasts": "1s"} | beginning | options
+
+
+class PowerFailures(ApplicationTest):
+    def files_after(self, body, *faults, count=1, more=""):
+        """What each agent finds in its last life."""
+        self.application(program(body), count=count, more=f"faults: {json.dumps(faults)}\n{more}")
+        return [lines[-1] for _, lines in sorted(self.output().items())]
+
+    def assert_found(self, states, *arguments, **options):
+        self.assertEqual(list(map(str, states)), self.files_after(*arguments, count=len(states), **options))
+
+    def test_each_file_returns_to_its_own_last_sync_plus_the_kept_writes(self):
+        body = """
+            write("a", "1", syncs=True)
+            write("a", "2")
+            write("b", "x", syncs=True)
+            write("b", "y", "w")
+            write("a", "3", "r+")
+            """
+        states = [{"a": a, "b": b} for a, b in (("1", "x"), ("12", "x"), ("12", ""), ("12", "y"), ("32", "y"))]
+        self.assert_found(states, body, *(stop(agents=f"node[{keeps}]", keeps=keeps) for keeps in range(5)))
+
+    def test_the_default_keeps_a_random_prefix(self):
+        found = self.files_after("write('a', '1'); write('a', '2')", stop(), count=12)
+        self.assertEqual({str({"a": text}) for text in ("", "1", "12")}, set(found))
+
+    def test_a_renamed_file_needs_a_sync(self):
+        self.assert_found([{"safe": "new", "unsafe": ""}], """
+            for name in ("safe", "unsafe"):
+                write(name, "old", syncs=True)
+                write("next", "new", syncs=name == "safe")
+                os.replace("next", name)
+            """, stop(keeps=0))
+
+    def test_the_other_ways_to_write_and_to_sync(self):
+        self.assert_found([{"all": "1234", "copy": "", "direct": "5"}], """
+            write("all", "1234")
+            os.sync()
+            os.write(os.open("direct", os.O_WRONLY | os.O_CREAT | os.O_DSYNC), b"5")
+            shutil.copyfile("all", "copy")
+            os.pwrite(os.open("all", os.O_WRONLY), b"xyz", 2)
+            os.truncate("all", 1)
+            open("all", "r+").truncate(9)
+            """, stop(keeps=0))
+
+    def test_a_kill_loses_nothing_but_syncs_nothing(self):
+        self.assert_found([{"a": "1"}, {"a": ""}], "write('a', '1')", stop("process_kill"),
+                          stop(agents="node[1]", at="3s", keeps=0))
+
+    def test_a_sync_after_the_stop_does_not_count(self):
+        self.assert_found([{"a": ""}], "write('a', '1', syncs=True)", stop(after_write=2, keeps=0))
+
+    def test_an_outage_of_the_host_is_a_power_failure(self):
+        outages = [{"host": f"host-{number}", "at": "1s", "until": "2s"} for number in range(4)]
+        self.assertIn(str({"a": ""}), self.files_after("write('a', '1')", count=8, more=f"outages: {json.dumps(outages)}"))
+
+    def test_what_compiled_code_has_written_is_kept(self):
+        self.assert_found([{"appended": "12", "mapped": "2"}], """
+            write("appended", "1")
+            ctypes.CDLL(None).write(os.open("appended", os.O_WRONLY | os.O_APPEND), b"2", 1)
+            write("mapped", "1")
+            mmap.mmap(os.open("mapped", os.O_RDWR), 1)[0] = ord("2")
+            """, stop(keeps=0))
+
+    def test_the_commits_of_sqlite_are_kept(self):
+        self.application("""
+            import sqlite3, time
+            with sqlite3.connect("db") as db:
+                db.execute("CREATE TABLE IF NOT EXISTS t (n)")
+                db.execute("INSERT INTO t VALUES (1)")
+            print(*db.execute("SELECT count(*) FROM t").fetchone())
+            time.sleep(5)
+            """, more=f"faults: {json.dumps([stop(keeps=0)])}")
+        self.assertEqual({"node[0]": ["1", "2"]}, self.output())
+
+
+class SyncTimes(ApplicationTest):
+    def times(self, disk="", *faults):
+        """The time after a sync of 1 MB, after a commit, and after a commit without a sync."""
+        self.write("main.py", textwrap.dedent("""
+            import os, sqlite3, time
+            with open("a", "wb", 0) as file:
+                file.write(bytes(1_000_000))
+                os.fsync(file.fileno())
+            print(f"{time.monotonic():.2f}")
+            for level in ("FULL", "OFF"):
+                sqlite3.connect("db").executescript(f"PRAGMA synchronous = {level}; CREATE TABLE in_{level} (n)")
+                print(f"{time.monotonic():.2f}")
+            """))
+        self.scenario(group("node", "main.py").replace("count:", f"{disk} count:"), more=f"faults: {json.dumps(faults)}")
+        return self.output()["node[0]"]
+
+    def test_without_a_disk_a_sync_takes_no_time(self):
+        self.assertEqual(["0.00"] * 3, self.times())
+
+    def test_a_sync_takes_the_time_of_the_disk(self):
+        self.assertEqual(["1.10", "1.20", "1.20"], self.times("disk: { sync: 100ms, bandwidth: 8Mbps },"))
+        self.assertEqual({}, self.advice)
+
+    def test_a_stalled_disk_blocks_a_sync(self):
+        self.assertEqual(["2.00"] * 3, self.times("", {"behaviour": "disk_stall", "agents": "node", "at": "0s", "lasts": "2s"}))
+
+    def test_a_sync_that_the_power_failure_interrupts_is_lost(self):
+        self.write("main.py", program("write('a', '1', syncs=True); write('a', '2', syncs=True)"))
+        self.scenario(group("node", "main.py").replace("count:", "disk: { sync: 600ms }, count:"),
+                      more=f"faults: {json.dumps([stop(keeps=0)])}")
+        self.assertEqual({"node[0]": [str({"a": "1"})]}, self.output())
+
+
+if __name__ == "__main__":
+    unittest.main()
