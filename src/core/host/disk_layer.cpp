@@ -347,7 +347,9 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
   }
 
   std::uint64_t unsynced_writes() { return files_ ? files_->writes() : log_.unsynced(); }
-  std::uint64_t random_prefix() { return Random(draws_.child(kLosses).child(failures_++)).below(unsynced_writes() + 1); }
+  std::uint64_t random_prefix() {
+    return Random(draws_.child(kLosses).child(failures_++)).below(unsynced_writes() + 1);
+  }
 
   void interrupt(const StopPlan& cause, Outbox& out) override {
     if (cause.kind == StopPlan::Kind::kill) return stop(std::nullopt, out);

@@ -23,7 +23,8 @@ std::vector<Object> guard_findings() {
 const bool registered =
     add_native<1>("begin_call_guard", [](Arguments given) { return begin_call_guard(as<Bytes>(given[0]).content); }) &&
     add_native<1>("set_guarded_step", [](Arguments given) { return set_guarded_step(as<bool>(given[0])); }) &&
-    add_native<1>("set_guard_refuses_changes", [](Arguments given) { set_guard_refuses_changes(as<bool>(given[0])); }) &&
+    add_native<1>("set_guard_refuses_changes",
+                  [](Arguments given) { set_guard_refuses_changes(as<bool>(given[0])); }) &&
     add_native<0>("take_guard_findings", [](Arguments) { return guard_findings(); });
 
 }  // namespace

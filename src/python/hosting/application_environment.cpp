@@ -56,7 +56,8 @@ CompiledEnvironments& compiled_environments() {
 const bool registered =
     add_native<1>("add_environment",
                   [](Arguments given) { return compiled_environments().add(as<std::vector<Bytes>>(given[0])); }) &&
-    add_native<1>("enter_environment", [](Arguments given) { compiled_environments().enter(as<std::size_t>(given[0])); }) &&
+    add_native<1>("enter_environment",
+                  [](Arguments given) { compiled_environments().enter(as<std::size_t>(given[0])); }) &&
     add_native<0>("leave_environment", [](Arguments) { compiled_environments().leave(); });
 
 }  // namespace

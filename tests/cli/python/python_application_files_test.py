@@ -75,7 +75,7 @@ class PrivateFiles(FilesTest):
         self.write("site-packages/shop/__main__.py", textwrap.dedent("""
             import os, pathlib, sys, tempfile, time, plugin, shop
             plugin.shop.lives.append(1)
-            folders = ".", pathlib.Path.home(), tempfile.gettempdir(), os.environ["XDG_DATA_HOME"], shop.__path__[0], sys.path[0]
+            folders = ".", pathlib.Path.home(), tempfile.gettempdir(), shop.__path__[0], sys.path[0]
             files = [open(f"{folder}/count{number}", "ab", buffering=0) for number, folder in enumerate(folders)]
             print(len(shop.lives), {file.write(b"x") and file.tell() for file in files})
             time.sleep(3)

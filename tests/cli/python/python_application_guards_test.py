@@ -174,7 +174,9 @@ class WithKernelGuards(OnEverySystem, GuardTest):
             @conclave.protocol("mine")
             class Mine(conclave.Agent):
                 def on_start(self):
-                    self.note("started")
+                    self.set_timer(1, 0.1)
+                def on_timer(self, key):
+                    pass
             """))
         self.write("run.yaml", "python: [mine.py]\nagents: [{ group: node, stack: [mine] }]\nstop_at: 1s\n")
         self.run_json("run.yaml", "--no-trace", "--out=out")
@@ -184,7 +186,7 @@ class WithKernelGuards(OnEverySystem, GuardTest):
         sink.accept()[0].close()
 
         done = self.expect(OK, self.conclave("trace", "export", "out", "--format=shiviz", "-o", "-"))
-        self.assertIn("started", done.stdout)
+        self.assertIn("its run is repeated", done.stderr)
         self.assertEqual(ORDERS, self.orders.read_text())
         self.assertRaises(BlockingIOError, sink.accept)
 

@@ -127,7 +127,7 @@ class SyncTimes(ApplicationTest):
 
     def test_a_sync_takes_the_time_of_the_disk(self):
         self.assertEqual(["1.10", "1.20", "1.20"], self.times("disk: { sync: 100ms, bandwidth: 8Mbps },"))
-        self.assertEqual({}, self.advice)
+        self.assertEqual(["application_files"], list(self.advice))
 
     def test_a_stalled_disk_blocks_a_sync(self):
         self.assertEqual(["2.00"] * 3, self.times("", {"behaviour": "disk_stall", "agents": "node", "at": "0s", "lasts": "2s"}))

@@ -29,7 +29,7 @@ def report_findings(agent: int | None, time_ns: int) -> None:
             text = _open_files.with_real_paths(f"compiled code of an application would have {action}, {advice}")
             remark("refused_operation", f"refused: {text}")
             lost_exceptions.append(Unobserved(agent, time_ns, PermissionError(text)))
-        elif path not in _file_access.changed_outside:
+        elif not _file_access.is_known_change(path):
             _file_access.report_change(path, action, refuses=False)
 
 

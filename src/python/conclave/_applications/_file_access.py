@@ -32,6 +32,11 @@ def is_private(path: str) -> bool:
     return path.startswith(_open_files.private_folder)
 
 
+def is_known_change(path: str) -> bool:
+    """The journals of a database are part of its change."""
+    return any(path.removesuffix(suffix) in changed_outside for suffix in ("", *_SQLITE_SUFFIXES))
+
+
 def _can_succeed(change: Change, path: str) -> bool:
     return change.existing in (None, os.path.lexists(path)) and os.path.isdir(os.path.dirname(path))
 

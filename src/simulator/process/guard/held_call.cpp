@@ -183,7 +183,8 @@ std::optional<std::string> HeldCall::outside_contact() const {
   if (is("listen")) return "listened on a real socket";
   if (is("connect")) return contact("connected a real socket to", argument(1), argument(2));
   if (is("bind")) return contact("bound a real socket to", argument(1), argument(2));
-  if (is("sendto")) return contact("sent a real datagram to", argument(kAddressOfSendto), argument(kAddressOfSendto + 1));
+  if (is("sendto"))
+    return contact("sent a real datagram to", argument(kAddressOfSendto), argument(kAddressOfSendto + 1));
 
   msghdr message{};
   if (!(is("sendmsg") || is("sendmmsg")) || !read(argument(1), &message, sizeof message)) return std::nullopt;
