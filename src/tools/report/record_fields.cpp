@@ -1,4 +1,4 @@
-#include "tools/cli/explain/record_fields.hpp"
+#include "tools/report/record_fields.hpp"
 
 #include <fmt/format.h>
 
