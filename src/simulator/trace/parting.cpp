@@ -6,6 +6,7 @@
 #include <deque>
 #include <set>
 
+#include "core/faults/fault_events.hpp"
 #include "core/text/json.hpp"
 #include "core/units.hpp"
 #include "simulator/trace/ladder.hpp"
@@ -36,28 +37,34 @@ class Side {
 
   const std::string& line() const { return current_; }
 
-  PartingSide parting() const {
+  /// Reads on, so it is the last call.
+  PartingSide parting() {
     PartingSide side{.roster = header_.roster()};
     if (current_.empty()) return side;
     side.event = parse_trace_event(current_, header_.roster());
     side.causes = causes(*side.event);
+    side.effects = read_effects(*side.event);
     return side;
   }
 
  private:
-  /// Whether `earlier` led to `event`: the message that arrives was sent, or the agent reacted to an input.
+  static bool is_reaction(const TraceEvent& event) {
+    return event.kind == EventKind::sent || event.kind == EventKind::emitted;
+  }
+
+  /// Whether `earlier` led to `event`: the message that arrives was sent, or the agent reacted to an input. A timer has
+  /// no cause, because a trace does not say which step or fault has set it.
   static bool leads_to(const TraceEvent& earlier, const TraceEvent& event) {
     if (event.arrival()) return earlier.kind == EventKind::sent && earlier.message == event.message;
-    const bool reaction =
-        event.kind == EventKind::sent || event.kind == EventKind::emitted || event.kind == EventKind::timer;
-    const bool input = earlier.kind != EventKind::sent && earlier.kind != EventKind::emitted;
-    return reaction && input && earlier.agent == event.agent;
+    const bool is_input = !is_reaction(earlier) && earlier.kind != EventKind::dropped;
+    return is_reaction(event) && is_input && earlier.agent == event.agent;
   }
 
   std::vector<TraceEvent> causes(const TraceEvent& event) const {
     std::vector<TraceEvent> chain;
     const TraceEvent* of = &event;
     for (auto line = before_.rbegin(); line != before_.rend() && chain.size() < kCausesMax; ++line) {
+      if (!of->arrival() && !is_reaction(*of)) break;
       const TraceEvent earlier = parse_trace_event(*line, header_.roster());
       if (!leads_to(earlier, *of)) continue;
       chain.reserve(kCausesMax);  // so that `of` stays where it is
@@ -66,6 +73,16 @@ class Side {
     }
     std::reverse(chain.begin(), chain.end());
     return chain;
+  }
+
+  std::vector<TraceEvent> read_effects(const TraceEvent& input) {
+    std::vector<TraceEvent> effects;
+    while (effects.size() < kEffectsMax && next()) {
+      TraceEvent later = parse_trace_event(current_, header_.roster());
+      if (!is_reaction(later) || !leads_to(input, later)) break;
+      effects.push_back(std::move(later));
+    }
+    return effects;
   }
 
   TraceReader header_;
@@ -90,6 +107,12 @@ std::string name_of(AgentId id, const Roster& roster) {
 }
 
 }  // namespace
+
+const TraceEvent* PartingSide::fault() const {
+  for (const TraceEvent& effect : effects)
+    if (effect.kind == EventKind::emitted && effect.subject == FaultInjected::kName) return &effect;
+  return nullptr;
+}
 
 std::optional<Parting> find_parting(const std::filesystem::path& a, const std::filesystem::path& b, std::uint64_t from,
                                     std::uint64_t& compared) {

@@ -15,7 +15,12 @@ namespace conclave {
 struct PartingSide {
   std::optional<TraceEvent> event;  ///< nothing if the trace ends before
   std::vector<TraceEvent> causes;   ///< what led to it, the earliest first: who sent what it reacts to, and so on
+  /// If the event is an input: the first messages and records with which its agent has reacted at once.
+  std::vector<TraceEvent> effects;
   Roster roster;
+
+  /// The report of a fault among the effects, as a crash follows its timer; null if there is none.
+  const TraceEvent* fault() const;
 };
 
 struct Parting {
@@ -26,6 +31,8 @@ struct Parting {
 
 /// How many causes are looked for.
 inline constexpr std::size_t kCausesMax = 6;
+/// How many effects are looked for.
+inline constexpr std::size_t kEffectsMax = 3;
 /// Causes are looked for among so many events before the parting.
 inline constexpr std::size_t kCauseWindow = 50'000;
 

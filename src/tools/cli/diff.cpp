@@ -29,7 +29,9 @@ struct DiffCommand {
 nlohmann::ordered_json side_json(const PartingSide& side) {
   nlohmann::ordered_json causes = nlohmann::ordered_json::array();
   for (const TraceEvent& cause : side.causes) causes.emplace_back(cause.fields);
-  return {{"event", side.event ? nlohmann::ordered_json(side.event->fields) : nullptr}, {"causes", std::move(causes)}};
+  nlohmann::ordered_json effects = nlohmann::ordered_json::array();
+  for (const TraceEvent& effect : side.effects) effects.emplace_back(effect.fields);
+  return {{"event", side.event ? nlohmann::ordered_json(side.event->fields) : nullptr}, {"causes", std::move(causes)}, {"effects", std::move(effects)}};
 }
 
 void print_side(const char* name, const std::string& given, const PartingSide& side, const Style& style) {
@@ -37,6 +39,7 @@ void print_side(const char* name, const std::string& given, const PartingSide& s
   for (const TraceEvent& cause : side.causes) fmt::print("    {}\n", describe(cause, side.roster));
   const std::string event = side.event ? describe(*side.event, side.roster) : "              the run has ended";
   fmt::print("  {} {}\n", style.red(">"), event);
+  for (const TraceEvent& effect : side.effects) fmt::print("  + {}\n", describe(effect, side.roster));
 }
 
 nlohmann::ordered_json text_or_null(const std::string& text) {

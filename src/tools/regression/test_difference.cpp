@@ -36,6 +36,7 @@ fs::path recorded_run(const fs::path& scenario, const std::string& fingerprint) 
 }
 
 std::string side(const char* when, const PartingSide& side) {
+  if (const TraceEvent* fault = side.fault()) return fmt::format("\n  {}  {}", when, describe(*fault, side.roster));
   return fmt::format("\n  {}  {}", when, side.event ? describe(*side.event, side.roster) : "the run has ended");
 }
 
