@@ -11,6 +11,7 @@
 #include "simulator/run/judge/run_observers.hpp"
 #include "simulator/run/judge/strict_check.hpp"
 #include "simulator/run/results/files/kept_outputs.hpp"
+#include "simulator/run/results/files/outage_agents.hpp"
 #include "simulator/run/results/files/trace_recorder.hpp"
 #include "simulator/run/results/usage/resource_names.hpp"
 #include "simulator/run/results/work/work_table.hpp"
@@ -73,7 +74,7 @@ Report record_into(PreparedRun& run, const Recording& recording, RunOptions opti
   std::optional<TraceRecorder> trace;
   if (recording.trace != Recording::Trace::none)
     options.observers.push_back(&trace.emplace(folder.path(), recording.trace == Recording::Trace::compressed,
-                                               trace_header(scenario, run.plan()), scenario.roster));
+                                               with_outage_agents(trace_header(scenario, run.plan()), run), scenario.roster));
   std::optional<Output> work_table;
   if (trace || recording.work_table) work_table.emplace(folder.path() / kWorkTableFile);
   SlowestPaths slowest;

@@ -13,6 +13,7 @@
 #include "core/user_error.hpp"
 #include "simulator/process/jobs.hpp"
 #include "simulator/run/judge/judged_run.hpp"
+#include "simulator/run/results/files/outage_agents.hpp"
 #include "simulator/run/results/files/stored_scenario.hpp"
 #include "simulator/run/results/usage/resource_names.hpp"
 #include "simulator/run/trials/given_scenario.hpp"
@@ -46,7 +47,7 @@ std::string record_events(const Scenario& scenario, const fs::path& folder, Caus
                           const TraceSubstitute::Make& substitute) {
   try {
     PreparedRun run(scenario);
-    const auto events = substitute ? substitute(trace_header(scenario, run.plan()), scenario.roster) : nullptr;
+    const auto events = substitute ? substitute(with_outage_agents(trace_header(scenario, run.plan()), run), scenario.roster) : nullptr;
     RunOptions options;
     if (events) {
       options.observers.push_back(events.get());
