@@ -10,6 +10,9 @@ namespace conclave {
 
 namespace {
 
+// The standard asks compilers for literals of only 64 kB, but GCC and Clang have no such limit.
+#pragma GCC diagnostic ignored "-Woverlength-strings"
+
 /// Built from src/tools/report/web by its build.mjs. It has a place for each part, `{{title}}`.
 constexpr std::string_view kTemplate =
 #include "tools/report/web/generated/report_page.inc"
