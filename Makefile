@@ -42,8 +42,8 @@ WHEEL_TOOLS := python3-pip python3-wheel python3-setuptools patchelf dpkg-dev
 # What builds the manual as a site.
 SITE_TOOLS := mkdocs mkdocs-material python3-pymdownx python3-pygments
 
-# The browser in which the suite `browser` opens reports.
-BROWSER := chromium
+# The browser in which the suite `browser` opens reports, and what reads their prints.
+BROWSER := chromium poppler-utils
 
 # What compiles a sweep's figure and tables, and reads the PDF. Only the slow tests install it.
 PAPER := texlive-latex-base texlive-latex-recommended librsvg2-bin poppler-utils

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
+#include <span>
 #include <sstream>
 #include <string_view>
 #include <utility>
@@ -36,20 +38,21 @@ constexpr std::string_view kQuorumRecords =
     "tendermint_stored_decision";
 constexpr std::string_view kCriteriaRecords = "auction_opened call_for_bids";
 constexpr std::string_view kSetOfRanks = "a set: bit r of word w is the agent of rank 64 w + r in its group";
-constexpr std::string_view kPicos = "money, in units of 10^-12";
+constexpr std::string_view kPicos = "money, in units of 10^-12", kMoney = "money, in millionths";
+constexpr std::string_view kMillionths = "in millionths", kThousandths = "in thousandths";
 
 constexpr FieldLegend kFieldUnits[] = {
     {kMarketRecords, "amount cost cost_least cost_most costs epsilon payment price prices reserve way_cost",
-     "money, in millionths"},
+     kMoney},
     {kMarketRecords, "performance performance_delivered performance_promised", "operations per second"},
     {kMarketRecords,
      "bids failure ideal least measured most parts performance_calibration qualities quality quality_calibration "
      "quality_delivered quality_due quality_least quality_promised reliability risk risk_aversion score scores weight "
      "worth x y",
-     "in millionths"},
+     kMillionths},
     {kMarketRecords, "witnesses", kSetOfRanks},
     {kMarketRecords, "budget_picos", kPicos},
-    {kJobRecords, "confidence expected load_max load_mean paces suitability uncertainty", "in thousandths"},
+    {kJobRecords, "confidence expected load_max load_mean paces suitability uncertainty", kThousandths},
     {kJobRecords, "abilities ability claimed has needs observed", "an ability, from 0 to 100"},
     {kJobRecords, "agent_duals bound cost costs least_penalties penalties resource_duals role_duals",
      "a cost in the assignment of roles, without a unit"},
@@ -90,10 +93,16 @@ constexpr FieldLegend kFieldEnumerations[] = {
      "budget timeout cancelled tokens"},
 };
 
+std::vector<std::string> enumerator_names(std::string_view text) {
+  std::vector<std::string> names;
+  std::istringstream words{std::string(text)};
+  for (std::string name; words >> name;) names.push_back(name);
+  return names;
+}
+
 std::string numbered_names(std::string_view names) {
   std::vector<std::string> items;
-  std::istringstream words{std::string(names)};
-  for (std::string name; words >> name;) items.push_back(fmt::format("{} {}", items.size(), name));
+  for (const std::string& name : enumerator_names(names)) items.push_back(fmt::format("{} {}", items.size(), name));
   return join_text(items, ", ");
 }
 
@@ -120,7 +129,7 @@ class FieldLister final : public EveryPartVisitor {
     else if (!is_recursive && shape.show && is_object(field, type))
       shape.show(field, *this);
     else
-      rows_.emplace_back(at_.path, type_text(shape) + (at_.is_optional ? "; optional" : ""));
+      add_field(shape);
     at_ = outer;
   }
 
@@ -131,6 +140,8 @@ class FieldLister final : public EveryPartVisitor {
     for (const auto& [path, type] : rows_) out += wrapped_line(fmt::format("  {:<{}}  ", path, width), width + 4, type);
     return out;
   }
+
+  const nlohmann::ordered_json& formats() const { return formats_; }
 
  private:
   using Kind = codec::FieldKind;
@@ -149,18 +160,24 @@ class FieldLister final : public EveryPartVisitor {
     return json.starts_with('{');
   }
 
-  std::string integer_text(const codec::FieldShape& shape) const {
+  /// The text of the first legend that applies to the current field; empty if none does.
+  std::string_view legend_in(std::span<const FieldLegend> legends) const {
     const auto lists = [](std::string_view words, std::string_view word) {
       return fmt::format(" {} ", words).find(fmt::format(" {} ", word)) != std::string::npos;
     };
-    const auto applies = [&](const FieldLegend& row) {
-      return lists(row.records, record_) && lists(row.fields, at_.name);
-    };
+    for (const FieldLegend& row : legends)
+      if (lists(row.records, record_) && lists(row.fields, at_.name)) return row.text;
+    return {};
+  }
 
-    for (const FieldLegend& row : kFieldEnumerations)
-      if (shape.size == 1 && applies(row)) return "enumeration: " + numbered_names(row.text);
-    for (const FieldLegend& row : kFieldUnits)
-      if (applies(row)) return fmt::format("integer; {}", row.text);
+  std::string_view enumeration_of(const codec::FieldShape& shape) const {
+    return shape.size == 1 ? legend_in(kFieldEnumerations) : std::string_view();
+  }
+
+  std::string integer_text(const codec::FieldShape& shape) const {
+    if (const std::string_view names = enumeration_of(shape); !names.empty())
+      return "enumeration: " + numbered_names(names);
+    if (const std::string_view unit = legend_in(kFieldUnits); !unit.empty()) return fmt::format("integer; {}", unit);
     return shape.size == 1 ? "8-bit integer" : shape.kind == Kind::signed_integer ? "signed integer" : "integer";
   }
 
@@ -183,10 +200,32 @@ class FieldLister final : public EveryPartVisitor {
     }
   }
 
+  nlohmann::ordered_json format_of(const codec::FieldShape& shape) const {
+    if (shape.kind == Kind::agent) return "agent";
+    if (shape.kind == Kind::duration) return "duration";
+    if (shape.kind == Kind::time) return "time";
+    if (shape.kind != Kind::unsigned_integer && shape.kind != Kind::signed_integer) return nullptr;
+    if (const std::string_view names = enumeration_of(shape); !names.empty()) return enumerator_names(names);
+
+    const std::string_view unit = legend_in(kFieldUnits);
+    if (unit == kMoney) return "money";
+    if (unit == kPicos) return "picos";
+    if (unit == kMillionths) return "millionths";
+    if (unit == kThousandths) return "thousandths";
+    return nullptr;
+  }
+
+  void add_field(const codec::FieldShape& shape) {
+    rows_.emplace_back(at_.path, type_text(shape) + (at_.is_optional ? "; optional" : ""));
+    formats_[at_.path] = format_of(shape);
+    if (shape.kind == Kind::signature) formats_[at_.path + ".signer"] = "agent";
+  }
+
   std::string_view record_;
   Position at_;
   bool is_part_ = false;
   std::vector<std::pair<std::string, std::string>> rows_;
+  nlohmann::ordered_json formats_ = nlohmann::ordered_json::object();
 };
 
 }  // namespace
@@ -195,6 +234,12 @@ std::string record_fields_text(const RecordType& type) {
   FieldLister lister(type.name);
   type.show(*type.make(nullptr), lister);
   return lister.text();
+}
+
+nlohmann::ordered_json record_field_formats(const RecordType& type) {
+  FieldLister lister(type.name);
+  type.show(*type.make(nullptr), lister);
+  return lister.formats();
 }
 
 }  // namespace conclave

@@ -149,8 +149,8 @@ class Page(Pages):
             HTMLAnchorElement.prototype.click = () => {};
             document.querySelector("[title='Save the current view as SVG']").click();
         }, 200))"""))
-        return ([text.text for text in drawing.findall(SVG + "text[@text-anchor='end']")],
-                len(drawing.findall(SVG + "rect[@class='down']")))
+        return ([text.text for text in drawing.findall(f".//{SVG}text[@class='lane']")],
+                len(drawing.findall(f".//{SVG}rect[@class='down']")))
 
     def test_a_thousand_agents_share_lanes_but_leaders_and_faulty_agents_do_not(self):
         faults = '{ behaviour: crash, agents: "replica[900..999]", at: 1500ms }, { behaviour: silent, agents: "replica[777]" }'

@@ -56,7 +56,7 @@ class Openings(Pages):
         self.assertEqual("First divergence and its causes", self.headings()[-1])
 
         self.open(self.report(scenario, scenario, "--set-b", "faults=[{ link: loss, probability: 100% }]", "--cause-runs", 0))
-        self.assertEqual("Only B fails. A completes 10 of 10 requests, and B 0 of 10.", self.text("h1"))
+        self.assertEqual("Only B fails progress. A completes 10 of 10 requests, and B 0 of 10.", self.text("h1"))
         self.assertEqual("First divergence and its causes", self.headings()[0])
         self.assertEqual("–", next(row["B"] for row in self.rows("comparison") if row["figure"] == "mean latency"))
 
@@ -86,7 +86,7 @@ class Openings(Pages):
         estimates = json.loads(self.conclave("sweep", "status", "s.yaml", "--json").stdout)["estimates"]
         _, *bars = csv.reader(self.exported("Parts of the mean latency of requests", "CSV").splitlines())
         self.assertEqual([round(row["estimate"]) for row in estimates if row["metric"] == "latency"],
-                         [round(1e6 * sum(map(float, parts))) for _, *parts in bars])
+                         [round(1e6 * sum(map(float, bar[2:-4]))) for bar in bars])
 
 
 if __name__ == "__main__":

@@ -227,7 +227,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.open(self.report("near.yaml", "results/far.sqlite", "ruled.yaml"))
         self.assertEqual([("near", "not set", 2, ""), ("far", "4", 40, ""), ("far", "5", 40, ""),
                           ("ruled", "not set", 1, "not reached: all values are equal")],
-                         [(row["sweep"], row["count"], round(float(row["worst [ms]"])), row["stop rule"])
+                         [(row["sweep"], row["replica count"], round(float(row["worst [ms]"])), row["stop rule"])
                           for row in self.rows("points")])
         for text in ("far: agents share hosts at 1 of 2 points", "ruled: 0 of 1 points reached ±5%"):
             self.assertIn(text, self.text("body"))
@@ -298,7 +298,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.assertLess(self.browser.run("document.querySelector('figure').getBoundingClientRect().bottom"), 800)
         points = list(csv.DictReader(io.StringIO(self.saved("figure button + button"))))
         self.assertEqual([(count, every) for count in "35" for every in ("4ms", "80ms", "250ms")],
-                         [(point["count"], point["every"]) for point in points])
+                         [tuple(point.values())[:2] for point in points])
         self.assertEqual(["2", "0", "0"] * 2, [point["saturated runs"] for point in points])
         left, _, _, bottom = self.frame()
         places = [place for line in self.places() for place in line]

@@ -20,7 +20,8 @@ namespace conclave {
 struct CausalTraceRow {
   std::int64_t time_ns = 0;
   std::uint64_t number = 0;  ///< its position among the agent's events
-  /// The sender's number for a message, or else the number of the request, timer or work.
+  /// The sender's number for a message, or the number of a request or timer. For work whose subject names its activity,
+  /// it is the duration in ns.
   std::uint64_t message = 0;
   /// The bytes of a sent message, the delay that links added to a delivered one in ns, the name of a timer, or 1 for
   /// work that completed.

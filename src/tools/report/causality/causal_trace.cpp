@@ -56,7 +56,7 @@ class EventLine {
       members_++;
     } else if (key == "event") {
       kind_ = field.text();
-    } else if (key == "kind") {
+    } else if (key == "kind" || key == "activity") {
       subject_ = field.text();
     } else if (key == "body" || key == "record") {
       text_ = field.value();
@@ -66,7 +66,7 @@ class EventLine {
       row.peer = static_cast<std::uint32_t>(number);
     } else if (key == "to") {
       row.peer = field.number() ? static_cast<std::uint32_t>(number) : index(kNobody);
-    } else if (key == "message" || key == "request" || key == "id") {
+    } else if (key == "message" || key == "request" || key == "id" || key == "duration_ns") {
       row.message = number;
     } else if (key == "bytes" || key == "held_back_ns" || key == "timer") {
       row.amount = number;
@@ -108,6 +108,7 @@ CausalTrace::CausalTrace(const TraceReader& header, CausalEvents events)
     : roster_(header.roster()),
       has_fault_classes_(header.has_fault_classes()),
       names_sources_(header.header().contains("fault_sources")),
+      outage_agents_(header.header().value("outage_agents", std::vector<std::vector<std::uint32_t>>())),
       events_(std::move(events)) {
   const nlohmann::json phrases = header.header().value("phrases", nlohmann::json::object());
   for (const auto& [kind, words] : phrases.items())
@@ -152,6 +153,17 @@ FaultEffect CausalTrace::effect(const CausalTraceRow& row) const {
   if (row.kind == EventKind::restarted) return FaultEffect::host_on;
   const bool injected = row.kind == EventKind::emitted && subject(row) == FaultInjected::kName;
   return injected ? effect_of(LineFields::find_text(glance(row), "what")) : FaultEffect::none;
+}
+
+std::vector<std::uint32_t> CausalTrace::agents_off_at_start() const {
+  std::vector<bool> has_started(roster_.size());
+  for (std::size_t i = 0; i < rows().size() && rows()[i].time_ns == 0; i++)
+    if (rows()[i].kind == EventKind::started) has_started[rows()[i].agent] = true;
+
+  std::vector<std::uint32_t> off;
+  for (std::uint32_t number = 0; number < roster_.size(); number++)
+    if (!has_started[number]) off.push_back(number);
+  return off;
 }
 
 std::size_t CausalTrace::find(std::int64_t time_ns, std::uint32_t agent, std::uint64_t number) const {

@@ -33,6 +33,8 @@ class CausalTrace {
   bool has_fault_classes() const { return has_fault_classes_; }
   /// False for a trace of a release whose events did not name their faults.
   bool names_sources() const { return names_sources_; }
+  /// For each of the scenario's outages, the agents on its hosts in ascending order. Releases before 0.15 have none.
+  const std::vector<std::vector<std::uint32_t>>& outage_agents() const { return outage_agents_; }
   const CausalRows& rows() const { return events_.rows; }
   /// The kinds of messages and the names of records; the first is empty. An envelope has the kind of the message inside
   /// it.
@@ -49,6 +51,8 @@ class CausalTrace {
   FaultEffect effect(const CausalTraceRow& row) const;
   /// The positions of the only rows that can have an effect(), in ascending order.
   const std::vector<std::uint32_t>& process_faults() const { return events_.process_faults; }
+  /// The agents that do not start at time 0, in ascending order. Their hosts are off, and no event says so.
+  std::vector<std::uint32_t> agents_off_at_start() const;
   /// The time of the last event.
   std::int64_t end_ns() const { return rows().empty() ? 0 : rows()[rows().size() - 1].time_ns; }
 
@@ -61,6 +65,7 @@ class CausalTrace {
 
   Roster roster_;
   bool has_fault_classes_ = false, names_sources_ = false;
+  std::vector<std::vector<std::uint32_t>> outage_agents_;
   CausalEvents events_;
   std::map<std::string, std::string> phrases_;
   std::map<std::string, std::string> protocols_;  ///< The protocol of each group.

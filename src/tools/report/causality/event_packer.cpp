@@ -27,6 +27,7 @@ CausalTraceRow row_of_event(const Event& event) {
                      .faults = event.faults};
   if (row.kind == EventKind::sent || row.arrival()) row.peer = index(event.peer);
   if (row.kind == EventKind::dropped) row.reason = static_cast<std::uint8_t>(event.amount);
+  if (row.kind == EventKind::worked) row.message = static_cast<std::uint64_t>(event.held_back.count());
   if (row.arrival()) {
     row.amount = static_cast<std::uint64_t>(std::max(event.held_back, Duration::zero()).count());
     row.copy = static_cast<std::uint8_t>(std::min(event.copy, 255u));
@@ -43,7 +44,8 @@ class EventPacker final : public TraceSubstitute {
 
   void observe(const Event& event) override {
     CausalTraceRow row = row_of_event(event);
-    const std::string_view subject = event.type ? event.type->name : row.arrival() ? "unknown" : "";
+    std::string_view subject = event.type ? event.type->name : row.arrival() ? "unknown" : "";
+    if (row.kind == EventKind::worked) subject = event.copy == 1 ? "transfer" : "computation";
     builder_.add(row, subject, event.record ? json_.of(*event.record) : std::string_view());
   }
 

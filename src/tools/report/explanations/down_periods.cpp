@@ -34,6 +34,21 @@ void backdate_pauses(const CausalTrace& trace, const KnownFaults& faults, std::v
   }
 }
 
+/// An agent whose host is off at time 0 has no event for that. It is down until it starts.
+std::vector<DownPeriod> periods_before_starts(const CausalTrace& trace, const KnownFaults& faults) {
+  std::vector<DownPeriod> periods;
+  for (const std::uint32_t number : trace.agents_off_at_start())
+    if (!faults.outages().of_agent(number, kStartOfRun).empty()) periods.push_back({number, CausalTrace::kNone});
+  if (periods.empty()) return periods;
+
+  for (const CausalTraceRow& row : trace.rows()) {
+    if (row.kind != EventKind::started) continue;
+    const auto own = std::ranges::lower_bound(periods, row.agent, {}, &DownPeriod::agent);
+    if (own != periods.end() && own->agent == row.agent) own->until_ns = std::min(own->until_ns, row.time_ns);
+  }
+  return periods;
+}
+
 }  // namespace
 
 std::vector<DownPeriod> down_periods(const CausalTrace& trace, const KnownFaults& faults) {
@@ -71,6 +86,8 @@ std::vector<DownPeriod> down_periods(const CausalTrace& trace, const KnownFaults
   }
 
   backdate_pauses(trace, faults, periods);
+  const std::vector<DownPeriod> first = periods_before_starts(trace, faults);
+  periods.insert(periods.begin(), first.begin(), first.end());
   return periods;
 }
 

@@ -12,7 +12,7 @@ namespace conclave {
 
 struct DownPeriod {
   std::uint32_t agent = 0;
-  std::size_t row = 0;  ///< the row that begins the period
+  std::size_t row = 0;  ///< the row that begins the period; CausalTrace::kNone if the host is off from the start
   std::int64_t from_ns = 0;
   std::int64_t until_ns = nanoseconds(kNever);
 };

@@ -2,10 +2,11 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 
+#include "core/faults/fault_events.hpp"
 #include "core/faults/fault_traits.hpp"
+#include "simulator/trace/format/line_fields.hpp"
 
 namespace conclave {
 
@@ -23,11 +24,36 @@ std::vector<TimeWindow> merged_periods(std::vector<TimeWindow> periods) {
   return merged;
 }
 
-void count_effect(const CausalTraceRow& row, TracedEffects& counts) {
-  counts.lost += row.kind == EventKind::dropped;
+void count_action(const CausalTrace& trace, const CausalTraceRow& row, TracedEffects& counts) {
+  constexpr std::size_t kActionsMax = 3;
+  counts.reports++;
+  counts.agents.insert(row.agent);
+
+  const std::string action(shown_fault(LineFields::find_text(trace.glance(row), "what")));
+  if (counts.actions.size() < kActionsMax || counts.actions.contains(action)) counts.actions[action]++;
+}
+
+/// `is_joint` says that the row's outage is one of several that can have caused it.
+void count_effect(const CausalTrace& trace, const CausalTraceRow& row, bool is_joint, TracedEffects& counts) {
+  if (row.kind == EventKind::emitted) count_action(trace, row, counts);
+  if (row.kind == EventKind::dropped) (is_joint ? counts.lost_jointly : counts.lost)++;
   counts.delivered += row.kind == EventKind::delivered;
   counts.duplicates += row.kind == EventKind::delivered && row.copy > 0;
-  counts.reports += row.kind == EventKind::emitted;
+}
+
+/// `counted` has an element for each fault.
+void find_longest_transfers(const CausalTrace& trace, const KnownFaults& faults, std::span<FaultPeriods> counted) {
+  if (faults.size() == 0 || std::ranges::count(trace.names(), "transfer") == 0) return;
+  for (const CausalTraceRow& row : trace.rows()) {
+    if (row.kind != EventKind::worked || trace.subject(row) != "transfer") continue;
+    const auto length_ns = static_cast<std::int64_t>(row.message);
+    const TimeWindow during{Time(Duration(row.time_ns - length_ns)), Time(Duration(row.time_ns))};
+    for (std::size_t i = 0; i < faults.size(); i++) {
+      std::int64_t& longest_ns = counted[i].effects.longest_transfer_ns;
+      if (faults[i].type == ListedFault::Type::link && faults[i].window.overlaps(during))
+        longest_ns = std::max(longest_ns, length_ns);
+    }
+  }
 }
 
 /// Returns the periods of each fault's effects: from the sending of each affected message to its arrival or loss, or
@@ -42,8 +68,11 @@ std::vector<std::vector<TimeWindow>> fault_effect_periods(const CausalTrace& tra
     if (rows[i].faults.empty() && rows[i].kind != EventKind::dropped && rows[i].kind != EventKind::stopped) continue;
     const CausalTraceRow row = rows[i];
     const Time at{Duration(row.time_ns)};
-    for (const std::size_t source : faults.sources_of(row)) {
-      count_effect(row, counted[source].effects);
+    const std::vector<std::size_t> sources = faults.sources_of(row);
+    const auto is_outage = [&](std::size_t source) { return faults[source].type == ListedFault::Type::outage; };
+    const bool has_several_outages = std::ranges::count_if(sources, is_outage) > 1;
+    for (const std::size_t source : sources) {
+      count_effect(trace, row, has_several_outages && is_outage(source), counted[source].effects);
       std::vector<TimeWindow>& own = effects[source];
       if (row.arrival()) {
         if (faults[source].selective) own.push_back({Time(Duration(rows[row.cause].time_ns)), at});
@@ -69,17 +98,17 @@ std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFau
     found.push_back({faults[i].what, faults[i].name.empty() ? "outage" : faults[i].name, {}, faults[i].entry});
   found.push_back({"other downtime", "downtime", {}});
 
-  std::set<std::pair<std::size_t, std::uint32_t>> stopped;  // Each pair is a fault and an agent.
   for (const DownPeriod& period : down) {
-    std::vector<std::size_t> sources = faults.sources_of(trace.rows()[period.row]);
+    std::vector<std::size_t> sources = period.row == CausalTrace::kNone ? faults.outages().of_agent(period.agent, kStartOfRun) : faults.sources_of(trace.rows()[period.row]);
     if (sources.empty()) sources.push_back(faults.size());
     for (const std::size_t source : sources) {
       found[source].periods.push_back({Time(Duration(period.from_ns)), Time(Duration(period.until_ns))});
-      found[source].effects.stopped += stopped.emplace(source, period.agent).second;
+      found[source].effects.stopped += found[source].effects.agents.insert(period.agent).second;
     }
   }
 
   const std::vector<std::vector<TimeWindow>> effects = fault_effect_periods(trace, faults, found);
+  find_longest_transfers(trace, faults, found);
   for (std::size_t i = 0; i < faults.size(); i++) {
     // Under TCP a link fault drops segments, of which the trace has no event.
     const bool in_force =

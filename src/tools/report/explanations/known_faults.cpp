@@ -6,8 +6,23 @@
 
 namespace conclave {
 
-KnownFaults::KnownFaults(const Value& resolved, const nlohmann::ordered_json& cause_test, const std::string& check) {
+namespace {
+
+/// For a trace that does not list the agents of its outages: those that stop at this time, or do not start at it.
+std::vector<std::uint32_t> agents_stopped_at(const CausalTrace& trace, Time time) {
+  if (time == kStartOfRun) return trace.agents_off_at_start();
+  std::vector<std::uint32_t> stopped;
+  for (const std::uint32_t position : trace.process_faults())
+    if (const CausalTraceRow row = trace.rows()[position]; row.kind == EventKind::stopped && row.time_ns == nanoseconds(time))
+      stopped.push_back(row.agent);
+  return stopped;
+}
+
+}  // namespace
+
+KnownFaults::KnownFaults(const CausalTrace& trace, const Value& resolved, const nlohmann::ordered_json& cause_test, const std::string& check) {
   for (ListedFault& fault : list_faults(resolved)) entries_.push_back({std::move(fault)});
+  add_outages(trace, resolved);
 
   if (!cause_test.contains("checks") || cause_test.at("faults").size() != entries_.size()) return;
   for (const nlohmann::ordered_json& tested : cause_test.at("checks")) {
@@ -23,17 +38,28 @@ KnownFaults::KnownFaults(const Value& resolved, const nlohmann::ordered_json& ca
   }
 }
 
+void KnownFaults::add_outages(const CausalTrace& trace, const Value& resolved) {
+  const Value* listed = resolved.is_map() ? resolved.find("outages") : nullptr;
+  if (!listed) return;
+
+  const std::size_t count = listed->items.size();
+  for (std::size_t i = 0; i < count; i++) {
+    const Value* host = listed->items[i].is_map() ? listed->items[i].find("host") : nullptr;
+    const std::size_t position = size() - count + i;
+    OutageSources::Outage outage{position, (*this)[position].window, host && host->is_scalar()};
+    if (trace.outage_agents().size() == count) {
+      outage.agents = trace.outage_agents()[i];
+    } else if (outage.is_of_host) {
+      outage.agents = agents_stopped_at(trace, outage.window.from);
+    }
+    outages_.add(std::move(outage));
+  }
+}
+
 std::vector<std::size_t> KnownFaults::sources_of(const CausalTraceRow& row) const {
   std::vector<std::size_t> sources(row.faults.begin(), row.faults.end());
   std::erase_if(sources, [&](std::size_t source) { return source >= size(); });
-
-  const auto reason = static_cast<DropReason>(row.reason);
-  const bool off = row.kind == EventKind::dropped && (reason == DropReason::host_off || reason == DropReason::link_off);
-  const Time at{Duration(row.time_ns)};
-  for (std::size_t i = size(); i-- > 0 && (*this)[i].type == ListedFault::Type::outage;) {
-    const TimeWindow window = (*this)[i].window;
-    if (off ? window.contains(at) : row.kind == EventKind::stopped && window.from == at) sources.push_back(i);
-  }
+  for (const std::size_t outage : outages_.of_row(row)) sources.push_back(outage);
   return sources;
 }
 

@@ -9,6 +9,7 @@
 
 #include "simulator/run/causes/fault_list.hpp"
 #include "tools/report/causality/causal_trace.hpp"
+#include "tools/report/explanations/outage_sources.hpp"
 
 namespace conclave {
 
@@ -16,13 +17,14 @@ class KnownFaults {
  public:
   KnownFaults() = default;
   /// `cause_test` is that of verdict.json, or null. `check` is the failed check that is explained.
-  KnownFaults(const Value& resolved, const nlohmann::ordered_json& cause_test, const std::string& check);
+  KnownFaults(const CausalTrace& trace, const Value& resolved, const nlohmann::ordered_json& cause_test, const std::string& check);
 
   /// The scenario's faults, then its outages.
   std::size_t size() const { return entries_.size(); }
   const ListedFault& operator[](std::size_t position) const { return entries_[position].fault; }
-  /// The positions of the faults that the row names, or of the outages in force. Traces before 0.5.0 name none.
+  /// The positions of the faults that the row names, or of its outages. Traces before 0.5.0 name none.
   std::vector<std::size_t> sources_of(const CausalTraceRow& row) const;
+  const OutageSources& outages() const { return outages_; }
 
   enum class Need : std::uint8_t { ruled_out, unknown, needed };
   /// Whether the failure needs a source of this row; unknown if it has none. A fault is
@@ -43,7 +45,10 @@ class KnownFaults {
     Need need = Need::unknown;
   };
 
+  void add_outages(const CausalTrace& trace, const Value& resolved);
+
   std::vector<Entry> entries_;
+  OutageSources outages_;
 };
 
 }  // namespace conclave

@@ -44,6 +44,7 @@ std::vector<ExplanationStep> WaitObstacles::faults() const {
   }
 
   for (const DownPeriod& down : down_periods(trace_, check_.faults)) {
+    if (down.row == CausalTrace::kNone) continue;
     const bool ruled_out = check_.faults.need_of(rows_[down.row]) == KnownFaults::Need::ruled_out;
     const bool is_subject = about_failure && down.agent == unit.owner;
     if (down.row < wait_.until && down.until_ns > rows_[wait_.from].time_ns)

@@ -34,14 +34,17 @@
 #include "tools/report/causality/event_packer.hpp"
 #include "tools/report/explanations/down_periods.hpp"
 #include "tools/report/explanations/explanation.hpp"
+#include "tools/report/explanations/explanation_faults.hpp"
 #include "tools/report/explanations/fault_periods.hpp"
 #include "tools/report/explanations/phrases.hpp"
 #include "tools/report/explanations/space_time_svg.hpp"
 #include "tools/report/page/columns.hpp"
 #include "tools/report/page/map_data.hpp"
+#include "tools/report/page/option_differences.hpp"
 #include "tools/report/page/report_page.hpp"
 #include "tools/report/page/run_setup.hpp"
 #include "tools/report/page/work_plots.hpp"
+#include "tools/report/record_fields.hpp"
 
 namespace conclave {
 
@@ -145,6 +148,30 @@ void add_rows(Columns& columns, const CausalTrace& trace, const std::vector<std:
       if (trace.rows()[at].text_size > 0 && !trace.rows()[at].arrival()) sink(trace.glance(trace.rows()[at]));
   };
   columns.add_text("texts", {text_bytes, write_texts});
+}
+
+/// For a page with a sample of the rows: how many effects each has in the whole trace, and whether it has a cause there.
+void add_true_links(Columns& columns, const CausalTrace& trace, const std::vector<std::uint32_t>& chosen,
+                    const std::vector<std::uint32_t>& places) {
+  std::vector<std::uint32_t> counts(chosen.size());
+  for (std::size_t i = 0; i < trace.rows().size(); i++)
+    if (const std::uint32_t cause = trace.rows()[i].cause; cause != i && places[cause] != kHidden) counts[places[cause]]++;
+
+  WholeColumn effect_count, has_cause;
+  for (std::size_t i = 0; i < chosen.size(); i++) {
+    effect_count.add(counts[i]);
+    has_cause.add(trace.rows()[chosen[i]].cause != chosen[i]);
+  }
+  columns.add("effect_count", std::move(effect_count));
+  columns.add("has_cause", std::move(has_cause));
+}
+
+/// The formats of the fields of every kind of record, because any kind can lie inside a message.
+Json field_formats_json() {
+  Json formats = Json::object();
+  for (const std::string& kind : record_type_names())
+    if (const RecordType* type = find_record_type(kind)) formats[kind] = record_field_formats(*type);
+  return formats;
 }
 
 /// Requires a file of one line, whose end is left out.
@@ -307,7 +334,7 @@ ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const
   ExplainedRun run;
   if (trace) {
     Diagnostics none;  // it has been read before
-    const KnownFaults faults(parse_yaml(scenario, none).value_or(Value()), verdict.value("cause_test", Json()),
+    const KnownFaults faults(*trace, parse_yaml(scenario, none).value_or(Value()), verdict.value("cause_test", Json()),
                              check ? check->value("name", "") : "");
     run.down = down_periods(*trace, faults);
     run.faults = fault_periods(*trace, faults, run.down);
@@ -373,7 +400,7 @@ Json down_json(const std::vector<DownPeriod>& periods) {
 }
 
 /// Each period is the beginning, and the end or null.
-Json fault_timeline_json(const std::vector<FaultPeriods>& faults) {
+Json fault_timeline_json(const std::vector<FaultPeriods>& faults, const Roster& roster) {
   Json out = Json::array();
   for (const auto& [fault, kind, windows, entry, effects] : faults) {
     Json periods = Json::array();
@@ -384,7 +411,9 @@ Json fault_timeline_json(const std::vector<FaultPeriods>& faults) {
                              {"lost", effects.lost},
                              {"delivered", effects.delivered},
                              {"duplicates", effects.duplicates},
-                             {"reports", effects.reports}};
+                             {"reports", effects.reports},
+{"lost_jointly", effects.lost_jointly}, {"longest_transfer_ns", effects.longest_transfer_ns}, {"actions", effects.actions},
+{"agents", agents_text(effects.agents, roster)}};
   }
   return out;
 }
@@ -500,15 +529,29 @@ std::string divergence_sentence(const std::optional<Parting>& parting) {
   return fmt::format("The runs diverge at event {0}; the {0} before are equal.", parting->number);
 }
 
-/// One side of a divergence: the events that led to it, and the event that only this run has.
+/// The words of an explanation for a fault's report, such as `replica[0] crashes`, and else those of the event.
+std::string parting_words(const CausalTrace& trace, std::size_t row, bool is_fault) {
+  if (!is_fault) return in_words(trace, trace.rows()[row]);
+  std::vector<Relevance> relevance(row + 1);
+  relevance[row] = Relevance::direct;
+  return fault_steps(trace, relevance).at(0).text;
+}
+
+/// One side of a divergence. The `role` of an event is `cause`, `effect`, or for the one that only this run has,
+/// `fault` or `event`.
 Json side_json(const PartingSide& side, const CausalTrace& trace) {
   Json events = Json::array();
-  const auto add = [&](const TraceEvent& event) {
+  const auto add = [&](const TraceEvent& event, std::string_view role) {
     const std::size_t row = trace.find(nanoseconds(event.time), index(event.agent), event.number);
-    events.push_back({{"time", nanoseconds(event.time)}, {"text", in_words(trace, trace.rows()[row])}});
+    const bool is_fault = event.kind == EventKind::emitted && event.subject == FaultInjected::kName;
+    events.push_back({{"time", nanoseconds(event.time)}, {"text", parting_words(trace, row, is_fault)}, {"role", role}});
   };
-  for (const TraceEvent& cause : side.causes) add(cause);
-  if (side.event) add(*side.event);
+
+  // The timer that begins a fault says nothing, so the fault takes its place.
+  const TraceEvent* fault = side.event && side.event->kind == EventKind::timer ? side.fault() : nullptr;
+  for (const TraceEvent& cause : side.causes) add(cause, "cause");
+  if (side.event && !fault) add(*side.event, "event");
+  for (const TraceEvent& effect : side.effects) add(effect, &effect == fault ? "fault" : "effect");
   return events;
 }
 
@@ -517,6 +560,7 @@ Json side_json(const PartingSide& side, const CausalTrace& trace) {
 ReportPage report_of_run(const RunResults& run) {
   Json about = results_json(run);
   about["of"] = "run";
+  about["seed"] = json_line(about["verdict"].value("seed", Json()));  // A number in JavaScript has only 53 bits.
   Diagnostics none;  // it has been read before
   const Value resolved = parse_yaml(about["scenario"].get_ref<const std::string&>(), none).value_or(Value());
   const std::optional<CausalTrace> trace = trace_of(run);
@@ -532,8 +576,11 @@ ReportPage report_of_run(const RunResults& run) {
     chosen = choose_rows(*trace, share, sampled, story);
     places = places_of(*trace, chosen);
     add_rows(columns, *trace, chosen, places);
+    if (share > 1) add_true_links(columns, *trace, chosen, places);
+    about["field_formats"] = field_formats_json();
+    about["has_python"] = resolved.is_map() && resolved.find("python") != nullptr;
     about["down"] = down_json(explained.down);
-    about["faults"] = fault_timeline_json(explained.faults);
+    about["faults"] = fault_timeline_json(explained.faults, trace->roster());
     about["leaders"] = leaders_json(*trace);
     about["roster"] = roster_json(*trace);
     about["names"] = trace->names();
@@ -584,11 +631,17 @@ ReportPage report_of_two(const RunResults& a, const RunResults& b) {
     Json side = results_json(*run);
     const ExplainedRun story = explain_run(side["verdict"], side["scenario"], &*trace);
     side["story"] = story_json(story, trace, std::vector<std::uint32_t>(trace->rows().size()));
-    side["faults"] = fault_timeline_json(story.faults);
+    side["faults"] = fault_timeline_json(story.faults, trace->roster());
     add_work_data(side, run->folder, nullptr);
     if (parting) side["parting"] = side_json(run == &a ? parting->a : parting->b, *trace);
     about["runs"].push_back(std::move(side));
   }
+
+  Diagnostics none;  // they have been read before
+  const auto resolved = [&](const RunResults& run) {
+    return parse_yaml(read_text(run.folder / "scenario.yaml"), none).value_or(Value());
+  };
+  about["options"] = option_differences(resolved(a), resolved(b));
 
   const std::string sentence = divergence_sentence(parting);
   if (parting) about["divergence"] = divergence_json(*parting);

@@ -38,11 +38,14 @@ namespace {
 /// The runs of a sweep as columns.
 class SweepTable {
  public:
-  void add(const RunRecord& run) {
+  /// `lacking` are the named metrics for which the run has no value.
+  void add(const RunRecord& run, const std::vector<std::string>& lacking) {
     points_.push_back(static_cast<std::int64_t>(run.point));
     seeds_ += fmt::format("{} ", run.seed);
     const RunVerdict verdict = stored_verdict(run);
-    results_.push_back(number_of(result_of(run, verdict)));
+    Json result = result_of(run, verdict);
+    result["lacks"] = lacking;
+    results_.push_back(number_of(std::move(result)));
     tally_.add(verdict, {run.point, run.seed});
   }
 
@@ -134,6 +137,18 @@ Json difference_json(const PointEstimate& paired, double factor) {
   return out;
 }
 
+/// The names of the `declared` metrics for which a run with results has no value.
+std::vector<std::string> lacking_metrics(const RunRecord& run, const Json& declared) {
+  std::vector<std::string> lacking;
+  if (!run.ok()) return lacking;
+  std::set<std::string_view> present;
+  for (const Metric& metric : run.metrics) present.insert(metric.name);
+  for (const Json& metric : declared)
+    if (const auto& name = metric.at("name").get_ref<const std::string&>(); !present.contains(name))
+      lacking.push_back(name);
+  return lacking;
+}
+
 /// A sentence for each metric whose name has another path in a later sweep.
 std::vector<std::string> differing_metrics(const std::vector<StoredSweep>& sweeps) {
   std::map<std::string, std::string> paths;
@@ -203,6 +218,7 @@ class SweepPages {
                               {"with_results", caveats.with_results},
                               {"failed", caveats.failed},
                               {"incomplete", caveats.incomplete}});
+        if (sweep.plan.provenance.version != CONCLAVE_VERSION) points.back()["release"] = sweep.plan.provenance.version;
         if (own.planned == 0) points.back()["skipped"] = true;  // by the search for a limit
         tried += own.planned > 0;
         if (!faults.empty() && faults.contains(point.key())) points.back()["faults"] = faults.at(point.key());
@@ -227,7 +243,8 @@ class SweepPages {
     about["points"] = std::move(points);
     about["scenario"] = join_text(scenarios, ", ");
     about["parameters"] = parameters();
-    about["metrics"] = metrics();
+    about["metrics"] = metrics(statistics_.metrics(true));
+    about["totals"] = metrics(totals());
     about["has_named_metrics"] = statistics_.has_named_metrics();
     about["has_default_metrics"] = has_default_metrics_;
     about["figures"] = figures();
@@ -296,15 +313,18 @@ class SweepPages {
                           {"parameter", effect.parameter},
                           {"group", sweeps_.size() > 1 ? label_of(sweep) + " " + effect.group.name : effect.group.name},
                           {"value", effect.correlation.values > 0 ? Json(effect.correlation.mean) : Json()},
-                          {"text", estimate_text(effect.correlation, 1, true)}});
+                          {"low", effect.correlation.interval ? Json(effect.correlation.interval->low) : Json()},
+{"high", effect.correlation.interval ? Json(effect.correlation.interval->high) : Json()},
+{"text", estimate_text(effect.correlation, 1, true)}});
     return list;
   }
 
   /// Lists each point of a later design with its `baseline` point, and by metric the difference to it as on the
-  /// console.
+  /// console. A metric without a pair of runs has no entry.
   Json differences() const {
     Json list = Json::array();
-    const std::vector<const MetricSamples*> named = statistics_.metrics(false);
+    std::vector<const MetricSamples*> named = statistics_.metrics(false);
+    for (const MetricSamples* total : totals()) named.push_back(total);
     std::vector<double> factors(named.size());
     std::ranges::transform(named, factors.begin(), [](const MetricSamples* one) { return one->display_unit().second; });
     for (const Part& sweep : sweeps_)
@@ -314,8 +334,7 @@ class SweepPages {
         for (std::size_t i = 0; i < named.size(); i++)
           if (const PointEstimate paired = named[i]->difference(point, baseline); paired.values > 0)
             metrics[named[i]->name] = difference_json(paired, factors[i]);
-        if (!metrics.empty())
-          list.push_back({{"point", point}, {"baseline", baseline}, {"metrics", std::move(metrics)}});
+        list.push_back({{"point", point}, {"baseline", baseline}, {"metrics", std::move(metrics)}});
       }
     return list;
   }
@@ -367,9 +386,9 @@ class SweepPages {
 
   /// An estimate is [values, mean, half-width] in the stored unit, and then the ends of an interval that is not
   /// symmetric.
-  Json metrics() const {
+  Json metrics(const std::vector<const MetricSamples*>& listed) const {
     Json list = Json::array();
-    for (const MetricSamples* metric : statistics_.metrics(true)) {
+    for (const MetricSamples* metric : listed) {
       Json estimates = Json::array();
       for (std::size_t point = 0; point < points_; point++) {
         const auto [values, mean, half, interval] = metric->at(point);
@@ -438,13 +457,38 @@ class SweepPages {
       sweep.progress.add(sweep.plan, run);
       steps.extend(run);
       run.point += sweep.first_point;
-      table_.add(run);
+      table_.add(run, lacking_metrics(run, metrics));
       statistics_.add(run);
+      add_totals(run);
     });
 
     sweep.precision = precision.points(sweep.plan);
     points_ += sweep.plan.points.size();
     sweeps_.push_back(std::move(sweep));
+  }
+
+  /// Sums the parts of each latency in the run, because the interval of a total does not follow from those of its parts.
+  void add_totals(const RunRecord& run) {
+    std::map<std::string, double> sums;
+    for (const Metric& metric : run.metrics) {
+      const auto part = latency_parts_.find(metric.name);
+      if (part == latency_parts_.end()) continue;
+      const std::string name = part->second.at("part_of");
+      sums[name] += metric.value;
+
+      MetricSamples& total = totals_[name];
+      total.name = name;
+      total.label = part->second.at("whole_label").get<std::string>();
+      total.unit = metric.unit;
+    }
+    for (const auto& [name, sum] : sums) totals_.at(name).add(run.point, run.seed, sum);
+  }
+
+  std::vector<const MetricSamples*> totals() const {
+    std::vector<const MetricSamples*> all;
+    all.reserve(totals_.size());
+    for (const auto& [name, total] : totals_) all.push_back(&total);
+    return all;
   }
 
   /// The sweep's name, or its database if another sweep has the same name.
@@ -478,6 +522,7 @@ class SweepPages {
   std::set<std::string> step_times_;           ///< the metrics that are the starts of the steps of a time series
   bool has_default_metrics_ = false;           ///< the named metrics are the main figures, because a sweep lists none
   std::map<std::string, Json> latency_parts_;  ///< The declarations of the metrics that are parts of a latency.
+  std::map<std::string, MetricSamples> totals_;  ///< The sum of the parts of each latency, by its name.
   ValueKeys value_keys_;
   std::map<std::pair<std::string, std::string>, std::string> spellings_;  ///< Its keys are pairs of a path and a key.
 };

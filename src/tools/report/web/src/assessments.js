@@ -1,16 +1,17 @@
 // How an auctioneer's estimates of its bidders' reliability change during a run.
 import { curve } from "./curve.js";
-import { h } from "./dom.js";
 import { inSeconds, seconds, timeAxis } from "./plots.js";
-import { count } from "./units.js";
+import { count, counted } from "./units.js";
 
 const LINES_MAX = 7;
 
 /** Each auctioneer has its own estimates, so the plot shows those of the first one, for the bidders that it trusts least at the end. */
 export function assessments(title, trace, faults) {
   const bidders = new Map(); // each with its estimates by time; with `records: per_task`, one for each task's name
+  const auctioneers = new Set();
   let auctioneer;
   trace.eachSaid(["capability_assessed"], (row, { bidder, task_name: task, reliability }) => {
+    auctioneers.add(trace.agent[row]);
     auctioneer ??= trace.agent[row];
     if (trace.agent[row] !== auctioneer) return;
     const name = task == null ? trace.nameOf(bidder) : `${trace.nameOf(bidder)} at ${task}`;
@@ -24,7 +25,8 @@ export function assessments(title, trace, faults) {
 
   // An estimate holds until the next one, so the times of other bidders are no gaps.
   const lines = shown.map(({ name, estimates }) => ({ name, values: times.map((time) => estimates.get(time) ?? null), spansGaps: true }));
-  return h("div", {},
-    curve({ title, x: timeAxis(times.map(seconds)), y: `estimate of ${trace.nameOf(auctioneer)}`, lines, faults: inSeconds(faults) }),
-    bidders.size > LINES_MAX && h("p", { class: "note" }, `The plot shows the ${LINES_MAX} of ${count(bidders.size)} ${shown[0].task == null ? "bidders" : "records"} with the lowest last estimates.`));
+  const notes = [bidders.size > LINES_MAX &&
+    `The plot shows the ${LINES_MAX} of ${count(bidders.size)} ${shown[0].task == null ? "bidders" : "records"} with the lowest last estimates.`,
+  auctioneers.size > 1 && `The plot leaves out the estimates of ${counted(auctioneers.size - 1, "other auctioneer")}.`];
+  return curve({ title, x: timeAxis(times.map(seconds)), y: `estimate of ${trace.nameOf(auctioneer)}`, lines, faults: inSeconds(faults), notes });
 }

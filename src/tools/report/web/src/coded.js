@@ -1,7 +1,7 @@
 // The section for the layer `coded`. It needs only the outcome, so it also works for runs without a trace.
 import { curve } from "./curve.js";
 import { h, section } from "./dom.js";
-import { shortenedNote } from "./plots.js";
+import { shortenedNote, shortenedText } from "./plots.js";
 import { table } from "./table.js";
 import { count, duration } from "./units.js";
 
@@ -10,12 +10,14 @@ const MEASURES = ["members", "stake"];
 
 const time = (name, ns) => ({ name, unit: "ns", value: ns, show: (row) => (ns(row) == null ? "never" : duration(ns(row))) });
 
-function uploadCurve(members) {
+function uploadCurve(outcome) {
+  const members = outcome.by_member;
   return members.length > 1 && curve({
     title: "Upload by member",
     x: { name: "member", isCount: true, values: members.map((_, i) => i) },
     y: "upload [MB]",
     lines: [{ name: "upload", values: members.map((member) => member.upload_bytes / 1e6) }],
+    notes: [shortenedText(outcome, "by_member", "members")],
   });
 }
 
@@ -41,8 +43,7 @@ function totals(outcome) {
 export function coded(outcome, { lead }) {
   if (outcome.broadcasts + outcome.byzantine_broadcasts === 0) return section("Coded broadcasts", h("p", { class: "quiet" }, "No broadcast was coded."));
   return section("Coded broadcasts",
-    lead(uploadCurve(outcome.by_member)),
-    shortenedNote(outcome, "by_member", "members"),
+    lead(uploadCurve(outcome)),
     totals(outcome),
     shortenedNote(outcome, "by_broadcast", "broadcasts"),
     outcome.by_broadcast.length > 0 && table([

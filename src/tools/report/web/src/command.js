@@ -1,7 +1,8 @@
 // A shell command with a button that copies it.
 import { h } from "./dom.js";
 
-export function commandLine(command) {
+/** `release` is given if the command needs another release of Conclave than the one that wrote the page. */
+export function commandLine(command, release) {
   const code = h("code", {}, command);
   const copy = h("button", {
     type: "button",
@@ -15,16 +16,19 @@ export function commandLine(command) {
       }
     },
   }, "copy");
-  return h("div", { class: "command" }, code, copy);
+  return h("div", { class: "command" }, release && h("span", {}, `with Conclave ${release}:`), code, copy);
 }
 
-/** A button for a table cell that shows `command` inside the element `holder`. */
-export function commandButton(command, holder) {
-  return h("button", {
+/** The table columns for the command of each row. Its button shows it inside the element `holder`. `of(row)` is { command, release? }. */
+export function commandColumns(rows, of, holder) {
+  const button = ({ command, release }) => h("button", {
     type: "button",
     onclick: () => {
-      holder.replaceChildren(commandLine(command));
+      holder.replaceChildren(commandLine(command, release));
       holder.scrollIntoView({ block: "nearest" });
     },
   }, "command");
+  const hasOtherRelease = rows.some((row) => of(row).release);
+  return [{ name: "reproduce", isControl: true, value: (row) => of(row).command, show: (row) => button(of(row)) },
+    ...(hasOtherRelease ? [{ name: "reproduce with Conclave", value: (row) => of(row).release, onlyInCsv: true }] : [])];
 }

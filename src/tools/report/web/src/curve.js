@@ -1,9 +1,11 @@
 // Line and scatter plots with shaded fault intervals. Each can be saved as SVG and as CSV.
 import uPlot from "uplot";
+import { paperColour, screenColour as colour } from "./colours.js";
 import { h, svg } from "./dom.js";
 import { converted, faultMarks, labelY, MARK_FONT_SIZE, markElements, NO_FAULTS } from "./fault_marks.js";
-import { figure } from "./figure.js";
-import { FAULT_KEY, legend, savedDrawing } from "./saved_drawing.js";
+import { figure, figureNotes } from "./figure.js";
+import { printedAs } from "./printing.js";
+import { FAULT_KEY, framedDrawing, legend } from "./saved_drawing.js";
 import { quantity, rounded, tickLabel, ticks, timeUnit } from "./units.js";
 
 const COLOURS = ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c7"];
@@ -12,9 +14,9 @@ const CHARACTER_WIDTH = 7.5; // of a 12 px font, at most
 
 const colourOf = (line, i) => line.colour ?? COLOURS[i % COLOURS.length];
 
-/** The y range: it includes zero and all values. */
-function yRange(lines) {
-  let [low, high] = [0, 0];
+/** The y range: it includes zero, all values and `reach`. */
+function yRange(lines, reach = 0) {
+  let [low, high] = [0, reach];
   for (const { values } of lines)
     for (const value of values) if (value != null) [low, high] = [Math.min(low, value), Math.max(high, value)];
   const margin = 0.06 * (high - low);
@@ -63,9 +65,21 @@ const labelWidth = (labels) => Math.max(...labels.map((label) => label.length), 
 
 const faultKeys = ({ x, faults }) => (faults.spans.some(([begin, end]) => begin < xRange(x)[1] && end > xRange(x)[0]) ? [FAULT_KEY] : []);
 
-function drawing(shown) {
-  const { title, x, y, lines, faults } = shown;
-  const [[from, until], [low, high]] = [xRange(x), yRange(lines)];
+/** The points [x, y] of a stroke that lie in the range, and those at which it crosses the ends of that. */
+function cutTo([from, until], points) {
+  return points.flatMap(([x, y], i) => {
+    const [lastX, lastY] = points[i - 1] ?? [x, y];
+    const crossings = [from, until].filter((end) => lastX < end && end < x).map((end) => [end, lastY + ((y - lastY) * (end - lastX)) / (x - lastX)]);
+    return x >= from && x <= until ? [...crossings, [x, y]] : crossings;
+  });
+}
+
+/** The plot for white paper. The reader may have zoomed to `range`, and hidden the lines with the numbers in `hidden`. */
+function drawing(all, { range, hidden }) {
+  const shown = { ...all, x: { ...all.x, range: range ?? all.x.range } };
+  const { title, x, y, yReach, faults, notes = [] } = shown;
+  const lines = shown.lines.map((line, i) => ({ ...line, colour: colourOf(line, i) })).filter((_, i) => !hidden.has(i));
+  const [[from, until], [low, high]] = [xRange(x), yRange(lines, yReach)];
   const yTicks = ticks(low, high, 6);
   const width = 640;
   const [left, right] = [labelWidth(yTicks.map(tickLabel)) + 36, width - 20];
@@ -80,14 +94,16 @@ function drawing(shown) {
     return b > a && svg("rect", { x: a, width: b - a, y: top, height: bottom - top, fill: "#b3261e", opacity: 0.12 });
   });
 
-  const style = getComputedStyle(document.documentElement);
-  const keys = lines.map((line, i) => ({ fill: style.getPropertyValue(colourOf(line, i)).trim(), text: line.name }));
+  const keys = lines.map((line) => ({ fill: paperColour(line.colour), text: line.name }));
   const curves = lines.map((line, i) => {
     const stroke = keys[i].fill;
-    const place = (j) => [across(x.values[j]), up(line.values[j])];
+    const pointAt = (j) => [x.values[j], line.values[j]];
+    const place = ([value, level]) => [across(value), up(level)];
+    const corners = (segment) => cutTo([from, until], segment.map(pointAt)).map(place);
+    const dots = dotsOf(line).map(pointAt).filter(([value]) => value >= from && value <= until);
     return [
-      !line.dots && segmentsOf(line).map((segment) => svg("polyline", { points: segment.map(place).join(" "), fill: "none", stroke, "stroke-width": 1.6 })),
-      dotsOf(line).map(place).map(([cx, cy]) => svg("circle", { cx, cy, r: (line.dotSize ?? DOT_SIZE) / 2, fill: stroke })),
+      !line.dots && segmentsOf(line).map((segment) => svg("polyline", { points: corners(segment).join(" "), fill: "none", stroke, "stroke-width": 1.6 })),
+      dots.map(place).map(([cx, cy]) => svg("circle", { cx, cy, r: (line.dotSize ?? DOT_SIZE) / 2, fill: stroke })),
     ];
   });
 
@@ -100,10 +116,9 @@ function drawing(shown) {
     curves,
     text((left + right) / 2, bottom + 34, x.name, { "text-anchor": "middle" }),
     text(0, 0, y, { "text-anchor": "middle", transform: `translate(16 ${(top + bottom) / 2}) rotate(-90)` }));
-  return savedDrawing(title, plot, [...keys.filter((key) => lines.length > 1 || key.text !== y), ...faultKeys(shown)]);
+  const hiddenNote = hidden.size > 0 && `Not drawn: ${shown.lines.filter((_, i) => hidden.has(i)).map(({ name }) => name).join(", ")}.`;
+  return framedDrawing(title, plot, [...keys.filter((key) => shown.lines.length > 1 || key.text !== y), ...faultKeys(shown)], [...notes, hiddenNote]);
 }
-
-const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
 function paintShades(plot, spans) {
   plot.ctx.fillStyle = colour("--shade");
@@ -138,7 +153,8 @@ function roomForStarts({ x, faults }, width) {
 
 const legendValue = (_, value) => (value == null ? "" : rounded(value, 6));
 
-function plotOptions({ x, y, lines, faults, height = 240 }, width) {
+/** The plot keeps the reader's choices in `chosen`, as drawing() takes them. */
+function plotOptions({ x, y, yReach, lines, faults, height = 240 }, width, chosen) {
   const room = roomForStarts({ x, faults }, width);
   const axis = { stroke: colour("--quiet"), grid: { stroke: colour("--line"), width: 1 }, ticks: { stroke: colour("--line") }, labelSize: 20 };
   const whole = (from, until) => from <= x.values[0] && until >= x.values[x.values.length - 1];
@@ -147,8 +163,8 @@ function plotOptions({ x, y, lines, faults, height = 240 }, width) {
     height: height + room,
     padding: [room ? room + 8 : null, null, null, null],
     scales: {
-      x: { time: false, range: (_, from, until) => (whole(from, until) ? xRange(x) : [from, until]) },
-      y: { range: (plot) => yRange(lines.filter((_, i) => plot.series[i + 1].show)) },
+      x: { time: false, range: (_, from, until) => (chosen.range = whole(from, until) ? null : [from, until]) ?? xRange(x) },
+      y: { range: (plot) => yRange(lines.filter((_, i) => plot.series[i + 1].show), yReach) },
     },
     axes: [
       { ...axis, label: x.name, values: (_, marks) => marks.map((mark) => (x.isCount && mark % 1 ? "" : tickLabel(mark))), size: 34 },
@@ -156,41 +172,50 @@ function plotOptions({ x, y, lines, faults, height = 240 }, width) {
     ],
     series: [{ label: x.name, value: legendValue }, ...lines.map((line, i) => ({
       label: line.name,
+      show: !chosen.hidden.has(i),
       stroke: colour(colourOf(line, i)),
       width: line.dots ? 0 : 1.6,
       value: legendValue,
       spanGaps: Boolean(line.spansGaps),
       points: line.dots ? { show: true, size: line.dotSize ?? DOT_SIZE, fill: colour(colourOf(line, i)) } : { show: true, filter: dotsOf(line) },
     }))],
-    hooks: { drawClear: [(plot) => paintShades(plot, faults.spans)], drawAxes: [(plot) => paintStarts(plot, faults.starts, room)] },
+    hooks: {
+      drawClear: [(plot) => paintShades(plot, faults.spans)],
+      drawAxes: [(plot) => paintStarts(plot, faults.starts, room)],
+      setSeries: [(plot) => (chosen.hidden = new Set([...lines.keys()].filter((i) => !plot.series[i + 1].show)))],
+    },
   };
 }
 
 /**
  * A figure.
  * - `x` is { name, values, unit?, range?, isCount? }: the values ascend. The range is read when the plot is drawn, after the page is complete.
- * - `y` is the title of the y axis.
+ * - `y` is the title of the y axis, which extends at least to `yReach`.
  * - `x.unit` and `yUnit` are given for times. The CSV file has these units, whereas the plot chooses suitable ones.
  * - `lines` are { name, values, dots?, dotSize?, isBare?, spansGaps?, colour? }: a value or null for each x.
  *   A short line has dots unless it `isBare`. A colour is a variable of style.css.
  * - `faults` are those of fault_intervals.js, in the unit of the x axis.
+ * - `notes` are sentences that say what the plot lacks.
  */
 export function curve(shown) {
-  const { title, x, y, yUnit, lines } = shown;
+  const { title, x, y, yUnit, lines, notes = [] } = shown;
   const holder = h("div", { role: "img", "aria-label": `${title}: ${y} against ${x.name}. The CSV file has the values.` });
   const key = h("div", {});
 
   let plot;
+  const chosen = { range: null, hidden: new Set() };
   const draw = () => {
+    const { range } = chosen;
     plot?.destroy();
     const drawn = inSuitableUnits(shown);
-    plot = new uPlot(plotOptions(drawn, Math.max(holder.clientWidth, 280)), [drawn.x.values, ...drawn.lines.map((line) => line.values)], holder);
+    plot = new uPlot(plotOptions(drawn, Math.max(holder.clientWidth, 280), chosen), [drawn.x.values, ...drawn.lines.map((line) => line.values)], holder);
+    if (range) plot.setScale("x", { min: range[0], max: range[1] });
     key.replaceChildren(legend(faultKeys(drawn)) || "");
   };
 
   let width = 0;
   new ResizeObserver(() => {
-    if (holder.clientWidth === width) return;
+    if (holder.clientWidth === width || holder.clientWidth === 0) return;
     width = holder.clientWidth;
     draw();
   }).observe(holder);
@@ -199,5 +224,6 @@ export function curve(shown) {
   const column = (name, unit) => (unit ? `${name} [${unit}]` : name);
   const rows = () => [[column(x.name, x.unit), ...lines.map((line) => column(line.name, line.name === y && yUnit))],
     ...x.values.map((value, i) => [value, ...lines.map((line) => line.values[i])])];
-  return figure(title, { drawing: () => drawing(inSuitableUnits(shown)), rows }, holder, key);
+  const onPaper = () => drawing(inSuitableUnits(shown), chosen);
+  return printedAs(figure(title, { drawing: () => onPaper().outerHTML, rows }, holder, key, figureNotes(notes)), onPaper);
 }

@@ -116,7 +116,7 @@ function dagFigure(trace, dag, title) {
   const keys = ["A circle is a block, filled if it has requests.", "A solid green frame is a committed leader, and a dashed amber one a skipped leader.",
     "Two red circles are an equivocation.",
     dag.group.count > ALL_EDGES_MAX ? "Only references to decided leaders are drawn." : "Lines are references to the previous round, green if to a decided leader."];
-  return figure(title, { drawing: () => savedDrawing(title, holder.firstChild, sentences(keys)), rows },
+  return figure(title, { drawing: () => savedDrawing(title, holder.firstChild, sentences(keys), [(long || wide) && `The drawing shows ${status.textContent}.`]), rows },
     h("p", { class: "quiet" }, keys.join(" ")),
     (long || wide) && h("div", { class: "tools" }, long && h("label", {}, "first round ", round), wide && h("label", {}, "first author ", rank), status),
     holder);

@@ -48,7 +48,12 @@ export const csv = (rows) => rows.map((row) => row.map(csvCell).join(",") + "\r\
 /** Content that is hidden until the reader opens it. Printing opens it too. */
 export function folded(summary, ...children) {
   const element = h("details", { class: "fold" }, h("summary", {}, summary), ...children);
-  addEventListener("beforeprint", () => (element.open = true));
+  let wasOpen = false;
+  addEventListener("beforeprint", () => {
+    wasOpen = element.open;
+    element.open = true;
+  });
+  addEventListener("afterprint", () => (element.open = wasOpen));
   return element;
 }
 

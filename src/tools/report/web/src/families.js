@@ -4,6 +4,7 @@ import { coded } from "./coded.js";
 import { curve } from "./curve.js";
 import { dagFigures } from "./dag.js";
 import { h, section } from "./dom.js";
+import { exactText } from "./exact_json.js";
 import { cutOff, EXECUTION_RECORDS, executionBars } from "./executions.js";
 import { gantt } from "./gantt.js";
 import { gossip } from "./gossip.js";
@@ -11,7 +12,7 @@ import { membership } from "./membership.js";
 import { models } from "./models.js";
 import { organisation } from "./organisation.js";
 import { overlay } from "./overlay.js";
-import { inSeconds, points, rates, recordPlot, seconds, shortenedNote, timeAxis, whole } from "./plots.js";
+import { inSeconds, points, rates, recordPlot, seconds, shortenedNote, timeAxis, unfinishedText, whole } from "./plots.js";
 import { routeMap } from "./route_map.js";
 import { foldedTable } from "./table.js";
 import { byteSize, duration, moment, rounded } from "./units.js";
@@ -152,7 +153,7 @@ function auction(outcome, { trace, faults, lead }) {
 
 function bundles(outcome, { trace, faults, lead }) {
   return section("Task bundles",
-    lead(trace && routeMap(trace), holdings(trace, faults)),
+    lead(whole(trace, ["bundles_begun", "bundle_agreed"], "Routes", () => routeMap(trace)), holdings(trace, faults)),
     foldedTable([
       { name: "agent", value: (one) => one.agent },
       { name: "tasks in route order", value: (one) => (one.tasks || []).join(", ") },
@@ -224,7 +225,7 @@ const broadcast = (outcome) => section("Reliable broadcast", facts(outcome));
 function history(trace) {
   const operations = [];
   const open = new Map();
-  const text = (value) => (value == null ? "" : typeof value === "string" ? value : JSON.stringify(value));
+  const text = (value) => (value == null ? "" : typeof value === "string" ? value : exactText(value));
   trace.eachSaid(["operation_begun", "operation_ended"], (row, said) => {
     const key = `${trace.agent[row]} ${said.process}`;
     if (trace.subjectOf(row) === "operation_begun") {
@@ -247,7 +248,8 @@ function maelstrom(outcome, { trace, faults, work, lead }) {
 
   return section("Operations",
     h("div", { class: "figures" },
-      !work && points("Operation latency", "latency", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults, "ms"),
+      !work && points("Operation latency", "latency", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults, "ms",
+        [unfinishedText({ offered: operations.length, completed: ended.length })]),
       rates("Operations by result", Object.entries({ ok: "--good", fail: "--bad", info: "--c5" }).map(([end, colour]) => [end, ends(end), colour]), faults, work?.operations)),
     lead(whole(trace, records, "Operations of each client", () => gantt("Operations of each client", trace, operations.map(bar), faults))),
     operations.length > 0 && foldedTable([

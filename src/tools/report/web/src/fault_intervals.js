@@ -51,12 +51,30 @@ function messagesText({ kind, effects: { lost, delivered, duplicates } }, counts
   return text(all, 4 * duplicates < delivered ? "delayed" : "affected");
 }
 
+/** What a behaviour has reported, in its own words. */
+function actionsText({ actions, reports }) {
+  const listed = Object.entries(actions);
+  const others = listed.reduce((left, [, times]) => left - times, reports);
+  return [...listed.map(([action, times]) => (times > 1 ? `${action} (${count(times)} times)` : action)), others > 0 && counted(others, "other action")]
+    .filter(Boolean).join(", ");
+}
+
+/** A fault can act without marking an event: it can slow a link, or drop a segment of TCP. So this denies no effect. */
+function unmarkedText({ kind, effects: { longest_transfer_ns: longest } }) {
+  if (kind !== "bandwidth") return "the trace marks no event with this fault";
+  return `the trace does not mark what it slows${longest > 0 ? `; the longest transfer in this time took ${duration(longest)}` : ""}`;
+}
+
 /** What a fault did. `counts` is its entry of `metrics.faults`, which older runs can lack. The fault's `effects` come from the trace. */
 function effectText(fault, counts) {
-  const { stopped, reports } = fault.effects;
-  const parts = [stopped > 0 && `${counted(stopped, "agent")} stopped`, messagesText(fault, counts)].filter(Boolean);
-  return parts.join(", ") || (reports > 0 ? `${counted(reports, "action")} recorded` : "no effect recorded");
+  const { stopped, lost_jointly: jointly } = fault.effects;
+  const parts = [stopped > 0 && `${counted(stopped, "agent")} stopped`, messagesText(fault, counts),
+    jointly > 0 && `${counted(jointly, "message")} lost to this or a simultaneous outage`].filter(Boolean);
+  return parts.join(", ") || actionsText(fault.effects) || unmarkedText(fault);
 }
+
+/** The agents that a selector has chosen, or that were on a host, unless the fault's text names them. */
+const agentsText = ({ fault, effects: { agents } }) => agents !== "" && !fault.endsWith(` ${agents}`) && ` · at ${agents}`;
 
 /** An entry of `outcome.consensus.changes` in the form of a fault. */
 function changeInterval({ group, change, added, removed, reweighted, awaits, at_ns: at, latency_ns: latency }) {
@@ -71,7 +89,7 @@ export function faultTimeline({ faults, metrics, outcome }, trace) {
   if (!faults.length && !changes.length) return null;
   const end = Math.max(trace.end, 1);
   const x = (time) => (Math.min(time ?? end, end) / end) * 1000;
-  const effect = (one) => [" · ", h("strong", {}, effectText(one, metrics.faults?.find(({ entry }) => entry === one.entry)))];
+  const effect = (one) => [" · ", h("strong", {}, effectText(one, metrics.faults?.find(({ entry }) => entry === one.entry))), agentsText(one)];
   const row = (one) => h("li", {}, `${one.fault}: ${periodsText(one.periods, end)}`, one.effects && one.periods.length > 0 && effect(one),
     svg("svg", { viewBox: "0 0 1000 10", preserveAspectRatio: "none", "aria-hidden": "true" },
       one.periods.map(([from, until]) => svg("rect", { x: x(from), width: Math.max(x(until) - x(from), 1), height: 10 }))));

@@ -1,6 +1,9 @@
 // A figure with its title, which can be saved: the drawing as SVG, its numbers as CSV.
 import { csv, h, save } from "./dom.js";
 
+/** The sentences below a figure that say what it lacks. Its saved drawing must have them too. */
+export const figureNotes = (notes) => notes.some(Boolean) && h("p", { class: "quiet small" }, notes.filter(Boolean).join(" "));
+
 /** `drawing` gives the text of an SVG, and `rows` the rows of a table, with the names of its columns first. */
 export function figure(title, { drawing, rows }, ...content) {
   const file = title.toLowerCase().replace(/[^a-z0-9]+/g, "_");

@@ -2,7 +2,7 @@
 // use no DOM, no Map or Set, and of the newer array methods only those that are defined here.
 import { axesOf } from "./figure/axes.js";
 import { markup } from "./figure/markup.js";
-import { PRINT_COLOURS, plot } from "./figure/plot.js";
+import { PRINT_COLOURS, savedPlot } from "./figure/plot.js";
 import { tornado } from "./figure/tornado.js";
 import { choicesOf, viewOf } from "./figure/view.js";
 
@@ -28,5 +28,5 @@ globalThis.drawFigure = (data, figure) => {
   const choices = choicesOf(sweep, JSON.parse(figure));
   if (choices.problem) return JSON.stringify(choices);
   const view = viewOf(sweep, choices);
-  return JSON.stringify({ svg: markup(plot(view, PRINT_COLOURS).tree), omissions: view.omissions });
+  return JSON.stringify({ svg: markup(savedPlot(view)), omissions: view.omissions });
 };

@@ -1,7 +1,7 @@
 // A Gantt chart: a bar for each task, and a lane for each agent or, if there are many, for each set of agents.
 import { h, isNarrow, svg } from "./dom.js";
 import { faultMarks, markElements, NO_FAULTS } from "./fault_marks.js";
-import { figure } from "./figure.js";
+import { figure, figureNotes } from "./figure.js";
 import { downtimeBands, lanesOf } from "./lanes.js";
 import { FAULT_KEY, legend, savedDrawing } from "./saved_drawing.js";
 import { duration, moment, timeTicks } from "./units.js";
@@ -98,8 +98,9 @@ export function gantt(title, trace, bars, faults = NO_FAULTS) {
   const rows = () => [["agent", "from [ns]", "until [ns]", "task"], ...bars.map((one) => [trace.nameOf(one.agent), one.from, one.until, one.label])];
   const keys = [...BAR_KINDS.filter((kind) => shown.some((one) => kindOf(one) === kind)), ...(downtimes.length ? [{ fill: "#c9c9c9", text: "agent down" }] : []),
     ...(faults.spans.some(([from]) => from < end) ? [FAULT_KEY] : [])];
-  return figure(title, { drawing: () => savedDrawing(title, drawing, keys), rows },
-    bars.length > BARS_MAX && h("p", { class: "note" }, `The chart shows the first ${BARS_MAX} of ${bars.length} bars. The CSV file has all of them.`),
+  const notes = [bars.length > BARS_MAX && `The chart shows the first ${BARS_MAX} of ${bars.length} bars. The CSV file has all of them.`];
+  return figure(title, { drawing: () => savedDrawing(title, drawing, keys, notes), rows },
+    figureNotes(notes),
     legend(keys),
     h("div", { class: "picture tall", tabindex: 0, role: "region", "aria-label": title }, drawing));
 }

@@ -1,11 +1,11 @@
 // Where the time of the work went: the parts of its latency, and the distribution of the latency.
 import { curve } from "./curve.js";
 import { elementOf, folded, h, isNarrow, section } from "./dom.js";
-import { figure } from "./figure.js";
+import { figure, figureNotes } from "./figure.js";
 import { PARTS, barRows, totalOf } from "./figure/latency_parts.js";
 import { markup } from "./figure/markup.js";
 import { PAGE_COLOURS, PRINT_COLOURS, plot } from "./figure/plot.js";
-import { overlaid } from "./plots.js";
+import { overlaid, unfinishedText } from "./plots.js";
 import { count, counted, duration, timeUnit } from "./units.js";
 import { busiestResources } from "./utilisation.js";
 import { inWords, plottedWork, rankedKinds } from "./work.js";
@@ -20,10 +20,10 @@ export function waitsOf({ verdict }, kind) {
 }
 
 /** The groups of units for which `waits` has the parts, as [label, key]. */
-export const UNIT_GROUPS = [["median", "median_ns"], ["mean", "mean_ns"], ["slowest 5%", "slowest_ns"]];
+export const UNIT_GROUPS = [["middle 10%", "median_ns"], ["mean", "mean_ns"], ["slowest 5%", "slowest_ns"]];
 
-/** `given` are bars { label, parts } in nanoseconds. `notes` stand below the figure. */
-export function partsFigure(kind, given, ...notes) {
+/** `given` are bars { label, parts } in nanoseconds. `notes` say what they lack, and the page also has the `remarks`. */
+export function partsFigure(kind, given, notes, remarks = []) {
   const title = `Parts of the latency of ${inWords(kind)}`;
   const { unit, factor } = timeUnit(Math.max(...given.map(({ parts }) => totalOf(parts))));
   const scaled = (parts, divisor) => Object.fromEntries(PARTS.map(({ key }) => [key, parts[key] / divisor]));
@@ -31,50 +31,69 @@ export function partsFigure(kind, given, ...notes) {
   const view = { bars: barsIn(factor), label: "latency", unit, caption: title };
   const size = { width: isNarrow() ? BAR_WIDTHS.narrow : BAR_WIDTHS.usual };
 
-  return figure(title, { drawing: () => markup(plot({ ...view, title }, PRINT_COLOURS, size).tree), rows: () => barRows({ bars: barsIn(1e6), unit: "ms" }) },
+  return figure(title, { drawing: () => markup(plot({ ...view, title, notes: notes.filter(Boolean) }, PRINT_COLOURS, size).tree), rows: () => barRows({ bars: barsIn(1e6), unit: "ms" }) },
     h("div", { class: "picture parts", role: "img", "aria-label": `${title}. The CSV file has the values.` }, elementOf(plot(view, PAGE_COLOURS, size).tree)),
-    notes);
+    figureNotes([...notes, ...remarks]));
 }
 
-/** Names the timers with the largest share of a bar, and says which units the bars leave out. */
-function partsNotes({ timers, units, walked, without_path: withoutPath, mean_ns: mean, slowest_ns: slowest }) {
+/** The table of work leaves out a warm-up, and the figures of this file do not. */
+export const warmUpText = (runs, kind) => runs.some((run) => run.after_warm_up?.[kind]) && "The figure covers the whole run, including the warm-up.";
+
+/** Says which units the bars leave out. `run` names one of two runs. */
+export function partsOmissions({ units, walked, without_path: withoutPath }, run) {
+  const bars = run ? `The bars of ${run}` : "The bars";
+  return [withoutPath > 0 && `${bars} leave out ${counted(withoutPath, "unit")} without a path, such as unfinished ones.`,
+    walked < units && `${bars} are estimated from ${count(walked)} of ${count(units)} paths.`];
+}
+
+/** The timers of several groups can have one name, and then their options tell them apart. */
+function timerName({ name, option, length_ns: length }, timers) {
+  const isUnique = timers.filter((other) => other.name === name).length === 1;
+  return isUnique ? `\`${name}\`` : `\`${option ?? name}\`${length === undefined ? "" : ` (${duration(length)})`}`;
+}
+
+/** Names the timers with the largest share of a bar. */
+function partsRemarks({ timers, mean_ns: mean, slowest_ns: slowest }) {
   const share = (timer) => Math.max(timer.mean_ns / totalOf(mean), timer.slowest_ns / totalOf(slowest));
   const longest = timers.filter((timer) => timer.mean_ns > 0).sort((a, b) => share(b) - share(a));
   const named = longest.slice(0, TIMERS_NAMED_MAX)
-    .map((timer) => `\`${timer.name}\` takes ${duration(timer.mean_ns)} of the mean and ${duration(timer.slowest_ns)} of the slowest 5%`);
+    .map((timer) => `${timerName(timer, timers)} takes ${duration(timer.mean_ns)} of the mean and ${duration(timer.slowest_ns)} of the slowest 5%`);
   if (longest.length > named.length) named.push(`\`conclave waits\` lists ${counted(longest.length - named.length, "further timer")}`);
-  return h("p", { class: "quiet small" },
-    named.length > 0 && `Timers: ${named.join("; ")}. `,
-    withoutPath > 0 && `The bars leave out ${counted(withoutPath, "unit")} without a path, such as unfinished ones. `,
-    walked < units && `They are estimated from ${count(walked)} of ${count(units)} paths. `,
-    "The bars show where the time went, not what a change would save.");
+  return [named.length > 0 && `Timers: ${named.join("; ")}.`, "The bars show where the time went, not what a change would save."];
 }
 
-/** The corners of the staircase of a distribution (src/tools/report/page/work_plots.hpp), in milliseconds and percent. */
-function staircase(distribution) {
-  const [, total] = distribution[distribution.length - 1];
+/**
+ * The corners of the staircase of a distribution (src/tools/report/page/work_plots.hpp), in milliseconds and in percent of the offered units.
+ * It stays below 100 if some of them did not complete.
+ */
+function staircase(distribution, counts) {
+  const [, completed] = distribution[distribution.length - 1];
+  const total = completed + (counts ? counts.offered - counts.completed : 0);
   return distribution.flatMap(([latency, units], i) => [distribution[i - 1]?.[1] ?? 0, units].map((level) => [latency / 1e6, (100 * level) / total]));
 }
 
-/** The cumulative distribution of the latency. `runs` are { name, work }, with one kind of `work_plots` or nothing as `work`. */
-export function distributionPlot(kind, runs) {
-  const series = runs.map(({ name, work }) => ({ name, points: work?.distribution.length ? staircase(work.distribution) : [], isBare: true }));
+/** The cumulative distribution of the latency in one run, or in several that have `names`. `works` has a kind of `work_plots` or nothing for each. */
+export function distributionPlot(kind, runs, works, names = []) {
+  const y = "completed within [%]";
+  const counts = runs.map(({ verdict }) => verdict.work?.[kind]);
+  const series = works.map((work, i) => ({ name: names[i] ?? y, points: work?.distribution.length ? staircase(work.distribution, counts[i]) : [], isBare: true }));
   const { values, lines } = overlaid(series);
   if (!values.length) return null;
 
   const MARGIN = 1.04; // keeps the last step off the frame
   const x = { name: "latency", unit: "ms", values, range: [0, MARGIN * values[values.length - 1]] };
-  const ranks = runs.map(({ work }) => work?.ranks).find(Boolean);
-  return h("div", {}, curve({ title: `Distribution of the latency of ${inWords(kind)}`, x, y: "completed within [%]", lines }),
-    ranks && h("p", { class: "quiet small" }, `A curve with many units has steps only at ${count(ranks)} ranks, which are denser in its tail.`));
+  const ranks = works.map((work) => work?.ranks).find(Boolean);
+  const notes = [...counts.map((own, i) => unfinishedText(own, names[i])), warmUpText(runs, kind),
+    ranks && `A curve with many units has steps only at ${count(ranks)} ranks, which are denser in its tail.`];
+  return curve({ title: `Distribution of the latency of ${inWords(kind)}`, x, y, yReach: 100, lines, notes });
 }
 
 function figuresOf(about, kind) {
   const waits = waitsOf(about, kind);
   const bars = waits && UNIT_GROUPS.map(([label, key]) => ({ label, parts: waits[key] }));
   return [
-    waits && partsFigure(kind, bars, partsNotes(waits)),
-    distributionPlot(kind, [{ name: "completed within [%]", work: plottedWork(about)?.[kind] }]),
+    waits && partsFigure(kind, bars, [...partsOmissions(waits), warmUpText([about], kind)], partsRemarks(waits)),
+    distributionPlot(kind, [about], [plottedWork(about)?.[kind]]),
   ].filter(Boolean);
 }
 

@@ -1,17 +1,20 @@
 // Plots for a run folder without work_units.csv, as releases before 0.3 wrote it. Their latencies start at the sending.
-import { points, rates, timesOf, whole } from "./plots.js";
+import { points, rates, timesOf, unfinishedText, whole } from "./plots.js";
 
 /** `keyOf(row, record)` is equal for a `start` record and its `end` records. */
 function latencyFromSending(title, trace, [start, end], keyOf, faults) {
   return whole(trace, [start, end], title, () => {
     const started = new Map();
+    const ended = new Set();
     const latencies = [];
     trace.eachSaid([start, end], (row, said) => {
       const key = keyOf(row, said);
       if (trace.subjectOf(row) === start) started.set(key, trace.time[row]);
-      else if (started.has(key)) latencies.push([trace.time[row], (trace.time[row] - started.get(key)) / 1e6]);
+      if (trace.subjectOf(row) === start || !started.has(key)) return;
+      ended.add(key);
+      latencies.push([trace.time[row], (trace.time[row] - started.get(key)) / 1e6]);
     });
-    return points(title, "latency from sending", latencies, faults, "ms");
+    return points(title, "latency from sending", latencies, faults, "ms", [unfinishedText({ offered: started.size, completed: ended.size })]);
   });
 }
 

@@ -121,21 +121,15 @@ export function organisation(trace) {
   trace.eachSaid(["place_left"], (row) => left.push({ time: trace.time[row], member: trace.agent[row] }));
   if (!joined.length) return null;
 
-  const outages = [];
-  for (const row of trace.rowsOf((one) => trace.is(one, "stopped") || trace.is(one, "restarted")))
-    outages.push([trace.time[row], trace.agent[row], trace.is(row, "stopped")]);
-  trace.eachSaid(["fault_injected"], (row, said) => {
-    if (/^crashed/.test(said.what)) outages.push([trace.time[row], trace.agent[row], true]);
-    if (/^recovered/.test(said.what)) outages.push([trace.time[row], trace.agent[row], false]);
-  });
-  const changes = [...new Set([...joined, ...left].map((one) => one.time).concat(outages.map(([time]) => time)))].sort((a, b) => a - b);
+  const downtimes = [...trace.down].flatMap(([agent, periods]) => periods.map(([from, until]) => ({ agent, from, until })));
+  const times = [...[...joined, ...left].map((one) => one.time), ...downtimes.flatMap(({ from, until }) => [from, until])];
+  const changes = [...new Set(times)].filter((time) => time >= joined[0].time && time <= trace.end).sort((a, b) => a - b);
 
   const holder = h("div", { class: "picture tree whole", tabindex: 0, role: "region", "aria-label": "organisation" });
   const status = h("output", {});
   let members;
   const show = (time) => {
-    const off = new Set();
-    for (const [when, agent, stopped] of outages) if (when <= time) stopped ? off.add(agent) : off.delete(agent);
+    const off = new Set(downtimes.filter(({ from, until }) => from <= time && time < until).map(({ agent }) => agent));
     members = membersAt(joined, left, time);
     holder.replaceChildren(drawTree(trace, members, off));
     status.textContent = `at ${moment(time)}`;

@@ -13,10 +13,19 @@ export function whole(trace, names, title, plot) {
   return trace.hasAll(names) ? plot() : h("p", { class: "note" }, `“${title}” is left out, because the page has only a sample of its events.`);
 }
 
-export function shortenedNote(object, key, entries) {
+export function shortenedText(object, key, entries) {
   const cut = object.shortened?.[key];
-  return cut && h("p", { class: "note" }, `The results list the first ${count(cut.listed)} of ${count(cut.total)} ${entries}. A run with --tables lists all.`);
+  return cut && `The results list the first ${count(cut.listed)} of ${count(cut.total)} ${entries}. A run with --tables lists all.`;
 }
+
+export function shortenedNote(object, key, entries) {
+  const text = shortenedText(object, key, entries);
+  return text && h("p", { class: "note" }, text);
+}
+
+/** Says how many units a plot of latencies lacks. `counts` is one kind of the verdict's `work`, and `run` names one of two runs. */
+export const unfinishedText = (counts, run) => counts?.completed < counts?.offered &&
+  `${run ? `In ${run}, ` : ""}${count(counts.offered - counts.completed)} of ${count(counts.offered)} units did not complete.`;
 
 const plottedPeriod = [0, 0];
 let sharedUntilMax = Infinity;
@@ -40,8 +49,8 @@ export const middleOf = (step) => step.at_s + step.length_s / 2;
 const stepAxis = (steps) => timeAxis(steps.map(middleOf), endOfSteps(steps));
 
 /** Says how far a point of the rate plots can lie from the events that it counts. */
-export const intervalNote = ({ steps }) => steps.length > 0 && h("p", { class: "quiet" },
-  `Each rate is the mean of an interval of up to ${duration(1e9 * Math.max(...steps.map((step) => step.length_s)))}, and is drawn at its middle.`);
+export const intervalText = (steps) => steps.length > 0 &&
+  `Each rate is the mean of an interval of up to ${duration(1e9 * Math.max(...steps.map((step) => step.length_s)))}, and is drawn at its middle.`;
 
 /** The rate of the ascending `times` in each step, per second. */
 function rate(times, steps) {
@@ -62,7 +71,7 @@ function roundSteps(series) {
 }
 
 /** Plots points in the order of their times. Returns null for fewer than two. */
-export function points(title, name, found, faults, yUnit) {
+export function points(title, name, found, faults, yUnit, notes) {
   if (found.length < 2) return null;
   found.sort((a, b) => a[0] - b[0]);
   return curve({
@@ -72,6 +81,7 @@ export function points(title, name, found, faults, yUnit) {
     yUnit,
     lines: [{ name, values: found.map(([, value]) => value), dots: true }],
     faults: inSeconds(faults),
+    notes,
   });
 }
 
@@ -90,7 +100,7 @@ export function rates(title, named, faults, work) {
   if (!seen.length) return null;
   const steps = work?.steps.length ? work.steps : roundSteps(seen.map(([, times]) => times));
   const lines = seen.map(([name, times, colour]) => ({ name, values: rate(times, steps), colour }));
-  return curve({ title, x: stepAxis(steps), y: "per second", lines, faults: inSeconds(faults) });
+  return curve({ title, x: stepAxis(steps), y: "per second", lines, faults: inSeconds(faults), notes: [intervalText(steps)] });
 }
 
 export const timesOf = (trace, name) => {
@@ -112,17 +122,18 @@ export function isDiagonal({ latencies, steps }) {
 }
 
 /** Plots the time from each offer to its completion. `work` is one kind of the work ledger (src/tools/report/page/work_plots.hpp). */
-export function latencyPlot(title, work, faults) {
+export function latencyPlot(title, work, counts, faults) {
   if (isDiagonal(work)) return null;
-  if (work.latencies) return points(title, "latency", work.latencies.map(([end, latency]) => [end, latency / 1e6]), faults, "ms");
+  const notes = [unfinishedText(counts)];
+  if (work.latencies) return points(title, "latency", work.latencies.map(([end, latency]) => [end, latency / 1e6]), faults, "ms", notes);
   const line = (name, key) => ({ name, values: work.steps.map((step) => (step[key] == null ? null : step[key] / 1e6)) });
   const lines = [line("mean of each interval", "latency_ns"), line("maximum of each interval", "latency_max_ns")];
-  return curve({ title, x: stepAxis(work.steps), y: "latency", yUnit: "ms", lines, faults: inSeconds(faults) });
+  return curve({ title, x: stepAxis(work.steps), y: "latency", yUnit: "ms", lines, faults: inSeconds(faults), notes });
 }
 
 function ratePlot(title, { steps }, all, faults) {
   const lines = all.filter((line) => line.values.some((value) => value > 0));
-  return lines.length > 0 && curve({ title, x: stepAxis(steps), y: "per second", lines, faults: inSeconds(faults) });
+  return lines.length > 0 && curve({ title, x: stepAxis(steps), y: "per second", lines, faults: inSeconds(faults), notes: [intervalText(steps)] });
 }
 
 const recordLines = ({ steps, records }, names = {}) =>

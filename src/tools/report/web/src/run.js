@@ -2,7 +2,8 @@
 import { badge } from "./badge.js";
 import { commandLine } from "./command.js";
 import { contents } from "./contents.js";
-import { h, section, withCode } from "./dom.js";
+import { folded, h, section, withCode } from "./dom.js";
+import { EventPanel } from "./event_panel.js";
 import { failureSummary, faultEffects, possibleCauses, stuckWork } from "./failure.js";
 import { families } from "./families.js";
 import { faultIntervals, faultTimeline } from "./fault_intervals.js";
@@ -64,7 +65,7 @@ function messageCounts({ messages_sent: sent, messages_duplicated: duplicated = 
     `${crashed ? ` (${count(crashed)} to crashed agents)` : ""}, ${count(dropped)} dropped` + (flying > 0 ? `, ${count(flying)} in flight` : "");
 }
 
-function numbers(metrics, verdict) {
+function numbers({ metrics, verdict, seed }) {
   const latency = metrics.latency_ns || {};
   const { disk, tcp } = metrics;
   const byName = (counts) => Object.entries(counts ?? {}).filter(([, value]) => value > 0).sort((a, b) => b[1] - a[1])
@@ -84,32 +85,9 @@ function numbers(metrics, verdict) {
     disk?.bottleneck && ["bottleneck", `the disk of ${disk.busiest}, ${Math.round(disk.utilisation * 100)}% utilised`],
     ["timers fired", count(metrics.timers_fired)],
     ["fingerprint", verdict.fingerprint],
-    ["scenario", `${verdict.scenario}, seed ${verdict.seed}, conclave ${verdict.version}`],
+    ["scenario", `${verdict.scenario}, seed ${seed}, conclave ${verdict.version}`],
   ].filter(Boolean);
   return h("dl", {}, facts.map(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]));
-}
-
-/** The fields of the selected event, with links to its cause and its effects. */
-class Details {
-  constructor(trace) {
-    this.trace = trace;
-    this.element = h("div", { class: "details", "aria-live": "polite" }, h("p", { class: "quiet" }, "Select a message to see its fields, its cause and its effects."));
-  }
-
-  show(row, pick) {
-    const { trace } = this;
-    const way = (other) => h("li", {}, h("button", { type: "button", onclick: () => pick(other) }, `${moment(trace.time[other])}: ${trace.describe(other)}`));
-    const effects = trace.effects(row);
-    const link = `#event=${trace.agent[row]}.${trace.number[row]}`;
-    this.element.replaceChildren(
-      h("h3", {}, `${moment(trace.time[row])}: ${trace.describe(row)}`),
-      h("dl", {}, trace.details(row).map(([name, value]) => [h("dt", {}, name), h("dd", {}, value)])),
-      h("p", {}, "Cause:"), h("ul", {}, trace.cause[row] === row ? h("li", {}, "none in this report") : way(trace.cause[row])),
-      h("p", {}, "Effects:"), h("ul", {}, effects.length ? effects.slice(0, 12).map(way) : h("li", {}, "none"),
-        effects.length > 12 && h("li", {}, `and ${effects.length === 200 ? "many" : effects.length - 12} more`)),
-      h("p", {}, h("a", { href: link }, "Link to this event")));
-    history.replaceState(null, "", link);
-  }
 }
 
 /** The row that the page's address names. */
@@ -161,11 +139,11 @@ export function runReport(about) {
   let view;
   let details;
   if (trace) {
-    details = new Details(trace);
+    details = new EventPanel(trace, (row) => pick(row), (direction) => view.step(direction));
     view = new SpaceTime(trace, legendOf(story.picture), (row) => pick(row), failed ? null : firstRequests(about.work_plots?.requests ?? about.work_plots?.transactions));
     pick = (row) => {
       view.select(row);
-      details.show(row, pick);
+      details.show(row);
     };
     const follow = () => {
       const row = addressed(trace);
@@ -179,6 +157,7 @@ export function runReport(about) {
     view.show(trace.time[row] - around, trace.time[row] + around);
     pick(row);
     view.canvas.scrollIntoView({ block: "center" });
+    view.canvas.focus({ preventScroll: true });
   };
 
   limitPlotsToWork(about);
@@ -219,10 +198,10 @@ export function runReport(about) {
     section("Reproduce this run", commandLine(about.command),
       failed && [h("p", {}, "Shrink the failure to a minimal scenario:"), commandLine(about.smaller)]),
     checksOf(verdict.checks, story),
-    trace ? h("div", {}, view.view(about.rows.share), details.element) : missingTrace(about.no_trace),
+    trace ? h("div", {}, view.view(), details.element) : missingTrace(about.no_trace),
     others,
-    section("Metrics", numbers(about.metrics, verdict), usageTables(about.metrics)),
-    section("Resolved scenario", h("details", {}, h("summary", {}, "Show the scenario with all defaults"), h("pre", { tabindex: 0 }, about.scenario))),
+    section("Metrics", numbers(about), usageTables(about.metrics)),
+    section("Resolved scenario", folded("Show the scenario with all defaults", h("pre", { tabindex: 0 }, about.scenario))),
   ];
   return [head, body[0], contents(body), body.slice(1)];
 }

@@ -1,10 +1,16 @@
 // The space-time diagram of a run: a lane for each agent or set of agents, time to the right, and an arrow for each message. If there
 // are too many messages in view, it shows their density instead.
-import { h, save, section, svg } from "./dom.js";
+import { paperColour } from "./colours.js";
+import { csv, h, save, section, svg } from "./dom.js";
+import { widthOf } from "./figure/text.js";
 import { agentStyle, downtimeBands, lanesOf } from "./lanes.js";
+import { printedAs } from "./printing.js";
+import { framedDrawing } from "./saved_drawing.js";
+import { paintShapes, shapeElement } from "./shapes.js";
 import { KINDS } from "./trace.js";
 import { count, moment, timeTicks } from "./units.js";
 
+const TITLE = "Space-time diagram";
 const ARROWS_MAX = 3000; // drawn one by one
 const TOP = 26;
 const [LEFT, LEFT_OF_SHARED] = [96, 180];
@@ -12,8 +18,7 @@ const [LEFT, LEFT_OF_SHARED] = [96, 180];
 const COLOURS = ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c8", "--c9", "--c10", "--c11", "--c12", "--c7"];
 const SIGNS = { fault: ["!", "--bad"], decision: ["◆", "--good"], stopped: ["■", "--bad"], restarted: ["▶", "--good"] };
 const DROPPED = KINDS.indexOf("dropped");
-/** The path of the sign for a lost message. */
-const cross = (x, y) => `M${x} ${y}m-4 -4l8 8m0 -8l-8 8`;
+const DECISIONS = /^(decided|task_awarded|job_accepted|broadcast_delivered|bundle_agreed|leader_elected)$/;
 
 export class SpaceTime {
   /** `legend` lists the message kinds whose colours another diagram has fixed. `picked` is called with a selected row.
@@ -30,7 +35,9 @@ export class SpaceTime {
         "Messages between agents over time. Arrow keys move, plus and minus zoom, n and p go to the next and the previous message.",
     });
     this.kinds = this.kindsInOrder(legend);
-    this.chosen = { agents: null, kind: "", faults: false, opened: new Set() };
+    this.chosen = { agents: null, agentNames: "", kind: "", faults: false, opened: new Set() };
+    this.faultClasses = [...new Set([...trace.faulty, ...trace.down.keys()].map((agent) => trace.troubleOf(agent)))].sort();
+    this.legend = h("p", { class: "legend" });
     this.laneList = h("p", { class: "quiet lanes" });
     this.status = h("p", { class: "quiet", role: "status" });
     this.listen();
@@ -52,8 +59,8 @@ export class SpaceTime {
     return COLOURS[Math.min(this.kinds.indexOf(subject), COLOURS.length - 1)];
   }
 
-  /** Shows only what is chosen: `agents` a set or null, `kind` a name or "", `faults` only what was lost or forged.
-   * The agents of `opened` get finer lanes. */
+  /** Shows only the messages that are chosen: those from or to the set `agents`, which the reader has called `agentNames`, those of
+   * a `kind`, and with `faults` those that were lost or forged. The agents of `opened` get finer lanes. */
   choose(chosen) {
     Object.assign(this.chosen, chosen);
     const { trace } = this;
@@ -62,10 +69,12 @@ export class SpaceTime {
     this.rows = trace.arrivals.filter((row) => {
       if (kind && trace.subject[row] !== subject) return false;
       if (faults && trace.kind[row] !== DROPPED && !trace.faulty.has(trace.peer[row]) && !trace.copy[row]) return false;
-      return !agents || (agents.has(trace.agent[row]) && agents.has(trace.peer[row]));
+      return !agents || agents.has(trace.agent[row]) || agents.has(trace.peer[row]);
     });
 
-    this.arrange(Array.from({ length: trace.agents }, (_, agent) => agent).filter((agent) => !agents || agents.has(agent)), opened);
+    const involved = new Set(agents);
+    if (agents) for (const row of this.rows) involved.add(trace.agent[row]).add(trace.peer[row]);
+    this.arrange(Array.from({ length: trace.agents }, (_, agent) => agent).filter((agent) => !agents || involved.has(agent)), opened);
     this.marks = Uint32Array.from(trace.rowsOf((row) => this.lanes.has(trace.agent[row]) && this.markOf(row)));
     this.signs = Array.from(this.marks, (row) => SIGNS[this.markOf(row)]);
     this.seen = new Uint32Array(this.rows.length);
@@ -76,7 +85,7 @@ export class SpaceTime {
   }
 
   arrange(agents, opened) {
-    this.shown = lanesOf(this.trace, agents, opened);
+    this.shown = lanesOf(this.trace, agents, opened.size > 0 ? opened : this.chosen.agents ?? opened);
     /** By agent: the position of its lane. */
     this.lanes = new Map(this.shown.flatMap((lane, position) => lane.agents.map((agent) => [agent, position])));
     this.bands = downtimeBands(this.trace, this.shown);
@@ -99,7 +108,7 @@ export class SpaceTime {
     if (kind !== "emitted") return "";
     const name = this.trace.subjectOf(row);
     if (name === "fault_injected") return "fault";
-    return /^(decided|task_awarded|job_accepted|broadcast_delivered|bundle_agreed|leader_elected)$/.test(name) ? "decision" : "";
+    return DECISIONS.test(name) ? "decision" : "";
   }
 
   x(time) {
@@ -155,77 +164,108 @@ export class SpaceTime {
     });
   }
 
+  /** What is in view: the shapes of the `frame`, those of the `events` in it, the `keys` of the legend, and a sentence. */
+  scene() {
+    this.width = this.canvas.clientWidth || this.width || 800;
+    const rows = this.inSight();
+    const isDense = rows.length > ARROWS_MAX;
+    this.drawn = isDense ? [] : Array.from(rows);
+
+    const events = [...this.shades().map((box) => ({ box, colour: "--down", role: "down" })),
+      ...(isDense ? this.densityShapes(rows) : this.arrowShapes()), ...this.markShapes(), ...this.selectionShapes()];
+    return { frame: this.frameShapes(), events, isDense, keys: this.keys(isDense), status: this.statusText(rows.length, isDense) };
+  }
+
+  statusText(messages, isDense) {
+    const { agentNames, kind, faults } = this.chosen;
+    const filters = [agentNames && `from or to ${agentNames}`, kind && `of the kind ${kind.replaceAll("_", " ")}`, faults && "lost, duplicated or from faulty agents"].filter(Boolean);
+    return `${count(messages)} messages${this.trace.share > 1 ? " of the sample" : ""} from ${moment(this.from)} to ${moment(this.until)}` +
+      (isDense ? ", shown as density" : "") + (filters.length ? ` (only those ${filters.join("; ")})` : "");
+  }
+
   paint() {
-    const { canvas, trace } = this;
+    const { canvas } = this;
+    const { frame, events, isDense, keys, status } = this.scene();
     const scale = devicePixelRatio || 1;
-    this.width = canvas.clientWidth || 800;
     canvas.width = this.width * scale;
     canvas.height = this.height * scale;
     const pen = canvas.getContext("2d");
     pen.scale(scale, scale);
 
-    const style = getComputedStyle(canvas);
-    const colour = (name) => style.getPropertyValue(name).trim();
-    this.paintFrame(pen, colour);
-    const rows = this.inSight();
-    this.drawn = rows.length <= ARROWS_MAX ? rows.slice() : [];
-
+    paintShapes(pen, frame);
     pen.beginPath();
-    pen.rect(this.left - 6, 0, this.width, this.height); // messages from before the view would cross the names
+    pen.rect(...this.eventArea());
     pen.clip();
-    pen.fillStyle = colour("--down");
-    for (const shade of this.shades()) pen.fillRect(...shade);
-    if (this.drawn.length) this.paintArrows(pen, colour);
-    else this.paintDensity(pen, colour, rows);
-    this.paintMarks(pen, colour);
-    if (this.selected !== null) this.paintSelected(pen, colour);
+    paintShapes(pen, events);
 
-    const shown = `${count(rows.length)} messages from ${moment(this.from)} to ${moment(this.until)}`;
-    this.status.textContent = this.drawn.length || !rows.length ? shown : `${shown}, shown as density; zoom in to see single messages`;
+    this.legend.replaceChildren(...keys.map(({ text, swatch, ink, role = swatch && "key" }) => h("span",
+      { class: role, style: ink && `color: var(${ink})` }, swatch && h("i", { style: `background: var(${swatch})` }), text)));
+    this.status.textContent = isDense ? `${status}; zoom in to see single messages` : status;
   }
 
-  paintFrame(pen, colour) {
-    pen.font = "12px system-ui, sans-serif";
-    pen.textBaseline = "middle";
-    pen.textAlign = "right";
-    pen.strokeStyle = colour("--line");
-    for (const lane of this.shown) {
-      const y = this.y(lane.agents[0]);
-      pen.beginPath();
-      pen.moveTo(this.left, y);
-      pen.lineTo(this.width - 8, y);
-      pen.stroke();
-      pen.fillStyle = colour(agentStyle(lane.fault)[1]);
-      pen.fillText(lane.label, this.left - 8, y, this.left - 10);
-    }
-
-    pen.textAlign = "center";
-    pen.fillStyle = colour("--quiet");
-    for (const [time, label] of timeTicks(this.from, this.until, this.width / 130)) {
-      const x = this.x(time);
-      pen.fillText(label, Math.min(x, this.width - pen.measureText(label).width / 2), this.height - 10);
-      pen.fillRect(x, TOP - 8, 0.5, this.height - TOP - 12);
-    }
+  /** The current view for white paper. */
+  onPaper() {
+    const { frame, events, keys, status } = this.scene();
+    const [x, y, width, height] = this.eventArea();
+    const drawing = svg("svg", { viewBox: `0 0 ${this.width} ${this.height}` }, frame.map(shapeElement),
+      svg("svg", { x, y, width, height, viewBox: `${x} ${y} ${width} ${height}` }, events.map(shapeElement)));
+    const paperKeys = keys.map(({ text, swatch, ink }) => ({ text, fill: paperColour(swatch), ink: paperColour(ink) }));
+    return framedDrawing(TITLE, drawing, paperKeys, [`${status}.`, this.sampleText()]);
   }
 
-  paintArrows(pen, colour) {
+  /** The messages in view, as the rows of a CSV file. */
+  messageRows() {
     const { trace } = this;
-    const colours = new Map(this.kinds.map((kind) => [kind, colour(this.colourOf(kind))]));
-    for (const row of this.drawn) {
-      const lost = trace.kind[row] === DROPPED;
-      const [x1, y1, x2, y2] = this.wayOf(row);
-      pen.strokeStyle = pen.fillStyle = lost ? colour("--bad") : colours.get(trace.subject[row]);
-      pen.globalAlpha = this.drawn.length > 600 ? 0.6 : 0.9;
-      pen.setLineDash(lost ? [4, 3] : []);
-      pen.beginPath();
-      pen.moveTo(x1, y1);
-      pen.lineTo(x2, y2);
-      pen.stroke();
-      pen.setLineDash([]);
-      if (lost) pen.stroke(new Path2D(cross(x2, y2)));
-      else pen.fillRect(x2 - 2, y2 - 2, 4, 4);
-    }
-    pen.globalAlpha = 1;
+    return [["sent [ns]", "arrived or lost [ns]", "from", "to", "kind", "lost"], ...Array.from(this.inSight(), (row) => [trace.time[trace.cause[row]],
+      trace.time[row], trace.nameOf(trace.peer[row]), trace.nameOf(trace.agent[row]), trace.subjectOf(row), trace.kind[row] === DROPPED ? "yes" : "no"])];
+  }
+
+  /** Events are clipped to this rectangle, because messages from before the view would cross the names. */
+  eventArea() {
+    return [this.left - 6, 0, this.width - this.left + 6, this.height];
+  }
+
+  sampleText() {
+    const { share, sampled } = this.trace;
+    const lacksMarks = [...sampled].some((name) => name === "fault_injected" || DECISIONS.test(name));
+    return share > 1 && `The trace is too large to show in full. The diagram has 1 in ${share} messages, each with all its arrivals` +
+      `${lacksMarks ? ", and only a sample of the marks" : ""}.`;
+  }
+
+  /** The entries of the legend: a `text`, with a `swatch` before it or in an `ink`. Its `role` is its class on the page. */
+  keys(isDense) {
+    const { trace, kinds } = this;
+    const nameOf = (kind, i) => (i === COLOURS.length - 1 && kinds.length > COLOURS.length ? "others" : trace.names[kind].replaceAll("_", " "));
+    const messages = isDense ? [{ swatch: "--c1", text: "messages received, stronger if more" }, { swatch: "--bad", text: "mostly lost" }]
+      : kinds.slice(0, COLOURS.length).map((kind, i) => ({ swatch: COLOURS[i], text: nameOf(kind, i) }));
+    return [...messages, { text: "◆ decision", ink: "--good" }, trace.leaders.size > 0 && { text: "★ leader" }, trace.down.size > 0 && { swatch: "--down", text: "down", role: "down" },
+      { text: "! fault", ink: "--bad" }, { text: "■ host down", ink: "--bad" }, { text: "▶ host up", ink: "--good" }, { text: "× lost", ink: "--bad" },
+      ...this.faultClasses.map((fault) => ({ text: agentStyle(fault)[0] + fault, ink: agentStyle(fault)[1], role: "class" }))].filter(Boolean);
+  }
+
+  frameShapes() {
+    const lanes = this.shown.flatMap(({ agents: [agent], fault, label }) => [
+      { line: [this.left, this.y(agent), this.width - 8, this.y(agent)], colour: "--line" },
+      { text: label, at: [this.left - 8, this.y(agent)], anchor: "end", widthMax: this.left - 10, colour: agentStyle(fault)[1], role: "lane" },
+    ]);
+    const axis = timeTicks(this.from, this.until, this.width / 130).flatMap(([time, label]) => [
+      { text: label, at: [Math.min(this.x(time), this.width - widthOf(label) / 2), this.height - 10], anchor: "middle", colour: "--quiet" },
+      { box: [this.x(time), TOP - 8, 0.5, this.height - TOP - 12], colour: "--quiet" },
+    ]);
+    return [...lanes, ...axis];
+  }
+
+  arrowShapes() {
+    const { trace } = this;
+    const opacity = this.drawn.length > 600 ? 0.6 : 0.9;
+    return this.drawn.flatMap((row) => {
+      const isLost = trace.kind[row] === DROPPED;
+      const line = this.wayOf(row);
+      const [, , x, y] = line;
+      const ends = isLost ? [{ line: [x - 4, y - 4, x + 4, y + 4] }, { line: [x - 4, y + 4, x + 4, y - 4] }] : [{ box: [x - 2, y - 2, 4, 4] }];
+      const arrow = { line, isDashed: isLost, role: "message", title: () => `${moment(trace.time[row])}: ${trace.describe(row)}` };
+      return [arrow, ...ends].map((shape) => ({ ...shape, colour: isLost ? "--bad" : this.colourOf(trace.subject[row]), opacity }));
+    });
   }
 
   /** The ends of an arrival's arrow. The arrow of a lost message ends at its intended receiver. */
@@ -239,7 +279,7 @@ export class SpaceTime {
   }
 
   /** Shades each lane by the messages that its average agent receives in each few pixels. */
-  paintDensity(pen, colour, rows) {
+  densityShapes(rows) {
     const { trace } = this;
     const step = 3;
     const cells = Math.ceil((this.width - this.left) / step);
@@ -261,52 +301,37 @@ export class SpaceTime {
     const { room } = this;
     const density = (cell) => counts[cell] / this.shown[Math.floor(cell / cells)].agents.length;
     const most = counts.reduce((highest, _, cell) => Math.max(highest, density(cell)), 0);
-    const colours = [colour("--c1"), colour("--bad")];
-    for (let cell = 0; cell < counts.length; cell++) {
-      if (!counts[cell]) continue;
-      pen.fillStyle = colours[lost[cell] * 2 > counts[cell] ? 1 : 0];
-      pen.globalAlpha = 0.2 + 0.8 * Math.sqrt(density(cell) / most);
-      pen.fillRect(this.left + (cell % cells) * step, TOP + Math.floor(cell / cells) * room + room * 0.25, step, room * 0.5);
-    }
-    pen.globalAlpha = 1;
+    return Array.from(counts.keys()).filter((cell) => counts[cell] > 0).map((cell) => ({
+      box: [this.left + (cell % cells) * step, TOP + Math.floor(cell / cells) * room + room * 0.25, step, room * 0.5],
+      colour: lost[cell] * 2 > counts[cell] ? "--bad" : "--c1",
+      opacity: 0.2 + 0.8 * Math.sqrt(density(cell) / most),
+      role: "density",
+    }));
   }
 
-  paintMarks(pen, colour) {
+  markShapes() {
     const { trace, marks } = this;
     const last = new Map();
-    const inks = { "--bad": colour("--bad"), "--good": colour("--good") };
-    pen.textAlign = "center";
+    const shapes = [];
     for (let i = this.position(marks, this.from); i < marks.length && trace.time[marks[i]] <= this.until; i++) {
       const row = marks[i];
       const x = this.x(trace.time[row]);
-      const [sign, ink] = this.signs[i];
+      const [sign, colour] = this.signs[i];
       const place = this.lanes.get(trace.agent[row]) * 4 + "!◆■▶".indexOf(sign);
       if (x - last.get(place) < 6) continue;
       last.set(place, x);
-      pen.fillStyle = inks[ink];
-      pen.fillText(sign, x, this.y(trace.agent[row]) - 8);
+      shapes.push({ text: sign, at: [x, this.y(trace.agent[row]) - 8], anchor: "middle", colour, role: "sign" });
     }
+    return shapes;
   }
 
-  paintSelected(pen, colour) {
-    const { trace, selected } = this;
+  selectionShapes() {
+    const { trace, selected, lanes } = this;
+    if (selected === null) return [];
     const rows = trace.arrival(selected) ? [selected] : trace.effects(selected).filter((row) => trace.arrival(row));
-    pen.strokeStyle = colour("--ink");
-    pen.lineWidth = 2.5;
-    for (const row of rows) {
-      if (!this.lanes.has(trace.agent[row]) || !this.lanes.has(trace.peer[row])) continue;
-      const [x1, y1, x2, y2] = this.wayOf(row);
-      pen.beginPath();
-      pen.moveTo(x1, y1);
-      pen.lineTo(x2, y2);
-      pen.stroke();
-    }
-
-    pen.lineWidth = 1;
-    if (!this.lanes.has(trace.agent[selected])) return;
-    pen.beginPath();
-    pen.arc(this.x(trace.time[selected]), this.y(trace.agent[selected]), 6, 0, 7);
-    pen.stroke();
+    const arrows = rows.filter((row) => lanes.has(trace.agent[row]) && lanes.has(trace.peer[row])).map((row) => ({ line: this.wayOf(row), width: 2.5, colour: "--ink" }));
+    if (!lanes.has(trace.agent[selected])) return arrows;
+    return [...arrows, { ring: [this.x(trace.time[selected]), this.y(trace.agent[selected]), 6], colour: "--ink" }];
   }
 
   show(from, until) {
@@ -388,7 +413,12 @@ export class SpaceTime {
     canvas.addEventListener("wheel", (event) => {
       if (!event.ctrlKey && !event.shiftKey && document.activeElement !== canvas) return; // the page scrolls
       event.preventDefault();
-      this.zoom(event.deltaY > 0 ? 1.25 : 0.8, this.timeAt(event.offsetX));
+      if (Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
+        const shift = this.timeAt(event.deltaX) - this.timeAt(0);
+        this.show(this.from + shift, this.until + shift);
+      } else if (event.deltaY !== 0) {
+        this.zoom(event.deltaY > 0 ? 1.25 : 0.8, this.timeAt(event.offsetX));
+      }
     }, { passive: false });
 
     canvas.addEventListener("keydown", (event) => {
@@ -412,31 +442,6 @@ export class SpaceTime {
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.draw());
   }
 
-  /** The current view as the text of an SVG file. */
-  toSvg() {
-    const { trace } = this;
-    const text = (x, y, words, more = {}) => svg("text", { x, y, ...more }, words);
-    const lines = this.shown.map(({ agents: [agent], label }) => [
-      svg("line", { x1: this.left, x2: this.width - 8, y1: this.y(agent), y2: this.y(agent), stroke: "#bbb" }),
-      text(this.left - 8, this.y(agent) + 4, label, { "text-anchor": "end" }),
-    ]);
-    const shades = this.shades().map(([x, y, width, height]) => svg("rect", { class: "down", x, y, width, height, opacity: 0.2 }));
-
-    const style = getComputedStyle(this.canvas);
-    const arrows = this.drawn.map((row) => {
-      const [x1, y1, x2, y2] = this.wayOf(row).map((value) => value.toFixed(1));
-      const lost = trace.kind[row] === DROPPED;
-      const stroke = style.getPropertyValue(lost ? "--bad" : this.colourOf(trace.subject[row])).trim();
-      return [svg("line", { x1, y1, x2, y2, stroke, "stroke-dasharray": lost ? "4 3" : null },
-        svg("title", {}, `${moment(trace.time[row])}: ${trace.describe(row)}`)), lost && svg("path", { d: cross(x2, y2), stroke })];
-    });
-
-    const axis = timeTicks(this.from, this.until, this.width / 130).map(([time, label]) =>
-      text(this.x(time), this.height - 8, label, { "text-anchor": "middle", fill: "#555" }));
-    return svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${this.width} ${this.height}`, "font-family": "sans-serif", "font-size": 12 },
-      svg("rect", { width: "100%", height: "100%", fill: "white" }), shades, lines, arrows, axis).outerHTML;
-  }
-
   /** Parses a text such as `replica, client[0..2]` into a set of agents; null means all. */
   agentsCalled(text) {
     if (!text.trim()) return null;
@@ -454,29 +459,20 @@ export class SpaceTime {
   }
 
   /** The section with the diagram and its controls. */
-  view(share) {
+  view() {
     const option = (kind) => h("option", { value: this.trace.names[kind] }, this.trace.names[kind].replaceAll("_", " "));
     const agents = h("input", {
       placeholder: `all, or ${this.trace.nameOf(0)}, …`,
       onchange: () => {
         const set = this.agentsCalled(agents.value);
         agents.setCustomValidity(set && !set.size ? "There is no such agent" : "");
-        if (agents.reportValidity()) this.choose({ agents: set });
+        if (agents.reportValidity()) this.choose({ agents: set, agentNames: agents.value.trim() });
       },
     });
 
     const button = (label, title, act) => h("button", { type: "button", title, onclick: act }, label);
-    const legend = this.kinds.slice(0, COLOURS.length).map((kind, i) => h("span", { class: "key" },
-      h("i", { style: `background: var(${COLOURS[i]})` }),
-      i === COLOURS.length - 1 && this.kinds.length > COLOURS.length ? "others" : this.trace.names[kind].replaceAll("_", " ")));
-    const faults = [...new Set([...this.trace.faulty, ...this.trace.down.keys()].map((agent) => this.trace.troubleOf(agent)))].sort().map((fault) => {
-      const [sign, ink] = agentStyle(fault);
-      return h("span", { class: "class", style: `color: var(${ink})` }, sign + fault);
-    });
-
-    return section(
-      "Space-time diagram",
-      share > 1 && h("p", { class: "note" }, `The trace is too large to show in full. The diagram has 1 in ${share} messages, each with all its arrivals.`),
+    const sample = this.sampleText();
+    const diagram = h("div", {}, sample && h("p", { class: "note" }, sample),
       h("form", { class: "tools", onsubmit: (event) => event.preventDefault() },
         h("label", {}, "agents ", agents),
         h("label", {}, "messages ", h("select", { onchange: (event) => this.choose({ kind: event.target.value }) },
@@ -485,12 +481,9 @@ export class SpaceTime {
         h("span", { class: "buttons" },
           button("−", "Zoom out", () => this.zoom(1.6)), button("+", "Zoom in", () => this.zoom(0.6)),
           button("whole run", "Show the whole run", () => this.show(0, this.trace.end)),
-          button("SVG", "Save the current view as SVG", () => save("space_time.svg", "image/svg+xml", this.toSvg())))),
-      this.laneList,
-      this.canvas,
-      h("p", { class: "legend" }, legend, h("span", {}, "◆ decision"), this.trace.leaders.size > 0 && h("span", {}, "★ leader"),
-        this.trace.down.size > 0 && h("span", { class: "down" }, h("i"), "down"), h("span", { class: "bad" }, "! fault  ■ host down  × lost"), faults),
-      this.status,
-    );
+          button("SVG", "Save the current view as SVG", () => save("space_time.svg", "image/svg+xml", this.onPaper().outerHTML)),
+          button("CSV", "Save the messages in view as CSV", () => save("space_time.csv", "text/csv", csv(this.messageRows()))))),
+      this.laneList, this.canvas, this.legend, this.status);
+    return section(TITLE, printedAs(diagram, () => this.onPaper()));
   }
 }

@@ -1,5 +1,5 @@
 // The report of a sweep: its figure, its problems, and a row for each point.
-import { commandButton } from "./command.js";
+import { commandColumns } from "./command.js";
 import { h, section } from "./dom.js";
 import { axesOf, exactly } from "./figure/axes.js";
 import { firstPlot } from "./figure/lines.js";
@@ -7,7 +7,7 @@ import { referenceColumns } from "./figure/references.js";
 import { numbersOf } from "./figure/view.js";
 import { declaredFigure, figureSection, rankingFigure } from "./sweep_figure.js";
 import { problemSections } from "./sweep_problems.js";
-import { differenceSection, resultSentence } from "./sweep_result.js";
+import { differenceSection, intervalColumns, resultSentence } from "./sweep_result.js";
 import { table } from "./table.js";
 import { estimateText, quantity } from "./units.js";
 
@@ -23,10 +23,12 @@ function sweepOf(about) {
     ...axes,
     runs,
     runsByPoint,
-    commandOf: (run) => `${points[run.point].command} --seed ${run.seed}`,
+    commandOf: (run) => ({ command: `${points[run.point].command} --seed ${run.seed}`, release: points[run.point].release }),
     /** Table columns for the parameters. They sort by value, and the CSV file has the text with its unit. */
-    parameterColumns: (pointOf) => axes.parameters.map(({ name, texts }) => ({
-      name,
+    parameterColumns: (pointOf) => axes.parameters.map(({ label, path, texts }) => ({
+      name: label,
+      path,
+      isKey: true,
       value: (row) => texts[pointOf(row)],
       order: (row) => quantity(texts[pointOf(row)]) ?? texts[pointOf(row)],
     })),
@@ -38,10 +40,12 @@ function pointsSection(sweep) {
   const saturatedRuns = points.map((point) => point.saturated_runs);
   const command = h("div", {});
   const runs = (point) => runsByPoint[point].length;
-  const commandOf = (point) => (runs(point) ? sweep.commandOf(runsByPoint[point][0]) : points[point].command);
+  const commandOf = (point) => (runs(point) ? sweep.commandOf(runsByPoint[point][0]) : points[point]);
   const partial = ({ size }, point) => size > 0 && size < runs(point);
   const metricColumns = ({ name, title, estimates }) => [
     { name: title, value: (point) => estimates[point].mean, show: (point) => estimateText(estimates[point]) },
+    ...intervalColumns(title, sweep.all, (point) => estimates[point]),
+    { name: `${title}, number of values`, value: (point) => estimates[point].size, onlyInCsv: true },
     estimates.some(partial) && {
       name: `runs with ${name}`, value: (point) => estimates[point].size, show: (point) => `${estimates[point].size} of ${runs(point)}` },
   ];
@@ -49,11 +53,12 @@ function pointsSection(sweep) {
   return section("Points", command, table([
     ...sweep.parameterColumns((point) => point),
     { name: "runs", value: runs, show: (point) => (points[point].planned ? `${runs(point)} of ${points[point].planned}` : runs(point)) },
+    points.some((point) => point.planned) && { name: "runs planned", value: (point) => points[point].planned ?? runs(point), onlyInCsv: true },
     { name: "failed", value: (point) => points[point].failed },
     saturatedRuns.some(Boolean) && { name: "saturated", value: (point) => saturatedRuns[point] },
     points.some((point) => point.precision) && { name: "stop rule", value: (point) => points[point].precision ?? "" },
     ...sweep.metrics.flatMap(metricColumns),
-    { name: "reproduce", value: commandOf, show: (point) => commandButton(commandOf(point), command) },
+    ...commandColumns(sweep.all, commandOf, command),
     ...referenceColumns(sweep.metrics).map((column) => ({ ...column, show: (point) => estimateText(exactly(column.value(point))) })),
   ].filter(Boolean), sweep.all, "points"));
 }
@@ -67,6 +72,7 @@ const limitSection = ({ heading, rows, remarks }) => section("Limit", h("p", {},
 const correlationSection = (rows) => section("Sampled parameters", table([
   ...textColumns({ metric: "metric", parameter: "parameter", ...(rows.some((row) => row.group) && { group: "design" }) }),
   { name: "rank correlation, with its 95% interval", value: (row) => row.value, show: (row) => row.text },
+  ...["low", "high"].map((end) => ({ name: `rank correlation, ${end}`, value: (row) => row[end], onlyInCsv: true })),
 ], rows, "correlations"));
 
 /** The figures of a sweep that declares none. Numbers, parts of a latency, time series and distributions each need their own. */
@@ -89,13 +95,14 @@ export function sweepReport(about) {
   const sweep = sweepOf(about);
   const figures = about.figures.length ? about.figures : defaultFigures(sweep, about);
   const problems = problemSections(sweep);
+  const differences = about.differences.filter(({ point, baseline }) => !sweep.points[point].skipped && !sweep.points[baseline].skipped);
   return [
     h('p', {class: 'title'}, about.title),
     h('h1', {}, about.sentence),
     about.sensitivity && rankingFigure(about.sensitivity),
     ...about.limits.map(limitSection),
-    !about.sensitivity && !about.limits.length && resultSentence(sweep, about.differences),
-    !about.sensitivity && about.differences.length > 0 && differenceSection(sweep, about.differences),
+    !about.sensitivity && !about.limits.length && resultSentence(sweep, differences),
+    !about.sensitivity && differences.length > 0 && sweep.hasNamedMetrics && differenceSection(sweep, differences),
     ...figures.map((declared) => declaredFigure(sweep, declared)),
     !about.sensitivity && sweep.metrics.length > 0 && sweep.parameters.length > 0 && figureSection(sweep, figures),
     about.correlations.length > 0 && correlationSection(about.correlations),

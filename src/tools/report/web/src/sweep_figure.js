@@ -2,10 +2,10 @@
 import { elementOf, h, isNarrow, section } from "./dom.js";
 import { figure } from "./figure.js";
 import { suitsLogarithm } from "./figure/axes.js";
-import { barRows } from "./figure/latency_parts.js";
+import { PARTS } from "./figure/latency_parts.js";
 import { firstPlot, linesOf } from "./figure/lines.js";
 import { markup } from "./figure/markup.js";
-import { PAGE_COLOURS, PRINT_COLOURS, plot } from "./figure/plot.js";
+import { PAGE_COLOURS, PRINT_COLOURS, plot, savedPlot } from "./figure/plot.js";
 import { referenceColumns } from "./figure/references.js";
 import { tornado } from "./figure/tornado.js";
 import { LINES_MAX, choicesOf, viewOf } from "./figure/view.js";
@@ -36,7 +36,7 @@ function rowsOf({ parameters, points }, { lines, x, ys, colour }) {
   const skewed = metrics.filter(({ estimates }) => estimates.some(({ half, low, high }) => half === null && low < high));
   const references = referenceColumns(metrics);
   return [
-    [...parameters.map(({ name }) => name), ...metrics.flatMap(titles), "saturated runs",
+    [...parameters.map(({ label }) => label), ...metrics.flatMap(titles), "saturated runs",
       ...skewed.flatMap(({ title }) => [`${title}, low`, `${title}, high`]), ...references.map(({ name }) => name)],
     ...lines.flatMap((line) => line.points).map((point) => [
       ...parameters.map(({ texts }) => texts[point]),
@@ -46,9 +46,16 @@ function rowsOf({ parameters, points }, { lines, x, ys, colour }) {
       ...references.map(({ value }) => value(point))])];
 }
 
+/** A row for each point, also of those without a bar. */
+function pointBarRows({ parameters, points }, { allBars, unit }) {
+  return [[...parameters.map(({ label }) => label), ...PARTS.map(({ key }) => `${key} [${unit}]`), "number of values", "failed runs", "incomplete runs", "saturated runs"],
+    ...allBars.map(({ point, parts, size }) => [...parameters.map(({ texts }) => texts[point]), ...PARTS.map(({ key }) => parts[key]),
+      size, points[point].failed, points[point].incomplete, points[point].saturated_runs])];
+}
+
 function savedFigure(sweep, view, picture) {
-  const rows = () => (view.bars ? barRows(view) : view.isCurves ? curveRows(view) : rowsOf(sweep, view));
-  return figure(titleOf(view), { drawing: () => `${markup(plot(view, PRINT_COLOURS).tree)}\n`, rows }, picture);
+  const rows = () => (view.bars ? pointBarRows(sweep, view) : view.isCurves ? curveRows(view) : rowsOf(sweep, view));
+  return figure(titleOf(view), { drawing: () => `${markup(savedPlot(view))}\n`, rows }, picture);
 }
 
 /** `zoom` gets the range of x values that the pointer was dragged across, or null after a double click. */

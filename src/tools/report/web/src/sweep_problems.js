@@ -1,6 +1,6 @@
-// The failed checks, aborted runs and warnings of a sweep: summarised by cause, and listed by run.
-import { commandButton } from "./command.js";
-import { h, section, withCode } from "./dom.js";
+// The failed checks, aborted runs, warnings and missing values of a sweep: summarised by cause, and listed by run.
+import { commandColumns } from "./command.js";
+import { folded, h, section, withCode } from "./dom.js";
 import { table } from "./table.js";
 import { count } from "./units.js";
 
@@ -47,14 +47,23 @@ function summary(sweep, title, causesOf, name) {
     { name: "runs", value: (group) => group.runs.length },
     { name: "points", value: (group) => new Set(group.runs.map((run) => run.point)).size },
     ...(rows.some((group) => group.detail) ? [{ name: "detail of the first run", value: (group) => group.detail }] : []),
-    { name: "reproduce", value: (group) => sweep.commandOf(group.runs[0]), show: (group) => commandButton(sweep.commandOf(group.runs[0]), command) },
+    ...commandColumns(rows, (group) => sweep.commandOf(group.runs[0]), command),
   ], rows, name)];
 }
 
-function byRun(sweep) {
+/** Returns a function that names the metrics which a run lacks, although other runs of its point have them. */
+function lackedMetrics(sweep) {
+  const byName = new Map(sweep.metrics.map((metric) => [metric.name, metric]));
+  return ({ point, result }) => [...new Set(result.lacks.map((name) => byName.get(name))
+    .filter((metric) => metric?.estimates[point].size > 0).map((metric) => metric.part_of ?? metric.name))];
+}
+
+function byRun(sweep, lacked) {
   // Failures come first, so that many warnings cannot push them off the table.
   const failed = ({ result }) => failuresOf(result).length > 0;
-  const runs = [...sweep.runs.filter(failed), ...sweep.runs.filter((run) => !failed(run) && run.result.warnings.length)];
+  const passed = sweep.runs.filter((run) => !failed(run));
+  const runs = [...sweep.runs.filter(failed), ...passed.filter((run) => lacked(run).length > 0),
+    ...passed.filter((run) => !lacked(run).length && run.result.warnings.length > 0)];
   const described = (run) => failuresOf(run.result).map(([cause, detail]) => (detail ? `${cause}: ${detail}` : cause));
   const list = (name, texts) => runs.some((run) => texts(run).length) && {
     name,
@@ -66,17 +75,18 @@ function byRun(sweep) {
   const untested = runs.some(failed) &&
     h("p", { class: "quiet" }, "A sweep does not test which faults a failure needs. The command that reproduces a run does.");
   const listed = table([
-    ...sweep.parameterColumns((run) => run.point).filter((column) => column.name !== "seed"),
-    { name: "seed", value: (run) => (Number.isSafeInteger(Number(run.seed)) ? Number(run.seed) : run.seed) },
+    ...sweep.parameterColumns((run) => run.point).filter((column) => column.path !== "seed"),
+    { name: "seed", isKey: true, value: (run) => (Number.isSafeInteger(Number(run.seed)) ? Number(run.seed) : run.seed) },
     { name: "verdict", value: ({ result }) => (result.status === "ok" ? result.verdict : result.status) },
     list("failures", described),
+    list("no value for", lacked),
     list("warnings", (run) => run.result.warnings),
-    { name: "reproduce", value: (run) => sweep.commandOf(run), show: (run) => commandButton(sweep.commandOf(run), command) },
+    ...commandColumns(runs, sweep.commandOf, command),
   ].filter(Boolean), runs, "runs");
 
   // The sections above have each cause once, so a long list would mostly repeat them.
   return runs.length > 0 && [untested, runs.length <= UNFOLDED_RUNS_MAX ? [command, listed]
-    : h("details", {}, h("summary", {}, `Show the ${count(runs.length)} runs`), command, listed)];
+    : folded(`Show the ${count(runs.length)} runs`, command, listed)];
 }
 
 /** The sections; each is false if it would be empty. */
@@ -85,11 +95,13 @@ export function problemSections(sweep) {
   const byKind = (topics) => topics.map(([topic, label, kind]) =>
     ({ cause: kind === "other" ? label.replace(/\d+(\.\d+)?/g, "0") : kind, kind, topic, label }));
   const byCheck = (result) => failuresOf(result).map(([cause, detail]) => ({ cause, detail }));
+  const lacked = lackedMetrics(sweep);
+  const hasGaps = sweep.runs.some((run) => lacked(run).length > 0);
   const titled = (title, content) => content && section(title, content);
   return {
     failures: titled('Failures', summary(sweep, 'failed check or status', byCheck, 'failures')),
     warnings: titled('Warnings', summary(sweep, 'warning', (result) => byKind(result.warning_topics), 'warnings')),
     notes: titled('Notes', summary(sweep, 'note', (result) => byKind(result.note_topics), 'notes')),
-    runs: titled('Runs with failures or warnings', byRun(sweep)),
+    runs: titled(hasGaps ? 'Runs with failures, warnings or missing values' : 'Runs with failures or warnings', byRun(sweep, lacked)),
   };
 }

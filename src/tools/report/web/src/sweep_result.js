@@ -24,35 +24,64 @@ function sizeText(metric, rows) {
   return ends.map((end) => withUnit(end, isRelative ? "%" : metric.unit)).join(" to ");
 }
 
-/** Says where the metric of one design is lower or higher than that of the first. `rows` are all differences of that design. */
-function designSentence(sweep, metric, rows, [design, first]) {
-  const paired = rows.filter((row) => row.metrics[metric.name]);
-  if (!paired.length) return `${design} and ${first} have no seed with ${metric.label} in common.`;
+const hasValue = (metric, point) => metric.estimates[point].mean !== null;
 
+/** The metrics that can be a sweep's main result: its numbers, the totals of its latencies, and then their parts and the entries of lists. */
+const candidatesOf = (sweep) => [...numbersOf(sweep), ...sweep.totals, ...sweep.metrics.filter((metric) => metric.part_of || metric.entry_of)];
+
+/** Says what no sentence has looked at. */
+const curveRemark = (sweep) => sweep.series.some(({ shape }) => shape !== "list") && "Time series and distributions are not compared.";
+
+/** Names the part of a total whose clear differences are largest; null for any other metric. */
+function partSentence(sweep, total, rows) {
+  const size = (part) => rows.reduce((sum, { metrics: { [part.name]: paired } }) => sum + (paired && signOf(paired) ? Math.abs(paired.value) * part.factor : 0), 0);
+  const [largest] = sweep.metrics.filter((part) => part.part_of === total.name && size(part) > 0).sort((a, b) => size(b) - size(a));
+  return largest && `The part that differs most is ${largest.part.replaceAll("_", " ")}.`;
+}
+
+/** Says where the metric of one design is lower or higher than that of the first, and where it cannot be compared. `rows` are all of that design. */
+function designSentences(sweep, metric, rows, [design, first]) {
   const varying = varyingAmong(sweep, rows.map((row) => row.point));
   const where = (some) => {
     if (some.length === rows.length) return rows.length > 1 ? ` at all ${count(rows.length)} points` : "";
     if (some.length > POINTS_NAMED_MAX) return ` at ${count(some.length)} of ${count(rows.length)} points`;
     return ` at ${some.map((row) => pointName(varying, row.point)).join(" and at ")}`;
   };
+
+  const paired = rows.filter((row) => row.metrics[metric.name]);
   const clauses = [[-1, "lower"], [1, "higher"], [0, "not clearly different"]].flatMap(([sign, word]) => {
     const some = paired.filter((row) => signOf(row.metrics[metric.name]) === sign);
-    return some.length ? [`${sign ? `${sizeText(metric, some)} ` : ""}${word}${where(some)}`] : [];
+    const place = some.length === paired.length && paired.length < rows.length ? ` at ${count(some.length)} of ${count(rows.length)} points` : where(some);
+    return some.length ? [`${sign ? `${sizeText(metric, some)} ` : ""}${word}${place}`] : [];
   });
-  return `With ${design} instead of ${first}, ${metric.label} is ${clauses.join(", and ")}.`;
+
+  const value = paired.length > 0 ? "a value" : `a value for ${metric.label}`;
+  const gaps = [[true, false, `Only ${design} has ${value}`], [false, true, `Only ${first} has ${value}`],
+    [false, false, `Neither ${design} nor ${first} has ${value}`], [true, true, `${design} and ${first} have no common seed with ${value}`]]
+    .map(([inDesign, inFirst, words]) => {
+      const some = rows.filter((row) => !row.metrics[metric.name] && hasValue(metric, row.point) === inDesign && hasValue(metric, row.baseline) === inFirst);
+      return some.length > 0 && `${words}${where(some)}.`;
+    });
+  return [paired.length > 0 && `With ${design} instead of ${first}, ${metric.label} is ${clauses.join(", and ")}.`, partSentence(sweep, metric, rows), ...gaps];
 }
 
-/** The sentences about the first metric in which the designs differ, and that metric. */
+/** The sentences about the first metric in which the designs differ, or that only one of them has at some point, and that metric. */
 function designResult(sweep, differences) {
-  const metric = numbersOf(sweep).find(({ name }) => differences.some((row) => row.metrics[name] && signOf(row.metrics[name])));
-  if (!metric) return { sentences: ["No metric differs clearly between the designs."] };
+  const candidates = candidatesOf(sweep);
+  const metric = candidates.find(({ name }) => differences.some((row) => row.metrics[name] && signOf(row.metrics[name]))) ??
+    candidates.find((each) => differences.some((row) => hasValue(each, row.point) !== hasValue(each, row.baseline)));
+  if (!metric) {
+    const compared = differences.filter((row) => candidates.some(({ name }) => row.metrics[name])).length;
+    const scope = compared < differences.length ? ` at the ${count(compared)} of ${count(differences.length)} points that have a pair of values` : "";
+    return { metric: candidates[0], sentences: [compared > 0 ? `No metric differs clearly between the designs${scope}.` : "The designs have no pair of values to compare.", curveRemark(sweep)] };
+  }
 
   const namesOf = ({ point, baseline }) => {
     const axes = varyingAmong(sweep, [point, baseline]).filter(({ path }) => DESIGN_PATHS.includes(path));
     return [point, baseline].map((each) => pointName(axes.length ? axes : varyingAmong(sweep, [point, baseline]), each));
   };
   const designs = grouped(differences, (row) => namesOf(row).join());
-  const sentences = designs.slice(0, DESIGNS_NAMED_MAX).map((rows) => designSentence(sweep, metric, rows, namesOf(rows[0])));
+  const sentences = designs.slice(0, DESIGNS_NAMED_MAX).flatMap((rows) => designSentences(sweep, metric, rows, namesOf(rows[0])));
   if (designs.length > DESIGNS_NAMED_MAX) sentences.push(`The table has ${counted(designs.length - DESIGNS_NAMED_MAX, "further design")}.`);
   if (differences.some((row) => row.metrics[metric.name] && row.metrics[metric.name].low === undefined))
     sentences.push("Some differences have too few seeds for a confidence interval.");
@@ -61,9 +90,12 @@ function designResult(sweep, differences) {
 
 /** The sentence about the lowest and the highest point of the first metric that varies, and that metric. */
 function rangeResult(sweep) {
-  const numbers = numbersOf(sweep);
-  const metric = numbers.find(({ varies }) => varies);
-  if (!metric) return { sentences: numbers.length > 0 && sweep.all.length > 1 ? ["No metric differs between the points that have it."] : [] };
+  const candidates = candidatesOf(sweep);
+  const metric = candidates.find(({ varies }) => varies);
+  if (!metric) {
+    const isCompared = candidates.length > 0 && sweep.all.length > 1;
+    return { metric: candidates[0], sentences: isCompared ? ["No metric differs between the points that have it.", curveRemark(sweep)] : [] };
+  }
 
   const { estimates, label, unit } = metric;
   const measured = sweep.all.filter((point) => estimates[point].mean !== null);
@@ -71,7 +103,7 @@ function rangeResult(sweep) {
   const at = (point) => `${withUnit(estimateText(estimates[point]), unit)} at ${pointName(varyingAmong(sweep, sweep.all), point)}`;
   const [lowest, highest] = [extreme(-1), extreme(1)];
   const overlap = estimates[lowest].high >= estimates[highest].low && "The confidence intervals do not separate these two points.";
-  return { metric, sentences: [`Over the points, ${label} ranges from ${at(lowest)} to ${at(highest)}.`, overlap] };
+  return { metric, sentences: [`Over the ${measured.length < sweep.all.length ? `${count(measured.length)} of ${count(sweep.all.length)} points that have a value` : "points"}, ${label} ranges from ${at(lowest)} to ${at(highest)}.`, overlap] };
 }
 
 /** The result in words. Sampled parameters have their correlations instead, and a sweep without named metrics has no main one. */
@@ -85,6 +117,13 @@ export function resultSentence(sweep, differences) {
     caveats.length > 0 && h("span", { class: "warn" }, ` Some points have ${caveats.map((mark) => `${mark} ${mark === "missing" ? "values" : "runs"}`).join(" or ")}.`));
 }
 
+/** The CSV columns for the interval that a cell shows. `estimateOf(row)` is { half, low, high } or nothing. An interval that is not symmetric has no `half`. */
+export function intervalColumns(title, rows, estimateOf) {
+  const column = (name, key) => ({ name: `${title}, ${name}`, value: (row) => (estimateOf(row)?.mean === null ? null : estimateOf(row)?.[key]), onlyInCsv: true });
+  const hasEnds = rows.map(estimateOf).some((estimate) => estimate && estimate.half == null && estimate.low < estimate.high);
+  return [column("half-width of the 95% confidence interval", "half"), ...(hasEnds ? [column("low", "low"), column("high", "high")] : [])];
+}
+
 /** `rows` are those of report_sweep_data.cpp. A difference omits the seeds for which only one design has a value. */
 export function differenceSection(sweep, rows) {
   const column = ({ name, title, estimates }) => {
@@ -93,14 +132,18 @@ export function differenceSection(sweep, rows) {
       const text = paired.text + (paired.pairs < Math.max(estimates[point].size, estimates[baseline].size) ? ` (${counted(paired.pairs, "pair")})` : "");
       return signOf(paired) ? text : h("span", { class: "quiet" }, text);
     };
-    const isZero = ({ metrics: { [name]: paired } }) => !paired || (paired.value === 0 && !paired.low && !paired.high);
-    return { name: title, value: (row) => row.metrics[name]?.value, show, onlyInCsv: rows.every(isZero) };
+    const isZero = ({ metrics: { [name]: paired } }) => paired?.value === 0 && !paired.low && !paired.high;
+    const inCsv = (words, key) => ({ name: `${title}, ${words}`, value: (row) => row.metrics[name]?.[key], onlyInCsv: true });
+    return [{ name: title, value: (row) => row.metrics[name]?.value, show, onlyInCsv: rows.every(isZero) },
+      inCsv("low", "low"), inCsv("high", "high"), inCsv("number of pairs", "pairs")];
   };
 
-  const columns = sweep.metrics.filter(({ name }) => rows.some((row) => row.metrics[name])).map(column);
-  const equal = columns.filter(({ onlyInCsv }) => onlyInCsv).map(({ name }) => name);
+  const columns = [...sweep.totals, ...sweep.metrics.filter(({ name }) => rows.some((row) => row.metrics[name]))].map(column);
+  const equal = columns.filter(([{ onlyInCsv }]) => onlyInCsv).map(([{ name }]) => name);
+  const baseline = { name: "baseline", value: (row) => pointName(varyingAmong(sweep, [row.point, row.baseline]), row.baseline), onlyInCsv: true };
   return section("Differences between designs",
     h("p", { class: "quiet" }, "Each design minus the first design, paired by seed, with the 95% confidence interval. It is grey if that includes 0.",
+      rows.some((row) => columns.some(([{ value }]) => value(row) === undefined)) && ` A ${NO_VALUE} means that no seed has a value in both designs.`,
       equal.length > 0 && ` The designs are equal in: ${equal.join(", ")}.`),
-    table([...sweep.parameterColumns((row) => row.point), ...columns], rows, "differences"));
+    table([...sweep.parameterColumns((row) => row.point), baseline, ...columns.flat()], rows, "differences"));
 }

@@ -1,5 +1,7 @@
 // A table that can be sorted, filtered and saved as CSV.
 import { csv, folded, h, save } from "./dom.js";
+import { printedTables } from "./printed_table.js";
+import { printedAs } from "./printing.js";
 import { count, counted } from "./units.js";
 
 const ROWS_MAX = 300;
@@ -7,8 +9,9 @@ const SEEN_AT_ONCE = 12; // fewer rows need no filter
 const UNFOLDED_ROWS_MAX = 20;
 
 /**
- * `columns` are { name, value(row), unit?, order(row)?, show(row)?, onlyInCsv? }. `value` goes into the CSV file, in `unit`.
- * `order` is the key for sorting and `show` the text or element of the cell; both default to `value`.
+ * `columns` are { name, value(row), unit?, order(row)?, show(row)?, onlyInCsv?, isKey?, isControl? }. `value` goes into the CSV file, in `unit`.
+ * `order` is the key for sorting and `show` the text or element of the cell; both default to `value`. Whatever `show` adds
+ * to the value needs a column that is `onlyInCsv`. A key names the row, and a control is neither printed nor searched.
  */
 export function table(all, rows, name) {
   const columns = all.filter((column) => !column.onlyInCsv);
@@ -23,10 +26,18 @@ export function table(all, rows, name) {
     return [column, keys.length && keys.every((key) => typeof key === "number") ? "number" : null];
   }));
 
+  const content = (column, row) => {
+    const shown = column.show ? column.show(row) : column.value(row);
+    return shown instanceof Node ? shown : String(shown ?? "");
+  };
+  const cellOf = (column, row) => h("td", { class: alignments.get(column) }, content(column, row));
+  const readable = columns.filter((column) => !column.isControl);
+
+  let searched; // the text that each row shows
+  const textOf = (row) => readable.map((column) => content(column, row)).map((shown) => shown.textContent ?? shown).join("\n").toLowerCase();
   const chosen = () => {
-    const kept = wanted
-      ? rows.filter((row) => columns.some((column) => String(column.value(row) ?? "").toLowerCase().includes(wanted)))
-      : rows.slice();
+    if (wanted) searched ??= rows.map(textOf);
+    const kept = rows.filter((_, i) => !wanted || searched[i].includes(wanted));
     if (!order) return kept;
     const { column, sign } = order;
     return kept.sort((a, b) => {
@@ -38,13 +49,14 @@ export function table(all, rows, name) {
 
   const draw = () => {
     const found = chosen();
-    const cell = (column, row) => {
-      const shown = column.show ? column.show(row) : column.value(row);
-      return h("td", { class: alignments.get(column) }, shown instanceof Node ? shown : String(shown ?? ""));
-    };
-    body.replaceChildren(...found.slice(0, ROWS_MAX).map((row) => h("tr", {}, columns.map((column) => cell(column, row)))));
-    status.textContent =
-      found.length > ROWS_MAX ? `first ${ROWS_MAX} of ${count(found.length)} rows; the CSV file has all` : `${count(found.length)} rows`;
+    body.replaceChildren(...found.slice(0, ROWS_MAX).map((row) => h("tr", {}, columns.map((column) => cellOf(column, row)))));
+    const matching = wanted ? `${count(found.length)} of ${count(rows.length)} rows contain “${wanted}”` : `${count(found.length)} rows`;
+    status.textContent = found.length <= ROWS_MAX ? matching : `first ${ROWS_MAX} of ${count(found.length)} rows${wanted && ` that contain “${wanted}”`}; the CSV file has all`;
+  };
+
+  const onPaper = () => {
+    const shown = chosen().slice(0, ROWS_MAX);
+    return printedTables(readable.map((column) => ({ ...column, alignment: alignments.get(column), cells: shown.map((row) => cellOf(column, row)) })));
   };
 
   const head = columns.map((column) => {
@@ -73,7 +85,7 @@ export function table(all, rows, name) {
       })),
       h("button", { type: "button", onclick: () => save(`${name}.csv`, "text/csv", asCsv()) }, "CSV"),
       rows.length > SEEN_AT_ONCE && status),
-    h("div", { class: "table", tabindex: 0, role: "region", "aria-label": name }, h("table", {}, h("thead", {}, h("tr", {}, head)), body)));
+    printedAs(h("div", { class: "table", tabindex: 0, role: "region", "aria-label": name }, h("table", {}, h("thead", {}, h("tr", {}, head)), body)), onPaper));
 }
 
 /** A table of details. If it is long, it is folded behind a line that counts its rows, each of which is a `noun`. */

@@ -1,4 +1,6 @@
 // The events of a run, with the cause of each.
+import { isLongInteger, parseExactly } from "./exact_json.js";
+import { recordFields } from "./record_fields.js";
 import { duration } from "./units.js";
 
 export const NOBODY = 4294967295;
@@ -21,7 +23,7 @@ function readable(value) {
     }
   }
   if (Array.isArray(value)) return value.map(readable);
-  if (value && typeof value === "object")
+  if (value && typeof value === "object" && !isLongInteger(value))
     return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, readable(inner)]));
   return value;
 }
@@ -30,6 +32,10 @@ export class Trace {
   constructor(about) {
     Object.assign(this, about.columns);
     this.names = about.names;
+    this.fieldFormats = about.field_formats;
+    this.hasPython = about.has_python;
+    /** The page has 1 in so many messages. If that is not all, it also has the columns `effect_count` and `has_cause`. */
+    this.share = about.rows.share;
     /** The kinds of records of which the page has only a share. No plot may count or pair them. */
     this.sampled = new Set(about.names.filter((_, i) => about.rows.sampled[i]));
 
@@ -134,7 +140,7 @@ export class Trace {
     if (!this.text_size[at] || this.arrival(at)) return {};
     const begin = this.textAt[at];
     const text = decoder.decode(this.texts.subarray(begin, begin + this.text_size[at]));
-    return text.includes("\\u00") ? readable(JSON.parse(text)) : JSON.parse(text);
+    return text.includes("\\u00") ? readable(parseExactly(text)) : parseExactly(text);
   }
 
   hasAll(names) {
@@ -148,10 +154,10 @@ export class Trace {
       if (this.kind[i] === KIND.emitted && wanted.has(this.subject[i])) visit(i, this.record(i));
   }
 
-  /** The rows that this one caused: the arrivals of a message, or the reactions to an input. */
+  /** The rows of the page that this one caused: the arrivals of a message, or the reactions to an input. */
   effects(row) {
     const found = [];
-    for (let i = 0; i < this.size && found.length < 200; i++) if (this.cause[i] === row && i !== row) found.push(i);
+    for (let i = 0; i < this.size; i++) if (this.cause[i] === row && i !== row) found.push(i);
     return found;
   }
 
@@ -169,7 +175,7 @@ export class Trace {
       case "delivered": return `${who} receives ${what} from ${other}`;
       case "dropped": return `“${what}” from ${other} to ${who} is ${REASONS[this.reason[row]]}`;
       case "timer": return `a timer of ${who} fires`;
-      case "worked": return this.amount[row] ? `${who} finishes a computation or transfer` : `a computation or transfer of ${who} fails`;
+      case "worked": return this.amount[row] ? `${who} finishes a ${what || "computation or transfer"}` : `a ${what || "computation or transfer"} of ${who} fails`;
       default: return `${who}: ${what}`;
     }
   }
@@ -182,8 +188,7 @@ export class Trace {
       known.push(["latency", duration(this.time[row] - this.time[this.cause[row]])]);
     if (this.is(row, "delivered") && this.amount[row]) known.push(["injected delay", duration(this.amount[row])]);
     if (this.copy[row]) known.push(["copy", this.copy[row]]);
-    for (const [key, value] of Object.entries(this.record(row)))
-      if (key !== "name") known.push([key.replaceAll("_", " "), typeof value === "object" ? JSON.stringify(value) : String(value)]);
-    return known;
+    if (this.is(row, "worked") && this.subjectOf(row)) known.push(["duration", duration(this.message[row])]);
+    return [...known, ...recordFields(this, this.record(row))];
   }
 }

@@ -5,7 +5,7 @@ import { h, section } from "./dom.js";
 import { storySteps, storyTitle } from "./story.js";
 import { foldedTable } from "./table.js";
 import { RUN_NAMES, workOfTwo, workSentence } from "./two_work.js";
-import { moment } from "./units.js";
+import { counted, moment } from "./units.js";
 
 /** The numbers of an object, by their paths. */
 function numbersOf(object, path = "", found = new Map()) {
@@ -25,7 +25,7 @@ function sideBySide(runs) {
     for (const numbers of [a, b]) if (!numbers.has(name)) numbers.set(name, 0);
 
   const rows = [...new Set([...a.keys(), ...b.keys()])].filter((name) => a.get(name) !== b.get(name));
-  if (!rows.length) return h("p", {}, "All metrics and numeric outcomes are equal.");
+  if (!rows.length) return h("p", {}, "The single numbers of the metrics and outcomes are equal. Their lists are not compared.");
   return [h("p", { class: "quiet" }, "Each row is a path in the results. The latencies below `metrics` are those of single messages, not of the work."), foldedTable([
     { name: "metric", value: (name) => name },
     { name: "A", value: (name) => a.get(name) },
@@ -34,26 +34,61 @@ function sideBySide(runs) {
   ], rows, "numbers", "metric")];
 }
 
+const OPTIONS_NAMED_MAX = 3;
+const VALUE_LENGTH_MAX = 60;
+
+/** Says which runs fail, and by which checks. */
+function failureSentence(runs) {
+  const [a, b] = runs.map(({ verdict }) => verdict.verdict === "fail" &&
+    verdict.checks.filter((check) => check.verdict !== "pass").map(({ name }) => `\`${name}\``).join(", "));
+  if (a === false && b === false) return null;
+  if (a === false || b === false) return `Only ${a === false ? "B" : "A"} fails ${a || b}`.trim() + ".";
+  return a === b ? `Both runs fail ${a}`.trim() + "." : `A fails ${a}, and B fails ${b}.`;
+}
+
+/** `options` are those of src/tools/report/page/option_differences.hpp. Those of stacks are named only if no other differs. */
+function optionSentence(options) {
+  if (!options.length) return "The two scenarios have the same options.";
+  const shown = (value) => (value === null ? "not set" : `\`${value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX)}…` : value}\``);
+  const named = options.filter((option) => option.is_of_stack === options[0].is_of_stack).slice(0, OPTIONS_NAMED_MAX);
+  const clauses = named.map(({ path, values: [a, b] }) => `\`${path}\` is ${shown(a)} in A and ${shown(b)} in B`);
+  if (named.length < options.length) clauses.push(`${counted(options.length - named.length, "further option")} ${options.length - named.length === 1 ? "differs" : "differ"}`);
+  return `${clauses.join("; ")}.`;
+}
+
+const optionSection = (options) => options.length > 0 && section("Options that differ",
+  h("p", { class: "quiet" }, "The list includes the options that a run derives from the others."),
+  foldedTable([
+    { name: "option", value: (option) => option.path },
+    ...RUN_NAMES.map((name, i) => ({ name, value: (option) => option.values[i] ?? "not set" })),
+  ], options, "options", "option"));
+
+/** The event that only this run has; undefined if the run has ended. */
+const partingEvent = (run) => run.parting.find(({ role }) => role === "event" || role === "fault");
+
 const hasStory = ({ story }) => story.steps.length > 0;
 
 /** `divergence` has the `number` of the first event that differs, and its `time`. Equal runs have none, and no sentence about their `releases`. */
-export function reportOfTwo({ sentence, divergence, releases, runs }) {
+export function reportOfTwo({ sentence, divergence, releases, options, runs }) {
   const side = (content) => h("div", { class: "figures" }, runs.map((run, i) => h("div", {}, content(run, RUN_NAMES[i]))));
-  const events = (run, name) => [h("h3", {}, name), h("ol", { class: "causes" }, run.parting.map((event, i) =>
-    h("li", { class: i === run.parting.length - 1 ? "fault" : null }, h("time", {}, moment(event.time)), h("span", {}, event.text))),
+  const events = (run, name) => [h("h3", {}, name), h("ol", { class: "causes" }, run.parting.map((event) =>
+    h("li", { class: event === partingEvent(run) ? "fault" : null }, h("time", {}, moment(event.time)), h("span", {}, event.text))),
     run.parting.length === 0 && h("li", {}, h("span", {}, "the run has ended")))];
-  const readsAlike = divergence && JSON.stringify(runs[0].parting.slice(-1)) === JSON.stringify(runs[1].parting.slice(-1));
+  const readsAlike = divergence && JSON.stringify(partingEvent(runs[0])) === JSON.stringify(partingEvent(runs[1]));
+  const faults = divergence && !readsAlike && runs.map(partingEvent).map((event, i) =>
+    event?.role === "fault" && event.time === divergence.time && ` In ${RUN_NAMES[i]}, ${event.text} at ${moment(event.time)}.`);
   const parting = divergence && section("First divergence and its causes",
-    h("p", {}, sentence, readsAlike && " The two events differ only in fields that `conclave diff` shows."), side(events));
+    h("p", {}, sentence, faults, readsAlike && " The two events differ only in fields that `conclave diff` shows."), side(events));
 
   // Runs that differ from their start have no common past that could explain anything. If only one fails, that past matters most.
   const failing = RUN_NAMES.filter((_, i) => runs[i].verdict.verdict === "fail");
   const place = divergence?.number === 0 || divergence?.time === 0 ? "last" : failing.length === 1 ? "first" : "after the work";
-  const results = [failing.length === 1 && `Only ${failing[0]} fails.`, divergence && workSentence(runs)].filter(Boolean);
+  const results = [failureSentence(runs), divergence ? workSentence(runs) : sentence].filter(Boolean);
 
   return [
     releases && h("p", { class: "note" }, releases),
     h("h1", {}, results.join(" ") || sentence),
+    h("p", { class: "result" }, optionSentence(options)),
     side((run, name) => [
       h("p", {}, h("strong", { class: "side" }, name), badge(run.verdict), run.story.sentence),
       (run.verdict.cause_test?.summary ?? []).map((line) => h("p", { class: "quiet" }, line)),
@@ -61,6 +96,7 @@ export function reportOfTwo({ sentence, divergence, releases, runs }) {
     place === "first" && parting,
     workOfTwo(runs),
     place === "after the work" && parting,
+    optionSection(options),
     section("Metrics that differ", sideBySide(runs)),
     runs.some(hasStory) && section("Space-time diagrams", runs.map((run, i) =>
       hasStory(run) && [h("h3", {}, `${RUN_NAMES[i]}: ${storyTitle(run.story, run.verdict.verdict === "pass")}`), storySteps(run.story)])),

@@ -2,8 +2,8 @@
 import { curve } from "./curve.js";
 import { folded, h, section } from "./dom.js";
 import { faultIntervals } from "./fault_intervals.js";
-import { UNIT_GROUPS, distributionPlot, partsFigure, waitsOf } from "./latency.js";
-import { endOfSteps, inSeconds, isDiagonal, middleOf, overlaid, seconds } from "./plots.js";
+import { UNIT_GROUPS, distributionPlot, partsFigure, partsOmissions, waitsOf, warmUpText } from "./latency.js";
+import { endOfSteps, inSeconds, intervalText, isDiagonal, middleOf, overlaid, seconds, unfinishedText } from "./plots.js";
 import { table } from "./table.js";
 import { NO_VALUE, rounded } from "./units.js";
 import { figureText, inWords, rankedKinds, timingOf, valueAt } from "./work.js";
@@ -29,11 +29,11 @@ function timedValue(run, kind, path) {
   return path.startsWith("latency_ns") && !timing?.latency_ns.count ? null : valueAt(timing, path) ?? null;
 }
 
-/** Rows { kind?, label, unit, share?, values, texts? } for the work of one kind. `values` has a number or null for each run. */
+/** Rows { kind?, label, unit, share?, values, texts?, offered? } for the work of one kind. `values` has a number or null for each run. */
 function workRows(runs, kind) {
   const counts = runs.map(({ verdict }) => verdict.work?.[kind]);
   return [
-    { kind, label: "completed", unit: "", values: counts.map((each) => each?.completed ?? null),
+    { kind, label: "completed", unit: "", values: counts.map((each) => each?.completed ?? null), offered: counts.map((each) => each?.offered),
       texts: counts.map((each) => (each ? `${each.completed} of ${each.offered}` : NO_VALUE)) },
     ...TIMED_FIGURES.map(([label, unit, path]) => ({ kind, label, unit, values: runs.map((run) => timedValue(run, kind, path)) })),
   ];
@@ -53,29 +53,39 @@ const changeText = (row) => signed(changeOf(row), (size) => `${rounded(size, 2)}
 function comparisonTable(rows) {
   const column = (name, i) => ({ name, value: (row) => row.values[i], show: (row) => row.texts?.[i] ?? figureText(row, row.values[i]) });
   return table([
-    { name: "work", value: (row) => row.kind && inWords(row.kind) },
-    { name: "figure", value: (row) => row.label },
+    { name: "work", isKey: true, value: (row) => row.kind && inWords(row.kind) },
+    { name: "figure", isKey: true, value: (row) => row.label },
     { name: "unit", value: (row) => row.unit, onlyInCsv: true },
     ...RUN_NAMES.map(column),
-    { name: "B − A", value: differenceOf, show: (row) => signed(differenceOf(row), (size) => figureText(row, size)) },
+    { name: "B − A", value: differenceOf, show: (row) => signed(differenceOf(row), (size) => figureText(row, size, Math.max(...row.values))) },
     { name: "change", unit: "%", value: changeOf, show: changeText },
+    ...RUN_NAMES.map((name, i) => ({ name: `${name}, offered`, value: (row) => row.offered?.[i], onlyInCsv: true })),
   ], rows, "comparison");
 }
 
-/** Compares the measured work in one sentence: how much of it completed if that differs, and else its latency. Null without work. */
+function latencySentence(kind, mean, worst) {
+  const [a, b] = mean.values.map((value) => figureText(mean, value));
+  if (a !== b) {
+    const [ofA, ofB] = mean.values;
+    const change = ofA > 0 && ofB >= 2 * ofA ? `${rounded(ofB / ofA, 2)} times as long` : changeText(mean);
+    return `The mean latency of ${inWords(kind)} is ${a} in A and ${b} in B (${change}).`;
+  }
+  const [worstOfA, worstOfB] = worst.values.map((value) => figureText(worst, value));
+  return `The mean latency of ${inWords(kind)} is ${a} in both runs${worstOfA === worstOfB ? "" : `; the worst is ${worstOfA} in A and ${worstOfB} in B`}.`;
+}
+
+/** Compares the measured work: how much of it completed, unless that is equal and all, and its latency. Null without common work. */
 export function workSentence(runs) {
   const [kind] = kindsOf(runs);
   if (!kind) return null;
   const rows = workRows(runs, kind);
   const [completed, mean, worst] = ["completed", "mean latency", "worst latency"].map((label) => rows.find((row) => row.label === label));
   if (completed.values.includes(null)) return null;
-  if (differenceOf(completed) !== 0 || differenceOf(mean) === null)
-    return `A completes ${completed.texts[0]} ${inWords(kind)}, and B ${completed.texts[1]}.`;
 
-  const [a, b] = mean.values.map((value) => figureText(mean, value));
-  if (a !== b) return `The mean latency of ${inWords(kind)} is ${a} in A and ${b} in B (${changeText(mean)}).`;
-  const [worstOfA, worstOfB] = worst.values.map((value) => figureText(worst, value));
-  return `The mean latency of ${inWords(kind)} is ${a} in both runs${worstOfA === worstOfB ? "" : `; the worst is ${worstOfA} in A and ${worstOfB} in B`}.`;
+  const hasLatencies = differenceOf(mean) !== null;
+  const isAllDone = differenceOf(completed) === 0 && completed.values.every((value, i) => value === completed.offered[i]);
+  return [!(isAllDone && hasLatencies) && `A completes ${completed.texts[0]} ${inWords(kind)}, and B ${completed.texts[1]}.`,
+    hasLatencies && latencySentence(kind, mean, worst)].filter(Boolean).join(" ");
 }
 
 /** The faults of both runs for the plots. One that only one run has gets the name of that run. */
@@ -104,14 +114,16 @@ function plotsOfKind(runs, kind, faults) {
 
   const waits = runs.map((run) => waitsOf(run, kind));
   const bars = UNIT_GROUPS.slice(1).flatMap(([label, key]) => waits.flatMap((own, i) => (own ? [{ label: `${RUN_NAMES[i]}, ${label}`, parts: own[key] }] : [])));
+  const unfinished = runs.map(({ verdict }, i) => unfinishedText(verdict.work?.[kind], RUN_NAMES[i]));
+  const omissions = waits.flatMap((own, i) => (own ? partsOmissions(own, RUN_NAMES[i]) : [`${RUN_NAMES[i]} has no bars.`, unfinished[i]]));
   return [
     !works.every((work) => !work || isDiagonal(work)) &&
-      overTime(`Latency of ${inWords(kind)}`, { y: "latency", yUnit: "ms" },
+      overTime(`Latency of ${inWords(kind)}`, { y: "latency", yUnit: "ms", notes: unfinished },
         works.map((work, i) => ({ ...latencyLine(RUN_NAMES[i], work), dotSize: DOT_SIZES[i] }))),
-    overTime(`Throughput of ${inWords(kind)}`, { y: "completed per second" },
+    overTime(`Throughput of ${inWords(kind)}`, { y: "completed per second", notes: [intervalText(works.flatMap((work) => work?.steps ?? []))] },
       works.map((work, i) => ({ name: RUN_NAMES[i], points: (work?.steps ?? []).map((step) => [middleOf(step), step.done_per_s]) }))),
-    bars.length > 0 && partsFigure(kind, bars),
-    distributionPlot(kind, works.map((work, i) => ({ name: RUN_NAMES[i], work }))),
+    bars.length > 0 && partsFigure(kind, bars, [...omissions, warmUpText(runs, kind)]),
+    distributionPlot(kind, runs, works, RUN_NAMES),
   ].filter(Boolean);
 }
 

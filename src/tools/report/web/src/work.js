@@ -1,7 +1,7 @@
 // The run's work by kind: its counts, its latency and its course over time.
 import { folded, h, section } from "./dom.js";
 import { olderPlots } from "./older_runs.js";
-import { endOfSteps, intervalNote, latencyPlot, limitSharedPeriod, throughputPlot } from "./plots.js";
+import { endOfSteps, latencyPlot, limitSharedPeriod, throughputPlot } from "./plots.js";
 import { table } from "./table.js";
 import { NO_VALUE, byteSize, counted, duration, rounded } from "./units.js";
 
@@ -16,9 +16,9 @@ const LABELS = new Map([
     records: { retransmitted: "retransmitted", dead_lettered: "dead-lettered" } }],
 ]);
 
-function plotsOf(kind, data, faults) {
+function plotsOf(kind, data, counts, faults) {
   const labels = { latency: `Latency of ${inWords(kind)}`, rates: `Throughput of ${inWords(kind)}`, done: "completed", ...LABELS.get(kind) };
-  return [latencyPlot(labels.latency, data, faults), throughputPlot(labels.rates, data, labels, faults)];
+  return [latencyPlot(labels.latency, data, counts, faults), throughputPlot(labels.rates, data, labels, faults)];
 }
 
 const [PLOTTED_UNITS_LEAST, FEW_UNITS] = [5, 8];
@@ -44,8 +44,8 @@ export function limitPlotsToWork({ work_plots: work }) {
 function plotRows(about, trace, faults) {
   const work = plottedWork(about);
   const kinds = rankedKinds(about, Object.keys(work ?? {}));
-  const rows = work ? kinds.map((kind) => plotsOf(kind, work[kind], faults)) : olderPlots(about.outcome, trace, faults);
-  return rows.map((plots, i) => plots.some(Boolean) && [h("div", { class: "figures" }, plots), work && intervalNote(work[kinds[i]])]).filter(Boolean);
+  const rows = work ? kinds.map((kind) => plotsOf(kind, work[kind], about.verdict.work?.[kind], faults)) : olderPlots(about.outcome, trace, faults);
+  return rows.filter((plots) => plots.some(Boolean)).map((plots) => h("div", { class: "figures" }, plots));
 }
 
 /** As in the console, the figures are those after the warm-up if there is one. */
@@ -56,11 +56,12 @@ export function timingOf({ verdict, after_warm_up: totals }, kind) {
 
 export const valueAt = (object, path) => path.split(".").reduce((inner, key) => inner?.[key], object);
 
-export function figureText({ unit, share }, value) {
+/** A rate gets the unit that suits `like`, so that a difference can have the unit of its two values. */
+export function figureText({ unit, share }, value, like = value) {
   if (value == null) return NO_VALUE;
   if (share) return `${rounded(100 * value, 4)}%`;
   if (unit === "B") return byteSize(value);
-  if (unit === "1/s" && value > 0 && value < 0.001) return `${rounded(value * 3600, 4)}/h`; // as on the console
+  if (unit === "1/s" && like > 0 && like < 0.001) return `${rounded(value * 3600, 4)}/h`; // as on the console
   return unit === "ns" ? duration(value) : rounded(value, unit ? 4 : 6) + ({ "1/s": "/s", s: " s" }[unit] ?? "");
 }
 

@@ -84,7 +84,7 @@ function partsOf(parts) {
 export const lacksValues = ({ planned, with_results: withResults }, { size }) => Boolean(planned) || size < withResults;
 
 /** Builds the axes from the data of report_sweep_data.cpp. `all` leaves out the points that the search for a limit has skipped. */
-export const axesOf = ({ points, parameters, metrics, correlations, has_named_metrics: hasNamedMetrics, has_default_metrics: hasDefaultMetrics }) => ({
+export const axesOf = ({ points, parameters, metrics, totals, correlations, has_named_metrics: hasNamedMetrics, has_default_metrics: hasDefaultMetrics }) => ({
   points,
   hasNamedMetrics,
   hasDefaultMetrics,
@@ -93,6 +93,7 @@ export const axesOf = ({ points, parameters, metrics, correlations, has_named_me
   parameters: parameters.map((parameter, i) => parameterAxis(parameter, points.map(({ values }) => values[i] ?? UNSET))),
   metrics: metrics.filter((metric) => !metric.entry_of || metric.shape === "list").map(metricAxis)
     .filter((metric) => !metric.part_of || metric.estimates.some(({ mean }) => mean > 0)),
+  totals: totals.map(metricAxis),
   stacks: grouped(metrics.filter((metric) => metric.part_of), (metric) => metric.part_of).map(partsOf),
   series: grouped(metrics.filter((metric) => metric.entry_of), (metric) => metric.entry_of).map(seriesOf),
 });

@@ -37,7 +37,7 @@ export function cellsOf(view, points, across, up, signsOf) {
     const [left, right, top, bottom] =
       [across.at(point.x.mean - 0.5), across.at(point.x.mean + 0.5), up.at(point.y.mean + 0.5), up.at(point.y.mean - 0.5)];
     const fraction = scale.unclipped(point.value.mean);
-    const [words, ink] = [rounded(point.value.mean, 3), fraction > 0.58 ? "#fff" : "#000"];
+    const [words, ink] = [rounded(point.value.mean, 3), fraction > 0.65 ? "#fff" : "#000"];
     const size = Math.min(0.6, (bottom - top) / 32, (right - left) / 32);
     return [
       node("rect", { class: "cell", x: left, y: top, width: tenths(right - left), height: tenths(bottom - top), fill: colourAt(fraction) },

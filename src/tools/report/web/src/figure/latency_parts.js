@@ -1,5 +1,5 @@
 // The parts of a latency as stacked bars, for the pages of runs and for the figures of sweeps.
-import { groupedTickLabel, rounded, ticks } from "../units.js";
+import { duration, groupedTickLabel, quantity, rounded, ticks } from "../units.js";
 import { node } from "./markup.js";
 import { ROW, largest, legendRows, text, textRows, widthOf, wrapped } from "./text.js";
 import { tenths } from "./scale.js";
@@ -20,6 +20,14 @@ export const totalOf = (parts) => PARTS.reduce((sum, { key }) => sum + (parts[ke
 export const barRows = ({ bars, unit }) =>
   [["bar", ...PARTS.map(({ key }) => `${key} [${unit}]`)], ...bars.map(({ label, parts }) => [label, ...PARTS.map(({ key }) => parts[key])])];
 
+/** A bar that is far shorter than the longest takes a smaller unit of time. */
+function totalText(parts, unit) {
+  if (!Object.keys(parts).length) return "no value";
+  const total = totalOf(parts);
+  const isSmallTime = total > 0 && total < 1 && ["µs", "ms", "s", "h"].includes(unit);
+  return isSmallTime ? duration(total * quantity(`1${unit.replace("µ", "u")}`)) : `${rounded(total, 4)} ${unit}`;
+}
+
 /** A segment for each part. Its label is the longest that fits: the name with the share, the share, or nothing. */
 function segmentsOf({ parts }, top, across, unit, colours) {
   const total = totalOf(parts);
@@ -38,13 +46,13 @@ function segmentsOf({ parts }, top, across, unit, colours) {
 }
 
 /**
- * Draws `bars`, which are { label, parts, remark? }, on one axis. `parts` has a value in `unit` for each key of PARTS.
+ * Draws `bars`, which are { label, parts, remark? }, on one axis. `parts` has a value in `unit` for each key of PARTS, or no key.
  * `remark` follows the total. `notes` are lines below the legend. Returns the `elements` and their `height`.
  */
 export function stackedBars({ bars, label, unit, notes = [] }, width, colours) {
   const labels = bars.map((bar) => wrapped(bar.label, LABELS_SHARE_MAX * width));
-  const totals = bars.map(({ parts, remark }) => `${rounded(totalOf(parts), 4)} ${unit}${remark ? ` ${remark}` : ""}`);
-  const left = Math.ceil(largest(labels.map((rows) => largest(rows.map(widthOf))))) + 10;
+  const totals = bars.map(({ parts, remark }) => `${totalText(parts, unit)}${remark ? ` ${remark}` : ""}`);
+  const left = Math.ceil(largest(labels.map((rows) => largest(rows.map(widthOf))))) + 14;
   const right = width - Math.ceil(largest(totals.map(widthOf))) - 10;
   const longest = largest(bars.map(({ parts }) => totalOf(parts))) || 1;
   const across = (value) => tenths(left + (value / longest) * (right - left));

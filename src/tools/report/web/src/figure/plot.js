@@ -25,6 +25,9 @@ const SIGNS = [
   ["failed", "failed runs", "m-7-7l14 14m0-14l-14 14"],
   ["missing", "missing values", "m-3.5 3.5v-7l3.5 5l3.5-5v7", "m10-9"]];
 const HOLLOW = ["incomplete", "hollow: incomplete", MARKERS[0]];
+/** The letters that stand in the place of a point without a value, and their texts in the legend. */
+const GAP_SIGNS = { failed: ["F", "no value, failed runs"], missing: ["M", "no value"] };
+const gapSign = ({ failed }) => GAP_SIGNS[failed ? "failed" : "missing"];
 const TARGET_PEN = { fill: "none", "stroke-width": 1, "stroke-dasharray": "9 3" };
 /** A reference stays visible on top of a result that equals it, so its signs are large and open. */
 const REFERENCE_DASHES = ["4 4", "8 5", "1.6 3.5", "8 3 1.6 3"];
@@ -141,6 +144,20 @@ function guidesOf({ x, y, faults }, { left, right, top, bottom }, across, up, co
   ];
 }
 
+/** The points of a line in groups, between which it has a point without a value. */
+function piecesOf({ points, gaps }) {
+  if (!gaps.length) return [points];
+  return grouped(points, ({ x }) => gaps.filter((gap) => gap.x.mean < x.mean).length);
+}
+
+/** A letter for each point without a value: in its cell, or above the x axis in the colour of its line. Those at one place are stacked. */
+function gapsOf({ lines }, { across, up, bottom, shiftOf }, colours) {
+  const all = lines.flatMap((line, i) => line.gaps.map((gap) => ({ ...gap, line, at: across.at(gap.x.mean) + shiftOf(i) })));
+  return grouped(all, ({ at, y }) => (y ? `${at} ${y.mean}` : at)).flatMap((together) => together.map((gap, level) =>
+    text(gap.at, gap.y ? up.at(gap.y.mean) + 4 : bottom - 4 - 11 * level, gapSign(gap)[0],
+      { class: "gap", "text-anchor": "middle", "font-weight": "bold", fill: gap.y ? colours.ink : styleOf(gap.line, colours).stroke })));
+}
+
 /** `numeric` joins the points. */
 function lineOf(line, { across, up, numeric, shift }, colours) {
   const { stroke, marker, pen } = styleOf(line, colours, numeric);
@@ -149,7 +166,7 @@ function lineOf(line, { across, up, numeric, shift }, colours) {
   const points = line.points.filter(({ y }) => up.contains(y.mean));
   const lone = numeric && points.length === 1 && !points[0].incomplete; // it must stand out among the markers of other lines
   return node("g", { class: "line" },
-    numeric && node("polyline", { points: cornersOf(line.points, across, up).join(" "), ...pen }),
+    numeric && piecesOf(line).map((piece) => node("polyline", { points: cornersOf(piece, across, up).join(" "), ...pen })),
     node("path", { class: "bars", d: points.map((point) => barsOf(point, coordinates(point), across, up)).join(""), fill: "none", stroke }),
     SIGNS.map(([property, , shape, beside = ""]) => {
       const d = points.filter((point) => point[property]).map((point) => `M${place(point)}${beside}${shape}`).join("");
@@ -200,6 +217,8 @@ function legendOf({ kind, isCurves, chosen, drawn, panels, x, xs, ys }, top, wid
       ? [["target", 34, (at) => node("path", { d: `M${at}m-17 0h34`, stroke: colours.ink, ...TARGET_PEN })]] : []),
     ...[...SIGNS, HOLLOW]
       .filter(([property]) => drawn.some((point) => point[property])).map(([, name, shape]) => [name, 14, sign(shape)]),
+    ...grouped(panels.flatMap((panel) => panel.lines).flatMap((line) => line.gaps).map(gapSign), String).map(([[letter, name]]) =>
+      [name, 14, (at) => node("text", { transform: `translate(${at})`, y: 4, "text-anchor": "middle", "font-weight": "bold" }, letter)]),
   ];
   return legendRows(entries, top, width);
 }
@@ -209,11 +228,11 @@ function layoutOf({ xs, ys, panels }, width, height) {
   const top = 8 + ROW * largest(panels.map(({ title }) => wrapped(title ?? "", width - 70).length));
   const bottom = top + height;
   const pointsOf = (axis) => panels.filter(({ x, y }) => x === axis || y === axis)
-    .flatMap((panel) => panel.lines.concat(panel.references)).flatMap((line) => line.points);
+    .flatMap((panel) => panel.lines.concat(panel.references)).flatMap((line) => line.points.concat(line.gaps ?? []));
 
   const verticals = ys.map((y) => {
     const ofCurves = panels.filter((panel) => panel.y === y).flatMap((panel) => panel.references).flatMap(({ extent }) => extent);
-    const up = scaleOf(y, pointsOf(y).map((point) => point.y).concat(ofCurves), bottom, top);
+    const up = scaleOf(y, pointsOf(y).map((point) => point.y).filter(Boolean).concat(ofCurves), bottom, top);
     const title = wrapped(y.title, height + 16);
     return { up, title, margin: ROW * title.length + largest(up.marks.map(([, label]) => widthOf(label))) + 14 };
   });
@@ -239,10 +258,11 @@ function panelOf(view, panel, layout, colours) {
   const rule = (x1, y1, x2, y2) => node("line", { x1, y1, x2, y2, stroke: colours.grid });
   const turned = (x, y, content) => node("g", { transform: `translate(${tenths(x)} ${tenths(y)}) rotate(-90)` }, content);
   const gap = numeric ? 0 : Math.min(12, (0.8 * across.step) / panel.lines.length);
+  const shiftOf = (i) => (view.colour ? 0 : gap * (i - (panel.lines.length - 1) / 2));
   const signsOf = (point) => [...SIGNS, HOLLOW].filter(([property]) => point[property]).map(([, , shape]) => shape);
   const drawnLine = (line, i) => (view.colour ? cellsOf(view, line.points, across, up, signsOf)
     : view.isCurves ? curveOf(line, across, up, colours)
-    : lineOf(line, { across, up, numeric: numeric && view.kind !== "scatter", shift: gap * (i - (panel.lines.length - 1) / 2) }, colours));
+    : lineOf(line, { across, up, numeric: numeric && view.kind !== "scatter", shift: shiftOf(i) }, colours));
 
   return [
     textRows((left + right) / 2, ROW + 1, wrapped(panel.title ?? "", layout.width - 70)),
@@ -256,6 +276,7 @@ function panelOf(view, panel, layout, colours) {
     node("rect", { class: "frame", x: left, y: top, width: right - left, height: bottom - top, fill: "none", stroke: colours.ink, "stroke-width": 0.7 }),
     guidesOf(panel, layout, across, up, colours),
     panel.lines.map(drawnLine),
+    gapsOf(panel, { across, up, bottom, shiftOf }, colours),
     panel.references.map((reference) => referenceOf(reference, across, up, numeric && view.kind !== "scatter", colours)),
     textRows((left + right) / 2, horizontal.below, horizontal.title),
     turned(left - margin + 14, (top + bottom) / 2, textRows(0, 0, title)),
@@ -282,7 +303,7 @@ function sheetOf(view, width, height, colours, content) {
 }
 
 /**
- * Draws a view of view.js, or one with the `bars` of latency_parts.js. `size` can replace the `width` of the figure and the `height`
+ * Draws a view of view.js, or one with the `bars` of latency_parts.js, and its `notes` below it. `size` can replace the `width` of the figure and the `height`
  * of a frame. Returns the `tree`, its `width`, and for a single panel `valueAt`, which gives the x value at a fraction of that width.
  */
 export function plot(view, colours, size = {}) {
@@ -300,10 +321,15 @@ export function plot(view, colours, size = {}) {
   const bar = view.colour && colourBarOf(view, below, width, colours);
   const legend = legendOf(view, bar ? bar.bottom : below, width, colours);
 
-  const tree = sheetOf(view, width, legend.bottom + 4, colours, [
+  const notes = (view.notes ?? []).flatMap((note) => wrapped(note, width - 12));
+  const tree = sheetOf(view, width, legend.bottom + ROW * notes.length + 4, colours, [
     panels.map((panel, i) => node("g", { class: "panel", transform: `translate(${(i % columns) * layout.width} ${rowTop(Math.floor(i / columns))})` },
       panelOf(view, panel, layout, colours))),
     bar?.element,
-    legend.element]);
+    legend.element,
+    textRows(width / 2, legend.bottom + ROW, notes)]);
   return { tree, width, valueAt: (fraction) => layout.horizontals[0].across.valueAt(fraction * width) };
 }
+
+/** The tree of a view of view.js as a file. It has no caption below it, so it gets the omissions as notes. */
+export const savedPlot = (view) => plot({ ...view, notes: [...(view.notes ?? []), ...view.omissions.map((note) => note.replace(/`/g, ""))] }, PRINT_COLOURS).tree;

@@ -148,13 +148,16 @@ export function viewOf(sweep, choices) {
   const pointsIn = (own, across, y) => (curveOf
     ? own.slice(0, 1).flatMap((point) => curveOf(across, y, point))
     : own.filter((point) => isDrawn(point, across, y)).map((point) => plottedPoint(sweep, point, across, y, choices)));
+  // A point without a value keeps its place if parameters give that, and its line has a gap there.
+  const gapsIn = (own, across, y) => own.filter((point) => !curveOf && across.isParameter && !omission(across, point) && (colour ?? y).estimates[point].mean === null)
+    .map((point) => ({ x: across.estimates[point], y: colour && y.estimates[point], failed: sweep.points[point].failed > 0 }));
   const linesIn = (part) => chosen.map((line) => ({ ...line, points: line.points.filter((point) => panelOf(point) === panelOf(part[0])) }));
   const plots = ys.flatMap((y) => parts.slice(0, PANEL_VALUES_MAX).flatMap((part) => [x, ...furtherXs].map((across) => ({
     x: across,
     y,
     title: panels ? valueName(panels, part[0]) : (kind === "scatter" && correlationTitle(sweep, choices, across, y)) || undefined,
     faults: faultsOf(sweep, part, across),
-    lines: linesIn(part).map((line) => ({ ...line, points: pointsIn(line.points, across, y) })),
+    lines: linesIn(part).map((line) => ({ ...line, points: pointsIn(line.points, across, y), gaps: gapsIn(line.points, across, y) })),
     references: curveOf || colour ? [] : referenceLines(sweep, linesIn(part), { x: across, y, along }, notes),
   }))));
   const drawn = plots.flatMap((plot) => plot.lines).flatMap((line) => line.points);
