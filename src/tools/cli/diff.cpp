@@ -31,7 +31,9 @@ nlohmann::ordered_json side_json(const PartingSide& side) {
   for (const TraceEvent& cause : side.causes) causes.emplace_back(cause.fields);
   nlohmann::ordered_json effects = nlohmann::ordered_json::array();
   for (const TraceEvent& effect : side.effects) effects.emplace_back(effect.fields);
-  return {{"event", side.event ? nlohmann::ordered_json(side.event->fields) : nullptr}, {"causes", std::move(causes)}, {"effects", std::move(effects)}};
+  return {{"event", side.event ? nlohmann::ordered_json(side.event->fields) : nullptr},
+          {"causes", std::move(causes)},
+          {"effects", std::move(effects)}};
 }
 
 void print_side(const char* name, const std::string& given, const PartingSide& side, const Style& style) {

@@ -42,8 +42,7 @@ constexpr std::string_view kPicos = "money, in units of 10^-12", kMoney = "money
 constexpr std::string_view kMillionths = "in millionths", kThousandths = "in thousandths";
 
 constexpr FieldLegend kFieldUnits[] = {
-    {kMarketRecords, "amount cost cost_least cost_most costs epsilon payment price prices reserve way_cost",
-     kMoney},
+    {kMarketRecords, "amount cost cost_least cost_most costs epsilon payment price prices reserve way_cost", kMoney},
     {kMarketRecords, "performance performance_delivered performance_promised", "operations per second"},
     {kMarketRecords,
      "bids failure ideal least measured most parts performance_calibration qualities quality quality_calibration "

@@ -99,18 +99,22 @@ class Sweeps(Copies):
         self.open_sweep(CRASHES + LATENCY)
         self.save_all()
         title = "latency [ms]"
-        for point, exported in zip(self.values("points"), self.summary(), strict=True):
+        summary = {(row["design"], row["faults[0].count"]): row for row in self.summary()}
+        self.assertEqual((5, 8, 4), (len(summary), len(self.values("points")), len(self.values("differences"))))
+        for point in self.values("points"):
+            exported = summary.get((point["design"], point["crashed replicas"]), {"values": "0"})
             self.assertEqual(exported["values"], point[f"{title}, number of values"])
-            if exported["estimate"]:
+            if "high" in exported:
                 half = float(point[f"{title}, half-width of the 95% confidence interval"])
                 self.assertAlmostEqual(float(exported["high"]) / 1e6, float(point[title]) + half)
 
-        raft = [row for row in self.summary() if row["design"] == "Raft"]
-        for difference, exported in zip(self.values("differences"), raft, strict=True):
-            self.assertEqual((exported["faults[0].count"], "PBFT"), (difference["crashed replicas"], difference["baseline"]))
-            self.assertEqual(int(exported["pairs"]), int(difference[f"{title}, number of pairs"] or 0))
+        for difference in self.values("differences"):
+            exported = summary.get(("Raft", difference["crashed replicas"]), {})
+            self.assertEqual("PBFT", difference["baseline"])
+            self.assertEqual(exported.get("pairs", "0"), difference[f"{title}, number of pairs"] or "0")
             for end in ("low", "high"):
-                self.assertAlmostEqual(float(exported[f"difference_{end}"] or 0) / 1e6, float(difference[f"{title}, {end}"] or 0))
+                self.assertAlmostEqual(float(exported.get(f"difference_{end}") or 0) / 1e6,
+                                       float(difference[f"{title}, {end}"] or 0))
         self.assertEqual(15, len(self.values("runs")))
         self.assert_printed()
 

@@ -56,6 +56,7 @@ OTHER_MEANINGS = {
     "outcomes/task_executions.cpp auctioneer": "a key of the results",
     **{f"report/explanations/explanation_faults.cpp {verb}": "a verb of a sentence"
        for verb in ("delay", "omit", "replay", "withhold")},
+    "report/record_fields.cpp operations": "a unit of fields",
     "report/explanations/explanation_plain.cpp auctioneer": "a field of events",
     "report/explanations/explanation_plain.cpp bidder": "a field of events",
     "report/explanations/failed_contracts.cpp bidder": "a field of events",

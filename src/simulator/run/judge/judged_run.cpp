@@ -74,7 +74,8 @@ Report record_into(PreparedRun& run, const Recording& recording, RunOptions opti
   std::optional<TraceRecorder> trace;
   if (recording.trace != Recording::Trace::none)
     options.observers.push_back(&trace.emplace(folder.path(), recording.trace == Recording::Trace::compressed,
-                                               with_outage_agents(trace_header(scenario, run.plan()), run), scenario.roster));
+                                               with_outage_agents(trace_header(scenario, run.plan()), run),
+                                               scenario.roster));
   std::optional<Output> work_table;
   if (trace || recording.work_table) work_table.emplace(folder.path() / kWorkTableFile);
   SlowestPaths slowest;

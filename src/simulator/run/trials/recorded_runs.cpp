@@ -47,7 +47,8 @@ std::string record_events(const Scenario& scenario, const fs::path& folder, Caus
                           const TraceSubstitute::Make& substitute) {
   try {
     PreparedRun run(scenario);
-    const auto events = substitute ? substitute(with_outage_agents(trace_header(scenario, run.plan()), run), scenario.roster) : nullptr;
+    const auto events =
+        substitute ? substitute(with_outage_agents(trace_header(scenario, run.plan()), run), scenario.roster) : nullptr;
     RunOptions options;
     if (events) {
       options.observers.push_back(events.get());

@@ -99,7 +99,9 @@ std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFau
   found.push_back({"other downtime", "downtime", {}});
 
   for (const DownPeriod& period : down) {
-    std::vector<std::size_t> sources = period.row == CausalTrace::kNone ? faults.outages().of_agent(period.agent, kStartOfRun) : faults.sources_of(trace.rows()[period.row]);
+    std::vector<std::size_t> sources = period.row == CausalTrace::kNone
+                                           ? faults.outages().of_agent(period.agent, kStartOfRun)
+                                           : faults.sources_of(trace.rows()[period.row]);
     if (sources.empty()) sources.push_back(faults.size());
     for (const std::size_t source : sources) {
       found[source].periods.push_back({Time(Duration(period.from_ns)), Time(Duration(period.until_ns))});

@@ -13,14 +13,16 @@ std::vector<std::uint32_t> agents_stopped_at(const CausalTrace& trace, Time time
   if (time == kStartOfRun) return trace.agents_off_at_start();
   std::vector<std::uint32_t> stopped;
   for (const std::uint32_t position : trace.process_faults())
-    if (const CausalTraceRow row = trace.rows()[position]; row.kind == EventKind::stopped && row.time_ns == nanoseconds(time))
+    if (const CausalTraceRow row = trace.rows()[position];
+        row.kind == EventKind::stopped && row.time_ns == nanoseconds(time))
       stopped.push_back(row.agent);
   return stopped;
 }
 
 }  // namespace
 
-KnownFaults::KnownFaults(const CausalTrace& trace, const Value& resolved, const nlohmann::ordered_json& cause_test, const std::string& check) {
+KnownFaults::KnownFaults(const CausalTrace& trace, const Value& resolved, const nlohmann::ordered_json& cause_test,
+                         const std::string& check) {
   for (ListedFault& fault : list_faults(resolved)) entries_.push_back({std::move(fault)});
   add_outages(trace, resolved);
 

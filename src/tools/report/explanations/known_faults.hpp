@@ -17,7 +17,8 @@ class KnownFaults {
  public:
   KnownFaults() = default;
   /// `cause_test` is that of verdict.json, or null. `check` is the failed check that is explained.
-  KnownFaults(const CausalTrace& trace, const Value& resolved, const nlohmann::ordered_json& cause_test, const std::string& check);
+  KnownFaults(const CausalTrace& trace, const Value& resolved, const nlohmann::ordered_json& cause_test,
+              const std::string& check);
 
   /// The scenario's faults, then its outages.
   std::size_t size() const { return entries_.size(); }

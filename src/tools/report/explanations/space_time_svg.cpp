@@ -65,7 +65,8 @@ std::string diagram_style() {
          ".story .lost,.story .key{stroke-dasharray:5 4}.story .cross{stroke-dasharray:none;stroke-width:2}"
          ".story text.faulty{font-weight:bold}.story text.benign{font-style:italic}"
          ".story .sentence{font-size:17px;font-weight:bold}.story text.number{font-size:11px}" +
-         colour_rules(kLightPalette) + "@media screen and (prefers-color-scheme:dark){" + colour_rules(kDarkPalette) + "}";
+         colour_rules(kLightPalette) + "@media screen and (prefers-color-scheme:dark){" + colour_rules(kDarkPalette) +
+         "}";
 }
 
 /// Labels have microseconds, like the list of steps on the page. With fewer digits, close events late in a run would

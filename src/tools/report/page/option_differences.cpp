@@ -40,7 +40,8 @@ std::vector<OptionPart> option_parts(const Value& whole, const OptionPlace& plac
   std::vector<OptionPart> parts;
   for (const Value::Entry& entry : whole.entries) {
     // These keys do not change a run. The promised checks follow from the stacks.
-    if (place.path.empty() && (entry.key == "title" || entry.key == "expect" || entry.key == "promised_checks")) continue;
+    if (place.path.empty() && (entry.key == "title" || entry.key == "expect" || entry.key == "promised_checks"))
+      continue;
     const std::string path = place.path.empty() ? entry.key : fmt::format("{}.{}", place.path, entry.key);
     parts.push_back({{path, place.is_of_stack || is_in_stack(whole, entry.key)}, &entry.value});
   }

@@ -150,12 +150,14 @@ void add_rows(Columns& columns, const CausalTrace& trace, const std::vector<std:
   columns.add_text("texts", {text_bytes, write_texts});
 }
 
-/// For a page with a sample of the rows: how many effects each has in the whole trace, and whether it has a cause there.
+/// For a page with a sample of the rows: how many effects each has in the whole trace, and whether it has a cause
+/// there.
 void add_true_links(Columns& columns, const CausalTrace& trace, const std::vector<std::uint32_t>& chosen,
                     const std::vector<std::uint32_t>& places) {
   std::vector<std::uint32_t> counts(chosen.size());
   for (std::size_t i = 0; i < trace.rows().size(); i++)
-    if (const std::uint32_t cause = trace.rows()[i].cause; cause != i && places[cause] != kHidden) counts[places[cause]]++;
+    if (const std::uint32_t cause = trace.rows()[i].cause; cause != i && places[cause] != kHidden)
+      counts[places[cause]]++;
 
   WholeColumn effect_count, has_cause;
   for (std::size_t i = 0; i < chosen.size(); i++) {
@@ -412,8 +414,10 @@ Json fault_timeline_json(const std::vector<FaultPeriods>& faults, const Roster& 
                              {"delivered", effects.delivered},
                              {"duplicates", effects.duplicates},
                              {"reports", effects.reports},
-{"lost_jointly", effects.lost_jointly}, {"longest_transfer_ns", effects.longest_transfer_ns}, {"actions", effects.actions},
-{"agents", agents_text(effects.agents, roster)}};
+                             {"lost_jointly", effects.lost_jointly},
+                             {"longest_transfer_ns", effects.longest_transfer_ns},
+                             {"actions", effects.actions},
+                             {"agents", agents_text(effects.agents, roster)}};
   }
   return out;
 }
@@ -544,7 +548,8 @@ Json side_json(const PartingSide& side, const CausalTrace& trace) {
   const auto add = [&](const TraceEvent& event, std::string_view role) {
     const std::size_t row = trace.find(nanoseconds(event.time), index(event.agent), event.number);
     const bool is_fault = event.kind == EventKind::emitted && event.subject == FaultInjected::kName;
-    events.push_back({{"time", nanoseconds(event.time)}, {"text", parting_words(trace, row, is_fault)}, {"role", role}});
+    events.push_back(
+        {{"time", nanoseconds(event.time)}, {"text", parting_words(trace, row, is_fault)}, {"role", role}});
   };
 
   // The timer that begins a fault says nothing, so the fault takes its place.

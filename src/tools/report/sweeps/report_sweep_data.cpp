@@ -314,8 +314,8 @@ class SweepPages {
                           {"group", sweeps_.size() > 1 ? label_of(sweep) + " " + effect.group.name : effect.group.name},
                           {"value", effect.correlation.values > 0 ? Json(effect.correlation.mean) : Json()},
                           {"low", effect.correlation.interval ? Json(effect.correlation.interval->low) : Json()},
-{"high", effect.correlation.interval ? Json(effect.correlation.interval->high) : Json()},
-{"text", estimate_text(effect.correlation, 1, true)}});
+                          {"high", effect.correlation.interval ? Json(effect.correlation.interval->high) : Json()},
+                          {"text", estimate_text(effect.correlation, 1, true)}});
     return list;
   }
 
@@ -467,7 +467,8 @@ class SweepPages {
     sweeps_.push_back(std::move(sweep));
   }
 
-  /// Sums the parts of each latency in the run, because the interval of a total does not follow from those of its parts.
+  /// Sums the parts of each latency in the run, because the interval of a total does not follow from those of its
+  /// parts.
   void add_totals(const RunRecord& run) {
     std::map<std::string, double> sums;
     for (const Metric& metric : run.metrics) {
