@@ -14,6 +14,7 @@
 #include "simulator/process/guard/confinement.hpp"
 #include "simulator/process/jobs.hpp"
 #include "simulator/run/judge/judged_run.hpp"
+#include "simulator/run/results/files/outage_agents.hpp"
 #include "simulator/run/results/files/stored_scenario.hpp"
 #include "simulator/run/results/usage/resource_names.hpp"
 #include "simulator/run/trials/given_scenario.hpp"
@@ -47,7 +48,8 @@ std::string record_events(const Scenario& scenario, const fs::path& folder, Caus
                           const TraceSubstitute::Make& substitute) {
   try {
     PreparedRun run(scenario);
-    const auto events = substitute ? substitute(trace_header(scenario, run.plan()), scenario.roster) : nullptr;
+    const auto events =
+        substitute ? substitute(with_outage_agents(trace_header(scenario, run.plan()), run), scenario.roster) : nullptr;
     RunOptions options;
     if (events) {
       options.observers.push_back(events.get());
