@@ -166,8 +166,9 @@ void add_unlisted_zeros(const std::vector<std::string>& counts, std::vector<Metr
 std::string explained(const fs::path& file, const SQLite::Exception& error) {
   const int code = error.getErrorCode();
   const int exact = error.getExtendedErrorCode();
-  const bool no_shared_memory = exact == SQLITE_IOERR_SHMOPEN || exact == SQLITE_IOERR_SHMMAP ||
-                                exact == SQLITE_IOERR_SHMLOCK || exact == SQLITE_IOERR_SHMSIZE;
+  // SQLITE_IOERR_SHMSIZE means that the shared file could not grow, as on a full disk.
+  const bool no_shared_memory =
+      exact == SQLITE_IOERR_SHMOPEN || exact == SQLITE_IOERR_SHMMAP || exact == SQLITE_IOERR_SHMLOCK;
   const std::string_view advice =
       no_shared_memory ? ": this file system does not share memory between processes; choose another one with --db"
       : code == SQLITE_FULL || code == SQLITE_IOERR ? ": is the disk full? Stored runs are safe; run the command again"
