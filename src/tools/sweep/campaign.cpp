@@ -266,10 +266,11 @@ std::string load_scenario_of(Campaign& campaign) {
   return hold_options(campaign);
 }
 
-/// Earlier versions stored the quotes of a value, and each spelling of equal points.
-bool same_points(const std::vector<Point>& wanted, std::vector<Point> stored) {
+/// Earlier versions stored each spelling of equal points.
+bool same_points(const std::vector<Point>& wanted, const SweepPlan& plan) {
+  std::vector<Point> stored = plan.points;
   for (Point& point : stored)
-    for (Point::Parameter& parameter : point.parameters) parameter.value = unquoted_parameter(parameter.value);
+    for (Point::Parameter& parameter : point.parameters) parameter.value = plan.current_spelling(parameter.value);
   if (stored.size() > wanted.size()) remove_equal_points(stored);
   return std::ranges::equal(wanted, stored, {}, &Point::key, &Point::key);
 }
@@ -355,7 +356,7 @@ std::string plan_difference(const Campaign& campaign, const SweepPlan& stored) {
   if (content != stored.provenance.content)
     return campaign.sweep.hold || !stored.held.empty() ? "another scenario or `hold`" : "another scenario";
   if (wanted.provenance.metrics != stored.provenance.metrics) return "other metrics";
-  if (!same_points(wanted.points, stored.points)) return "other points";
+  if (!same_points(wanted.points, stored)) return "other points";
   if (first_seed != stored.provenance.first_seed) return "another seed";
   // The oldest plans do not have their stop rule.
   if (stored.repetitions_least > 0 && text_of(wanted.until) != text_of(stored.until)) return "another stop rule";

@@ -454,8 +454,7 @@ class SweepPages {
   }
 
   /// Equal values of a parameter all get the spelling of the first, so that the page groups them.
-  const std::string& spelling_of(const std::string& path, const std::string& stored) {
-    const std::string value = unquoted_parameter(stored);
+  const std::string& spelling_of(const std::string& path, const std::string& value) {
     return spellings_.try_emplace({path, value_keys_.of(value)}, value).first->second;
   }
 
@@ -463,7 +462,7 @@ class SweepPages {
     Json values = Json::array();
     for (const std::string& path : paths_) {
       const std::string* value = point.find(path);
-      values.push_back(value ? Json(shown_value(spelling_of(path, *value))) : Json());
+      values.push_back(value ? Json(shown_value(spelling_of(path, sweep.plan.current_spelling(*value)))) : Json());
     }
     if (sweeps_.size() > 1) values[0] = label_of(sweep);
     return values;

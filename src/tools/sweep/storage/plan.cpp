@@ -11,6 +11,7 @@
 #include "simulator/scenario/document/override.hpp"
 #include "simulator/scenario/document/yaml.hpp"
 #include "simulator/scenario/files/shipped.hpp"
+#include "tools/sweep/design/axis.hpp"
 #include "tools/sweep/design/paths.hpp"
 
 namespace conclave {
@@ -73,6 +74,10 @@ std::string SweepPlan::scenario_of(const Point& point) const {
   Diagnostics ignored;
   const std::optional<Value> name = parse_yaml(*own, ignored);
   return or_shipped(folder, name && name->is_scalar() ? name->text : *own).lexically_normal().string();
+}
+
+std::string SweepPlan::current_spelling(const std::string& value) const {
+  return revision < 3 ? unquoted_parameter(value) : value;
 }
 
 std::uint64_t SweepPlan::first_seed(std::size_t point) const {

@@ -70,6 +70,9 @@ struct SweepPlan {
   /// The scenario file of a point, as the current folder finds it.
   std::string scenario_of(const Point& point) const;
 
+  /// A parameter's value as this version would store it. Revisions 1 and 2 kept needless quotes.
+  std::string current_spelling(const std::string& value) const;
+
   /// The seed of a point's first repetition.
   std::uint64_t first_seed(std::size_t point) const;
   /// Returns nothing if the plan has no repetition of the point with this seed.
