@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <span>
 #include <utility>
 
@@ -103,7 +104,9 @@ class Search {
         options_(options),
         control_(context.control),
         state_(options.known ? *options.known : SearchState{}),
-        corpus_(state_) {
+        corpus_(state_),
+        executed_before_(state_.schedules + state_.ahead),
+        limit_(executed_before_ + options.schedules) {
     // A position in the list for another number of instances would skip deviations that were never tried.
     const std::uint64_t instances = 1 + context.adversary.others.size();
     if (std::exchange(state_.instances, instances) != instances) state_.next_single = state_.next_attack = 0;
@@ -120,7 +123,7 @@ class Search {
     const std::uint64_t before = state_.schedules;
 
     while (!over()) run_generation();
-    if (!cut_short_) remember();
+    save();
 
     result_.tried_nothing = state_.schedules == before && !finished();
     if (result_.found && !options_.known) result_.budget = std::min(budget_needed_, options_.schedules);
@@ -134,10 +137,10 @@ class Search {
     const SearchJob job;
     std::vector<SearchJobResult> results = execute_jobs({&job, 1});
     if (results.empty() || results.front().stopped) {
-      cut_short_ = true;  // nothing was executed, so there is nothing new to save
       return;
     }
 
+    has_begun_ = true;
     singles_ = results.front().singles;
     state_.attacks = results.front().attacks;
     state_.all_single = state_.next_single >= singles_;
@@ -147,7 +150,7 @@ class Search {
   }
 
   bool finished() const {
-    return result_.found || result_.crash || state_.schedules >= options_.schedules ||
+    return result_.found || result_.crash || state_.schedules >= limit_ ||
            (options_.method == SearchMethod::single && state_.all_single) ||
            (options_.method == SearchMethod::attacks && state_.next_attack >= state_.attacks);
   }
@@ -156,15 +159,21 @@ class Search {
 
   std::uint64_t turn_size() const { return kTurn * state_.instances; }
 
-  void remember() const {
-    if (options_.remember) options_.remember(state_);
+  /// Keeps the state before a generation that a limit has shortened. A resumed search runs that generation from its
+  /// start, because otherwise the limit would change what it finds.
+  void cut_short() {
+    if (options_.remember && !before_cut_) before_cut_ = state_;
   }
 
-  /// Saves the state before a generation that a limit has shortened. A resumed search repeats that generation in full,
-  /// because otherwise the limit would change what it finds.
-  void cut_short() {
-    if (!cut_short_) remember();
-    cut_short_ = true;
+  /// The position within a shortened generation advances only if all schedules up to the limit have passed.
+  void save() {
+    if (!options_.remember || !has_begun_) return;
+    const bool has_reached_limit = !result_.found && !result_.crash && !was_stopped_;
+    const std::uint64_t executed = std::max(executed_before_, has_reached_limit ? state_.schedules : 0);
+
+    SearchState& saved = before_cut_ ? *before_cut_ : state_;
+    saved.ahead = executed - std::min(executed, saved.schedules);
+    options_.remember(saved);
   }
 
   /// Plans the jobs of one generation, executes them, and merges their results in the planned order. Inherited
@@ -180,7 +189,12 @@ class Search {
     // The state is saved without an incomplete generation, so that it does not depend on when the search stopped.
     // If no generation completed, that would lose all progress.
     // A resumed search must also meet a crash again.
-    if (result_.crash || (ran_generation_ && std::ranges::any_of(results, &SearchJobResult::stopped))) cut_short();
+    was_stopped_ = std::ranges::any_of(results, &SearchJobResult::stopped);
+    if (result_.crash || (was_stopped_ && ran_generation_)) {
+      cut_short();
+    } else if (was_stopped_) {
+      before_cut_.reset();
+    }
 
     ran_generation_ = true;
     if (inherits) {
@@ -355,7 +369,7 @@ class Search {
   /// prefix of its schedules, and a larger budget only lengthens those prefixes. The jobs that remain keep their
   /// positions.
   void fit_budget(std::vector<SearchJob>& jobs) {
-    std::uint64_t left = options_.schedules - state_.schedules;
+    std::uint64_t left = limit_ - state_.schedules;
     if (schedules_of(jobs) <= left) return;
     cut_short();
 
@@ -461,9 +475,13 @@ class Search {
   const SearchControl& control_;
   SearchState state_;
   Corpus corpus_;
+  const std::uint64_t executed_before_;  ///< the schedules of all earlier calls
+  const std::uint64_t limit_;            ///< the most schedules of all calls together
   std::uint64_t singles_ = 0;        ///< the length of the list of single deviations
   std::uint64_t budget_needed_ = 1;  ///< see SearchResult::budget
-  bool cut_short_ = false;
+  std::optional<SearchState> before_cut_;  ///< see cut_short()
+  bool has_begun_ = false;       ///< the empty schedule has been executed
+  bool was_stopped_ = false;     ///< the time limit or an interrupt has ended the last generation
   bool ran_generation_ = false;  ///< this call has run a generation
   SearchResult result_;
 };

@@ -23,7 +23,7 @@ namespace conclave {
 
 struct SearchOptions {
   SearchMethod method = SearchMethod::all;
-  std::uint64_t schedules = 1'000'000;
+  std::uint64_t schedules = 1'000'000;  ///< in addition to those of `known`
   bool has_views = false;  ///< see Survey
   std::uint64_t seed = 1;
   unsigned jobs = 1;

@@ -15,7 +15,7 @@ namespace {
 
 using StateJson = nlohmann::json;
 
-/// Format 8 adds `earlier_schedules` and `inherited`.
+/// Format 8 adds `earlier_schedules`, `inherited` and `ahead`.
 constexpr int kStateFormat = 8;
 
 StateJson written(const Deviation& deviation) {
@@ -122,7 +122,9 @@ SearchState read_inheritance(const StateJson& json, std::uint32_t agents) {
 SearchState read_own_state(const StateJson& json, std::uint32_t agents) {
   SearchState state = read_inheritance(json, agents);
   json.at("instances").get_to(state.instances);
-  json.at("schedules").get_to(state.schedules);
+  state.ahead = json.value("ahead", std::uint64_t{0});
+  if (state.ahead > json.at("schedules").get<std::uint64_t>()) throw std::runtime_error("it is damaged");
+  state.schedules = json.at("schedules").get<std::uint64_t>() - state.ahead;
   json.at("single").get_to(state.single);
   json.at("directed").get_to(state.directed);
   json.at("next_single").get_to(state.next_single);
@@ -186,7 +188,8 @@ std::string write_state(const SearchState& state, const SearchName& search) {
   return json_line(StateJson{{"conclave_search", kStateFormat},
                              {"search", full_name(search, search.hash)},
                              {"instances", state.instances},
-                             {"schedules", state.schedules},
+                             {"schedules", state.schedules + state.ahead},
+                             {"ahead", state.ahead},
                              {"single", state.single},
                              {"directed", state.directed},
                              {"largest_workload", index(state.largest_workload)},

@@ -56,6 +56,10 @@ struct SearchState {
   std::map<std::string, std::uint64_t> earlier_schedules{};
   std::vector<Inherited> inherited{};  ///< the schedules that the search has yet to execute again
 
+  /// The position within the next generation: the schedules that calls have executed beyond `schedules`, before their
+  /// limit ended them. No other member counts them, because their results are merged when the generation is complete.
+  std::uint64_t ahead = 0;
+
   void note_workload(SearchWorkload workload);
 };
 

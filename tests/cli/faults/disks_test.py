@@ -225,7 +225,7 @@ class Search(DiskTest):
     def test_the_safe_setting_passes_and_a_saved_search_resumes(self):
         first = self.explore(OK, "--schedules", count(50, 300), "--state", "state.json")
         self.assertEqual(3, first["fault_model"]["disks"])
-        resumed = self.explore(OK, "--schedules", count(200, 1600), "--state", "state.json")
+        resumed = self.explore(OK, "--schedules", count(150, 1300), "--state", "state.json")
         self.assertGreater(resumed["single"], first["single"])
         self.assertEqual(resumed["kinds"], self.explore(OK, "--schedules", count(200, 1600))["kinds"])
 

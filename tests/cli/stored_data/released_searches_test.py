@@ -39,7 +39,7 @@ class ReleasedSearches(CliTest):
                 self.assertGreater(report["kinds"], corpus / 2)
                 self.assertIn(f"version {version}", result.stderr)
 
-                more = self.search(OK, folder, f"--schedules={corpus + 20}").stdout
+                more = self.search(OK, folder, "--schedules=20").stdout
                 self.assertRegex(more, rf"^{corpus + 20} schedules .*\n{saved['schedules']} earlier schedules of {version} are not")
                 self.assertEqual([original], [path.read_text() for path in folder.glob("search.state.before-*")])
 
