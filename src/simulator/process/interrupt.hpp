@@ -6,9 +6,9 @@
 #include <chrono>
 #include <csignal>
 
-namespace conclave {
+#include "simulator/trace/interruption.hpp"
 
-inline std::atomic<bool> interrupt_asked = false;
+namespace conclave {
 
 namespace interrupt_detail {
 using Clock = std::chrono::steady_clock;

@@ -6,9 +6,14 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <optional>
 #include <system_error>
 #include <utility>
 #include <vector>
+
+#include "simulator/trace/format/trace_writer.hpp"
+#include "simulator/trace/interruption.hpp"
+#include "simulator/trace/ladder.hpp"
 
 namespace conclave {
 
@@ -19,6 +24,18 @@ constexpr std::array<unsigned char, 4> kZstdMagic{0x28, 0xb5, 0x2f, 0xfd};
 
 std::string system_text(int error) {
   return std::generic_category().message(error);
+}
+
+/// A trace that ends between two lines looks whole, but the ladder in its folder has the number of its events.
+void require_all_events(const std::filesystem::path& file, std::uint64_t lines) {
+  if (lines == 0 || (file.filename() != kTraceFile && file.filename() != kCompressedTraceFile)) return;
+  const std::uint64_t events = lines - 1;  // the first line is the header
+  const std::optional<Ladder> ladder = read_ladder(file.parent_path());
+  if (ladder && events < ladder->events)
+    throw TraceError(
+        fmt::format("{}: the trace was cut off: it has {} of the run's {} events\n"
+                    "      = copy the file again, or repeat the run",
+                    file.native(), events, ladder->events));
 }
 
 }  // namespace
@@ -57,6 +74,7 @@ bool LineReader::next(std::string_view& line) {
     if (held > kLineBytesMax) fail("the line is too long");
     if (fill()) continue;
     if (held > 0) fail("the file ends in the middle of the line: it was cut off");
+    require_all_events(path_, --line_number_);
     return false;
   }
 }
@@ -66,6 +84,7 @@ void LineReader::fail(std::string_view problem) const {
 }
 
 bool LineReader::fill() {
+  throw_if_interrupted();
   buffer_.erase(0, begin_);
   end_ -= std::exchange(begin_, 0);
   if (buffer_.size() < end_ + kChunkBytes) buffer_.resize(end_ + kChunkBytes);
