@@ -93,6 +93,11 @@ def final_processes() -> list[Any]:
     return list(protocol.final_processes()) if protocol else []
 
 
+def note_compiled_reads() -> None:
+    if protocol := sys.modules.get(f"{__package__}._applications._protocol"):
+        protocol.note_compiled_reads()
+
+
 def written_files() -> list[Any]:
     protocol = sys.modules.get(f"{__package__}._applications._protocol")
     return list(protocol.written_files()) if protocol else []

@@ -12,6 +12,7 @@
 #include "python/guards/final_advisories.hpp"
 #include "python/library.hpp"
 #include "simulator/scenario/python/application_outputs.hpp"
+#include "simulator/scenario/python/python_reads.hpp"
 
 namespace conclave::python {
 namespace {
@@ -20,6 +21,7 @@ class ApplicationFiles final : public FinalAdvisories {
  protected:
   Advisories collect(const RunFacts& facts) const override {
     Advisories found;
+    if (python_reads().wants_compiled_reads()) runtime("note_compiled_reads")();
     if (ApplicationOutputs* outputs = ApplicationOutputs::current()) outputs->collect(written_files(facts.roster));
     for (const Object& each : elements_of(runtime("changed_real_files")().get()))
       add_real_changes(each, facts.roster.name(each["agent"].as<AgentId>()), found);

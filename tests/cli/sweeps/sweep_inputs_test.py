@@ -147,11 +147,14 @@ class Programs(RaftSweeps):
         self.write("logic.py", GOOD)
         self.assertEqual(("pass", False), self.verdict())
 
-    def test_a_huge_file_that_the_program_opens_gives_a_warning(self):
+    def test_a_huge_file_that_the_program_opens_counts_by_its_size_and_time(self):
         with open(self.folder / "huge", "wb") as file:
             file.truncate(50 << 30)
         self.write("logic.py", f"open({str(self.folder / 'huge')!r}).close()\n{GOOD}")
-        self.assertIn("a program read `huge`, which is larger than 2 GiB", self.run_sweep().stdout)
+        self.assertEqual([("pass", True), ("pass", False)], [self.verdict(), self.verdict()])
+        with open(self.folder / "huge", "r+b") as file:
+            file.write(b"changed")
+        self.assertEqual(("pass", True), self.verdict())
 
     def test_journals_with_an_old_module_are_not_reused(self):
         shard = ("--shard", "1/1", "--journals", "shards")

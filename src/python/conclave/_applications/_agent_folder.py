@@ -13,7 +13,25 @@ from ._sources import Sources
 
 # Unless they are set, programs derive these folders from HOME and TMPDIR.
 _FOLDER_VARIABLES = ("XDG_CACHE_HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME", "XDG_RUNTIME_DIR", "TMP", "TEMP")
+_SQLITE_START = b"SQLite format 3\0"
+_SQLITE_LOGS = ("-wal", "-journal")
+_BLOCK_BYTES = 1 << 16
 _LASTING_FOLDERS = ("HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME")
+
+
+def _is_database(path: str) -> bool:
+    if not (os.path.isfile(path) and os.access(path, os.R_OK)):
+        return False
+    with open(path, "rb") as file:
+        return file.read(len(_SQLITE_START)) == _SQLITE_START
+
+
+def _begins_with(path: str, original: str) -> bool:
+    """False if the original is empty or missing."""
+    if not (os.path.isfile(original) and os.path.getsize(original) and os.access(original, os.R_OK) and os.access(path, os.R_OK)):
+        return False
+    with open(path, "rb") as written, open(original, "rb") as file:
+        return all(written.read(len(block)) == block for block in iter(lambda: file.read(_BLOCK_BYTES), b""))
 
 
 class AgentFolder:
@@ -53,6 +71,17 @@ class AgentFolder:
         project = os.path.commonpath([self.source, *mirrored])
         names |= {path: "project" + path.removeprefix(project) for path in mirrored}
         return {name: path for path, name in names.items()}
+
+    def holds_data(self, path: str) -> bool:
+        """Whether a written file still has the content of the user's own file, although the program has not written that out.
+
+        This is so if it was only opened for writing or appended to, and for a database with its logs.
+        """
+        if not path.startswith(self.mirror.top + os.sep):
+            return False
+        real = path.removeprefix(self.mirror.top)
+        databases = [real, *(real.removesuffix(end) for end in _SQLITE_LOGS if real.endswith(end))]
+        return any(map(_is_database, databases)) or _begins_with(path, real)
 
     def _written_below(self, folder: str) -> Iterator[str]:
         with contextlib.suppress(OSError):  # the program has removed it

@@ -18,7 +18,7 @@ import shutil
 import stat
 from typing import Iterator
 
-from .._interpreter import _open_files
+from .._interpreter import _open_files, _reads
 from .._stdlib._determinism import START_OF_RUN
 from ._initial_files import SMALL_BYTES_MAX, SMALL_FILES_MAX
 from ._listings import Role, entries_of
@@ -148,6 +148,8 @@ class Mirror:
             self.copy_file(path)
         if path not in self.changed:
             _open_files.note_use(real or self._originals.get(path))
+            if path.startswith(self.top + os.sep):  # also if there is no such file yet
+                _reads.note_read(real or path.removeprefix(self.top))
 
     def _replace_by_folder(self, stub: str, real: str) -> None:
         self.real_changes.check(stub)

@@ -21,7 +21,7 @@ from typing import Any, Callable, NoReturn
 from .._interpreter import _open_files
 from .._interpreter._cleanup import Cleanup
 from .._interpreter._imports import finder, is_installed
-from .._interpreter._warnings import refused, remark
+from .._interpreter._warnings import refused
 from .._native import native
 from .._stdlib._file_times import FileTimes
 from .._stdlib._seeding import ImportScope
@@ -29,7 +29,7 @@ from . import _dependents, _final_state, _logged_errors, _output, _write_calls
 from ._agent_folder import AgentFolder
 from ._file_access import FileAccess
 from ._file_changes import FileChanges
-from ._sources import Loader, Sources, is_known, original_module
+from ._sources import Loader, Sources, original_module
 from ._test_runners import PYTEST_OPTIONS
 
 FIRST_PROCESS_ID = 1 << 23  # above all real process ids
@@ -166,13 +166,15 @@ class Process:
         for name, module in list(sys.modules.items()):
             if name not in self._module_names and (file := _file_of(module)).startswith(self._folder + os.sep):
                 self._module_names.add(name)
-                _note_unless_listed(name, file)
+                _open_files.note_module(file)
 
     def _spec_of(self, found: ModuleSpec) -> ModuleSpec | None:
         """The spec of a module that this process executes for itself, or None for a shared one."""
         file = str(found.origin or next(iter(found.submodule_search_locations or ()), ""))
         package = found.name.partition(".")[0]
         is_source = file.endswith(".py") and os.path.isfile(file)
+        if found.has_location:
+            _open_files.note_module(os.path.abspath(file))
         if (is_installed(file) and package not in self.fresh) or not (is_source or found.origin is None):
             if file.startswith(self._folder) and (real := original_module(file)):  # it outlives the mirror
                 _move(found, real)
@@ -181,7 +183,6 @@ class Process:
         self._module_names.add(found.name)
         if is_source:
             found.loader = Loader(found.name, file)
-            _note_unless_listed(found.name, file)
             if not file.startswith(self._folder) and (package == self._program or not is_installed(file)):
                 real = os.path.abspath(file)
                 with _open_files.copying():
@@ -215,12 +216,6 @@ def _move(spec: ModuleSpec, file: str) -> None:
     setattr(spec.loader, "path", file)
     if spec.submodule_search_locations:
         spec.submodule_search_locations = [os.path.dirname(file)]
-
-
-def _note_unless_listed(name: str, file: str) -> None:
-    if (real := original_module(file)) and not (is_known(real) or is_installed(real)):
-        remark("unlisted_module", f"an application imports `{name}`, which neither its options nor its modules name, "
-               "so sweeps and saved searches do not notice a change of that file: name it in a comment of the application")
 
 
 def _ignore(*arguments: object) -> None:

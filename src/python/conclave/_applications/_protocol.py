@@ -23,6 +23,7 @@ from .._native import native
 from .._net._packets import StreamCut, StreamData, StreamReset
 from . import _file_access, _logged_errors, _mirror_calls, _test_runners
 from ._agent_folder import AgentFolder
+from ._compiled_reads import note_reads_through
 from ._final_state import FinalProcess
 from ._placeholders import expand
 from ._preloading import preload
@@ -241,6 +242,7 @@ class WrittenFile(NamedTuple):
     agent: int
     name: str
     path: bytes
+    holds_data: bool  # see AgentFolder.holds_data()
 
 
 class ChangedRealFiles(NamedTuple):
@@ -255,9 +257,17 @@ def _printable(path: str) -> str:
 
 
 @_open_files.copying()
+def note_compiled_reads() -> None:
+    folders = _Execution.current.folders if _Execution.current else {}
+    for of_agent in folders.values():
+        for folder in of_agent:
+            note_reads_through(folder.mirror)
+
+
+@_open_files.copying()
 def written_files() -> list[WrittenFile]:
     folders = _Execution.current.folders if _Execution.current else {}
-    return [WrittenFile(agent, _printable(name), os.fsencode(path))
+    return [WrittenFile(agent, _printable(name), os.fsencode(path), folder.holds_data(path))
             for agent in sorted(folders) for folder in folders[agent][-1:] for name, path in sorted(folder.written_files().items())]
 
 

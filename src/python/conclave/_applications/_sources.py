@@ -44,17 +44,13 @@ def original_module(path: str) -> str | None:
     """The real file behind a module's path, or None if the running process has written the module itself."""
     real = os.path.normpath(_open_files.with_real_paths(path))
     is_changed = _open_files.application and os.path.normpath(path) in _open_files.application.mirror.changed
-    exists = is_known(real) or os.path.isfile(real)
+    exists = real in _contents or os.path.isfile(real)
     return real if exists and not is_changed and not real.startswith(_open_files.private_folder) else None
 
 
 @functools.cache
 def _installed_code(name: str, path: str) -> types.CodeType:
     return SourceFileLoader(name, path).get_code(name) or code_of(path)
-
-
-def is_known(path: str) -> bool:
-    return path in _contents
 
 
 def code_of(path: str) -> types.CodeType:
@@ -73,7 +69,7 @@ def _compiled(path: str, source: bytes) -> types.CodeType:
 class Sources:
     """An application can import a module by a name in a text, as in `uvicorn.run("shop:app")`. So it is taken to use each of the
     user's modules and packages whose name is a word in its options, or in a module that it uses. That set is known before the run,
-    as a sweep needs it.
+    so it identifies a saved search and a sweep's campaign.
     """
 
     def __init__(self, run: str, source: str, settings: Iterable[str], folder: str | None, fresh: Iterable[str]) -> None:

@@ -28,7 +28,8 @@ _REFUSED_EVENTS = {
     "builtins.input": "input() blocks the simulator while no simulated time passes: use an option",
 }
 _NOTED_EVENTS: dict[str, Callable[[Any], None]] = {
-    "sqlite3.connect": _open_files.note_database, "os.scandir": _open_files.note_use, "mmap.__new__": _descriptors.note_mapping}
+    "sqlite3.connect": _open_files.note_database, "os.scandir": _open_files.note_scan, "os.listdir": _open_files.note_listing,
+    "mmap.__new__": _descriptors.note_mapping}
 _WATCHED_EVENTS = {*_REFUSED_EVENTS, *_NOTED_EVENTS, *_cleanup.CHANGING_EVENTS}
 _DEBUGGER_MODULES = ("bdb", "pdb")
 _exit_process = os._exit

@@ -138,6 +138,8 @@ class Library:
 
     def _spec_of(self, found: ModuleSpec) -> ModuleSpec | None:
         file = found.origin or ""
+        if found.has_location and not file.endswith(".py"):  # loading a compiled module raises no event `open`
+            _open_files.note_module(os.path.abspath(file))
         if is_installed(file) or not file.endswith(".py") or not os.path.isfile(file):
             return None
         return self._add_spec(found.name, file, found.submodule_search_locations)

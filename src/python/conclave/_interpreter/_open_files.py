@@ -5,7 +5,7 @@ import os
 import sys
 from typing import Any, Iterator
 
-from . import _carried_files, _cleanup, _descriptors
+from . import _carried_files, _cleanup, _descriptors, _reads
 from ._imports import is_installed
 
 _COMPRESSING_MODULES = ("gzip", "bz2", "lzma", "compression.zstd")
@@ -48,7 +48,9 @@ def note_open(path: object, mode: object, flags: int) -> None:
     caller = sys._getframe(1).f_back
     writes = bool(flags & (os.O_WRONLY | os.O_RDWR))
     if caller and caller.f_code.co_filename.startswith("<frozen importlib"):
-        note_use(None if writes else getattr(caller.f_locals.get("self"), "path", None))
+        source = None if writes else getattr(caller.f_locals.get("self"), "path", None)
+        note_use(source)
+        note_module(_absolute(source))
         return
 
     if name := _absolute(path):
@@ -56,7 +58,7 @@ def note_open(path: object, mode: object, flags: int) -> None:
             raise _cleanup.refusal()
         if writes:
             _descriptors.note_open(name)
-        _note_data(name, reads=not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL))
+        _note_data(name, reads=not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL), writes=writes)
 
     if writes and name != os.devnull and not name.startswith(private_folder):
         _any_opened = True
@@ -74,13 +76,32 @@ def database_file(path: object) -> tuple[str, bool]:
 
 def note_database(path: object) -> None:
     note_use(path)
-    if name := database_file(path)[0]:
-        _note_data(os.path.abspath(name), reads=True)
+    name, writes = database_file(path)
+    if name:
+        _note_data(os.path.abspath(name), reads=True, writes=writes)
 
 
-def _note_data(name: str, reads: bool) -> None:
+def note_module(path: str) -> None:
+    """Takes the absolute path of an imported file, which can be in a mirror, or an empty text."""
+    if (real := with_real_paths(path)) and not real.startswith(private_folder):
+        _reads.note_read(real)
+
+
+def note_listing(path: object) -> None:
+    folder = with_real_paths(_absolute(os.curdir if path is None else path))
+    if folder and not (folder + os.sep).startswith(private_folder):
+        _reads.note_listing(folder)
+
+
+def note_scan(path: object) -> None:
+    note_use(path)
+    note_listing(path)
+
+
+def _note_data(name: str, reads: bool, writes: bool) -> None:
     if not (name.startswith((private_folder, "/dev/", "/proc/")) or is_installed(name)):
         _carried_files.note_use(name, reads)
+        _reads.note_open(name, reads, writes)
 
 
 def _absolute(path: object) -> str:

@@ -165,7 +165,7 @@ std::optional<Advisory> not_counted_note(const SortedJson& work) {
   return std::nullopt;
 }
 
-/// `used` gets the files that programs have read.
+/// `used` gets the files that programs and Python code have read.
 RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenario& scenario, const InputRecord& files,
                           std::map<std::filesystem::path, std::string>& used, PointFigures& figures) try {
   std::string resolved = key_of_scenario(campaign, scenario, files);
@@ -188,21 +188,12 @@ RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenar
   if (!verdict.has_result()) return verdict;
 
   used = program_files.hashes();
+  if (scenario.python_inputs) used.merge(program_files.python_hashes());
   figures.resolved = std::move(resolved);
   keep_metrics(campaign.sweep.metrics, results, figures);
   figures.packed_results = pack_results(results);
 
   SortedJson& advisories = results.at("advisories");
-  for (const std::filesystem::path& file : program_files.too_large()) {
-    const std::string path = RunInputs(campaign.plan).relative_path(file);
-    const Advisory warning(
-        "unhashed_input",
-        fmt::format("a program read `{}`, which is larger than {} GiB and is not hashed; use --force after changing it",
-                    path, kHashedBytesMax >> 30),
-        {{"file", path}});
-    add_advisory(verdict.advisories, AdvisoryLevel::warning, warning);
-    advisories.emplace_back(advisories_json({warning}, {}).front());
-  }
   if (const std::optional<Advisory> note = not_counted_note(results.at("work"))) {
     add_advisory(verdict.advisories, AdvisoryLevel::note, *note);
     advisories.emplace_back(advisories_json({}, {*note}).front());

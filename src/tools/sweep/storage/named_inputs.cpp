@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "simulator/scenario/files/file_identity.hpp"
 #include "simulator/scenario/files/folder_entries.hpp"
 #include "simulator/scenario/files/input_files.hpp"
 #include "simulator/scenario/files/shipped.hpp"
@@ -42,12 +43,8 @@ std::uint64_t size_to_hash(const fs::path& file) {
 
 }  // namespace
 
-bool is_too_large_to_hash(const fs::path& file) {
-  return size_to_hash(file) > kHashedBytesMax;
-}
-
 std::string hash_within_limit(const fs::path& file, const std::string& name) {
-  if (is_too_large_to_hash(file))
+  if (size_to_hash(file) > kHashedBytesMax)
     throw InputError(file, fmt::format("larger than {} GiB, the limit for a file of a sweep", kHashedBytesMax >> 30));
   return hash_input(file, name).hash;
 }

@@ -2,7 +2,6 @@
 // of a program, and files in the options of a user's own component.
 #pragma once
 
-#include <cstdint>
 #include <filesystem>
 #include <set>
 #include <string>
@@ -15,11 +14,6 @@ namespace conclave {
 
 /// The most files that the `inputs` of a sweep may contain.
 inline constexpr std::size_t kDeclaredInputsMax = 10'000;
-
-/// Size limit of a file that a sweep only hashes, such as a program, and of all `inputs` together.
-inline constexpr std::uint64_t kHashedBytesMax = std::uint64_t{2} << 30;
-
-bool is_too_large_to_hash(const std::filesystem::path& file);
 
 /// The hash of hash_input(). Throws InputError, without reading, above kHashedBytesMax.
 std::string hash_within_limit(const std::filesystem::path& file, const std::string& name = {});

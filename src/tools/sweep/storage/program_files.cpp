@@ -4,7 +4,8 @@
 #include <array>
 
 #include "protocols/programs/opened_files.hpp"
-#include "tools/sweep/storage/named_inputs.hpp"
+#include "simulator/scenario/files/file_identity.hpp"
+#include "simulator/scenario/python/python_reads.hpp"
 
 namespace conclave {
 
@@ -27,15 +28,16 @@ fs::path source_of(const fs::path& file) {
 
 ProgramFiles::ProgramFiles(const Scenario& scenario) {
   std::error_code failed;
+  folder_ = fs::weakly_canonical(fs::absolute(scenario.file, failed).parent_path(), failed);
   for (const GroupSection& group : scenario.groups) {
     const Value* words = group.protocol.options.find("program");
     if (!words) continue;
-    folder_ = fs::weakly_canonical(fs::absolute(scenario.file, failed).parent_path(), failed);
     for (const Value& word : words->items)
       if (fs::is_regular_file(word.text, failed)) arguments_[fs::canonical(word.text, failed)] = file_stamp(word.text);
   }
 
   on_program_opens_file = [this](const fs::path& file, bool for_writing) { note(file, for_writing); };
+  python_reads().ask_for_compiled_reads();
 }
 
 ProgramFiles::~ProgramFiles() {
@@ -67,11 +69,12 @@ bool ProgramFiles::belongs_to_user(const fs::path& file) const {
                       [&](std::string_view system) { return file.native().starts_with(system); });
 }
 
-std::vector<fs::path> ProgramFiles::too_large() const {
-  std::vector<fs::path> files;
-  for (const auto& [file, stamp] : traced_ ? read_ : arguments_)
-    if (!written_.contains(file) && is_too_large_to_hash(file)) files.push_back(file);
-  return files;
+std::map<fs::path, std::string> ProgramFiles::python_hashes() const {
+  // Installed packages are not noted at all, so a hidden folder of the project holds the user's own data.
+  return python_reads().identities([&](const fs::path& file) {
+    const bool is_in_project = folder_.has_relative_path() && std::ranges::mismatch(folder_, file).in1 == folder_.end();
+    return is_in_project || belongs_to_user(file);
+  });
 }
 
 std::map<fs::path, std::string> ProgramFiles::hashes() const {
@@ -79,10 +82,11 @@ std::map<fs::path, std::string> ProgramFiles::hashes() const {
   for (const auto& [file, stamp] : traced_ ? read_ : arguments_) {
     if (written_.contains(file)) continue;
     try {
-      const std::string hash = hash_within_limit(file);
+      const std::string hash = identity_of_file(file);
+      if (hash == kAbsentFile) continue;  // a temporary file of the program
       hashes[file] = file_stamp(file) == stamp ? hash : "changed";
     } catch (const InputError&) {
-      continue;  // a temporary file of the program, one that it could not read either, or one of too_large()
+      continue;  // the program could not read it either
     }
   }
   return hashes;

@@ -1,4 +1,4 @@
-// The user's files that the programs of one run read: scripts, imported modules, data.
+// The user's files that the programs and the Python code of one run read: scripts, imported modules, data.
 #pragma once
 
 #include <filesystem>
@@ -21,10 +21,10 @@ class ProgramFiles {
   ProgramFiles(const ProgramFiles&) = delete;
   ProgramFiles& operator=(const ProgramFiles&) = delete;
 
-  /// Hashes the files by canonical path. A file that changed after it was opened gets a hash that matches no content.
+  /// The identity_of_file() by canonical path. A file that changed after it was opened gets one that no file has.
   std::map<std::filesystem::path, std::string> hashes() const;
-  /// The files that hashes() omits because they exceed kHashedBytesMax.
-  std::vector<std::filesystem::path> too_large() const;
+  /// The same for Python code, whose paths keep their links, so that a link to another file is a change too.
+  std::map<std::filesystem::path, std::string> python_hashes() const;
 
  private:
   void note(const std::filesystem::path& opened, bool for_writing);

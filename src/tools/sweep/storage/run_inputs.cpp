@@ -1,7 +1,7 @@
 #include "tools/sweep/storage/run_inputs.hpp"
 
+#include "simulator/scenario/files/file_identity.hpp"
 #include "simulator/scenario/files/input_files.hpp"
-#include "tools/sweep/storage/named_inputs.hpp"
 #include "tools/sweep/storage/store.hpp"
 
 namespace conclave {
@@ -25,7 +25,7 @@ fs::path RunInputs::path_of(const RunInput& input) const {
 bool RunInputs::is_current(const RunInput& input) {
   const auto [known, added] = hashes_.try_emplace(input.path);
   try {
-    if (added) known->second = hash_within_limit(path_of(input));
+    if (added) known->second = identity_of_file(path_of(input));
   } catch (const InputError&) {
     return false;
   }

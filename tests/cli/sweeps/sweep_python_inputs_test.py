@@ -1,0 +1,92 @@
+"""conclave sweep: a run is done again after a change of any module or file that its Python code has read."""
+
+import re
+import textwrap
+import unittest
+
+from support import OK, USAGE, CliTest
+
+PROTOCOL = """\
+import conclave
+
+
+@conclave.protocol("reader")
+class Reader(conclave.Agent):
+    def on_start(self):
+        during_run()
+"""
+APPLICATION = "agents: [{ group: a, stack: [python_application], python_application: { run: code_a.py } }]"
+
+
+class PythonInputs(CliTest):
+    def define(self, code, agents="python: [code_a.py], agents: [{ group: a, stack: [reader] }]"):
+        start = "import ctypes, importlib, pathlib, sqlite3\nHERE = pathlib.Path(__file__).parent\nduring_run = list\n"
+        self.write("code_a.py", start + textwrap.dedent(code) + "\n" + ("" if agents == APPLICATION else PROTOCOL))
+        self.write("sweep.yaml", f"scenario: {{ {agents}, stop_at: 1s }}\nrepetitions: 2\n")
+
+    def runs_done(self):
+        return int(re.search(r"(\d+) runs? done", self.expect(OK, self.conclave("sweep", "run", "sweep.yaml")).stdout)[1])
+
+    def assert_depends_on(self, name):
+        self.assertEqual(2, self.runs_done())
+        self.write("unread.txt", name)
+        self.assertEqual(0, self.runs_done())
+        self.write(name, "changed = 1")
+        self.assertEqual(2, self.runs_done())
+
+    def test_a_table_that_is_read_during_the_import(self):
+        self.write("table.json", "1")
+        self.define('(HERE / "table.json").read_text()')
+        self.assert_depends_on("table.json")
+        self.write("table.json", "2")
+        self.assertIn("another version of table.json", self.expect(USAGE, self.conclave("sweep", "export", "sweep.yaml")).stderr)
+
+    def test_a_file_that_is_read_during_the_run(self):
+        self.write(".settings/table", "1")
+        self.define('during_run = (HERE / ".settings/table").read_text')
+        self.assert_depends_on(".settings/table")
+
+    def test_a_file_that_did_not_exist(self):
+        self.define("""
+            try:
+                open(HERE / "override.json").close()
+            except FileNotFoundError:
+                pass""")
+        self.assert_depends_on("override.json")
+
+    def test_a_new_file_in_a_listed_folder(self):
+        self.write("a.json", "1")
+        self.define('[each.read_text() for each in HERE.glob("*.json")]')
+        self.assert_depends_on("b.json")
+
+    def test_the_files_that_runs_write_are_no_inputs(self):
+        self.define("""
+            def during_run():
+                with open(HERE / "log.txt", "a") as log, sqlite3.connect(HERE / "log.db") as database:
+                    log.write("run")
+                    database.execute("create table if not exists runs (number)")
+                    database.execute("insert into runs values (1)")""")
+        self.assertEqual([2, 0], [self.runs_done(), self.runs_done()])
+
+    def test_a_module_whose_name_an_application_computes(self):
+        self.write("rules_eu.py", "")
+        self.define('importlib.import_module("rules_" + "eu")', APPLICATION)
+        self.assert_depends_on("rules_eu.py")
+
+    def test_the_data_of_an_application(self):
+        self.write("table.json", "1")
+        self.define('(HERE / "table.json").read_text()', APPLICATION)
+        self.assert_depends_on("table.json")
+
+    def test_a_file_that_compiled_code_of_an_application_reads(self):
+        for name, size in (("small", 1), ("large", 2 << 20)):
+            with self.subTest(name):
+                self.write(name, "x" * size)
+                self.define(f"""
+                    libc = ctypes.CDLL(None)
+                    assert libc.read(libc.open(bytes(HERE / "{name}"), 0), ctypes.create_string_buffer(1), 1) == 1""", APPLICATION)
+                self.assert_depends_on(name)
+
+
+if __name__ == "__main__":
+    unittest.main()
