@@ -15,6 +15,7 @@ import weakref
 from typing import Any, Iterator, Mapping
 
 from ._native import STATE_FILE_VARIABLE
+from ._own_files import first_available_name, is_free_or_sealed, seal
 from ._program import ScenarioError, call
 from ._results import Exploration, Run, Sweep
 
@@ -108,7 +109,10 @@ def explore(scenario: Path | Settings, *, set: Settings | None = None, out: Path
     arguments = [*_options(**{**options, "json": True}), *_overrides(set)]
     source = _name_of(scenario) if isinstance(scenario, Mapping) else os.fspath(scenario)
     search = shlex.join([source, *arguments])
-    found = out or _counterexample_file(pathlib.Path(source).stem, search)
+    origin = os.path.relpath(source)
+    found = usual = pathlib.Path(out or _counterexample_file(pathlib.Path(source).stem, search))
+    if not out:
+        found = first_available_name(usual, lambda name: all(is_free_or_sealed(each, origin) for each in (name, _good_file(name))))
 
     with _as_file(scenario) as file:
         done = call(["explore", *arguments, *_options(out=found), "--", file])
@@ -118,7 +122,10 @@ def explore(scenario: Path | Settings, *, set: Settings | None = None, out: Path
     sys.stderr.writelines(f"warning in {each['executions']} of {result.schedules} executions: {each['text']}\n"
                           for each in result.advisories if each["level"] == "warning")
     if result.counterexample:
-        _found_by[result.counterexample.scenario] = search
+        _found_by[usual.absolute()] = search
+    if result.counterexample and not out:
+        seal(found, origin)
+        seal(_good_file(found), origin)
     return result
 
 
@@ -146,6 +153,11 @@ def _counterexample_file(name: str, search: str) -> pathlib.Path:
     file.parent.mkdir(exist_ok=True)
     is_free = _found_by.get(file.absolute(), search) == search
     return file if is_free else file.with_name(f"{name}_{_short_hash(search)}_found.yaml")
+
+
+def _good_file(found: pathlib.Path) -> pathlib.Path:
+    """The program writes the closest passing scenario there, if it has one."""
+    return found.with_stem(f"{found.stem}_good")
 
 
 def _short_hash(text: str) -> str:
@@ -176,10 +188,12 @@ def _as_file(scenario: Path | Settings) -> Iterator[str]:
 
 
 def _saved(scenario: Settings) -> str:
-    name = f"{_name_of(scenario)}.yaml"
+    text = _yaml(scenario).encode()
+    name = first_available_name(pathlib.Path(f"{_name_of(scenario)}.yaml"),
+                                lambda each: each.read_bytes() == text if each.is_file() else not os.path.lexists(each))
     with _as_file(scenario) as file:
         os.replace(file, name)
-    return name
+    return str(name)
 
 
 def _options(**given: object) -> list[str]:
