@@ -33,7 +33,7 @@ class Walks(CliTest):
                 found = json.loads(self.expect(CHECK_FAILED, self.explore(name, method)).stdout)["found"]
                 self.assertTrue(found["confirmed"])
                 self.assertIn(needed, " ".join([*found["faults"], found["workload"]]))
-                unmutated = self.conclave("run", "found.yaml", "--json", "--no-trace", "--cause-runs=0")
+                unmutated = self.conclave("run", found["scenario"], "--json", "--no-trace", "--cause-runs=0")
                 check, = json.loads(unmutated.stdout)["checks"]
                 self.assertTrue(check["verdict"] != "fail" or "nothing was judged" in check["detail"], check)
 

@@ -37,7 +37,7 @@ class ApplicationFiles final : public FinalAdvisories {
       const auto [path] = each["path"].as<Bytes>();
       files.push_back(
           {fmt::format("{}-{}/{}", group.name, index(id) - index(group.agents.first), each["name"].as<std::string>()),
-           path});
+           path, each["holds_data"].as<bool>()});
     }
     return files;
   }

@@ -8,6 +8,7 @@
 
 #include "core/text/json.hpp"
 #include "core/units.hpp"
+#include "simulator/process/interrupt.hpp"
 #include "simulator/process/scratch.hpp"
 #include "simulator/run/results/files/stored_run.hpp"
 #include "simulator/trace/output.hpp"
@@ -150,6 +151,7 @@ int compare_stored_results(const DiffCommand& command, const RecordedRun& a, con
 }
 
 int compare(const DiffCommand& command) {
+  hear_interrupts();
   const Scratch scratch;
   const std::vector<RecordedRun> runs = recorded_runs(command.runs.sources(), scratch.path(), command.runs.time_limit);
   const RecordedRun &a = runs.front(), &b = runs.back();

@@ -151,7 +151,7 @@ Json exploration_json(const ExploreCommand& command, const ExplorationResult& re
                                   {"executions", seen.executions},
                                   {"repeat", seen.command}});
 
-  if (result.found) json["found"] = finding_json(*result.found, command.out);
+  if (result.found) json["found"] = finding_json(*result.found, result.found->file);
   return json;
 }
 
@@ -316,7 +316,7 @@ void print(const ExploreCommand& command, const ExplorationResult& result) {
     print_search(result);
   }
   for (const std::string& warning : result.warnings) fmt::print("{} warning: {}\n", style.red("!"), warning);
-  if (result.found) return print_finding(*result.found, command.out);
+  if (result.found) return print_finding(*result.found, result.found->file);
 
   for (const SeenAdvisory& seen : result.advisories.all) print_seen_advisory(seen, style);
   for (const ExpectationResult& missed : result.missed_expectations)
@@ -369,6 +369,7 @@ int execute(ExploreCommand& command, const Command& line) {
   if (command.lossy) command.faults.links = LinkAssumption::lossy;
   if (command.byzantine != kToleratedByProtocol) command.faults.byzantine = command.byzantine;
   add_stated_options(command, line);
+  command.has_default_name = !line.has("--out");
 
   Progress progress(std::chrono::seconds(1));
   const auto show = [&](std::uint64_t schedules) {
@@ -417,7 +418,7 @@ void add_explore(const Command& app) {
       .shipped()
       .required();
 
-  explore.option("--schedules", command->schedules, "maximum number of schedules to execute (default: 1000000)")
+  explore.option("--schedules", command->schedules, "maximum number of new schedules (default: 1000000)")
       .between(1, std::uint64_t{1} << 40);
   explore
       .option("--default-schedules", command->default_schedules,

@@ -25,6 +25,7 @@
 #include "simulator/run/trials/determinism_check.hpp"
 #include "simulator/scenario/files/shipped.hpp"
 #include "simulator/scenario/maelstrom_scenario.hpp"
+#include "simulator/trace/results/run_folder.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/run/node_logs.hpp"
 #include "tools/cli/run/run_progress.hpp"
@@ -228,9 +229,14 @@ void warn_about_nemeses(const MaelstromTest& test, const Scenario& scenario, Rep
     report.amendments.warnings.emplace_back("no_operations", "with --rate 0 the clients start no operations");
 }
 
+/// Tests of different programs have different default folders. Empty with `--out`.
+std::string test_origin(const MaelstromCommand& command, const MaelstromTest& test) {
+  return command.out.empty() ? join_text(test.program, "\n") : "";
+}
+
 std::filesystem::path test_folder(const MaelstromCommand& command, const MaelstromTest& test) {
   const std::string name = fmt::format("maelstrom-{}-{}", test.workload, test.seed);
-  if (command.out.empty()) return std::filesystem::path("results") / name;
+  if (command.out.empty()) return default_run_folder("results/" + name, test_origin(command, test));
   return command.count > 1 ? std::filesystem::path(command.out) / name : std::filesystem::path(command.out);
 }
 
@@ -247,6 +253,7 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
   const InputPaths inputs(test.program.begin(), test.program.end());
   check_run_folder(folder, scenario, inputs);
   NodeLogs logs(scenario, folder, inputs, command.log_stderr);
+  if (command.out.empty()) logs.require_unedited();
 
   std::optional<std::string> second;
   if (command.twice && !(second = second_fingerprint(test.seed))) return kExitInterrupted;
@@ -256,6 +263,7 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
   RunOptions options{.observers = {&logs}};
   RunProgressLine progress(scenario, run, options);
   Recording recording{folder, command.no_trace ? Recording::Trace::none : Recording::Trace::plain};
+  recording.origin = test_origin(command, test);
   recording.amend = [&](Report& report) {
     warn_about_nemeses(test, scenario, report);
     if (second) check_determinism(report, *second);

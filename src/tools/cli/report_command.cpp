@@ -10,10 +10,12 @@
 
 #include "core/text/join_text.hpp"
 #include "core/units.hpp"
+#include "simulator/process/interrupt.hpp"
 #include "simulator/process/scratch.hpp"
 #include "simulator/process/shell_word.hpp"
 #include "simulator/run/results/files/output_guard.hpp"
 #include "simulator/scenario/files/file_kind.hpp"
+#include "simulator/trace/results/own_files.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/run_sources.hpp"
 #include "tools/cli/sweep/sweep.hpp"
@@ -27,10 +29,15 @@ namespace fs = std::filesystem;
 
 namespace {
 
+constexpr const char* kUsualReportFile = "report.html";
+/// A report is only a view of results that stay, so that of any run may replace that of another.
+constexpr std::string_view kOriginOfReports = "report";
+
 struct ReportCommand {
   RunSourceOptions runs;
   std::vector<std::string> more;  ///< sweeps after the second
-  std::string output = "report.html";
+  std::string output;
+  bool has_default_name = false;
   std::string database;
   std::string figure;
   std::string from;
@@ -166,6 +173,13 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
   out.close();
 }
 
+void choose_default_name(ReportCommand& command) {
+  const auto is_available = [](const fs::path& name) { return is_free_or_sealed(name, kOriginOfReports); };
+  command.output = first_available_name(kUsualReportFile, is_available);
+  command.has_default_name = true;
+  note_other_name(kUsualReportFile, command.output);
+}
+
 int execute(const ReportCommand& command) {
   const fs::path extension = fs::path(command.output).extension();
   for (const char* picture : {".pdf", ".eps", ".png"})
@@ -185,12 +199,14 @@ int execute(const ReportCommand& command) {
   if (command.cause_runs.given() && !repeats)
     fmt::print(stderr, "conclave: warning: --cause-runs has no effect, because no scenario is run and explained\n");
 
+  hear_interrupts();
   Output out = to_file ? Output(command.output) : Output::to_standard_output();
   if (sweeps.empty()) {
     write_runs(command, sources, out);
   } else {
     write_sweeps(command, stored, out);
   }
+  if (command.has_default_name) seal_file(command.output, kOriginOfReports);
 
   if (to_file && !is_drawing(command) && !extension.empty() && extension != ".html" && extension != ".htm")
     fmt::print(stderr, "conclave: warning: {} holds HTML, whatever its extension; use -o FILE.html or -o FILE.svg\n",
@@ -234,7 +250,10 @@ conclave report results/loss.sqlite -o loss.html      plot a sweep
 conclave report loss.yaml -o loss.svg                 draw its figure
 conclave report pbft.sqlite raft.sqlite               plot two sweeps together
 conclave report scenarios/gallery/fork.yaml -o why.svg)");
-  report.runs([command] { return execute(*command); });
+  report.runs([command, report] {
+    if (!report.has("--out")) choose_default_name(*command);
+    return execute(*command);
+  });
 }
 
 }  // namespace conclave

@@ -13,6 +13,7 @@
 #include "simulator/process/shell_word.hpp"
 #include "simulator/run/results/files/output_guard.hpp"
 #include "simulator/run/trials/given_scenario.hpp"
+#include "simulator/trace/results/own_files.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/failing_scenario.hpp"
 #include "tools/cli/progress.hpp"
@@ -28,7 +29,14 @@ namespace {
 struct ShrinkCommand : ShrinkOptions {
   bool regression = false;
   bool json = false;
+  bool has_default_name = false;
 };
+
+/// Does nothing if the user has named the output.
+void choose_shrunk_name(ShrinkCommand& command) {
+  const auto is_available = [&](const auto& name) { return is_free_or_sealed(name, origin_of(command.file)); };
+  if (command.has_default_name) command.out = first_available_name(ShrinkOptions().out, is_available);
+}
 
 void print(const ShrinkCommand& command, const ShrunkScenario& small) {
   const std::size_t before = small.faults_before, faults = faults_in(small.document).size();
@@ -76,7 +84,7 @@ void print_nothing_to_shrink(const ShrinkCommand& command, const RunVerdict& ver
   throw std::runtime_error(fmt::format("{}: {}", problem, verdict.reason));
 }
 
-int execute(const ShrinkCommand& command) {
+int execute(ShrinkCommand& command) {
   if (command.overrides.seed) warn_about_set_seed(command.overrides.set, "--seed");
   const InputRecord inputs;
   require_scenario(command.file);
@@ -86,6 +94,7 @@ int execute(const ShrinkCommand& command) {
     return kExitUsage;
   }
 
+  choose_shrunk_name(command);
   check_output_of(*loaded.scenario, inputs, command.out, OutputKind::scenario, "--out");
   std::vector<std::string> checks;
   for (const auto& check : loaded.scenario->checks) checks.push_back(check.name);
@@ -108,9 +117,12 @@ int execute(const ShrinkCommand& command) {
     return kExitOk;
   }
 
+  choose_shrunk_name(command);  // again, because the file may have been edited meanwhile
+  if (command.has_default_name) note_other_name(ShrinkOptions().out, command.out);
   write_counterexample(command.out,
                        fmt::format("Minimised by `{} shrink {}`.", program_name(), shell_word(command.file)),
                        command.regression ? expect_pass(small->document) : small->document);
+  if (command.has_default_name) seal_file(command.out, origin_of(command.file));
   print(command, *small);
   return kExitCheckFailed;
 }
@@ -135,7 +147,10 @@ void add_shrink(const Command& app) {
   shrink.flag("--json", command->json, "print one JSON object");
   shrink.examples(R"(conclave shrink failing.yaml                 write small.yaml
 conclave shrink FILE --swarm --seed 17       minimise a failing seed of `conclave swarm`)");
-  shrink.runs([command] { return execute(*command); });
+  shrink.runs([command, shrink] {
+    command->has_default_name = !shrink.has("--out");
+    return execute(*command);
+  });
 }
 
 }  // namespace conclave

@@ -10,11 +10,14 @@
 
 #include "core/diagnostics.hpp"
 #include "core/text/join_text.hpp"
+#include "simulator/process/interrupt.hpp"
 #include "simulator/process/scratch.hpp"
 #include "simulator/run/results/files/output_guard.hpp"
+#include "simulator/run/results/report.hpp"
 #include "simulator/run/trials/recorded_runs.hpp"
 #include "simulator/trace/export/exporters.hpp"
 #include "simulator/trace/format/trace_reader.hpp"
+#include "simulator/trace/results/own_files.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/run_sources.hpp"
 
@@ -32,6 +35,25 @@ struct TraceExport {
   FolderCodeOption folder_code;
 };
 
+/// The index of the latest export in a format; see own_files.hpp.
+fs::path export_index(const TraceExport& options) {
+  return fs::path(options.folder) / (".conclave-" + options.format);
+}
+
+fs::path default_export_name(const TraceExport& options, const Exporter& exporter) {
+  const fs::path usual = fs::path(options.folder) / exporter.file_name;
+  const auto is_available = [&](const fs::path& name) { return is_free_or_listed(name, export_index(options)); };
+  fs::path chosen = first_available_name(usual, is_available);
+  note_other_name(usual, chosen);
+  return chosen;
+}
+
+/// A folder from somebody else can have a link in place of the index, and Output would follow it.
+void record_export(const TraceExport& options, const fs::path& target) {
+  fs::remove(export_index(options));
+  write_file(export_index(options), index_line(target));
+}
+
 int export_trace(const TraceExport& options) {
   const Exporter* exporter = find_exporter(options.format);
   if (!exporter)
@@ -39,6 +61,7 @@ int export_trace(const TraceExport& options) {
                                 suggestion(options.format, export_formats())));
   RunSource source{options.folder, {}};
   source.code = options.folder_code.policy(source.is_folder());
+  hear_interrupts();
   const Scratch scratch;
   std::vector<RecordedRun> runs{RecordedRun{source.path}};
   if (source.is_folder()) runs = recorded_runs({source}, scratch.path(), options.time_limit);
@@ -50,14 +73,13 @@ int export_trace(const TraceExport& options) {
     out.close();
     return kExitOk;
   }
-  const fs::path target =
-      options.output.empty() ? fs::path(options.folder) / exporter->file_name : fs::path(options.output);
-  if (std::error_code ignored; options.output.empty() && fs::is_symlink(target, ignored))
-    throw OutputError(target, "is a link, and the file behind it would be overwritten\n      = name a file with -o");
+  const bool has_default_name = options.output.empty();
+  const fs::path target = has_default_name ? default_export_name(options, *exporter) : fs::path(options.output);
   check_output(target, OutputKind::other, {trace}, "-o");
   Output out(target);
   const std::uint64_t events = exporter->write(trace, out);
   out.close();
+  if (has_default_name) record_export(options, target);
   fmt::print("{}: {} events\n", target.native(), events);
   return kExitOk;
 }

@@ -12,6 +12,7 @@
 
 #include "core/diagnostics.hpp"
 #include "core/text/join_text.hpp"
+#include "simulator/process/interrupt.hpp"
 #include "simulator/process/scratch.hpp"
 #include "simulator/run/results/files/stored_run.hpp"
 #include "simulator/run/waits/wait_demand.hpp"
@@ -145,6 +146,7 @@ int execute(const WaitsCommand& command) {
   std::vector<RunSource> sources = command.runs.sources();
   sources.front().always_repeated = true;
 
+  hear_interrupts();
   const Scratch scratch;
   const auto make_printer = [&command](const std::string&, const Roster&) {
     return std::make_unique<WaitsPrinter>(command);

@@ -18,12 +18,14 @@
 #include "simulator/scenario/expectations/promised_checks.hpp"
 #include "simulator/scenario/python/python_checks.hpp"
 #include "simulator/trace/output.hpp"
+#include "simulator/trace/results/own_files.hpp"
 #include "tools/explorer/execution/survey.hpp"
 #include "tools/explorer/execution/timer_survey.hpp"
 #include "tools/explorer/generation/lasting_faults.hpp"
 #include "tools/explorer/shrinking/counterexample_file.hpp"
 #include "tools/explorer/shrinking/failure_shrinker.hpp"
 #include "tools/explorer/shrinking/finding.hpp"
+#include "tools/explorer/state_lock.hpp"
 
 namespace conclave {
 
@@ -88,9 +90,19 @@ std::string removed_losses_warning(const SearchScenario& searched) {
       reason.value_or(needs_reliable_links(scenario).value_or("")), program_name());
 }
 
+/// The name that a counterexample would get now. Its closest passing scenario needs a name too.
+std::string counterexample_name(const ExplorationOptions& request) {
+  if (!request.has_default_name) return request.out;
+  const std::string origin = origin_of(request.file);
+  return first_available_name(request.out, [&](const std::filesystem::path& name) {
+    return is_free_or_sealed(name, origin) && is_free_or_sealed(good_file(name), origin);
+  });
+}
+
 void check_outputs(const ExplorationOptions& request, const Scenario& scenario, const InputRecord& inputs) {
   namespace fs = std::filesystem;
-  for (const std::string& out : {request.out, good_file(request.out)}) {
+  const std::string name = counterexample_name(request);
+  for (const std::string& out : {name, good_file(name)}) {
     check_output_of(scenario, inputs, out, OutputKind::scenario, "--out");
     if (!request.state.empty() &&
         fs::weakly_canonical(fs::absolute(out)) == fs::weakly_canonical(fs::absolute(request.state)))
@@ -98,7 +110,7 @@ void check_outputs(const ExplorationOptions& request, const Scenario& scenario, 
   }
   check_output_of(scenario, inputs, request.state, OutputKind::search_state, "--state");
 
-  prepare_output(request.out);
+  prepare_output(name);
   if (!request.state.empty()) prepare_output(request.state);
 }
 
@@ -288,6 +300,8 @@ class Exploration {
           fmt::format("--method {} has nothing to try: {}", request_.method, adversary.excluded[index(*needed)]));
     if (request_.schedules > 0) options.schedules = request_.schedules;
 
+    std::optional<StateLock> lock;
+    if (!request_.state.empty()) lock.emplace(request_.state);
     const SearchName name = name_of_search(request_, scenario, adversary);
     const std::optional<SearchState> known = saved_state(request_, name, scenario);
     if (known) options.known = &*known;
@@ -335,8 +349,18 @@ class Exploration {
     return result;
   }
 
-  void publish(const Finding& found, std::vector<std::string>& warnings) const {
-    const std::string& out = request_.out;
+  /// The name is chosen last, because a file may have been edited during the search.
+  std::string final_name() const {
+    std::string name = counterexample_name(request_);
+    if (!request_.as_test) note_other_name(request_.out, name);
+    return name;
+  }
+
+  void publish(Finding& found, std::vector<std::string>& warnings) const {
+    found.file = final_name();
+    const std::string& out = found.file;
+    if (Value* expect = found.document.find("expect"); expect && expect->find("good"))
+      expect->set("good", Value::scalar(std::filesystem::path(good_file(out)).filename(), true));
     write(out, request_.regression ? expect_pass(found.document) : found.document);
     if (found.good && !request_.as_test) write(good_file(out), *found.good);
 
@@ -361,15 +385,17 @@ class Exploration {
   void write(const std::string& file, const Value& document) const {
     const char* command = request_.as_test ? "test" : "explore";
     write_counterexample(file, fmt::format("Found by `conclave {} {}`.", command, shell_word(request_.file)), document);
+    if (request_.has_default_name) seal_file(file, origin_of(request_.file));
   }
 
   /// Writes the scenario of an execution that crashed or did not end, and throws std::runtime_error.
   [[noreturn]] void report_crash(const std::string& cause, bool endless, const Value& document,
                                  const std::string& when = "before the search") const {
-    write(request_.out, document);
+    const std::string out = final_name();
+    write(out, document);
     std::string message = fmt::format("an execution {} {}: {}", endless ? "does not end," : "crashed", when, cause);
-    if (request_.as_test) throw SavedCrash(message);
-    message += fmt::format("\n      = reproduce: {} run {}", program_name(), shell_word(request_.out));
+    if (request_.as_test) throw SavedCrash(message, out);
+    message += fmt::format("\n      = reproduce: {} run {}", program_name(), shell_word(out));
     if (endless) throw EndlessExecution(message);
     throw std::runtime_error(message);
   }

@@ -6,6 +6,7 @@
 #include <optional>
 #include <stdexcept>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tools/explorer/adversary.hpp"
@@ -28,6 +29,8 @@ struct ExplorationOptions {
   std::string state;  ///< the file in which progress is saved, if any
   std::vector<std::string> set;
   std::string out = "found.yaml";
+  /// The user has not chosen `out`, so it gets a number if it would replace an edited file or another's counterexample.
+  bool has_default_name = false;
   bool regression = false;  ///< see expect_pass()
   bool strict = false;      ///< a warning that no fault excuses is a violation
   /// Set by `conclave test`. The exploration then shrinks only the first finding, writes only `out`, and throws
@@ -39,9 +42,10 @@ struct ExplorationOptions {
 /// Throws UserError for an unknown generator.
 std::optional<ExplorationOptions> stated_exploration(const std::string& file, const std::vector<std::string>& set);
 
-/// An execution has crashed or does not end, and ExplorationOptions::out holds its scenario.
+/// An execution has crashed or does not end, and `file` holds its scenario.
 struct SavedCrash : std::runtime_error {
-  using std::runtime_error::runtime_error;
+  SavedCrash(const std::string& message, std::string saved_in) : runtime_error(message), file(std::move(saved_in)) {}
+  std::string file;
 };
 
 struct Finding : FailingScenario {
@@ -55,6 +59,7 @@ struct Finding : FailingScenario {
   std::uint64_t further_searches = 0;        ///< the searches that it took to replace the first finding
   std::string doubt{};                       ///< why it is not confirmed, unless a limit was the reason
   std::optional<std::uint64_t> budget{};     ///< the budget of the first finding; see SearchResult
+  std::string file{};                        ///< where it has been written
 };
 
 struct ExplorationResult {

@@ -53,7 +53,7 @@ std::string violation_text(const ExplorationResult& result, const ExplorationOpt
   if (faults.size() > kFaultsShownMost)
     text += fmt::format("\n  and {} in the counterexample", counted(faults.size() - kFaultsShownMost, "more fault"));
   return fmt::format("{}\nkeep it as a test: {} shrink {} --regression --out {}", text, program_name(),
-                     shell_word(request.out), shell_word(kept_path(request.file).native()));
+                     shell_word(found.file), shell_word(kept_path(request.file).native()));
 }
 
 bool has_tried_faults(BySearchedFault<std::uint64_t> tried) {
@@ -66,7 +66,7 @@ TestSearch judge_search(const ExplorationResult& result, const ExplorationOption
   if (result.found) {
     search.failure = violation_text(result, request);
     search.check = result.found->check;
-    search.counterexample = request.out;
+    search.counterexample = result.found->file;
     return search;
   }
 
@@ -81,15 +81,11 @@ TestSearch judge_search(const ExplorationResult& result, const ExplorationOption
 
 /// Runs in the child process.
 TestSearch run_stated_search(const fs::path& scenario, const SuiteOptions& options) {
-  const std::string out = counterexample_path(scenario, options.found);
   try {
-    if (fs::exists(out) && !was_found_by_test(out))
-      throw OutputError(out, "is no earlier counterexample and would be overwritten");
-
     ExplorationOptions request = stated_exploration(scenario, {}).value();
     request.jobs = options.jobs;
-    request.out = out;
-    request.regression = request.as_test = true;
+    request.out = counterexample_path(scenario, options.found);
+    request.regression = request.as_test = request.has_default_name = true;
 
     // `--strict` adds the checks of a strict search. It does not fail on the warnings about its depth, because a sound
     // protocol can have those, and `expect` cannot state them.
@@ -98,7 +94,7 @@ TestSearch run_stated_search(const fs::path& scenario, const SuiteOptions& optio
     const std::optional<ExplorationResult> result = explore(checked, {options.elapsed_s, [](std::uint64_t) {}});
     return result ? judge_search(*result, request) : TestSearch{.failure = "the search was interrupted"};
   } catch (const SavedCrash& crash) {
-    return {.failure = indented(crash.what(), 2), .counterexample = out};
+    return {.failure = indented(crash.what(), 2), .counterexample = crash.file};
   } catch (const OutputError& error) {
     return {.failure = fmt::format("the search cannot save a counterexample; name another folder with --found\n  {}",
                                    error.what())};

@@ -62,7 +62,7 @@ class Explore(CliTest):
         repaired = ("--set", "agents.replica.dbft.rule=repaired")
         whole = self.explore(DBFT, *repaired, "--schedules", 2500, code=OK)
         self.explore(DBFT, *repaired, "--schedules", 700, "--state", "state", code=OK)
-        parts = self.explore(DBFT, *repaired, "--schedules", 2500, "--state", "state", code=OK)
+        parts = self.explore(DBFT, *repaired, "--schedules", 1800, "--state", "state", code=OK)
         for key in ("situations", "kinds", "single", "tried"):
             self.assertEqual(whole[key], parts[key])
         other = self.conclave("explore", DBFT, "--schedules", 2500, "--state", "state")
@@ -76,7 +76,7 @@ class Explore(CliTest):
     def test_bad_usage_is_told_and_the_own_file_stays(self):
         for name in ("found.yaml", "found_good.yaml"):
             path = self.write(name, BROKEN)
-            self.assertIn("is an input", self.expect(USAGE, self.conclave("explore", path)).stderr)
+            self.assertIn("is an input", self.expect(USAGE, self.conclave("explore", path, "-o", "found.yaml")).stderr)
             self.assertEqual(BROKEN, path.read_text())
             path.unlink()
         self.expect(USAGE, self.conclave("explore", DBFT, "--liars", "some"))
@@ -107,8 +107,8 @@ class Planted(CliTest):
                 self.assertEqual(("agreement", True), (found["check"], found["confirmed"]))
                 self.assertIn(fault, "".join(found["faults"]))
                 if "good_scenario" in found:
-                    self.run_json("found_good.yaml", "--no-trace")
-                repaired = self.conclave("run", "found.yaml", "--no-trace", "--json", f"--set=agents.node.{name}.bug=none")
+                    self.run_json(found["good_scenario"], "--no-trace")
+                repaired = self.conclave("run", found["scenario"], "--no-trace", "--json", f"--set=agents.node.{name}.bug=none")
                 self.assertRegex(json.loads(repaired.stdout)["checks"][0]["detail"], "none in conflict|nothing was judged")
 
     def test_a_bug_that_needs_a_loss_and_a_power_failure_takes_few_schedules(self):
@@ -142,7 +142,8 @@ class Shrink(CliTest):
 
     def test_the_own_file_stays(self):
         self.write("small.yaml", BROKEN)
-        self.expect(USAGE, self.conclave("shrink", "./small.yaml"))
+        self.expect(USAGE, self.conclave("shrink", "./small.yaml", "-o", "small.yaml"))
+        self.assertIn("small_2.yaml", self.expect(CHECK_FAILED, self.conclave("shrink", "./small.yaml")).stdout)
         self.assertEqual(BROKEN, (self.folder / "small.yaml").read_text())
 
     def test_what_passes_is_not_shrunk(self):

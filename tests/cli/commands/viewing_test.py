@@ -110,7 +110,7 @@ class Viewing(CliTest):
         self.write("project/quiet.py", "")
         self.write("project/other.yaml", APPLICATION.format(file="").replace("program.py", "quiet.py"))
         self.write("report.html", "<html>")
-        self.expect(USAGE, self.conclave("report", "out", "project/other.yaml"))
+        self.expect(USAGE, self.conclave("report", "out", "project/other.yaml", "-o", "report.html"))
         self.assertEqual("kept", self.file.read_text())
 
     def test_a_component_may_read_and_use_temporary_files(self):
@@ -129,7 +129,8 @@ class Viewing(CliTest):
         export = self.folder / self.expect(OK, self.conclave(*EXPORT[:-2])).stdout.partition(":")[0]
         export.unlink()
         export.symlink_to(self.file)
-        self.assertIn("is a link", self.expect(USAGE, self.view(*EXPORT[:-2])).stderr)
+        self.assertIn(f"{export.stem}_2{export.suffix}", self.expect(OK, self.conclave(*EXPORT[:-2])).stdout)
+        self.assertEqual("", self.file.read_text())
 
 
 if __name__ == "__main__":

@@ -65,7 +65,7 @@ class PrivateFiles(FilesTest):
         before = self.contents("project")
         self.scenario(group("node", "project/app/main.py", count=2))
         lines = self.output()
-        self.assertEqual((before, ["application_files"]), (self.contents("project"), list(self.advice)))
+        self.assertEqual((before, ["input_not_copied", "application_files"]), (self.contents("project"), list(self.advice)))
         real = subprocess.check_output([sys.executable, self.folder / "project/app/main.py"], text=True).splitlines()
         self.assertEqual({"node[0]": real, "node[1]": real}, lines)
 
@@ -123,7 +123,7 @@ class PrivateFiles(FilesTest):
         self.write("project/word.txt", "given")
         script = self.write("project/main.py", "import pathlib\nassert 0, pathlib.Path(__file__).with_name('word.txt').read_text()")
         self.scenario(group("node", "project/main.py"))
-        report = json.loads(self.command("run", "run.yaml", "--out", "first", "--json", code=CHECK_FAILED))
+        report = json.loads(self.command("run", "run.yaml", "--out", "first", "--copy-data", "--json", code=CHECK_FAILED))
         self.assertIn(f'File "{script}", line 2', report["checks"][0]["detail"])
         shutil.rmtree(self.folder / "project")
         self.assertIn("AssertionError: given", self.command("run", "first/scenario.yaml", code=CHECK_FAILED))

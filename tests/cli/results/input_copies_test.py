@@ -44,7 +44,7 @@ class InputCopies(PythonTest):
             self.write("project/" + name, text)
 
     def record(self, out="run"):
-        report = self.run_json("project/s.yaml", "--out", out)
+        report = self.run_json("project/s.yaml", "--out", out, "--copy-data")
         self.assertTrue(report["trace_omitted"])
         return report
 

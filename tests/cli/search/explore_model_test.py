@@ -68,7 +68,7 @@ class FaultModel(ExploreTest):
                                   "--set", "checks=[agreement]", "--set", "promised_checks=false", *options, code=CHECK_FAILED)
             self.assertEqual(("agreement", True), (report["found"]["check"], report["found"]["confirmed"]))
             self.assertIn("tolerates only f = 1", report["warnings"][0])
-            self.expect(CHECK_FAILED, self.conclave("run", "found.yaml", "--no-trace"))
+            self.expect(CHECK_FAILED, self.conclave("run", report["found"]["scenario"], "--no-trace"))
 
     def test_a_protocol_that_assumes_reliable_links_loses_no_message(self):
         bracha = PROJECT / "scenarios/consensus/bracha_7.yaml"

@@ -109,7 +109,7 @@ class Findings(SearchTest):
     def test_no_scenario_is_overwritten(self):
         self.write("a.yaml", BROKEN)
         other = self.write("other/a.yaml", FIFO)
-        self.assertIn("--found", self.cases("a.yaml", "--found=other", code=CHECK_FAILED)[0]["failure"])
+        self.assertIn("run other/a_2.yaml", self.cases("a.yaml", "--found=other", code=CHECK_FAILED)[0]["failure"])
         self.assertEqual(FIFO, other.read_text())
 
 

@@ -68,8 +68,9 @@ Report judge_into(PreparedRun& run, RunOptions options, ResultDetail& detail, co
 
 Report record_into(PreparedRun& run, const Recording& recording, RunOptions options, ResultDetail& detail) {
   const Scenario& scenario = run.scenario();
-  RunFolder folder(recording.folder, &interrupt_asked);
-  ApplicationOutputs application_outputs;  // filled when the run is judged, and written with its results
+  RunFolder folder(recording.folder, &interrupt_asked, recording.origin);
+  // It is filled when the run is judged, and written with its results.
+  ApplicationOutputs application_outputs(recording.copies_data);
   std::optional<TraceRecorder> trace;
   if (recording.trace != Recording::Trace::none)
     options.observers.push_back(&trace.emplace(folder.path(), recording.trace == Recording::Trace::compressed,
@@ -108,7 +109,7 @@ Report record_into(PreparedRun& run, const Recording& recording, RunOptions opti
   if (recording.causes) report.explanation.cause_test = recording.causes->test(report, run, resolved);
 
   if (!recording.streams) write_outcome(report, folder);
-  report.provenance = write_inputs(scenario, resolved, folder, report.amendments);
+  report.provenance = write_inputs(scenario, resolved, folder, recording.copies_data, report.amendments);
   const nlohmann::ordered_json kept_outputs = write_kept_outputs(folder.path(), report.amendments);
   write_results(report, folder_only_results(report, run, kept_outputs, slowest), folder);
   folder.publish(report.result.end.interrupted ? RunEnding::interrupted : RunEnding::finished);

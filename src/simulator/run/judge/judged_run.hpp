@@ -30,6 +30,8 @@ struct Recording {
   bool streams = false;
   /// Borrowed. If the recording streams, it is opened on outcome.json before another run can replace the folder.
   std::ifstream* outcome = nullptr;
+  std::string origin{};      ///< not empty if the folder has a default name; see default_run_folder()
+  bool copies_data = false;  ///< the folder also gets the data files of Python code, which can hold secrets
 };
 
 struct RunRequest {

@@ -57,7 +57,7 @@ std::string trace_header(const Scenario& scenario, const RunPlan& plan);
 
 /// Writes scenario.yaml and the copies of its inputs, and adds the notes about them. Throws OutputError.
 RunProvenance write_inputs(const Scenario& scenario, const Value& resolved, const RunFolder& folder,
-                           Advisories& advisories);
+                           bool copies_data, Advisories& advisories);
 
 /// Writes outcome.json, for a run that has not streamed it. Throws OutputError.
 void write_outcome(const Report& report, const RunFolder& folder);

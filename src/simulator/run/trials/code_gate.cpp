@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <poll.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -16,6 +17,7 @@
 
 #include "core/digest.hpp"
 #include "core/text/join_text.hpp"
+#include "simulator/process/interrupt.hpp"
 #include "simulator/process/jobs.hpp"
 #include "simulator/process/state_folder.hpp"
 #include "simulator/scenario/files/input_files.hpp"
@@ -92,7 +94,8 @@ std::vector<std::string> code_files(const fs::path& folder, Duration time_limit,
     }
     return names;
   };
-  const std::optional<JobResult> result = run_job(probe, {1, time_limit, OnInterrupt::ignore});
+  const std::optional<JobResult> result = run_job(probe, {1, time_limit});
+  throw_if_interrupted();
   if (!result || result->timed_out || !result->crash.empty() || result->output.empty()) return {};
 
   std::error_code ignored;
@@ -120,6 +123,10 @@ std::string listed_code(std::vector<std::string> files) {
 
 bool user_agrees() {
   fmt::print(stderr, "conclave: execute this code with your permissions? [y/N] ");
+  pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
+  ::poll(&input, 1, -1);  // unlike a read, it ends at Ctrl-C
+  throw_if_interrupted();
+
   std::string answer;
   if (!std::getline(std::cin, answer)) fmt::print(stderr, "\n");
   return answer == "y" || answer == "Y" || answer == "yes";

@@ -11,6 +11,7 @@
 #include "core/text/json.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
+#include "simulator/process/interrupt.hpp"
 #include "simulator/process/jobs.hpp"
 #include "simulator/run/judge/judged_run.hpp"
 #include "simulator/run/results/files/stored_scenario.hpp"
@@ -19,6 +20,7 @@
 #include "simulator/run/waits/slowest_paths.hpp"
 #include "simulator/run/waits/wait_demand.hpp"
 #include "simulator/scenario/files/input_files.hpp"
+#include "simulator/scenario/python/application_outputs.hpp"
 #include "simulator/scenario/python/python_confinement.hpp"
 
 namespace conclave {
@@ -76,15 +78,25 @@ void record_source(const RunSource& source, const fs::path& folder, const std::o
 
 enum class RepeatedWith : std::uint8_t { copies, originals };
 
-Loaded load_stored(const fs::path& original, RepeatedWith inputs) {
-  const fs::path file = original / "scenario.yaml";
+bool lacks_data(const std::vector<InputCopy>& copies) {
+  return !std::ranges::all_of(copies, &InputCopy::is_copied);
+}
+
+/// `folder` has the scenario and the copies. A scenario whose data was not copied names the originals of its code.
+Loaded load_stored(const fs::path& folder, const std::vector<InputCopy>& copies, RepeatedWith inputs) {
+  const fs::path file = folder / "scenario.yaml";
   std::string text = *read_input(file, InputKind::yaml).text;
-  if (inputs == RepeatedWith::originals) text = with_original_inputs(text, input_copies_in(stored_verdict(original)));
+  if (inputs == RepeatedWith::originals) {
+    text = with_original_inputs(text, copies);
+  } else if (lacks_data(copies)) {
+    text = with_copied_inputs(text, copies);
+  }
   return load_scenario_text(text, file, {});
 }
 
 CodeAdmission pass_code_gate(const RunSource& source, RepeatedWith inputs, Duration time_limit) {
-  return admit_code(source.path, source.code, time_limit, [&] { return load_stored(source.path, inputs); });
+  const auto load = [&] { return load_stored(source.path, input_copies_in(stored_verdict(source.path)), inputs); };
+  return admit_code(source.path, source.code, time_limit, load);
 }
 
 /// Gives the folder of a repetition the verdict of the original, which has the tested causes. The measurements for the
@@ -122,16 +134,14 @@ std::string obstacle_of_other_fingerprint(const nlohmann::json& stored, const nl
       repeated.value("fingerprint", ""), stored.value("fingerprint", ""));
 }
 
-/// Returns the obstacle for an UnrepeatableRun, or an empty text if `folder` now stands for the original. Call it in a
-/// child process. Throws std::runtime_error.
-std::string repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs, bool with_code,
-                       const TraceSubstitute::Make& substitute) {
+/// See repeat_run(). `load` loads the scenario of `original`.
+std::string repeat_loaded(const fs::path& original, const fs::path& folder, const std::function<Loaded()>& load,
+                          bool with_code, const TraceSubstitute::Make& substitute) {
   const nlohmann::json stored = stored_verdict(original);
   if (stored.value("verdict", "") == "interrupted") return "its run was interrupted";
 
   python_confinement = folder.string() + "-temporary";
   fs::create_directory(python_confinement);
-  const auto load = [&] { return load_stored(original, inputs); };
   Loaded loaded = with_code ? load() : load_without_code(load);
   if (!loaded.scenario) return std::string(kUnloadableScenario) + loaded.errors;
   Scenario scenario = for_report(std::move(loaded));
@@ -144,6 +154,28 @@ std::string repeat_run(const fs::path& original, const fs::path& folder, Repeate
 
   adopt_verdict(original, folder);
   return {};
+}
+
+/// Returns the obstacle for an UnrepeatableRun, or an empty text if `folder` now stands for the original. Call it in a
+/// child process. Throws std::runtime_error.
+std::string repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs, bool with_code,
+                       const TraceSubstitute::Make& substitute) {
+  const std::vector<InputCopy> copies = input_copies_in(stored_verdict(original));
+  fs::path with_inputs = original;
+  std::vector<std::string> lacking;
+  if (with_code && inputs == RepeatedWith::copies && lacks_data(copies)) {
+    with_inputs = folder.string() + "-inputs";
+    lacking = gather_inputs(original, copies, with_inputs);
+  }
+
+  // The run need not have read all its data, so it is tried without what is lacking.
+  const auto load = [&] { return load_stored(with_inputs, copies, inputs); };
+  std::string obstacle = repeat_loaded(original, folder, load, with_code, substitute);
+  if (obstacle.empty() || lacking.empty()) return obstacle;
+  return fmt::format(
+      "it has no copy of data that has changed or is missing: {}\n"
+      "      = a run with `--copy-data` keeps such files",
+      first_file_names(lacking));
 }
 
 /// Takes the result of a job that has called repeat_run().
@@ -162,6 +194,7 @@ std::string retry_with_originals(const RunSource& source, const fs::path& folder
 
   const auto job = [&] { return repeat_run(source.path, folder, RepeatedWith::originals, code.admitted, substitute); };
   const std::optional<JobResult> result = run_job(job, options);
+  throw_if_interrupted();
   return result && obstacle_of_job(*result, options.time_limit).empty() ? "" : obstacle;
 }
 
@@ -233,12 +266,13 @@ std::vector<RecordedRun> recorded_runs(const std::vector<RunSource>& sources, co
 
   const bool tests_causes = causes && !std::ranges::all_of(sources, &RunSource::is_folder);
   const JobOptions options{static_cast<unsigned>(sources.size()),
-                           time_limit + (tests_causes ? causes->time : Duration()), OnInterrupt::ignore};
+                           time_limit + (tests_causes ? causes->time : Duration())};
   std::vector<JobResult> results(to_run.size());
   run_jobs(to_run.size(), options, job, [&](JobResult&& result) {
     const std::size_t number = result.tag;
     results[number] = std::move(result);
   });
+  throw_if_interrupted();
 
   for (const JobResult& result : results) {
     const RunSource& source = sources[to_run[result.tag]];

@@ -18,7 +18,8 @@ ApplicationOutputs* current_application_outputs = nullptr;
 
 }  // namespace
 
-ApplicationOutputs::ApplicationOutputs() : outer_(std::exchange(current_application_outputs, this)) {}
+ApplicationOutputs::ApplicationOutputs(bool copies_data)
+    : outer_(std::exchange(current_application_outputs, this)), copies_data_(copies_data) {}
 
 ApplicationOutputs::~ApplicationOutputs() {
   current_application_outputs = outer_;
@@ -31,10 +32,17 @@ ApplicationOutputs* ApplicationOutputs::current() {
 void ApplicationOutputs::collect(const std::vector<Written>& files) {
   kept_.clear();  // a run asks for its advisories more than once
   left_out_.clear();
+  withheld_.clear();
 
   std::multimap<std::uintmax_t, const Written*> by_size;
   std::error_code unknown;  // the size is then the largest number, so the file is left out
-  for (const Written& file : files) by_size.emplace(std::filesystem::file_size(file.path, unknown), &file);
+  for (const Written& file : files) {
+    if (file.holds_data && !copies_data_) {
+      withheld_.push_back(file.name);
+    } else {
+      by_size.emplace(std::filesystem::file_size(file.path, unknown), &file);
+    }
+  }
 
   std::uint64_t bytes_left = kKeptOutputBytesMax;
   for (const auto& [size, file] : by_size) {
@@ -50,17 +58,22 @@ void ApplicationOutputs::collect(const std::vector<Written>& files) {
 }
 
 std::optional<Advisory> ApplicationOutputs::note(std::string_view subfolder) const {
-  if (kept_.empty() && left_out_.empty()) return std::nullopt;
+  if (kept_.empty() && left_out_.empty() && withheld_.empty()) return std::nullopt;
   std::vector<std::string> names;
   names.reserve(kept_.size());
   for (const auto& [name, content] : kept_) names.push_back(name);
 
-  std::string text = "applications wrote " + counted(kept_.size() + left_out_.size(), "file");
+  std::string text = "applications wrote " + counted(kept_.size() + left_out_.size() + withheld_.size(), "file");
   if (!names.empty()) text += fmt::format("; `{}/` in the result folder has {}", subfolder, first_file_names(names));
   if (!left_out_.empty())
     text += fmt::format("; a run keeps at most {} readable files and {} MiB, so it has discarded {}",
                         kKeptOutputFilesMax, kKeptOutputBytesMax >> 20, first_file_names(left_out_));
-  return Advisory{"application_files", text, {{"kept", kept_.size()}, {"discarded", left_out_.size()}}};
+  if (!withheld_.empty())
+    text += fmt::format("; only `--copy-data` keeps {}, because your data files can hold credentials",
+                        first_file_names(withheld_));
+
+  const std::size_t discarded = left_out_.size() + withheld_.size();
+  return Advisory{"application_files", text, {{"kept", kept_.size()}, {"discarded", discarded}}};
 }
 
 std::string first_file_names(std::vector<std::string> names) {

@@ -24,9 +24,11 @@ class ApplicationOutputs {
   struct Written {
     std::string name;  ///< the relative path under which it is kept
     std::filesystem::path path;
+    bool holds_data = false;  ///< it still has the content of one of the user's data files
   };
 
-  ApplicationOutputs();
+  /// Unless `copies_data`, it withholds the files that hold the user's data.
+  explicit ApplicationOutputs(bool copies_data);
   ~ApplicationOutputs();
   ApplicationOutputs(const ApplicationOutputs&) = delete;
   ApplicationOutputs& operator=(const ApplicationOutputs&) = delete;
@@ -43,8 +45,10 @@ class ApplicationOutputs {
 
  private:
   ApplicationOutputs* const outer_;
+  const bool copies_data_;
   std::map<std::string, std::string> kept_;
   std::vector<std::string> left_out_;
+  std::vector<std::string> withheld_;
 };
 
 /// Returns a text such as "`a`, `b`, `c` and 4 more".

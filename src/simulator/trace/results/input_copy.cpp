@@ -23,8 +23,10 @@ std::vector<InputCopy> copies_in_subfolder(const nlohmann::json& verdict, std::s
     const auto member = [&](const char* key) {
       return entry.contains(key) && entry.at(key).is_string() ? entry.at(key).get<std::string>() : std::string();
     };
-    const fs::path copy = fs::path(member("copy")).lexically_normal();
-    if (!copy.empty() && *copy.begin() == subfolder) copies.push_back({copy, member("original"), member("hash")});
+    const bool is_copied = entry.contains("copy");
+    const fs::path copy = fs::path(member(is_copied ? "copy" : "place")).lexically_normal();
+    if (!copy.empty() && *copy.begin() == subfolder)
+      copies.push_back({copy, member("original"), member("hash"), is_copied});
   }
   return copies;
 }
@@ -34,7 +36,9 @@ std::vector<InputCopy> copies_in_subfolder(const nlohmann::json& verdict, std::s
 nlohmann::ordered_json input_copies_value(const std::vector<InputCopy>& copies) {
   auto list = nlohmann::ordered_json::array();
   for (const InputCopy& each : copies)
-    list.push_back({{"copy", each.copy.string()}, {"original", each.original.string()}, {"hash", each.hash}});
+    list.push_back({{each.is_copied ? "copy" : "place", each.copy.string()},
+                    {"original", each.original.string()},
+                    {"hash", each.hash}});
   return list;
 }
 
@@ -45,6 +49,7 @@ std::vector<InputCopy> input_copies_in(const nlohmann::json& verdict) {
 std::vector<InputCopy> all_copies_in(const nlohmann::json& verdict) {
   std::vector<InputCopy> copies = input_copies_in(verdict);
   std::ranges::move(copies_in_subfolder(verdict, kOutputCopies), std::back_inserter(copies));
+  std::erase_if(copies, [](const InputCopy& each) { return !each.is_copied; });
   return copies;
 }
 

@@ -18,13 +18,15 @@ inline constexpr std::string_view kOutputCopies = "outputs";
 struct InputCopy {
   std::filesystem::path copy;  ///< relative to the run folder
   std::filesystem::path original;
-  std::string hash;  ///< scenario_hash() of the content
+  std::string hash;  ///< scenario_hash() of the content; without a copy, identity_of_file()
+  /// If false, the folder lacks this data file, and `copy` is only the place that it has among the copies.
+  bool is_copied = true;
 };
 
 nlohmann::ordered_json input_copies_value(const std::vector<InputCopy>& copies);
-/// Leaves out entries that are malformed or lie outside kInputCopies.
+/// Returns the inputs with and without a copy. Leaves out entries that are malformed or lie outside kInputCopies.
 std::vector<InputCopy> input_copies_in(const nlohmann::json& verdict);
-/// Returns the copies in kInputCopies and in kOutputCopies.
+/// Returns the files that the folder has in kInputCopies and in kOutputCopies.
 std::vector<InputCopy> all_copies_in(const nlohmann::json& verdict);
 
 // These functions require a canonical `folder`.

@@ -20,6 +20,7 @@
 #include "simulator/trace/output.hpp"
 #include "simulator/trace/results/folder_lock.hpp"
 #include "simulator/trace/results/input_copy.hpp"
+#include "simulator/trace/results/own_files.hpp"
 
 namespace conclave {
 
@@ -67,6 +68,7 @@ bool written_by_run(const fs::path& folder, std::string_view name) {
   if (std::error_code error; !fs::is_regular_file(folder / name, error)) return false;
   std::ifstream stream(folder / name, std::ios::binary);
   if (std::string header; name == kWorkTableFile) return !std::getline(stream, header) || header == kWorkTableHeader;
+  if (name == kRunIndexFile) return true;
   if (name != "scenario.yaml") return name.ends_with(".zst") || stream.peek() == '{' || stream.peek() == EOF;
   const nlohmann::json verdict = verdict_in(folder);
   if (!verdict.is_object() || !verdict.contains("scenario_hash")) return true;
@@ -118,10 +120,39 @@ bool holds_finished_run(const fs::path& folder) {
   return is_run_folder(folder) && verdict_in(folder)["verdict"] != "interrupted";
 }
 
+/// Empty if the folder has no index.
+std::string origin_hash_in(const fs::path& folder) {
+  std::string hash;
+  if (std::error_code error; fs::is_regular_file(folder / kRunIndexFile, error))
+    std::getline(std::ifstream(folder / kRunIndexFile), hash);
+  return hash;
+}
+
+std::string origin_suffix(std::string_view origin) {
+  return "-" + hash128(origin).text().substr(0, 8);
+}
+
+/// A folder without an index was written with `--out` or by an earlier release, and its verdict names its scenario.
+bool holds_other_origin(const fs::path& folder, std::string_view origin) {
+  if (const std::string hash = origin_hash_in(folder); !hash.empty()) return hash != hash128(origin).text();
+  if (!is_run_folder(folder)) return false;
+  const nlohmann::json scenario = verdict_in(folder)["scenario"];
+  return !scenario.is_string() || origin_of(scenario.get<std::string>()) != origin;
+}
+
+/// A power failure can leave empty files, and a killed run can leave those of two runs without a verdict. Neither is an
+/// edit. written_by_run() judges scenario.yaml, whose line endings may change.
+bool differs_from_index(const fs::path& folder, std::string_view name) {
+  std::error_code error;
+  if (name == kRunIndexFile || name == "scenario.yaml" || fs::is_empty(folder / name, error)) return false;
+  return fs::exists(folder / kVerdictFile, error) && !is_free_or_listed(folder / name, folder / kRunIndexFile);
+}
+
 }  // namespace
 
-RunFolder::RunFolder(const fs::path& target, const std::atomic<bool>* interrupt)
+RunFolder::RunFolder(const fs::path& target, const std::atomic<bool>* interrupt, std::string origin)
     : interrupt_(interrupt),
+      origin_(std::move(origin)),
       target_(resolve(target)),
       partial_(target_.parent_path() / fmt::format(".{}.partial-{}", target_.filename().native(), ::getpid())) {
   if (!target_.has_filename()) throw OutputError(target, fmt::format("is the root folder; {}", kElsewhere));
@@ -153,16 +184,29 @@ void RunFolder::release_owner() {
 }
 
 void RunFolder::publish(RunEnding ending) {
+  if (!origin_.empty()) write_index();
   kept_ = true;
   release_owner();
   try {
     // Renaming over nothing, or over an empty folder, is one atomic step.
-    while (!rename_path(partial_, target_) && !replace_run_files(ending)) target_ += ".interrupted";
+    while (!rename_path(partial_, target_)) {
+      const std::string suffix = replace_run_files(ending);
+      if (suffix.empty()) break;
+      target_ += suffix;
+    }
   } catch (const OutputError& failure) {
     throw OutputError(target_, fmt::format("cannot publish the results, which are kept in {} ({})", partial_.native(),
                                            failure.what()));
   }
   published_ = true;
+}
+
+void RunFolder::write_index() const {
+  Output index(partial_ / kRunIndexFile);
+  index.write(hash128(origin_).text() + "\n");
+  for (const std::string_view name : kRunFiles)
+    if (std::error_code error; fs::exists(partial_ / name, error)) index.write(index_line(partial_ / name) + "\n");
+  index.close();
 }
 
 void RunFolder::check_target() const {
@@ -182,8 +226,10 @@ void RunFolder::check_target() const {
   if (!fs::is_empty(target_, error) && !is_run_folder(target_) && !fs::exists(target_ / kReplacedVerdict, error))
     throw OutputError(target_, fmt::format("is not empty and is not a run folder (it has no {} of a run); {}",
                                            kVerdictFile, kElsewhere));
+  const bool has_index = !origin_.empty() && !origin_hash_in(target_).empty();
   for (const std::string_view name : kRunFiles)
-    if (fs::exists(target_ / name, error) && !written_by_run(target_, name))
+    if (fs::exists(target_ / name, error) &&
+        (!written_by_run(target_, name) || (has_index && differs_from_index(target_, name))))
       throw OutputError(
           target_ / name,
           fmt::format("was edited or not written by a run, and would be replaced; move it, or {}", kElsewhere));
@@ -191,9 +237,11 @@ void RunFolder::check_target() const {
 }
 
 /// The verdict goes first and comes last, so a folder that has one never mixes the files of two runs.
-bool RunFolder::replace_run_files(RunEnding ending) {
+std::string RunFolder::replace_run_files(RunEnding ending) {
   const FolderLock lock(target_, interrupt_);
-  if (lock.was_interrupted() || (ending == RunEnding::interrupted && holds_finished_run(target_))) return false;
+  if (lock.was_interrupted() || (ending == RunEnding::interrupted && holds_finished_run(target_)))
+    return ".interrupted";
+  if (!origin_.empty() && holds_other_origin(target_, origin_)) return origin_suffix(origin_);
   check_target();  // again: the simulation may have taken hours
   const auto former = all_copies_in(verdict_in(target_, is_run_folder(target_) ? kVerdictFile : kReplacedVerdict));
   const auto copies = all_copies_in(verdict_in(partial_));
@@ -216,7 +264,13 @@ bool RunFolder::replace_run_files(RunEnding ending) {
   }
   ::unlink((target_ / kReplacedVerdict).c_str());
   ::rmdir(partial_.c_str());
-  return true;
+  return {};
+}
+
+fs::path default_run_folder(const fs::path& usual, std::string_view origin) {
+  const fs::path own = usual.native() + origin_suffix(origin);
+  std::error_code error;
+  return fs::exists(own, error) || holds_other_origin(usual, origin) ? own : usual;
 }
 
 std::string scenario_hash(std::string text) {

@@ -21,16 +21,23 @@ inline constexpr std::string_view kWorkTableHeader =
 /// The tracks and marked places of a run whose agents have positions.
 inline constexpr std::string_view kMovementFile = "movement.json";
 
+/// In a folder with a default name: the hash of the run's origin, and then an index of its files (own_files.hpp).
+inline constexpr std::string_view kRunIndexFile = ".conclave-run";
+
 /// The files that a run may write, beside the copies of its inputs. Nothing else is ever replaced or removed.
-inline constexpr std::array<std::string_view, 10> kRunFiles{
+inline constexpr std::array<std::string_view, 11> kRunFiles{
     "scenario.yaml",   "metrics.json", "outcome.json", "over_time.json", "trace.jsonl",
-    "trace.jsonl.zst", "ladder.json",  kWorkTableFile, kMovementFile,    kVerdictFile};
+    "trace.jsonl.zst", "ladder.json",  kWorkTableFile, kMovementFile, kRunIndexFile, kVerdictFile};
 
 /// The value of `scenario_hash` in verdict.json, from the text of scenario.yaml. Line endings do not count.
 std::string scenario_hash(std::string text);
 
 /// Whether the folder's verdict.json was written by a run.
 bool is_run_folder(const std::filesystem::path& folder);
+
+/// Returns `usual`, or that name with a hash of the origin if it holds the results of another origin. The origin of a
+/// scenario file is its origin_of().
+std::filesystem::path default_run_folder(const std::filesystem::path& usual, std::string_view origin);
 
 enum class RunEnding : std::uint8_t { finished, interrupted };
 
@@ -41,8 +48,10 @@ class RunFolder {
  public:
   /// Creates the sibling, and the target's parent folders, which stay. Throws OutputError when the target cannot be
   /// published later: not writable, not a folder, or a folder of something else. `interrupt` ends a wait for the
-  /// target's lock, and must outlive this object.
-  explicit RunFolder(const std::filesystem::path& target, const std::atomic<bool>* interrupt = nullptr);
+  /// target's lock, and must outlive this object. `origin` is that of default_run_folder(), and empty if the user has
+  /// named the target. With it, no edited file and no result of another origin is replaced.
+  explicit RunFolder(const std::filesystem::path& target, const std::atomic<bool>* interrupt = nullptr,
+                     std::string origin = {});
   /// Removes what was not published.
   ~RunFolder();
   RunFolder(const RunFolder&) = delete;
@@ -60,11 +69,13 @@ class RunFolder {
 
  private:
   void check_target() const;
-  /// False if the target holds results that this run must not replace.
-  bool replace_run_files(RunEnding ending);
+  void write_index() const;
+  /// Returns an empty text, or the suffix for another name if the target holds results that this run must not replace.
+  std::string replace_run_files(RunEnding ending);
   void release_owner();
 
   const std::atomic<bool>* interrupt_;
+  std::string origin_;
   std::filesystem::path target_;
   std::filesystem::path partial_;
   int owner_ = -1;  ///< the locked file that shows that the sibling is in use

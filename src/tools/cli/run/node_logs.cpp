@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/hash.hpp"
 #include "simulator/trace/output.hpp"
+#include "simulator/trace/results/own_files.hpp"
 #include "words/maelstrom/log_line.hpp"
 #include "words/maelstrom/names.hpp"
 
@@ -21,16 +21,6 @@ namespace {
 
 constexpr std::size_t kLogBufferBytes = 1 << 16;
 constexpr const char* kLogIndexFile = ".conclave-logs";
-
-/// The line of the index for a log with this name and content.
-std::string log_index_line(const std::filesystem::path& log) {
-  std::ifstream stream(log, std::ios::binary);
-  std::array<char, kLogBufferBytes> chunk{};
-  std::uint64_t hash = 0;
-  while (stream.read(chunk.data(), chunk.size()).gcount() > 0)
-    hash = hash64({chunk.data(), static_cast<std::size_t>(stream.gcount())}, hash);
-  return fmt::format("{:016x} {}", hash, log.filename().native());
-}
 
 NodeNames node_names_of(const GroupSection& section, const Roster& roster) {
   const Value* first = section.protocol.options.find("first");
@@ -52,6 +42,16 @@ NodeLogs::NodeLogs(const Scenario& scenario, const std::filesystem::path& run_fo
       logs_[node] = {names.of(node)};
       check_output(folder_ / (names.of(node) + ".log"), OutputKind::other, inputs, "--out");
     }
+  }
+}
+
+void NodeLogs::require_unedited() const {
+  for (const auto& [agent, log] : logs_) {
+    const std::filesystem::path file = folder_ / (log.node + ".log");
+    if (!is_free_or_listed(file, folder_ / kLogIndexFile))
+      throw OutputError(file,
+                        "was edited or not written by a run, and would be replaced; move it, or choose another "
+                        "folder with --out");
   }
 }
 
@@ -87,7 +87,7 @@ void NodeLogs::remove_previous_logs() const {
     const std::filesystem::path file = folder_ / std::filesystem::path(line.substr(line.find(' ') + 1)).filename();
     const auto is_file = [&](const auto& input) { return std::filesystem::equivalent(file, input, ignored); };
     if (!rewritten.contains(file.filename()) && is_regular_file(std::filesystem::symlink_status(file, ignored)) &&
-        std::none_of(inputs_.begin(), inputs_.end(), is_file) && log_index_line(file) == line)
+        std::none_of(inputs_.begin(), inputs_.end(), is_file) && index_line(file) == line)
       std::filesystem::remove(file, ignored);
   }
   std::filesystem::remove(folder_ / kLogIndexFile, ignored);
@@ -114,7 +114,7 @@ void NodeLogs::publish(const std::filesystem::path& run_folder) {
     }
     file.write(log.buffered);
     file.close();
-    if (std::filesystem::is_regular_file(path, failed)) listed.write(log_index_line(path) + "\n");
+    if (std::filesystem::is_regular_file(path, failed)) listed.write(index_line(path) + "\n");
   }
   listed.close();
 }

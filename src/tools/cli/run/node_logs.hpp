@@ -22,6 +22,8 @@ class NodeLogs final : public Observer {
 
   /// True if the scenario has no programs.
   bool empty() const { return logs_.empty(); }
+  /// Throws OutputError if a log would replace a file that was edited, or that no run has written.
+  void require_unedited() const;
   EventKinds interests() const override { return {EventKind::emitted}; }
   void observe(const Event& event) override;
   /// `run_folder` is where the results have been published. Removes the unchanged logs of the previous run there.

@@ -33,6 +33,8 @@
 #include "simulator/run/waits/wait_demand.hpp"
 #include "simulator/scenario/files/file_kind.hpp"
 #include "simulator/trace/output.hpp"
+#include "simulator/trace/results/own_files.hpp"
+#include "simulator/trace/results/run_folder.hpp"
 #include "tools/cli/allocator.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/run/failure_preview.hpp"
@@ -63,6 +65,7 @@ struct RunCommand {
   bool waits = false;
   bool no_waits = false;
   bool compress = false;
+  bool copy_data = false;
   bool swarm = false;
   bool any_memory = false;
   bool twice = false;
@@ -119,12 +122,17 @@ std::string repeat_command(const RunCommand& command, const Scenario& scenario) 
   return text;
 }
 
-/// Runs of one name and seed that differ by `--set` have folders of their own, and the same changes the same one.
-std::filesystem::path results_folder(const RunCommand& command, const Scenario& scenario) {
-  if (!command.out.empty()) return command.out;
+/// Runs of one name and seed that differ by `--set` or by their scenario file have folders of their own. A scenario on
+/// the standard input is known only by its text.
+Recording recording_of(const RunCommand& command, const GivenScenario& given, const Scenario& scenario) {
+  Recording recording{.folder = command.out, .trace = trace_of(command, scenario), .copies_data = command.copy_data};
+  if (!command.out.empty()) return recording;
+
   std::string name = fmt::format("{}-{}", scenario.name, scenario.seed);
   if (!command.set.empty()) name += "-" + hash128(join_text(command.set, "\n")).text().substr(0, 8);
-  return std::filesystem::path("results") / name;
+  recording.origin = command.file == "-" ? given.input() : origin_of(command.file);
+  recording.folder = default_run_folder(std::filesystem::path("results") / name, recording.origin);
+  return recording;
 }
 
 /// A full disk behind the standard output is an error like any other.
@@ -140,8 +148,8 @@ void announce_growth(const RunCommand& command, const PreparedRun& run) {
 }
 
 /// The request has a recording, but no options yet.
-RunRequest request_of(const RunCommand& command, const Scenario& scenario) {
-  RunRequest request{.recording = Recording{results_folder(command, scenario), trace_of(command, scenario)}};
+RunRequest request_of(const RunCommand& command, const Recording& recording) {
+  RunRequest request{.recording = recording};
   if (command.tables) request.keep_tables();
   if (command.waits) ask_for_waits(request.detail);
   if (command.no_waits) decline_waits(request.detail);
@@ -169,8 +177,7 @@ struct RecordedRunParts {
 
 /// Runs and records the scenario. Meanwhile it shows the progress, and then a failure whose causes are being tested.
 Report record_with_progress(const RunCommand& command, const Scenario& scenario, PreparedRun& run,
-                            RecordedRunParts& parts) {
-  RunRequest request = request_of(command, scenario);
+                            RunRequest request, RecordedRunParts& parts) {
   Recording& recording = *request.recording;
   request.options = run_options_of(command, run.plan(), recording);
   RunProgressLine progress(scenario, run, request.options);
@@ -206,7 +213,8 @@ void print_report(const RunCommand& command, const Report& report, const Prepare
 }
 
 /// Runs a valid scenario on a valid platform. Throws PlatformError and OutputError.
-int run_and_print(const RunCommand& command, const GivenScenario& given, const Scenario& scenario, NodeLogs& logs) {
+int run_and_print(const RunCommand& command, const GivenScenario& given, const Scenario& scenario,
+                  const Recording& recording, NodeLogs& logs) {
   CauseTester causes(scenario, command.cause_runs.budget(CauseBudget()));
   auto wall_start = std::chrono::steady_clock::now();
   PreparedRun run(scenario);
@@ -219,7 +227,7 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
     wall_start = std::chrono::steady_clock::now();
   }
 
-  Report report = record_with_progress(command, scenario, run, parts);
+  Report report = record_with_progress(command, scenario, run, request_of(command, recording), parts);
   const std::chrono::duration<double> wall_time = std::chrono::steady_clock::now() - wall_start;
   report.provenance.wall_time_s = wall_time.count() - causes.wall_time_s();
   report.provenance.command = repeat_command(command, scenario);
@@ -257,6 +265,7 @@ int execute(const RunCommand& command) {
   if (command.seeds > 1 && command.no_waits) throw UserError("`--seeds` measures no waits: omit `--no-waits`");
   if (command.waits && command.no_waits) throw UserError("`--waits` and `--no-waits` contradict each other: omit one");
   if (command.seeds > 1 && command.with_trace) throw UserError("`--seeds` writes no results: omit `--trace`");
+  if (command.seeds > 1 && command.copy_data) throw UserError("`--seeds` writes no results: omit `--copy-data`");
   if (command.seeds == 1 && command.time_limit != kNoTimeLimit)
     throw UserError("`--time-limit` needs `--seeds` above 1");
   if (command.no_trace && command.with_trace) throw UserError("give either `--trace` or `--no-trace`");
@@ -296,10 +305,12 @@ int execute(const RunCommand& command) {
                       .time_limit = command.time_limit},
                      given);
   const InputPaths paths = scenario_inputs(*loaded.scenario, inputs);
-  check_run_folder(results_folder(command, *loaded.scenario), *loaded.scenario, paths);
-  NodeLogs logs(*loaded.scenario, results_folder(command, *loaded.scenario), paths);
+  const Recording recording = recording_of(command, given, *loaded.scenario);
+  check_run_folder(recording.folder, *loaded.scenario, paths);
+  NodeLogs logs(*loaded.scenario, recording.folder, paths);
+  if (command.out.empty()) logs.require_unedited();
   try {
-    return run_and_print(command, given, *loaded.scenario, logs);
+    return run_and_print(command, given, *loaded.scenario, recording, logs);
   } catch (const PlatformError& error) {
     fmt::print(stderr, "{}: error: platform: {}\n", command.file, error.what());
     return kExitUsage;
@@ -322,6 +333,8 @@ void add_run(const Command& app) {
   run.flag("--no-trace", command->no_trace, "do not write the trace; the fingerprint is the same");
   run.flag("--tables", command->tables,
            "keep every list in the results whole, and write work_units.csv even without a trace");
+  run.flag("--copy-data", command->copy_data,
+           "also copy the data files of Python code into the run folder; they can hold secrets");
   run.flag("--waits", command->waits, "divide the latency into its parts even if the run is large");
   run.flag("--no-waits", command->no_waits, "do not divide the latency into its parts, unless `expect` reads them");
   run.flag("--strict", command->strict,

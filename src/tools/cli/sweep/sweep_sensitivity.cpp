@@ -18,6 +18,7 @@
 #include "simulator/scenario/document/override.hpp"
 #include "simulator/scenario/document/yaml.hpp"
 #include "simulator/trace/output.hpp"
+#include "simulator/trace/results/own_files.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/progress.hpp"
 #include "tools/cli/sweep/sweep.hpp"
@@ -44,11 +45,18 @@ struct SensitivityCommand {
   bool json = false, plan = false, retry = false;
 };
 
+std::filesystem::path default_sensitivity_file(const std::filesystem::path& scenario) {
+  const std::string usual = fmt::format("results/{}_sensitivity.yaml", scenario.stem().string());
+  const auto is_available = [&](const auto& name) { return is_free_or_sealed(name, origin_of(scenario)); };
+  std::filesystem::path chosen = first_available_name(usual, is_available);
+  note_other_name(usual, chosen);
+  return chosen;
+}
+
 class SensitivityStudy {
  public:
   explicit SensitivityStudy(const SensitivityCommand& command) : command_(command), file_(command.output) {
-    if (file_.empty())
-      file_ = fmt::format("results/{}_sensitivity.yaml", std::filesystem::path(command.file).stem().string());
+    if (file_.empty()) file_ = default_sensitivity_file(command.file);
     options_ = {.database = command.database, .retry = command.retry, .jobs = command.jobs};
     if (command.database.empty()) options_.database = default_database(file_.stem().string());
   }
@@ -252,10 +260,15 @@ class SensitivityStudy {
   }
 
   int write_and_run() {
+    const bool has_default_name = command_.output.empty();
+    if (has_default_name && !is_free_or_sealed(file_, origin_of(command_.file)))
+      throw OutputError(file_, "was edited during the study\n      = run the command again, which takes another name");
+
     prepare_output(file_);
     Output out(file_);
     out.write(sweep_text());
     out.close();
+    if (has_default_name) seal_file(file_, origin_of(command_.file));
 
     const std::optional<Campaign> campaign = open_campaign(file_.string(), SweepUse::run);
     if (campaign && command_.plan) {

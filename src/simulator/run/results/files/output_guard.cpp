@@ -102,7 +102,7 @@ void check_run_folder(const fs::path& folder, const Scenario& scenario, const In
     const fs::path file = folder / name;
     if (!is_among(file, inputs)) continue;
     // Running a folder's own scenario.yaml again writes the same text, which loses nothing.
-    const std::string resolved = StoredScenario(scenario, scenario.resolved).text() + "\n";
+    const std::string resolved = StoredScenario(scenario, scenario.resolved, folder, false).text() + "\n";
     if (name == "scenario.yaml" && first_bytes(file, resolved.size() + 1) == resolved) continue;
     throw OutputError(file, "is an input of this run and would be overwritten\n      = name another folder with --out");
   }

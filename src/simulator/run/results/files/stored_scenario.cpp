@@ -7,7 +7,9 @@
 
 #include "simulator/engine/platform/platform.hpp"
 #include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/files/file_identity.hpp"
 #include "simulator/scenario/files/input_files.hpp"
+#include "simulator/scenario/python/application_outputs.hpp"
 #include "simulator/scenario/python/python_application.hpp"
 #include "simulator/trace/output.hpp"
 #include "simulator/trace/results/run_folder.hpp"
@@ -55,16 +57,57 @@ std::set<fs::path> platform_bundle(const Platform& platform) {
   return files;
 }
 
-}  // namespace
+bool is_code_file(const fs::path& file) {
+  return file.extension() == ".py" || file.extension() == ".pyc" || file.extension() == ".so";
+}
 
-StoredScenario::StoredScenario(const Scenario& scenario, Value resolved) {
-  Bundle seen = python_bundle(scenario);
-  each_application_folder(resolved, [&](const std::string& folder) { seen.insert(fs::path(folder) / "."); });
-  add(seen);
-  each_application_folder(resolved, [&](std::string& folder) {
-    for (const InputCopy& each : copies_)
+/// The files that the loader has read because the scenario names them one by one.
+std::set<fs::path> files_named_in(Value& resolved, const Scenario& scenario) {
+  std::set<fs::path> files;
+  each_text_in(resolved, [&](const std::string& text) {
+    if (text.starts_with('/') && scenario.files_read.contains(text)) files.insert(text);
+  });
+  return files;
+}
+
+void move_folders_to_copies(Value& document, const std::vector<InputCopy>& copies) {
+  each_application_folder(document, [&](std::string& folder) {
+    for (const InputCopy& each : copies)
       if (move_folder(folder, each.original, each.copy)) return;
   });
+}
+
+/// A file that cannot be read gets an identity that no file has.
+std::string identity_if_readable(const fs::path& file) try {
+  return identity_of_file(file);
+} catch (const InputError&) {
+  return {};
+}
+
+}  // namespace
+
+StoredScenario::StoredScenario(const Scenario& scenario, Value resolved, const fs::path& folder, bool copies_data) {
+  PythonBundle python = python_bundle(scenario);
+  Bundle &seen = python.files, &withheld = python.hidden;
+  const Bundle named = files_named_in(resolved, scenario);
+  std::erase_if(withheld, [&](const fs::path& file) { return named.contains(file); });
+  note_withheld(withheld, "hidden files can hold credentials");
+
+  // A folder that is run again in its place keeps its data, of which it may have the only copy.
+  std::error_code ignored;
+  const fs::path own_copies = fs::weakly_canonical(fs::absolute(folder, ignored), ignored) / kInputCopies;
+  Bundle data;
+  for (const fs::path& file : seen)
+    if (!copies_data && !is_code_file(file) && !named.contains(file) && !withheld.contains(file) &&
+        !lies_below(file, own_copies))
+      data.insert(file);
+  note_withheld(data, "data files can hold credentials, so only `--copy-data` copies them");
+  withheld.merge(data);
+
+  each_application_folder(resolved, [&](const std::string& each) { seen.insert(fs::path(each) / "."); });
+  add(seen, withheld);
+  const Bundle left_as_originals = withheld.empty() ? Bundle() : seen;
+  if (withheld.empty()) move_folders_to_copies(resolved, copies_);
 
   const Bundle platform = platform_bundle(scenario.platform);
   add(platform);
@@ -72,7 +115,7 @@ StoredScenario::StoredScenario(const Scenario& scenario, Value resolved) {
 
   // Each other input is a bundle of its own. Every path of a copied file then refers to the copy.
   each_text_in(resolved, [&](std::string& text) {
-    if (!text.starts_with('/') || !scenario.files_read.contains(text)) return;
+    if (!text.starts_with('/') || !named.contains(text) || left_as_originals.contains(text)) return;
     const fs::path file(text);
     if (seen.insert(file).second) add({file});
     const auto copied = std::ranges::find(copies_, file, &InputCopy::original);
@@ -85,11 +128,11 @@ StoredScenario::StoredScenario(const Scenario& scenario, Value resolved) {
   text_ = write_yaml(resolved);
 }
 
-/// Libraries read system files and credentials too. So data is copied only from the project, and never a hidden file.
-StoredScenario::Bundle StoredScenario::python_bundle(const Scenario& scenario) {
+/// Libraries read system files too, so only the data within the project belongs to the bundle.
+StoredScenario::PythonBundle StoredScenario::python_bundle(const Scenario& scenario) {
   if (!scenario.python_inputs) return {};
   std::error_code ignored;
-  Bundle files, data, folders;
+  Bundle files, data, folders, hidden;
   for (const fs::path& file : scenario.python_inputs()) {
     Bundle& bundle = scenario.files_read.contains(fs::weakly_canonical(file, ignored)) ? files : data;
     bundle.insert(file);
@@ -102,21 +145,22 @@ StoredScenario::Bundle StoredScenario::python_bundle(const Scenario& scenario) {
     const auto holds = [&](const fs::path& folder) { return folder.has_relative_path() && lies_below(file, folder); };
     const auto folder = std::find_if(project.rbegin(), project.rend(), holds);
     if (folder == project.rend() || *folder == file) continue;
-    if (fs::is_directory(file, ignored))
+    if (fs::is_directory(file, ignored)) {
       folders.insert(file);
-    else if (file.native().find("/.", folder->native().size()) == std::string::npos)
-      files.insert(file);
-    else
-      note_missing(file, "hidden files can hold credentials");
+      continue;
+    }
+
+    files.insert(file);
+    if (file.native().find("/.", folder->native().size()) != std::string::npos) hidden.insert(file);
   }
 
   for (const fs::path& folder : folders)
     if (const auto next = files.lower_bound(folder); next == files.end() || !lies_below(*next, folder))
       note_missing(folder, "Python code uses this folder, but has read no file in it");
-  return files;
+  return {files, hidden};
 }
 
-void StoredScenario::add(const Bundle& bundle) {
+void StoredScenario::add(const Bundle& bundle, const Bundle& withheld) {
   if (bundle.empty()) return;
 
   const std::string_view others = bundle.size() > 1 ? "; the files that belong with it are left out too" : "";
@@ -124,6 +168,7 @@ void StoredScenario::add(const Bundle& bundle) {
   std::uint64_t bytes = 0;
   for (const fs::path& file : bundle) {
     if (file.filename() == ".") continue;  // a folder that the layout must include
+    if (withheld.contains(file)) continue;
     std::error_code gone;
     if (const std::uint64_t size = fs::file_size(file, gone); !gone) bytes += size;
     if (bytes > kCopiedBundleBytesMax)
@@ -150,6 +195,20 @@ void StoredScenario::add(const Bundle& bundle) {
     copies_.push_back({into / file.lexically_relative(from), file, scenario_hash(*content)});
     contents_[copies_.back().copy] = content;
   }
+  for (const fs::path& file : withheld) {
+    copies_.push_back({into / file.lexically_relative(from), file, identity_if_readable(file), false});
+    contents_[copies_.back().copy] = nullptr;  // no other bundle may take its place
+  }
+}
+
+void StoredScenario::note_withheld(const Bundle& files, std::string_view reason) {
+  if (files.empty()) return;
+  std::vector<std::string> names;
+  names.reserve(files.size());
+  for (const fs::path& file : files) names.push_back(file.filename());
+  notes_.push_back({"input_not_copied",
+                    fmt::format("the result folder has no copy of {}: {}", first_file_names(names), reason),
+                    {{"file", files.begin()->string()}}});
 }
 
 void StoredScenario::note_missing(const fs::path& file, const std::string& reason) {
@@ -160,6 +219,7 @@ void StoredScenario::note_missing(const fs::path& file, const std::string& reaso
 
 void StoredScenario::write_copies(const fs::path& folder) const {
   for (const InputCopy& each : copies_) {
+    if (!each.is_copied) continue;
     Output out(prepare_input_copy(folder, each));
     out.write(*contents_.at(each.copy));
     out.close();
@@ -180,6 +240,35 @@ std::string with_original_inputs(const std::string& text, const std::vector<Inpu
       if (move_folder(folder, each.copy, each.original)) return;
   });
   return write_yaml(*document);
+}
+
+std::string with_copied_inputs(const std::string& text, const std::vector<InputCopy>& copies) {
+  Diagnostics reported_later;
+  std::optional<Value> document = parse_yaml(text, reported_later);
+  if (!document) return text;
+
+  each_text_in(*document, [&](std::string& path) {
+    for (const InputCopy& each : copies)
+      if (each.is_copied && path == each.original.native()) path = each.copy.string();
+  });
+  move_folders_to_copies(*document, copies);
+  return write_yaml(*document);
+}
+
+std::vector<std::string> gather_inputs(const fs::path& folder, const std::vector<InputCopy>& copies,
+                                       const fs::path& target) {
+  fs::create_directories(target);
+  fs::copy_file(folder / "scenario.yaml", target / "scenario.yaml");
+
+  std::vector<std::string> lacking;
+  for (const InputCopy& each : copies) {
+    const fs::path file = prepare_input_copy(target, each);
+    const bool is_unchanged = each.is_copied || identity_if_readable(each.original) == each.hash;
+    std::error_code failed;
+    if (is_unchanged) fs::copy_file(each.is_copied ? folder / each.copy : each.original, file, failed);
+    if (!each.is_copied && (!is_unchanged || failed)) lacking.push_back(each.original);
+  }
+  return lacking;
 }
 
 }  // namespace conclave

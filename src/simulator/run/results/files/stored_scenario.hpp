@@ -1,7 +1,8 @@
 // The scenario as a run folder holds it: resolved, and with copies of its small inputs under relative paths.
 //
 // Files that find each other by relative paths are a bundle: Python modules with their data, or a platform with its
-// profiles. A bundle keeps its layout, and is copied whole or not at all.
+// profiles. A bundle keeps its layout, and is copied whole or not at all. The exception is the data of Python code,
+// which can hold secrets. It is only listed, and the scenario then names the originals of that bundle.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +23,8 @@ inline constexpr std::uint64_t kCopiedBundleBytesMax = std::uint64_t{8} << 20;
 class StoredScenario {
  public:
   /// Reads the inputs with read_input(), so inside an InputRecord the copies have the content that the run used.
-  StoredScenario(const Scenario& scenario, Value resolved);
+  /// `folder` is the run folder.
+  StoredScenario(const Scenario& scenario, Value resolved, const std::filesystem::path& folder, bool copies_data);
 
   /// The text of scenario.yaml, without the last line end.
   const std::string& text() const { return text_; }
@@ -35,8 +37,15 @@ class StoredScenario {
  private:
   using Bundle = std::set<std::filesystem::path>;
 
-  Bundle python_bundle(const Scenario& scenario);
-  void add(const Bundle& bundle);
+  struct PythonBundle {
+    Bundle files;
+    Bundle hidden;  ///< those that are never copied
+  };
+
+  PythonBundle python_bundle(const Scenario& scenario);
+  /// The files in `withheld` are listed without a copy.
+  void add(const Bundle& bundle, const Bundle& withheld = {});
+  void note_withheld(const Bundle& files, std::string_view reason);
   void note_missing(const std::filesystem::path& file, const std::string& reason);
 
   std::string text_;
@@ -47,5 +56,12 @@ class StoredScenario {
 
 /// The text of a scenario.yaml with the original files in place of the copies.
 std::string with_original_inputs(const std::string& text, const std::vector<InputCopy>& copies);
+/// The text of a scenario.yaml with the copies in place of the original files.
+std::string with_copied_inputs(const std::string& text, const std::vector<InputCopy>& copies);
+
+/// Creates `target` as a folder with the scenario and all inputs of a run folder. Data that has no copy is taken from
+/// its original. Returns the originals that have changed or are missing, which `target` lacks.
+std::vector<std::string> gather_inputs(const std::filesystem::path& folder, const std::vector<InputCopy>& copies,
+                                       const std::filesystem::path& target);
 
 }  // namespace conclave

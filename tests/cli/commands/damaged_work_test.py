@@ -1,0 +1,54 @@
+"""Interrupted or damaged work is named for what it is, and leaves nothing behind."""
+
+import os
+import shutil
+import signal
+import subprocess
+import unittest
+
+from support import ENDLESS, INTERRUPTED, OK, PROGRAM, TIME_LIMIT_S, USAGE, CliTest, clean_environment, end, limit_files, wait_until
+
+
+class DamagedWork(CliTest):
+    def test_a_full_disk_is_not_blamed_on_the_file_system(self):
+        self.write("s.yaml")
+        self.write("sweep.yaml", "scenario: s.yaml\nrepetitions: 1\n")
+        self.expect(OK, self.conclave("sweep", "run", "sweep.yaml"))
+        done = self.conclave("sweep", "run", "sweep.yaml", preexec_fn=limit_files(20 << 10))
+        self.assertIn("is the disk full?", self.expect(USAGE, done).stderr)
+
+    def test_an_interrupt_leaves_no_temporary_files(self):
+        self.write("s.yaml", ENDLESS)
+        temporary = self.folder / "tmp"
+        temporary.mkdir()
+        for command in (["diff", "s.yaml", "s.yaml"], ["report", "s.yaml"], ["waits", "s.yaml"]):
+            with self.subTest(command[0]):
+                process = subprocess.Popen([PROGRAM, *command], cwd=self.folder, env=clean_environment({"TMPDIR": str(temporary)}),
+                                           stdout=subprocess.PIPE, stderr=subprocess.PIPE, start_new_session=True)
+                self.addCleanup(end, process)
+                wait_until(lambda: any(temporary.glob("*/.0.partial-*")), "the run to begin")
+                os.killpg(process.pid, signal.SIGINT)
+                self.assertEqual(INTERRUPTED, process.wait(TIME_LIMIT_S))
+                self.assertEqual(["s.yaml", "tmp"], self.files())
+
+    def test_half_a_trace_is_refused(self):
+        self.run_json(self.write("s.yaml"), "--out", "whole")
+        shutil.copytree(self.folder / "whole", self.folder / "half")
+        lines = (self.folder / "whole/trace.jsonl").read_text().splitlines(keepends=True)
+        self.write("half/trace.jsonl", "".join(lines[:101]))
+        for command in (["report", "half"], ["trace", "export", "half", "--format=shiviz"], ["diff", "whole", "half"],
+                        ["trace", "export", "half", "--format=perfetto"], ["diff", "half", "half"]):
+            with self.subTest(command):
+                self.assertIn(f"cut off: it has 100 of the run's {len(lines) - 1} events",
+                              self.expect(USAGE, self.conclave(*command)).stderr)
+
+    def test_quotes_in_the_name_of_a_design_stay(self):
+        self.write("s.yaml")
+        self.write("sweep.yaml", "scenario: s.yaml\nrepetitions: 1\ndesigns: { 'leader: \"stable\"': {}, b: { stop_at: 9s } }\n")
+        self.expect(OK, self.conclave("sweep", "run", "sweep.yaml"))
+        self.expect(OK, self.conclave("sweep", "status", "sweep.yaml"))
+        self.assertIn('leader: ""stable""', self.expect(OK, self.conclave("sweep", "export", "sweep.yaml")).stdout)
+
+
+if __name__ == "__main__":
+    unittest.main()

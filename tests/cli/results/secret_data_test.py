@@ -1,0 +1,70 @@
+"""A result folder lists the data files of Python code, and gets their content only on request."""
+
+import contextlib
+import json
+import sqlite3
+import unittest
+
+from application_support import ApplicationTest
+from support import CHECK_FAILED, OK, USAGE
+
+SECRET = "made-up-token"
+READER = 'import pathlib, time\ntime.sleep(len(pathlib.Path(__file__).with_name("credentials.json").read_text()) / 100)\nprint(1)\n'
+
+
+class SecretData(ApplicationTest):
+    def setUp(self):
+        super().setUp()
+        self.write("credentials.json", SECRET)
+
+    def files_with_secret(self, *arguments):
+        self.output("--out=results/out", *arguments)
+        out = self.folder / "results/out"
+        return [name for name in self.files(out) if (out / name).is_file() and SECRET.encode() in (out / name).read_bytes()]
+
+    def test_a_file_that_the_code_reads_is_only_listed(self):
+        self.application(READER)
+        self.assertEqual([], self.files_with_secret())
+        self.assertRegex(self.advice["input_not_copied"], "`credentials.json`.*--copy-data")
+        code, data = json.loads((self.folder / "results/out/verdict.json").read_text())["inputs"]
+        self.assertEqual("inputs/main.py", code["copy"])
+        self.assertEqual((str(self.folder / "credentials.json"), 32), (data["original"], len(data["hash"])))
+        self.assertEqual(["inputs/credentials.json"], self.files_with_secret("--copy-data"))
+        self.assertEqual([], self.files_with_secret())
+
+    def test_the_files_of_a_folder_are_only_listed(self):
+        self.write("keys/server.pem", SECRET)
+        self.write(".env", SECRET)
+        self.application("print(1)", options="folder: .")
+        self.assertEqual([], self.files_with_secret())
+        self.assertEqual(["inputs/credentials.json", "inputs/keys/server.pem"], self.files_with_secret("--copy-data"))
+
+    def test_a_file_that_is_only_extended_is_not_kept(self):
+        with contextlib.closing(sqlite3.connect(self.folder / "shop.db")) as database:
+            database.executescript(f"create table keys (key); insert into keys values ('{SECRET}')")
+        self.application("""
+            import sqlite3
+            sqlite3.connect("shop.db").executescript("create table orders (item)")
+            with open("credentials.json", "a") as file:
+                file.write("more")
+            """, options="folder: .")
+        self.assertEqual([], self.files_with_secret())
+        self.assertRegex(self.advice["application_files"], "--copy-data.*shop.db")
+        self.assertIn("outputs/node-0/home/shop.db", self.files_with_secret("--copy-data"))
+
+    def test_a_run_is_repeated_with_its_own_code_while_its_data_is_unchanged(self):
+        self.application(READER)
+        first = self.run_json("run.yaml", "--no-trace", "--out=before")
+        self.assertEqual(first["fingerprint"], self.run_json("before/scenario.yaml")["fingerprint"])
+        self.application(READER + "time.sleep(1)")
+        self.run_json("run.yaml", "--no-trace", "--out=after")
+        self.assertIn("diverge", self.expect(CHECK_FAILED, self.conclave("diff", "before", "after")).stdout)
+        self.expect(OK, self.conclave("trace", "export", "before", "--format=shiviz"))
+
+        self.write("credentials.json", "other")
+        refused = self.expect(USAGE, self.conclave("trace", "export", "before", "--format=shiviz"))
+        self.assertRegex(refused.stderr, "no copy of data that has changed or is missing: .*credentials.json")
+
+
+if __name__ == "__main__":
+    unittest.main()
