@@ -19,17 +19,21 @@ class DamagedWork(CliTest):
 
     def test_an_interrupt_leaves_no_temporary_files(self):
         self.write("s.yaml", ENDLESS)
+        self.write("app.py", "import time\nwhile True: time.sleep(1)\n")
+        self.write("app.yaml", "agents: [{ group: app, stack: [python_application], python_application: { run: app.py } }]\n"
+                               "stop_at: 2000h\n")
         temporary = self.folder / "tmp"
         temporary.mkdir()
-        for command in (["diff", "s.yaml", "s.yaml"], ["report", "s.yaml"], ["waits", "s.yaml"]):
+        for *command, begun in (["diff", "s.yaml", "s.yaml", ".0.partial-*"], ["waits", "s.yaml", ".0.partial-*"],
+                                ["report", "app.yaml", "conclave-application-*"]):
             with self.subTest(command[0]):
                 process = subprocess.Popen([PROGRAM, *command], cwd=self.folder, env=clean_environment({"TMPDIR": str(temporary)}),
                                            stdout=subprocess.PIPE, stderr=subprocess.PIPE, start_new_session=True)
                 self.addCleanup(end, process)
-                wait_until(lambda: any(temporary.glob("*/.0.partial-*")), "the run to begin")
+                wait_until(lambda: any(temporary.rglob(begun)), "the run to begin")
                 os.killpg(process.pid, signal.SIGINT)
                 self.assertEqual(INTERRUPTED, process.wait(TIME_LIMIT_S))
-                self.assertEqual(["s.yaml", "tmp"], self.files())
+                self.assertEqual(["app.py", "app.yaml", "s.yaml", "tmp"], self.files())
 
     def test_half_a_trace_is_refused(self):
         self.run_json(self.write("s.yaml"), "--out", "whole")

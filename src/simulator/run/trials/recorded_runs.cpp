@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <cstdlib>
 #include <fstream>
 #include <stdexcept>
 
@@ -258,6 +259,7 @@ std::vector<RecordedRun> recorded_runs(const std::vector<RunSource>& sources, co
   const auto job = [&](std::size_t number) {
     const RunSource& source = sources[to_run[number]];
     const fs::path& folder = runs[to_run[number]].folder;
+    ::setenv("TMPDIR", scratch.c_str(), 1);  // an interrupt kills the job, which then cannot remove its own files
     if (source.is_folder())
       return repeat_run(source.path, folder, RepeatedWith::copies, with_code[to_run[number]], substitute);
     record_source(source, folder, causes, substitute);
