@@ -113,7 +113,7 @@ class Folders(ApplicationTest):
             """))
         self.application("", count=2, run="shop.cli:main", options="source: project, folder: project/data")
         expected = {"node[0]": ["given late"], "node[1]": ["given late"]}
-        self.assertEqual(expected, self.output("--out", "first"))
+        self.assertEqual(expected, self.output("--out", "first", "--copy-data"))
         self.assertEqual("given", (self.folder / "project/data/deep/start.txt").read_text())
         shutil.rmtree(self.folder / "project")
         self.assertEqual(expected, self.output(file="first/scenario.yaml"))
