@@ -11,6 +11,7 @@
 #include "python/guards/final_advisories.hpp"
 #include "python/library.hpp"
 #include "simulator/scenario/python/application_outputs.hpp"
+#include "simulator/scenario/python/python_reads.hpp"
 
 namespace conclave::python {
 namespace {
@@ -18,6 +19,7 @@ namespace {
 class ApplicationFiles final : public FinalAdvisories {
  protected:
   Advisories collect(const RunFacts& facts) const override {
+    if (python_reads().wants_compiled_reads()) runtime("note_compiled_reads")();
     if (ApplicationOutputs* outputs = ApplicationOutputs::current()) outputs->collect(written_files(facts.roster));
     return {};
   }
@@ -31,7 +33,7 @@ class ApplicationFiles final : public FinalAdvisories {
       const auto [path] = each["path"].as<Bytes>();
       files.push_back(
           {fmt::format("{}-{}/{}", group.name, index(id) - index(group.agents.first), each["name"].as<std::string>()),
-           path});
+           path, each["holds_data"].as<bool>()});
     }
     return files;
   }

@@ -12,6 +12,25 @@ from ._mirror import Mirror
 from ._sources import Sources
 from ._unsynced import UnsyncedWrites
 
+_SQLITE_START = b"SQLite format 3\0"
+_SQLITE_LOGS = ("-wal", "-journal")
+_BLOCK_BYTES = 1 << 16
+
+
+def _is_database(path: str) -> bool:
+    if not (os.path.isfile(path) and os.access(path, os.R_OK)):
+        return False
+    with open(path, "rb") as file:
+        return file.read(len(_SQLITE_START)) == _SQLITE_START
+
+
+def _begins_with(path: str, original: str) -> bool:
+    """False if the original is empty or missing."""
+    if not (os.path.isfile(original) and os.path.getsize(original) and os.access(original, os.R_OK) and os.access(path, os.R_OK)):
+        return False
+    with open(path, "rb") as written, open(original, "rb") as file:
+        return all(written.read(len(block)) == block for block in iter(lambda: file.read(_BLOCK_BYTES), b""))
+
 
 class AgentFolder:
     def __init__(self, path: str, sources: Sources, is_guarded: bool) -> None:
@@ -48,6 +67,17 @@ class AgentFolder:
         project = os.path.commonpath([self.source, *mirrored])
         names |= {path: "project" + path.removeprefix(project) for path in mirrored}
         return {name: path for path, name in names.items()}
+
+    def holds_data(self, path: str) -> bool:
+        """Whether a written file still has the content of the user's own file, although the program has not written that out.
+
+        This is so if it was only opened for writing or appended to, and for a database with its logs.
+        """
+        if not path.startswith(self.mirror.top + os.sep):
+            return False
+        real = path.removeprefix(self.mirror.top)
+        databases = [real, *(real.removesuffix(end) for end in _SQLITE_LOGS if real.endswith(end))]
+        return any(map(_is_database, databases)) or _begins_with(path, real)
 
     def _written_below(self, folder: str) -> Iterator[str]:
         with contextlib.suppress(OSError):  # the program has removed it
