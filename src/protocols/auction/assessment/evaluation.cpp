@@ -154,6 +154,15 @@ std::vector<Evaluated> evaluate_offers(const AuctionTerms& terms, const ScoringR
                                        const TaskOffers& offers, const Assessments& assessments,
                                        const InnovationArchive& archive, const Stream& lots,
                                        const CustomMeasures& custom) {
+  const auto lot_of = [&lots](AgentId bidder) { return lots.at(index(bidder)); };
+  return evaluate_offers(terms, rule, task, offers, assessments, archive, lot_of, custom);
+}
+
+std::vector<Evaluated> evaluate_offers(const AuctionTerms& terms, const ScoringRule& rule, const AuctionTask& task,
+                                       const TaskOffers& offers, const Assessments& assessments,
+                                       const InnovationArchive& archive,
+                                       const std::function<std::uint64_t(AgentId)>& lot_of,
+                                       const CustomMeasures& custom) {
   std::vector<Evaluated> all;
   all.reserve(offers.size());
   auto next = assessments.begin();  // offers are usually in the same order
@@ -165,7 +174,7 @@ std::vector<Evaluated> evaluate_offers(const AuctionTerms& terms, const ScoringR
     Evaluated& bid = all.emplace_back();
     bid.bidder = bidder;
     bid.offer = offer;
-    bid.tie = lots.at(index(bidder));
+    bid.tie = lot_of(bidder);
     bid.risk = assessment.risk;
     std::tie(bid.missed, bid.infeasible) = why_infeasible(terms, task, offer, assessment);
     if (!bid.infeasible.empty()) continue;

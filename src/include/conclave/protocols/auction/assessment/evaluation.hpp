@@ -2,6 +2,7 @@
 // is a filter and never a matter of weights: a bid outside the published bounds cannot be bought back by its price.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <string>
 #include <utility>
@@ -42,6 +43,12 @@ using Assessments = std::vector<std::pair<AgentId, Assessment>>;
 std::vector<Evaluated> evaluate_offers(const AuctionTerms& terms, const ScoringRule& rule, const AuctionTask& task,
                                        const TaskOffers& offers, const Assessments& assessments,
                                        const InnovationArchive& archive, const Stream& lots,
+                                       const CustomMeasures& custom);
+/// The same, but `lot_of` gives each bidder's lot.
+std::vector<Evaluated> evaluate_offers(const AuctionTerms& terms, const ScoringRule& rule, const AuctionTask& task,
+                                       const TaskOffers& offers, const Assessments& assessments,
+                                       const InnovationArchive& archive,
+                                       const std::function<std::uint64_t(AgentId)>& lot_of,
                                        const CustomMeasures& custom);
 
 /// Whether an offer meets the limits that its bidder can know from the call, apart from those on the price.
