@@ -37,7 +37,10 @@ void AuctionWaste::observe(const Event& event) {
           tasks_.try_emplace({event.agent, task.number}, Task{.called = event.time, .operations = task.operations});
       },
       [&](const TaskAwarded& awarded) {
-        if (Task* task = find(event.agent, awarded.task)) fallback_awards_ += std::exchange(task->awarded, true);
+        Task* task = find(event.agent, awarded.task);
+        if (!task) return;
+        const AgentId previous = std::exchange(task->latest_winner, awarded.bidder);
+        fallback_awards_ += previous != kNobody && previous != awarded.bidder;
       },
       [&](const TaskHeld& held) {
         if (held.auctioneer != kNobody) machines_[event.agent].has_held = true;

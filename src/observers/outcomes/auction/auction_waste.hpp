@@ -49,7 +49,7 @@ class AuctionWaste {
   struct Task {
     Time called;
     std::uint64_t operations = 0;
-    bool awarded = false;
+    AgentId latest_winner = kNobody;
     std::vector<Execution> executions{};
   };
   /// A bidder's machine, which is at least as large as the bidder has declared or shown.

@@ -23,9 +23,12 @@ std::optional<AuctionRetries::NextCall> AuctionRetries::schedule_retry(const Vie
   const TaskState& state = session.states[at];
   CONCLAVE_ASSERT(!state.contract);
 
+  if (state.due && state.attempts > 0) exclude_failed_bidders(session, at);
+
   std::optional<Time> again = next_call_with_longer_limit(view.now, session, at, has_new_scale);
   if (!again) again = wait_for_link(view.now, session, at);
   if (!again) again = next_call_without_slack(view.now, session, at);
+  if (!again) again = next_call_with_all_bidders(view.now, session, at);
   if (!again) again = context_.queue.wait_for_bidders(view, session, at);
 
   const TaskSetback& setback = state.setback;
@@ -90,7 +93,30 @@ std::optional<Time> AuctionRetries::next_call_without_slack(Time now, const Sess
   return context_.queue.enqueue(now, task.number);
 }
 
+/// A bidder that has failed at a task would win it again with the same bid. One that was only busy has not failed.
+void AuctionRetries::exclude_failed_bidders(const Session& session, std::size_t at) {
+  const TaskState& state = session.states[at];
+  std::set<AgentId> failed = state.tried;
+  for (const AgentId bidder : state.busy) failed.erase(bidder);
+
+  const std::uint64_t task = session.tasks[at].number;
+  if (context_.schedule.exclude(task, failed) == context_.asked) context_.schedule.readmit_bidders(task);
+}
+
+/// The bidders that have failed at a task with `due` get another chance if no other bidder takes it.
+std::optional<Time> AuctionRetries::next_call_with_all_bidders(Time now, const Session& session, std::size_t at) {
+  const TaskState& state = session.states[at];
+  const std::uint64_t task = session.tasks[at].number;
+  if (!state.due || state.attempts > 0 || context_.schedule.at(task).excluded.empty()) return std::nullopt;
+
+  context_.schedule.readmit_bidders(task);
+  return now + context_.options.answer_within;  // the bidders must have been released
+}
+
 std::optional<Time> AuctionRetries::next_call_until_due(Time now, const Session& session, std::size_t at) const {
+  // A bid that has had no award shows that another bidder may still take the task.
+  if (session.states[at].attempts > 0 && session.has_untried_bid(at)) return now;
+
   const Time again = now + context_.options.call_again;
   const Time last = context_.times.next_forced_call(now, session.tasks[at], session.states[at].due.value_or(now));
   return again <= last || another_call_may_help(session, at) ? std::optional(std::min(again, last)) : std::nullopt;
@@ -151,10 +177,9 @@ bool AuctionRetries::another_call_may_help(const Session& session, std::size_t a
   return session.declined.size() < context_.asked || (is_retry && session.busy_bidders() > 0);
 }
 
-/// The bidders that are excluded, or have asked for more time than even a rushed call could allow.
+/// The bidders that have asked for more time than even a rushed call could allow.
 std::set<AgentId> AuctionRetries::too_slow_bidders(Time now, const Session& session, std::size_t at) const {
-  std::set<AgentId> slow = session.excluded;
-  for (const AgentId bidder : session.skipped) slow.erase(bidder);
+  std::set<AgentId> slow;
   const TaskState& state = session.states[at];
   if (!state.due || !state.setback.missed.contains(BidLimit::due)) return slow;
 

@@ -1,9 +1,11 @@
 // Offering a task again, in an auction of its own, after an auction has ended without the task being done.
 //
-// Unless it waits for busy bidders, a task with `due` is offered every `call_again` while there is time. Any other task
-// is offered again only if a lost message or a failed or busy bidder can explain the failure, with exponential backoff,
-// and within the same budget as the awards of one auction: `reawards` further attempts. Retries with the same delay run
-// one after the other, because a bidder keeps room for each auction in which it bids.
+// Unless it waits for busy bidders, a task with `due` is offered every `call_again` while there is time. The bidders
+// that have failed at it are left out, until a call without them finds no winner.
+//
+// Any other task is offered again only if a lost message or a failed or busy bidder can explain the failure, with
+// exponential backoff, and within the same budget as the awards of one auction: `reawards` further attempts. Retries
+// with the same delay run one after the other, because a bidder keeps room for each auction in which it bids.
 //
 // When that budget is used up, the task gets `recalls` further auctions. If the ranking still had bidders, the next
 // auction starts at once and leaves out those that have failed.
@@ -71,9 +73,11 @@ class AuctionRetries {
   std::optional<Time> next_call_with_longer_limit(Time now, const Session& session, std::size_t at, bool has_new_scale);
   std::optional<Time> wait_for_link(Time now, const Session& session, std::size_t at);
   std::optional<Time> next_call_without_slack(Time now, const Session& session, std::size_t at);
+  std::optional<Time> next_call_with_all_bidders(Time now, const Session& session, std::size_t at);
   std::optional<Time> next_call_until_due(Time now, const Session& session, std::size_t at) const;
   std::optional<Time> next_call_after_failure(Time now, const Session& session, std::size_t at);
 
+  void exclude_failed_bidders(const Session& session, std::size_t at);
   Time next_call_after_backoff(Time now, std::uint64_t task);
   bool another_call_may_help(const Session& session, std::size_t at) const;
   std::set<AgentId> too_slow_bidders(Time now, const Session& session, std::size_t at) const;
