@@ -39,7 +39,7 @@ swarm:
     - { link: loss, probability: 1%..15%, until: 6s }
     - { link: duplicate, probability: 1%..50%, until: 6s }
     - { link: reorder, probability: 1%..50%, spread: 1ms..50ms, until: 6s }
-# A lost result is awaited for `data_within`, which is 1 min. That can happen to a task's award and to each of its 3 `reawards`,
+# A lost result is awaited for `data_within`, which can grow to 1 min. That can happen to a task's award and to each of its 3 `reawards`,
 # and again after another call.
 stop_at: 10min
 checks: [auction_holders, auction_progress, auction_bids, auction_awards, auction_payments, auction_trust, accountability]

@@ -364,8 +364,9 @@ constexpr const char* kShortestWindowHelp =
     "`bid_window` or `round` is given, by default 1.25 times the time of the call and all bids, plus the bidders' "
     "`thinking`";
 constexpr const char* kDataWithinHelp =
-    "timeout for the transfer of a task's input, and for that of its result. By default at least twice the "
-    "time for the data of a whole lot. In `auctioned`, an estimate for the data of each task is added";
+    "timeout for the transfer of a task's input, and for that of its result. By default 2s plus twice the time for "
+    "the data of all contracts at once, up to 1min, and at least twice that for a whole lot. Each further call for a "
+    "task multiplies it by 4, up to 1min. In `auctioned`, an estimate for the data of each task is added";
 constexpr const char* kRecordsHelp =
     "`per_task` assesses a bidder's quality, speed and reliability separately for each `name` in `tasks`; "
     "`per_bidder` by default";

@@ -10,6 +10,7 @@
 #include "core/offers.hpp"
 #include "core/roster.hpp"
 #include "core/variants.hpp"
+#include "protocols/auction/timing/task_limits.hpp"
 #include "words/auction/messages.hpp"
 #include "words/consensus/commit_estimate.hpp"
 
@@ -164,9 +165,26 @@ void derive_contracts(AuctioneerOptions& options, const Deployment& deployment, 
   const Duration results = path.reversed().fan_in(kContractMessage, options.lot);
   derivation.at_least("grace", options.grace,
                       2 * (results + queueing + commit_delay(deployment, ContractResult::kName)));
+}
 
+/// A transfer may share its link with those of all other contracts. Its bidder also sends a cut result again, for
+/// which the timeout leaves some time.
+void derive_transfers(AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
+                      Derivation& derivation) {
+  constexpr Duration kTimeForRepetitions = std::chrono::seconds(2);
   std::uint64_t bytes = 0;
   for (const TaskOptions& task : options.tasks) bytes = std::max({bytes, task.input.bytes, task.result.bytes});
+  if (bytes == 0 && !sells_work(deployment.estimate, deployment.group)) return;
+
+  // The estimate does not know the rate of a connection that loses segments.
+  if (!derivation.given("data_within") && path.segment_loss.lasting == 0) {
+    const std::uint64_t contracts = TaskLimits(options, deployment).capacity();
+    const Duration shared =
+        std::max(path.broadcast({.bytes = bytes}, contracts), path.reversed().fan_in({.bytes = bytes}, contracts));
+    const Duration wanted = 2 * std::min(shared, kPlainDataWithin) + kTimeForRepetitions;
+    options.data_within = std::min(rounded_up(wanted), kPlainDataWithin);
+  }
+
   if (bytes == 0) return;
   derivation.at_least("data_within", options.data_within, 2 * path.broadcast({.bytes = bytes}, options.lot),
                       path.message({.bytes = bytes}), "the data of the largest task take that long");
@@ -215,6 +233,7 @@ void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Der
   const Duration queue = offered_queue(deployment.estimate, deployment.group.agents, path.receivers.count);
   derive_bidding(options, path, queue, longest_thinking(options, deployment.estimate), derivation);
   derive_contracts(options, deployment, path, queue, derivation);
+  derive_transfers(options, deployment, path, derivation);
 
   warn_of_overlap(options, deployment, path, derivation);
   report_thinking(options, deployment, path, derivation);

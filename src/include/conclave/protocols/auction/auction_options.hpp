@@ -123,6 +123,9 @@ struct ParamType<GroupNames> {
   static Value write(const GroupNames& groups);
 };
 
+/// The timeout of a transfer whose time cannot be estimated.
+inline constexpr Duration kPlainDataWithin = std::chrono::minutes(1);
+
 struct AuctioneerOptions {
   GroupNames bidders{{"bidder"}};
   NameIn<MechanismCatalog> mechanism{"contract_net"};
@@ -134,7 +137,7 @@ struct AuctioneerOptions {
   bool acknowledge = true;
   Duration answer_within = std::chrono::milliseconds(100);
   std::uint32_t reawards = 3;
-  Duration data_within = std::chrono::minutes(1);
+  Duration data_within = kPlainDataWithin;
   Duration call_again = std::chrono::seconds(1);
   Duration grace = std::chrono::milliseconds(50);
   Factor tolerance = Factor::of(0.05);

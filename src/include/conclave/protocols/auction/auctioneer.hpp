@@ -104,6 +104,7 @@ class Auctioneer final : public Protocol {
   void offer_contract(const View& view, Session& session, std::size_t at, AuctionContract contract, Outbox& out);
   void on_answer(const View& view, AgentId from, const AwardAnswer& answer, Outbox& out);
   void hand_out(const View& view, Session& session, std::size_t at, Outbox& out);
+  void send_input(const Session& session, std::size_t at, Outbox& out) const;
   void on_data_through(const View& view, const WorkFinished& transfer, Outbox& out);
   void start(const View& view, Session& session, std::size_t at, Outbox& out);
   void await_result(const View& view, const Session& session, std::size_t at, Outbox& out) const;

@@ -30,6 +30,8 @@ class TaskLimits {
   Duration transmission(std::uint64_t bytes) const { return link_.transmission(bytes); }
   /// Returns twice the time of a transfer that shares this link with as many others as all bidders can hold contracts.
   Duration shared_transfer(std::uint64_t bytes) const;
+  /// An upper bound of the number of contracts that all bidders together can hold.
+  std::uint64_t capacity() const { return capacity_; }
 
  private:
   /// The time that the slowest bidder promises for one operation, including its `slack`.
@@ -37,7 +39,6 @@ class TaskLimits {
   Duration margin_{};
   std::uint32_t doublings_ = 0;
   AgentsEstimate link_;
-  /// An upper bound of the number of contracts that all bidders together can hold.
   std::uint64_t capacity_ = 0;
 };
 
