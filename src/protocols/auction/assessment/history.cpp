@@ -83,7 +83,11 @@ void History::record(const ContractEnded& contract, Track& track) const {
   if (!delivered) return track.losses.record(kOne, learning_.memory);
   track.quality.record(contract.quality_promised, contract.quality_delivered, learning_.memory);
   track.performance.record(contract.performance_promised, contract.performance_delivered, learning_.memory);
-  track.losses.record(shortfall(contract.quality_promised, contract.quality_delivered), learning_.memory);
+
+  // A rejected result must be done again, however small its shortfall is.
+  const bool is_rejected = contract.end == ContractEnd::below_specification;
+  track.losses.record(is_rejected ? kOne : shortfall(contract.quality_promised, contract.quality_delivered),
+                      learning_.memory);
 }
 
 }  // namespace conclave
