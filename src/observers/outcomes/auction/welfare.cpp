@@ -45,7 +45,7 @@ void MarketWelfare::on_placed(AgentId bidder, const BidPlaced& bid) {
 
 bool MarketWelfare::reads_record(const RecordType& kind) const {
   return work_.reads_record(kind) ||
-         is_kind_among<AuctionOpened, BidderAbility, TaskLeft, BidderPaid, TaskClosed>(kind);
+         is_kind_among<AuctionOpened, BidderAbility, TaskLeft, ContractEnded, BidderPaid, TaskClosed>(kind);
 }
 
 void MarketWelfare::observe(const Event& event) {
@@ -64,6 +64,8 @@ void MarketWelfare::observe(const Event& event) {
       task.cost += own.value_or(Ability()).cost;
       earned_[event.agent] -= own.value_or(Ability()).cost;
     });
+  } else if (const auto* ended = event.record->as<ContractEnded>(); ended && ended->end == ContractEnd::fulfilled) {
+    if (Task* task = tasks_.find({event.agent, ended->task})) task->delivered = ended->quality_delivered;
   } else if (const auto* paid = event.record->as<BidderPaid>()) {
     update({event.agent, paid->task}, paid->bidder, [&](Task& task, const std::optional<Ability>&) {
       task.paid += paid->amount;
@@ -75,7 +77,9 @@ void MarketWelfare::observe(const Event& event) {
     update({event.agent, closed->task}, closed->bidder, [&](Task& task, const std::optional<Ability>& own) {
       const AuctionTerms& terms = terms_of({event.agent, closed->task}, *task.plan);
       const auto rule = make_by_name<ScoringCatalog>(terms.scoring);
-      task.worth = worth(terms, *rule, task.plan->task(closed->task), own.value_or(Ability()));
+      Ability shown = own.value_or(Ability());
+      shown.quality = task.delivered.value_or(shown.quality);
+      task.worth = worth(terms, *rule, task.plan->task(closed->task), shown);
     });
   }
 }
@@ -204,7 +208,10 @@ bool MarketWelfare::is_eligible(const TaskPlan& plan, const AuctionTerms& terms,
 
 Millionths MarketWelfare::worth(const AuctionTerms& terms, const ScoringRule& rule, const AuctionTask& task,
                                 const Ability& own) {
-  if (!rule.quasi_linear()) return task.reserve;
+  const auto values_work = [](const Criterion& criterion) {
+    return criterion.worth > 0 && (criterion.of == Measure::quality || criterion.of == Measure::performance);
+  };
+  if (!rule.quasi_linear() || std::ranges::none_of(terms.criteria, values_work)) return task.reserve;
 
   CriteriaMatrix measured(1, static_cast<Eigen::Index>(terms.criteria.size()));
   for (Eigen::Index column = 0; const Criterion& criterion : terms.criteria)

@@ -80,6 +80,7 @@ class MarketWelfare {
     std::shared_ptr<const TaskPlan> plan{};
     std::map<AgentId, Ability> bids{};  ///< Only the bids that do not follow from the bidder's declaration are kept.
     std::shared_ptr<const AuctionTask> open{};  ///< The plan's description, from a call until the task is closed.
+    std::optional<Millionths> delivered{};      ///< The quality of the accepted result.
   };
   /// The eligible bidders of a task.
   struct Gains {
@@ -107,7 +108,7 @@ class MarketWelfare {
                                  const Task& account, AgentId bidder) const;
   bool is_eligible(const TaskPlan& plan, const AuctionTerms& terms, const AuctionTask& task, AgentId bidder,
                    const Ability& own) const;
-  /// The task's value by a scoring rule that is quasi-linear, and otherwise its reserve.
+  /// The task's value by a quasi-linear rule that gives quality or performance a worth, and otherwise its reserve.
   static Millionths worth(const AuctionTerms& terms, const ScoringRule& rule, const AuctionTask& task,
                           const Ability& own);
 
