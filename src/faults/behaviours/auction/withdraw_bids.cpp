@@ -13,7 +13,7 @@ class WithdrawBids final : public Behaviour {
     Duration after{};  ///< The bidding ends with the last answer, so a later withdrawal can have no effect.
     static const ParamTable& params() {
       static const auto table = message_params<Options>().add(
-          "after", &Options::after, "time from a bid to its withdrawal");
+          "after", &Options::after, "time from a bid to its withdrawal; at 0s the withdrawal leaves first");
       return table;
     }
   };
@@ -26,23 +26,31 @@ class WithdrawBids final : public Behaviour {
     forward(view, input, out);
   }
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
-    out.put(wanted);
     const auto bid = sent_in<Bid>(wanted);
-    if (!bid || bid->round > 0 || !strikes(view, *bid)) return;
+    if (!bid || bid->round > 0 || !strikes(view, *bid)) return out.put(wanted);
+
+    // The last bid ends the bidding, so an immediate withdrawal must not arrive behind it.
+    if (after_ == Duration::zero()) {
+      withdraw(bid->auctioneer, bid->auction, out);
+      return out.put(wanted);
+    }
+
+    out.put(wanted);
     if (withdrawals_.full()) return inject(out, "kept its bid, too many are to be withdrawn", Bid::kName);
     out.set_timer(timer(0, withdrawals_.add({bid->auctioneer, bid->auction})), after_);
   }
   void on_timer(const View&, TimerKey key, Outbox& out) override {
-    const auto bid = withdrawals_.take(key.id);
-    if (!bid) return;
-    const auto [auctioneer, auction] = *bid;
+    if (const auto bid = withdrawals_.take(key.id)) withdraw(bid->first, bid->second, out);
+  }
+
+ private:
+  void withdraw(AgentId auctioneer, std::uint64_t auction, Outbox& out) const {
     inject(out, "withdrew its bid", BidWithdrawn::kName, auctioneer);
     BidWithdrawn withdrawn;
     withdrawn.auction = auction;
     out.send(auctioneer, share(std::move(withdrawn)));
   }
 
- private:
   const Duration after_;
   PutOff<std::pair<AgentId, std::uint64_t>> withdrawals_{1};  ///< by auctioneer and auction
 };
