@@ -1,8 +1,11 @@
 // Hoard: a manager that takes every task and hands none on. It beats, joins and answers as it should, so that nobody
 // misses it; only its tasks are never done.
 
+#include <optional>
+
 #include "core/behaviour.hpp"
 #include "core/faults/fault_options.hpp"
+#include "core/field_editor.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
@@ -19,18 +22,37 @@ class Hoard final : public Behaviour {
     }
   };
   Hoard(const Options& options, const Deployment& deployment)
-      : Behaviour("hoard", deployment, options.window()), share_(options.share) {}
+      : Behaviour("hoard", deployment, options.window()),
+        share_(options.share),
+        task_draws_(Stream(deployment.seed, "hoard").child(deployment.roster.random_key(deployment.self))) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
     const std::optional<Outgoing> message = outgoing(view, wanted);
-    if (!message || !acts(view) || !hierarchy::is(*message->body, hierarchy::kOrder) || !draws().hits(share_))
+    if (!message || !acts(view) || !hierarchy::is(*message->body, hierarchy::kOrder) || !keeps(*message->body))
       return out.put(wanted);
     inject(out, "hoarded", *message);
   }
 
  private:
+  /// Reads the name of an order's task, which precedes the task's description.
+  struct OrderedTask final : FieldEditor {
+    void number(std::string_view name, std::uint64_t& value) override {
+      if (name == "job" && !job) job = value;
+      if (name == "task" && !task) task = value;
+    }
+    std::optional<std::uint64_t> job, task;
+  };
+
+  /// The draw belongs to the task, because a manager repeats an order until it is answered.
+  bool keeps(const Record& order) const {
+    OrderedTask name;
+    order.type->edit(order, name);
+    return share_.hits(task_draws_.child(name.job.value_or(0)).at(name.task.value_or(0)));
+  }
+
   const Probability share_;
+  const Stream task_draws_;
 };
 
 const bool registered = BehaviourCatalog::add<Hoard>(
