@@ -60,8 +60,9 @@ const bool registered = BehaviourCatalog::add<PhantomWinner>(
     {.name = "phantom_winner",
      .family = "auction",
      .summary = "in CBBA, relays a huge bid that another agent never made",
-     .about = "Its tables state that `winner` has the highest bid for the first `tasks` tasks. That agent does not "
-              "know of the bids or does not want the tasks, so no agent does them.",
+     .about = "Its tables state that `winner` has the highest bid for the first `tasks` tasks. Agents that hear "
+              "`winner` directly correct that, so in a complete graph the tasks are usually done. In a sparse graph, "
+              "such as `neighbours: ring`, the agents may disagree or leave a task undone.",
      .example = "- { behaviour: phantom_winner, agents: \"bidder[3]\", winner: \"bidder[0]\" }",
      .traits = {.idle_when_silent = true}});
 

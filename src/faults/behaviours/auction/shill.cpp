@@ -49,7 +49,8 @@ const bool registered = BehaviourCatalog::add<Shill>(
      .summary = "bids the reserve with the minimum quality, only to change the scores of others",
      .about = "It makes the worst bid that is still considered, which wins only if no better one is available. With a "
               "relative scoring rule it can change the winner. The "
-              "checker auction_deletion tests every losing bid for this.",
+              "checker auction_deletion tests every losing bid for this. It is a decoy, unlike the shill of the "
+              "literature, which moves the price for the auctioneer; for that, see `fake_second_price`.",
      .example = "- { behaviour: shill, agents: \"bidder[3]\" }",
      .traits = {.idle_when_silent = true}});
 
