@@ -10,6 +10,6 @@ agents:
     workload: { requests: 20, every: 1s }
   - { group: bidder, count: 7, stack: [bidder], bidder: { capacity: 4 } }
 faults:
-  - { behaviour: ring, agents: "bidder[0..2]", members: ["bidder[0]", "bidder[1]", "bidder[2]"] }
+  - { behaviour: ring, agents: "bidder[0..2]" }
 stop_at: 60s
 checks: [auction_holders, { auction_progress: { done: 100% } }, auction_bids, auction_awards, auction_payments]

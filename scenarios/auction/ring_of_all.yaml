@@ -10,6 +10,6 @@ agents:
     workload: { requests: 20, every: 1s }
   - { group: bidder, count: 7, stack: [bidder], bidder: { capacity: 4 } }
 faults:
-  - { behaviour: ring, agents: bidder, members: ["bidder[0]", "bidder[1]", "bidder[2]", "bidder[3]", "bidder[4]", "bidder[5]", "bidder[6]"] }
+  - { behaviour: ring, agents: bidder }
 stop_at: 60s
 checks: [{ auction_progress: { done: 100% } }, auction_bids, auction_awards, auction_payments]

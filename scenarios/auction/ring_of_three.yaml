@@ -11,7 +11,7 @@ agents:
     workload: { requests: 400, every: 200ms }
   - { group: bidder, count: 4, stack: [bidder], bidder: { capacity: 100, cost_least: 0, cost_most: 1 } }
 faults:
-  - { behaviour: ring, agents: "bidder[0..2]", members: ["bidder[0]", "bidder[1]", "bidder[2]"] }
+  - { behaviour: ring, agents: "bidder[0..2]" }
 stop_at: 100s
 checks: [{ auction_progress: { done: 100% } }, auction_awards, auction_payments]
 expect:

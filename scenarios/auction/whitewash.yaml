@@ -11,6 +11,6 @@ agents:
     workload: { requests: 20, every: 1s }
   - { group: bidder, count: 7, stack: [bidder] }
 faults:
-  - { behaviour: whitewash, agents: "bidder[4..6]", names: ["bidder[4]", "bidder[5]", "bidder[6]"] }
+  - { behaviour: whitewash, agents: "bidder[4..6]" }
 stop_at: 60s
 checks: [auction_holders, { auction_progress: { done: 100% } }, auction_bids, auction_awards, auction_payments]

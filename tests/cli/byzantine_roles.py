@@ -42,7 +42,7 @@ class Role:
             "hidden_lock": {"confidant": self.victim, "roles": ["vote", "proposal"]},
             "starve": {"victims": [self.victim]}, "impatient": {"factor": 1000},
             "selective_deadline": {"victims": [self.victim]}, "phantom_winner": {"winner": self.victim},
-            "ring": {"agents": "bidder[0..1]", "members": ["bidder[0]", "bidder[1]"]}, "whitewash": {"names": [self.agent]},
+            "ring": {"agents": "bidder[0..1]"},
             "shade_bids": {"factor": 0.5}, "renege": {"kinds": ["award"], "fields": ["payment"], "until": "1s"},
             "replay_late": {"after": 3}, "epoch_rollback": {"by": "10s", "probability": "20%", "from": "700ms"},
             "nak_storm": {"naks": 1, "until": "150ms"}, "sequence_jump": {"probability": "30%"},

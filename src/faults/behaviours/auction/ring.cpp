@@ -1,19 +1,29 @@
 // Ring: bidders who have agreed not to compete (Graham, Marshall, "Collusive Bidder Behavior at Single-Object
 // Second-Price and English Auctions", Journal of Political Economy 95, 1987). The members tell each other what they
-// would ask for; for each task the best of them bids and the others abstain. Where the price that is paid is somebody
-// else's, it bids truly: the ring gains by the rivals that are missing. Where it is its own, it asks for a share of the
-// reserve. Who has not been heard of halfway to the deadline is not waited for. Where bidding goes on in rounds the
-// members take turns, auction by auction. All must have the same `members`.
+// would ask for; for each task the best of them bids and the others abstain (ring_choice.hpp). Who has not been heard
+// of halfway to the deadline is not waited for. All must have the same `members`.
+//
+// Where the price that is paid is somebody else's, the best member bids truly: the ring gains by the rivals that are
+// missing. Where it is its own, the ring asks for a share of the reserve. By default it does so only if nobody can
+// undercut it, because its members would otherwise earn less than alone.
 
 #include <algorithm>
 #include <map>
+#include <set>
+#include <utility>
 
 #include "core/units.hpp"
+#include "faults/behaviours/auction/accomplices.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
+#include "faults/behaviours/auction/ring_choice.hpp"
+#include "words/auction/configured_market.hpp"
 #include "words/auction/rules.hpp"
 
 namespace conclave {
 namespace {
+
+constexpr AccompliceOption kRingMembers{.behaviour = "ring", .key = "members"};
+constexpr Factor kUsualRingShare = Factor::of(0.95);
 
 /// From a member to the others: what it would offer in an auction; nothing if it will not bid.
 struct RingOffer : RecordOf<RingOffer> {
@@ -31,25 +41,28 @@ struct RingOffer : RecordOf<RingOffer> {
 class Ring final : public Behaviour {
  public:
   struct Options : MessageOptions {
-    std::vector<std::string> members;
-    Factor share = Factor::of(0.95);
+    std::optional<AccompliceNames> members;
+    std::optional<Factor> share;
     static const ParamTable& params() {
       static const auto table =
           message_params<Options>()
-              .require("members", &Options::members, "names of all members of the ring, such as `bidder[3]`")
+              .add("members", &Options::members,
+                   "all members of the ring, such as `bidder[0..2]`; by default all agents that have this behaviour, "
+                   "so only several rings need it")
               .add("share", &Options::share,
-                   "share of the reserve that the bidding member asks for, if winners are paid their own price");
+                   "share of the reserve that the bidding member asks for, if winners are paid their own price. By "
+                   "default 0.95 if the ring has all invited bidders and the buyer must buy; otherwise prices stay");
       return table;
     }
   };
   Ring(const Options& options, const Deployment& deployment)
       : Behaviour("ring", deployment, options),
-        share_(static_cast<Millionths>(options.share.millionths)),
-        members_(agents_called(options.members, deployment)) {}
+        share_(options.share),
+        members_(kRingMembers.agents(options.members, deployment)),
+        estimate_(deployment.estimate) {}
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics) {
-    check_names(options.members, deployment, written, diagnostics);
-    if (options.members.empty()) diagnostics.error(written.at, "a ring without members");
+    kRingMembers.check(options.members, deployment, written, diagnostics);
   }
 
  protected:
@@ -78,7 +91,7 @@ class Ring final : public Behaviour {
     const AuctionName name{bid->auctioneer, bid->auction};
     const auto pact = pacts_.find(name);
     if (pact == pacts_.end() || !pact->second.call) return out.put(wanted);
-    if (bid->round > 0) return take_turn(view, *bid, wanted, *pact->second.call, out);
+    if (bid->round > 0) return bid_in_round(view, *bid, wanted, *pact->second.call, out);
     pact->second.wanted = wanted;
     out.set_timer(timer(0, ++pact_count_), (pact->second.call->deadline - view.now) / 2);
     waiting_.emplace(pact_count_, name);
@@ -96,7 +109,7 @@ class Ring final : public Behaviour {
   struct Pact {
     std::shared_ptr<const CallForBids> call;
     std::optional<Effect> wanted;  ///< its own bid, held back until they have agreed
-    std::map<AgentId, std::vector<TaskOffer>> offers;
+    RingOffers offers;
   };
 
   void tell(const View& view, const AuctionName& name, std::vector<TaskOffer> offers, Outbox& out) {
@@ -115,39 +128,59 @@ class Ring final : public Behaviour {
     Pact& pact = pacts_.at(name);
     if (!pact.wanted || (!time_is_up && pact.offers.size() < members_.size())) return;
     const Effect wanted = *std::exchange(pact.wanted, std::nullopt);
+    const CallForBids& call = *pact.call;
+    const auto mechanism = make_by_name<MechanismCatalog>(call.terms.mechanism);
+    const bool has_rivals = pact.offers.size() < members_.size() || invites_outsiders(view.roster, name.first);
+    const bool is_safe = !has_rivals && (call.terms.must_buy || !mechanism->by_score());
+    const bool raises = !mechanism->truthful() && (share_ || is_safe);
+
+    // A score also depends on records that the ring cannot see. Without a gain, no member risks that by abstaining.
     Bid changed = *sent_in<Bid>(wanted);
-    std::erase_if(changed.offers, [&](const TaskOffer& own) { return !best(pact, view.self, own); });
-    if (changed.offers.empty()) return inject(out, "did not compete", Bid::kName, name.first);
-    if (!make_by_name<MechanismCatalog>(pact.call->terms.mechanism)->truthful()) raise(changed, *pact.call);
-    inject(out, "bid as agreed", Bid::kName, name.first);
+    if (mechanism->truthful() || raises || !mechanism->by_score()) {
+      const std::set<std::uint64_t> own = tasks_of_ring_member(call, pact.offers, view.self, has_rivals);
+      std::erase_if(changed.offers, [&](const TaskOffer& offer) { return !own.contains(offer.task); });
+    }
+    if (raises) raise(changed, call);
+
+    // A member that abstains sends a bid without offers. Silence would teach the auctioneer to stop waiting for bids.
+    inject(out, changed.offers.empty() ? "did not compete" : "bid as agreed", Bid::kName, name.first);
     out.put(with_body(wanted, view.crypto.sign(std::move(changed))));
   }
 
-  static bool best(const Pact& pact, AgentId self, const TaskOffer& own) {
-    for (const auto& [member, offers] : pact.offers)
-      for (const TaskOffer& offer : offers)
-        if (offer.task == own.task && std::pair(offer.price, index(member)) < std::pair(own.price, index(self)))
-          return false;
-    return true;
+  /// Also true if the auctioneer's options do not say whom it invites.
+  bool invites_outsiders(const Roster& roster, AgentId auctioneer) const {
+    const Value* invited = auctioneer_option(estimate_, roster.group_of(auctioneer), "bidders");
+    if (!invited) return true;
+
+    const auto has_outsiders = [&](const Value& name) {
+      const Group* group = roster.find(name.text);
+      const auto is_in_group = [group](AgentId member) { return group->agents.contains(member); };
+      return !group || std::cmp_less(std::ranges::count_if(members_, is_in_group), group->agents.count);
+    };
+    return invited->is_list() ? std::ranges::any_of(invited->items, has_outsiders) : has_outsiders(*invited);
   }
 
   void raise(Bid& bid, const CallForBids& call) const {
+    const auto part = static_cast<Millionths>(share_.value_or(kUsualRingShare).millionths);
     for (TaskOffer& offer : bid.offers)
       for (const AuctionTask& task : call.tasks)
-        if (task.number == offer.task) offer.price = std::max(offer.price, scaled(task.reserve, share_, kOne));
+        if (task.number == offer.task) offer.price = std::max(offer.price, scaled(task.reserve, part, kOne));
   }
 
-  void take_turn(const View& view, const Bid& bid, const Effect& wanted, const CallForBids& call, Outbox& out) {
-    if (members_[bid.auction % members_.size()] != view.self)
-      return inject(out, "did not compete", Bid::kName, bid.auctioneer);
+  /// A round leaves no time to agree. All members ask for the same share, so the auctioneer's lot chooses among them.
+  /// In a lot, a member would keep asking for a task that another one holds, and leave the other tasks unsold.
+  void bid_in_round(const View& view, const Bid& bid, const Effect& wanted, const CallForBids& call, Outbox& out) {
+    if (!share_ && (call.tasks.size() > 1 || invites_outsiders(view.roster, bid.auctioneer))) return out.put(wanted);
+
     Bid changed = bid;
     raise(changed, call);
     inject(out, "bid as agreed", Bid::kName, bid.auctioneer);
     out.put(with_body(wanted, view.crypto.sign(std::move(changed))));
   }
 
-  const Millionths share_;
+  const std::optional<Factor> share_;
   const std::vector<AgentId> members_;
+  const NetworkEstimate& estimate_;
   std::map<AuctionName, Pact> pacts_;
   std::map<std::uint64_t, AuctionName> waiting_;  ///< by timer
   std::uint64_t pact_count_ = 0;
@@ -156,13 +189,14 @@ class Ring final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Ring>(
     {.name = "ring",
      .family = "auction",
-     .summary = "a bidding ring: the cheapest member bids and the others abstain",
-     .about = "For each task, the member with the lowest price bids. It keeps that price under a truthful mechanism "
-              "such as `second_price`, and otherwise asks for at least `share` of the reserve. If bidding has several "
-              "rounds, the members take turns instead. "
+     .summary = "a bidding ring: the best member bids and the others abstain",
+     .about = "For each task, the member with the best bid that meets the call's limits bids. It keeps its price under "
+              "a truthful mechanism such as `second_price`, and otherwise asks for at least `share` of the reserve. A "
+              "ring that cannot raise the price of a score auction bids as if alone. If bidding has several rounds, "
+              "all members ask for `share`, which has no default for a lot. "
               "No auction rule prevents a cartel. Only outsiders and the reserve limit its profit. Compare the "
               "payments in the outcome with and without the ring.",
-     .example = "- { behaviour: ring, agents: \"bidder[3]\", members: [\"bidder[2]\", \"bidder[3]\"] }",
+     .example = "- { behaviour: ring, agents: \"bidder[2..3]\" }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

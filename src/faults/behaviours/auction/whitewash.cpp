@@ -8,22 +8,26 @@
 #include <algorithm>
 
 #include "core/units.hpp"
+#include "faults/behaviours/auction/accomplices.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
 namespace {
 
+constexpr AccompliceOption kWhitewashNames{.behaviour = "whitewash", .key = "names"};
+
 class Whitewash final : public Behaviour {
  public:
   struct Options : MessageOptions {
-    std::vector<std::string> names;
+    std::optional<AccompliceNames> names;
     Duration turn = std::chrono::seconds(5);
     Factor quality = Factor::of(1);
     Factor delivers = Factor::of(0.5);
     static const ParamTable& params() {
       static const auto table =
           message_params<Options>()
-              .require("names", &Options::names, "the principal's agents, in the order of use")
+              .add("names", &Options::names,
+                   "the principal's agents, in the order of use; by default all agents that have this behaviour")
               .add("turn", &Options::turn, "time for which one identity is used", {.least = Duration(1)})
               .add("quality", &Options::quality, "the promised quality")
               .add("delivers", &Options::delivers, "factor applied to the delivered quality");
@@ -35,11 +39,10 @@ class Whitewash final : public Behaviour {
         turn_(options.turn),
         quality_(static_cast<Millionths>(options.quality.millionths)),
         delivers_(static_cast<Millionths>(options.delivers.millionths)),
-        names_(agents_called(options.names, deployment)) {}
+        names_(kWhitewashNames.agents(options.names, deployment)) {}
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics) {
-    check_names(options.names, deployment, written, diagnostics);
-    if (options.names.empty()) diagnostics.error(written.at, "no names to use in turn");
+    kWhitewashNames.check(options.names, deployment, written, diagnostics);
   }
 
  protected:
@@ -76,7 +79,7 @@ const bool registered = BehaviourCatalog::add<Whitewash>(
      .summary = "cheats under one identity after another",
      .about = "One principal controls several agents. In each `turn` one of them bids, promises high quality and "
               "delivers too little. Compare the reputation and income of these agents with those of honest bidders.",
-     .example = "- { behaviour: whitewash, agents: \"bidder[3]\", names: [\"bidder[3]\"], turn: 5s }",
+     .example = "- { behaviour: whitewash, agents: \"bidder[2..3]\", turn: 5s }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace
