@@ -84,7 +84,8 @@ std::vector<ResultKeys> auction_result_keys() {
        "work[]{bidder$ from_ns begun_ns to_ns executed} status$ paid closed_at_ns why$ able}}",
        "each task of an auction"},
       {"auctions[]{bids[]{task bidder$ price promised_quality promised_performance risk score~ infeasible$ "
-       "assessment{contracts quality_calibration performance_calibration reliability% failure% risk} measured" +
+       "assessment{contracts on_trial quality_calibration performance_calibration reliability% failure% risk} "
+       "measured" +
            criteria + " scores" + criteria + "}}",
        "each bid of an auction"},
       {"definitions{NAME$}", "how these figures are counted"},

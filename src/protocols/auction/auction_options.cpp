@@ -657,7 +657,8 @@ Learning AuctioneerOptions::learning() const {
   return {.prior = {.ratio = millionths(newcomer_trust), .strength = millionths(prior_strength)},
           .memory = millionths(memory),
           .caution = millionths(caution),
-          .risk_tail = millionths(risk_tail)};
+          .risk_tail = millionths(risk_tail),
+          .has_trials = make_mechanism()->by_score()};
 }
 
 const TaskOptions& AuctioneerOptions::plan_named(std::string_view name, std::uint64_t number) const {

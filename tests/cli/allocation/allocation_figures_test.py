@@ -53,25 +53,6 @@ class AuctionFigures(AllocationTest):
 
         self.assertEqual((5, 1), (place_of_last_task({}), place_of_last_task({"priority": 1})))
 
-    def test_the_record_of_a_late_bidder_is_noted_with_its_cost(self):
-        def run(options):
-            members = [{"cost": cost, "quality": 0.9} for cost in (10, 40, 45)]
-            late = {"behaviour": "crash_recover", "agents": "bidder[0]", "at": "0s", "until": "30s"}
-            return self.run_document(short_market(3, {**TASKS, **options}, {"requests": 100, "every": "1s"},
-                                                  bidder={"members": members}, faults=[late]), "--strict")
-
-        report, advised = run({}), run({"risk_aversion": 0, "criteria": {"cost": 4, "quality": 2, "performance": 1}})
-        [note] = notes(report, "old_records")
-        self.assertEqual((70, 70 * 30), (note["values"]["auctions"], note["values"]["extra_cost"]))
-        self.assertEqual([], notes(advised, "old_records"))
-        self.assertEqual(70 * 30, report["outcome"]["auction"]["paid"] - advised["outcome"]["auction"]["paid"])
-
-    def test_an_early_loss_is_noted_and_a_sound_market_is_not(self):
-        loss = {"faults": [{"link": "loss", "probability": "5%"}], "heal_at": "20s"}
-        for sections, count in (loss, 1), ({}, 0):
-            report = self.run_document(short_market(6, TASKS, {"requests": 300, "every": "1s"}, **sections))
-            self.assertEqual(count, len(notes(report, "old_records")))
-
     def test_cbba_notes_bids_that_have_rounded_to_zero(self):
         def run(**more):
             options = {"tasks": 0, "operations": "300Gf", "travel": "tour", "capacity": 12, "cost_least": 20, "cost_most": 20,

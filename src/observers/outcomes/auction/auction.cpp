@@ -27,7 +27,6 @@
 #include "observers/ledgers/run_context.hpp"
 #include "observers/outcomes/auction/auction_ledger.hpp"
 #include "observers/outcomes/auction/auction_waste.hpp"
-#include "observers/outcomes/auction/old_records.hpp"
 #include "observers/outcomes/auction/welfare.hpp"
 #include "observers/outcomes/values.hpp"
 #include "words/auction/amounts.hpp"
@@ -60,7 +59,6 @@ class AuctionOutcome final : public StreamedOutcome,
         waste_(facts.roster, ledger_.work(), executions_),
         welfare_(facts, ledger_.work()),
         scored_(facts),
-        old_records_(facts),
         computations_(follow_computations(facts, *this)),
         demand_(hold_open(facts, *this)) {
     task_routes_.add(task_observer_);
@@ -71,7 +69,6 @@ class AuctionOutcome final : public StreamedOutcome,
   RunCauses find_causes(const RunEnd& end, const CauseOptions&) const override { return ledger_.causes(end); }
   std::vector<Advisory> notes(const RunEnd&) const override {
     std::vector<Advisory> all = ledger_.notes();
-    for (Advisory& note : old_records_.notes()) all.push_back(std::move(note));
     for (const auto& [group, sales] : sales_in_turn_)
       all.push_back(
           {"tasks_in_turn",
@@ -251,7 +248,7 @@ class AuctionOutcome final : public StreamedOutcome,
 
   bool concerns_tasks(const RecordType& kind) const {
     return ledger_.reads_record(kind) || executions_.reads_record(kind) || AuctionWaste::reads_record(kind) ||
-           welfare_.reads_record(kind) || scored_.reads_record(kind) || old_records_.reads_record(kind) ||
+           welfare_.reads_record(kind) || scored_.reads_record(kind) ||
            is_kind_among<AuctionOpened, TaskAwarded, TaskPutOff, TaskHeld, TaskBegun, TaskLeft>(kind) ||
            is_kind_among<BidderPaid, TaskClosed>(kind);
   }
@@ -263,7 +260,6 @@ class AuctionOutcome final : public StreamedOutcome,
     waste_.observe(event);
     welfare_.observe(event);
     scored_.observe(event);
-    old_records_.observe(event);
     if (event.record->as<AuctionOpened>()) on_opened(event);
     if (const auto* awarded = event.record->as<TaskAwarded>()) on_awarded(event, *awarded);
     dispatch<TaskPutOff, TaskHeld, TaskBegun, TaskLeft, BidderPaid, TaskClosed>(
@@ -334,7 +330,8 @@ class AuctionOutcome final : public StreamedOutcome,
     const CapabilityAssessed* last = last_assessment_.get();
     if (!last || last->contracts != said.contracts || last->quality_calibration != said.quality_calibration ||
         last->performance_calibration != said.performance_calibration || last->reliability != said.reliability ||
-        last->failure != said.failure || last->risk != said.risk || last->task_name != said.task_name)
+        last->failure != said.failure || last->risk != said.risk || last->task_name != said.task_name ||
+        last->on_trial != said.on_trial)
       last_assessment_ = std::static_pointer_cast<const CapabilityAssessed>(event.record);
     auction->assessed.add(said.bidder, said.task_name, last_assessment_);
   }
@@ -565,6 +562,7 @@ class AuctionOutcome final : public StreamedOutcome,
       sink.key("assessment");
       sink.begin_object();
       sink.member("contracts", assessment.contracts);
+      if (assessment.on_trial) sink.member("on_trial", true);
       sink.member("quality_calibration", units(assessment.quality_calibration));
       sink.member("performance_calibration", units(assessment.performance_calibration));
       sink.member("reliability", units(assessment.reliability));
@@ -607,7 +605,6 @@ class AuctionOutcome final : public StreamedOutcome,
   AuctionWaste waste_;
   MarketWelfare welfare_;
   ScoredBidReader scored_;
-  OldRecords old_records_;
   std::map<std::string, std::uint64_t> sales_in_turn_;  ///< The key is the name of the sellers' group.
   std::shared_ptr<const CapabilityAssessed> last_assessment_;
   AuctionMap<Auction> auctions_;            ///< those that are listed

@@ -64,8 +64,10 @@ std::pair<BidLimit, std::string> why_infeasible(const AuctionTerms& terms, const
     const bool ability = criterion.of == Measure::quality || criterion.of == Measure::performance;
     if (said && !within(criterion, *said))
       return {ability ? BidLimit::ability : BidLimit::criteria, outside(criterion, *said)};
-    if (criterion.of == Measure::reliability && !within(criterion, assessment.reliability))
-      return {BidLimit::criteria, outside(criterion, assessment.reliability)};
+    // A trial affects only the score.
+    const Millionths reliability = assessment.own_reliability.value_or(assessment.reliability);
+    if (criterion.of == Measure::reliability && !within(criterion, reliability))
+      return {BidLimit::criteria, outside(criterion, reliability)};
   }
   return {};
 }

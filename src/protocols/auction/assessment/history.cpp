@@ -17,8 +17,7 @@ Millionths shortfall(Millionths promised, Millionths delivered) {
 Assessment History::assess(AgentId bidder) const {
   const auto known = tracks_.find(bidder);
   const Track& track = known == tracks_.end() ? stranger_ : known->second;
-  if (!track.assessment) track.assessment = assess(track);
-  Assessment assessment = *track.assessment;
+  Assessment assessment = cached_assessment(track);
   // A single breach may be an accident. It is forgiven once every known bidder could have had a turn.
   const bool forgiven = track.breaches.count == 1 && fulfilled_ - track.breaches.fulfilled > tracks_.size();
   assessment.forfeits_innovation = track.breaches.count > 0 && !forgiven;
@@ -26,8 +25,52 @@ Assessment History::assess(AgentId bidder) const {
   if (assessment.distrusted) {
     assessment.reliability = 0;
     assessment.failure = assessment.risk = kOne;
+  } else if (!recent_winners_.empty() && track.trials.is_on_trial(fulfilled_)) {
+    raise_for_trial(assessment);
   }
   return assessment;
+}
+
+const Assessment& History::cached_assessment(const Track& track) const {
+  if (!track.assessment) track.assessment = assess(track);
+  return *track.assessment;
+}
+
+/// The standard comes from past contracts and not from the present bids, so that no bid changes another's score.
+void History::raise_for_trial(Assessment& assessment) const {
+  if (!best_recent_) {
+    const auto of_winner = [this](AgentId winner) { return cached_assessment(tracks_.at(winner)); };
+    const auto reliability = [&](AgentId winner) { return of_winner(winner).reliability; };
+    best_recent_ = of_winner(*std::ranges::max_element(recent_winners_, {}, reliability));
+  }
+
+  const Assessment& best = *best_recent_;
+  assessment.own_reliability = assessment.reliability;
+  assessment.quality_calibration = std::max(assessment.quality_calibration, best.quality_calibration);
+  assessment.performance_calibration = std::max(assessment.performance_calibration, best.performance_calibration);
+  assessment.reliability = std::max(assessment.reliability, best.reliability);
+  assessment.failure = std::min(assessment.failure, best.failure);
+  assessment.risk = std::min(assessment.risk, best.risk);
+}
+
+void History::schedule_trials(const ContractEnded& contract, Track& track) {
+  const bool is_fulfilled = contract.end == ContractEnd::fulfilled;
+  const bool is_kept = is_fulfilled && contract.quality_delivered >= contract.quality_promised;
+
+  // Bidders without a contract share one schedule, so that a cheat gains no trial by a new name.
+  if (track.contracts == 0) {
+    track.trials = stranger_.trials;
+    if (is_kept) {
+      stranger_.trials = {};
+    } else {
+      stranger_.trials.note_contract(false, fulfilled_);
+    }
+  }
+  track.trials.note_contract(is_kept, fulfilled_);
+
+  if (is_fulfilled) recent_winners_.push_back(contract.bidder);
+  if (recent_winners_.size() > TrialSchedule::kContracts) recent_winners_.pop_front();
+  best_recent_.reset();
 }
 
 /// The rate of accidents is measured, so that a lossy network does not discredit its honest bidders.
@@ -61,6 +104,7 @@ Assessment History::assess(const Track& own) const {
 void History::learn(const ContractEnded& contract, std::uint64_t latest_auction) {
   if (contract.end == ContractEnd::declined || contract.end == ContractEnd::called_off) return;
   Track& track = tracks_[contract.bidder];
+  if (learning_.has_trials) schedule_trials(contract, track);
   if (Breaches& breaches = track.breaches; contract.end == ContractEnd::fulfilled) {
     fulfilled_++;
     breaches = {.has_fulfilled = true};

@@ -13,6 +13,7 @@ Assessment BidderRecords::assess(AgentId bidder, const std::string& task_name) c
     own.reliability = overall.reliability;
     own.failure = overall.failure;
     own.risk = overall.risk;
+    own.own_reliability.reset();
   }
   return own;
 }

@@ -38,6 +38,7 @@ CapabilityAssessed assessed_event(std::uint64_t auction, AgentId bidder, const A
   event.reliability = assessment.reliability;
   event.failure = assessment.failure;
   event.risk = assessment.risk;
+  if (assessment.own_reliability) event.on_trial = true;
   return event;
 }
 

@@ -170,9 +170,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"no_workload", AdvisoryLevels::note, "Clients lack a workload.", "`group`"},
     {"not_counted", AdvisoryLevels::note,
      "The metrics of a sweep's run [leave out work](results.md#work-that-is-not-counted).", "`work`, `not_counted`"},
-    {"old_records", AdvisoryLevels::note,
-     "[Old records](auction-rules.md#capability-assessment) made many auctions dearer.",
-     "`group`, `auctions`, `extra_cost`"},
     {"one_instance", AdvisoryLevels::note,
      "A user's protocol does not say which groups it uses, so they are judged as [one "
      "instance](instances.md#how-groups-form-instances).",

@@ -107,11 +107,14 @@ struct CapabilityAssessed : RecordOf<CapabilityAssessed> {
   Millionths risk = 0;     ///< the expected loss in the worst cases
   /// With `records: per_task`, the name of the tasks that it is about. `contracts` then counts only those.
   std::optional<std::string> task_name{};
+  /// Present if the bidder's record is old, so that its estimates are raised to those of the best recent winner.
+  std::optional<bool> on_trial{};
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("bidder", self.bidder);
     optional_part(field, "task_name", self.task_name);
     field("contracts", self.contracts);
+    optional_part(field, "on_trial", self.on_trial);
     field("quality_calibration", self.quality_calibration);
     field("performance_calibration", self.performance_calibration);
     field("reliability", self.reliability);

@@ -7,8 +7,11 @@
 // Those estimates move slowly, so a low price would outweigh them for ever. A bidder is therefore *distrusted* once it
 // has broken more contracts in a row than accidents explain, and nothing that it promises counts. If it has ever
 // fulfilled a contract, the cause may pass, so it is tried again after a time that grows with each further failure.
+//
+// Any other bidder without a recent contract gets a *trial* (trial_schedule.hpp).
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 
@@ -16,6 +19,7 @@
 #include "protocols/auction/assessment/predictor.hpp"
 #include "protocols/auction/assessment/reliability.hpp"
 #include "protocols/auction/assessment/risk.hpp"
+#include "protocols/auction/assessment/trial_schedule.hpp"
 #include "words/auction/events.hpp"
 
 namespace conclave {
@@ -26,6 +30,7 @@ struct Learning {
   Millionths memory = 950'000;     ///< share of its weight that an outcome keeps with each later one
   Millionths caution = kOne;       ///< standard deviations below the mean that reliability is taken at
   Millionths risk_tail = 800'000;  ///< alpha: risk is the mean loss of the worst 1 - alpha
+  bool has_trials = false;
 };
 
 struct Assessment {
@@ -37,6 +42,8 @@ struct Assessment {
   Millionths risk = 0;
   bool forfeits_innovation = false;  ///< because its last contract was broken
   bool distrusted = false;
+  /// Present during a trial, when the estimates above are no worse than those of the best recent winner.
+  std::optional<Millionths> own_reliability{};
 };
 
 /// Contracts for which a bidder counts as new.
@@ -68,10 +75,14 @@ class History {
     Calibration quality;
     Calibration performance;
     LossHistory losses;
+    TrialSchedule trials;
     Millionths unknown = kOne;                       ///< share of the newcomers' record that still replaces its own
     mutable std::optional<Assessment> assessment{};  ///< until its record or that of the newcomers changes
   };
   Assessment assess(const Track& own) const;
+  const Assessment& cached_assessment(const Track& track) const;
+  void raise_for_trial(Assessment& assessment) const;
+  void schedule_trials(const ContractEnded& contract, Track& track);
   bool distrusts(const Breaches& breaches) const;
   void record(const ContractEnded& contract, Track& track) const;
 
@@ -79,6 +90,8 @@ class History {
   std::map<AgentId, Track> tracks_;
   Track stranger_;   ///< of every bidder without a contract
   Track newcomers_;  ///< the first kNewUntil contracts of each bidder
+  std::deque<AgentId> recent_winners_;  ///< The bidders of the latest fulfilled contracts, if there are trials.
+  mutable std::optional<Assessment> best_recent_;  ///< That of the most reliable of them, until the next contract.
   InnovationArchive archive_;
   std::uint64_t fulfilled_ = 0;  ///< contracts of all bidders
   std::uint64_t accidents_ = 0;  ///< breaches that directly followed a fulfilled contract of their bidder
