@@ -42,6 +42,10 @@ bool is_given(const Value& written, std::string_view option) {
   const Value* value = written.find(option.substr(0, dot));
   if (!value) return false;
 
+  // An option of a table's rows is given if any row has it.
+  if (dot != std::string_view::npos && !value->items.empty() && value->items.front().is_map())
+    return std::ranges::any_of(value->items, [&](const Value& row) { return is_given(row, option.substr(dot + 1)); });
+
   // A section may have a short form, such as a single word, which sets all of it.
   return dot == std::string_view::npos || !value->is_map() || is_given(*value, option.substr(dot + 1));
 }

@@ -9,6 +9,7 @@
 #include "core/options/keyed_list.hpp"
 #include "core/setting_scope.hpp"
 #include "core/text/join_text.hpp"
+#include "protocols/auction/market_scales.hpp"
 #include "protocols/auction/selling/price_rounds.hpp"
 
 namespace conclave {
@@ -58,8 +59,12 @@ CriterionOptions criterion_defaults(Measure measure) {
     case Measure::performance:
       options.unit = "Mf";
       options.most = Factor::of(kDefaultPerformanceMost);
+      options.scaled_to_tasks = true;
       break;
     case Measure::quality:
+      options.unit = "share";
+      options.scaled_to_tasks = true;
+      break;
     case Measure::reliability:
     case Measure::innovation: options.unit = "share"; break;
     case Measure::custom: break;
@@ -121,6 +126,25 @@ void set_derived_bound(const CriterionOptions& options, Millionths most, Criteri
   if (!options.ideal && options.better == Better::higher) criterion.ideal = most;
 }
 
+/// Returns the `most` of a criterion that states none. A scale that ends below the criterion's own values is not used.
+Millionths derived_bound(const AuctioneerOptions& options, const CriterionOptions& criterion) {
+  if (criterion.of == Measure::completion) return millionths(Factor{Factor::kMost});
+
+  const Factor ideal = criterion.ideal.value_or(criterion.least);
+  if (criterion.of == Measure::cost) {
+    const Factor scale = options.scales.cost.value_or(Factor());
+    return millionths(scale > criterion.least ? std::max(scale, ideal)
+                                              : std::max(options.highest_reserve(), criterion.most));
+  }
+
+  Factor scale = criterion.most;
+  if (criterion.of == Measure::quality) scale = options.scales.quality.value_or(scale);
+  if (criterion.of == Measure::performance && options.scales.performance)
+    scale = Factor{options.scales.performance->flops};  // An operation is a millionth of an Mf.
+  return scale > criterion.least ? millionths(std::max(scale, ideal))
+                                 : std::max(2 * millionths(criterion.least), millionths(ideal));
+}
+
 std::string_view measure_name(const CriterionOptions& criterion) {
   return criterion.of == Measure::custom ? std::string_view(criterion.of.custom.name) : name(criterion.of.measure);
 }
@@ -161,13 +185,13 @@ AuctionTerms terms_with_criteria(const AuctioneerOptions& options, const std::ve
                      .epsilon = millionths(options.epsilon),
                      .must_buy = options.must_buy};
 
-  Factor highest;
-  for (const TaskOptions& task : options.tasks) highest = std::max(highest, task.reserve);
   for (const CriterionOptions& each : criteria) {
     Criterion& criterion = terms.criteria.emplace_back(each.criterion());
-    if (each.of == Measure::cost) criterion.most = std::max(criterion.most, millionths(highest));
-    if (each.scaled_to_tasks)
-      set_derived_bound(each, each.of == Measure::cost ? criterion.most : millionths(Factor{Factor::kMost}), criterion);
+    if (each.scaled_to_tasks) {
+      set_derived_bound(each, derived_bound(options, each), criterion);
+    } else if (each.of == Measure::cost) {
+      criterion.most = std::max(criterion.most, millionths(options.highest_reserve()));
+    }
   }
 
   normalise_weights(terms.criteria);
@@ -175,10 +199,8 @@ AuctionTerms terms_with_criteria(const AuctioneerOptions& options, const std::ve
 }
 
 Value written_usual_criteria() {
-  Value cost = Value::map(), all = Value::map();
-  cost.set("weight", Value::scalar("0.4"));
-  cost.set("most", ParamType<Factor>::write(TaskOptions().reserve));
-  all.set("cost", std::move(cost));
+  Value all = Value::map();
+  all.set("cost", Value::scalar("0.4"));
   for (const auto& [measure, weight] :
        {std::pair("quality", "0.2"), {"performance", "0.1"}, {"reliability", "0.2"}, {"innovation", "0.1"}})
     all.set(measure, Value::scalar(weight));
@@ -266,9 +288,9 @@ const ParamTable& CriterionOptions::params() {
                "whether lower or higher values are better. By default lower for cost and completion")
           .add("least", &CriterionOptions::least, "lower bound; a bid outside the bounds is not considered")
           .add("most", &CriterionOptions::most,
-               "upper bound; for cost it is at least the highest reserve. By default 2000 for performance, `limit` for "
-               "experience, and the longest `within` of the auction's tasks for completion. A completion that is "
-               "listed with its `unit` has 1 while the bids fit into that")
+               "upper bound; a stated one for cost is raised to the highest reserve. By default that of `scales`, "
+               "`limit` for experience, and the longest `within` of the auction's tasks for completion. A completion "
+               "that is listed with its `unit` has 1 while the bids fit into that")
           .add("ideal", &CriterionOptions::ideal, "for spotis: the best value; by default the better bound")
           .only_if("scoring is spotis")
           .add("weight", &CriterionOptions::weight,
@@ -333,6 +355,20 @@ const ParamTable& TaskOptions::params() {
   return table;
 }
 
+const ParamTable& ScaleOptions::params() {
+  static const auto table =
+      Params<ScaleOptions>()
+          .add("cost", &ScaleOptions::cost,
+               "by default the highest `reserve` if a task states one, and otherwise the highest cost of a bidder. A "
+               "higher price is still considered, and its part of the score is negative",
+               {.least = Factor{1}})
+          .add("quality", &ScaleOptions::quality, "by default 1, or the highest quality of a bidder if that is more",
+               {.least = Factor{1}})
+          .add("performance", &ScaleOptions::performance, "by default the speed of the fastest bidder",
+               {.least = ComputeSpeed{1}});
+  return table;
+}
+
 std::optional<GroupNames> ParamType<GroupNames>::read(const Value& value, Diagnostics& diagnostics) {
   if (value.is_scalar()) return GroupNames{{value.text}};
   std::optional<std::vector<std::string>> names = ParamType<std::vector<std::string>>::read(value, diagnostics);
@@ -367,6 +403,11 @@ constexpr const char* kDataWithinHelp =
     "timeout for the transfer of a task's input, and for that of its result. By default 2s plus twice the time for "
     "the data of all contracts at once, up to 1min, and at least twice that for a whole lot. Each further call for a "
     "task multiplies it by 4, up to 1min. In `auctioned`, an estimate for the data of each task is added";
+constexpr const char* kRiskAversionHelp =
+    "score that is subtracted for a certain total loss. For scores in money, by default a thousandth of `scales.cost`";
+constexpr const char* kEpsilonHelp =
+    "for bertsekas: the minimum price decrement. By default a thousandth of the highest `reserve`, or a hundredth of "
+    "`scales.cost` if that is less and no task has `due`";
 constexpr const char* kRecordsHelp =
     "`per_task` assesses a bidder's quality, speed and reliability separately for each `name` in `tasks`; "
     "`per_bidder` by default";
@@ -383,6 +424,7 @@ const ParamTable& AuctioneerOptions::params() {
           .only_if("the mechanism chooses by score", chooses_by_score)
           .add("criteria", &Self::criteria,
                "the measures that are scored, with their weights, such as `{ cost: 0.6, quality: 0.4 }`")
+          .add("scales", &Self::scales, "the `most` of the criteria that state none, also of those of a task")
           .add("tasks", &Self::tasks, "task descriptions, used in turn for each request and each place in its lot")
           .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
           .add("bid_window", &Self::bid_window, kBidWindowHelp, {.least = Duration(1)})
@@ -410,11 +452,11 @@ const ParamTable& AuctioneerOptions::params() {
                "time that a result may arrive after its contract has ended. By default at least twice the one-way "
                "delay, including queueing behind another auction")
           .add("tolerance", &Self::tolerance, "amount by which delivered quality may be below the promised quality")
-          .add("risk_aversion", &Self::risk_aversion, "score that is subtracted for a certain total loss")
+          .add("risk_aversion", &Self::risk_aversion, kRiskAversionHelp)
           .only_if("the mechanism chooses by score", chooses_by_score)
           .add("must_buy", &Self::must_buy,
                "accept the best bid even if it costs more than it is worth; false needs scores in money")
-          .add("epsilon", &Self::epsilon, "for bertsekas: the minimum price decrement", {.least = Factor{1}})
+          .add("epsilon", &Self::epsilon, kEpsilonHelp, {.least = Factor{1}})
           .only_if("the mechanism bids in rounds, as `bertsekas` does", bids_in_rounds)
           .add("round", &Self::round,
                "for bertsekas: duration of a round. By default at least twice the time that a price quote and all "
@@ -598,6 +640,7 @@ void AuctioneerOptions::check(const AuctioneerOptions& options, const Deployment
                               Diagnostics& diagnostics) {
   check_groups(options.bidders, deployment.roster, written, diagnostics);
   check_criteria(options, written, diagnostics);
+  check_scales(options, written, diagnostics);
   if (options.tasks.empty()) diagnostics.error(place(written, "tasks"), "there are no tasks");
   for (const TaskOptions& task : options.tasks) check_task_measures(options, task.criteria, diagnostics);
   check_rules(options, written, diagnostics);
@@ -610,8 +653,9 @@ Duration AuctioneerOptions::bidding_most() const {
   if (!make_mechanism()->in_rounds()) return std::chrono::milliseconds(100);
   // In each round but the last ones some price falls by epsilon.
   std::uint64_t reserves = 0;
-  for (std::uint32_t i = 0; i < lot; i++) reserves += tasks[i % tasks.size()].reserve.millionths / kOne + 1;
-  const double rounds = static_cast<double>(reserves) / epsilon.value() + PriceRounds::kQuietRounds + 1;
+  for (std::uint32_t i = 0; i < lot; i++) reserves += tasks[i % tasks.size()].reserve.millionths;
+  const std::uint64_t decrements = (reserves + reserves / 100) / epsilon.millionths;  // with 1% for lost bids
+  const double rounds = static_cast<double>(decrements) + PriceRounds::kQuietRounds + 1;
   double most = static_cast<double>(kWindowMost / round);
   // The prices of a lot can fall for so long that no time would be left for the work, or for another call.
   for (const TaskOptions& task : tasks)
@@ -626,6 +670,12 @@ std::vector<AgentRange> AuctioneerOptions::asked(const Roster& roster) const {
   for (const std::string& name : bidders.names) groups.push_back(roster.find(name)->agents);
   std::sort(groups.begin(), groups.end(), [](AgentRange a, AgentRange b) { return a.first < b.first; });
   return groups;
+}
+
+Factor AuctioneerOptions::highest_reserve() const {
+  Factor highest;
+  for (const TaskOptions& task : tasks) highest = std::max(highest, task.reserve);
+  return highest;
 }
 
 AuctionTerms AuctioneerOptions::terms() const {

@@ -128,7 +128,7 @@ class Column(typing.Protocol):
     of: the name of the measure, such as `cost`.
     higher_is_better: the direction in which the measure improves.
     least: the lower bound; a bid outside the bounds is not considered.
-    most: the upper bound.
+    most: the upper bound, which only a price can exceed.
     ideal: the best value within the bounds.
     weight: its weight; the weights of all criteria sum to 1.
     worth: the money that one unit is worth, for quasi-linear scoring.

@@ -269,9 +269,8 @@ class Warnings(CliTest):
 
     def test_machines_that_do_not_fit_the_bounds(self):
         self.assertEqual([], self.run_with("second_price", 1, 2, 2, 2, 2.5))
-        refused, equal = self.run_with("second_price", 1, 1, 2, 3, 4)
+        [refused] = self.run_with("second_price", 1, 1, 2, 3, 4)
         self.assertIn("no bid of bidder[0]: their machines do not reach the bound of `performance`, 1500 Mf", refused)
-        self.assertIn("machines of bidder[2] and bidder[3] to be equal", equal)
 
     def test_a_strategy_that_is_not_computed_for_the_mechanism(self):
         self.assertIn("no equilibrium is known for `contract_net`", "".join(self.run_with("contract_net", 2, 2, 2, 2, 2)))

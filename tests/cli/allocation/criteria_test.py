@@ -46,8 +46,8 @@ class Criteria(CliTest):
         usual = "quality: 0.2, performance: 0.1, reliability: 0.2, innovation: 0.1"
         listed = "[{ of: cost, weight: 1, most: 300 }, { of: quality, weight: 2 }]"
         for stated, setting, meant in (
-                (None, ".cost=0.9", f"{{ cost: {{ weight: 0.9, most: 100 }}, {usual} }}"),
-                (None, ".completion=1", f"{{ cost: {{ weight: 0.4, most: 100 }}, {usual}, completion: 1 }}"),
+                (None, ".cost=0.9", f"{{ cost: 0.9, {usual} }}"),
+                (None, ".completion=1", f"{{ cost: 0.4, {usual}, completion: 1 }}"),
                 (None, "={ cost: 1 }", "{ cost: 1 }"),
                 ("{ cost: { weight: 3, most: 300 }, quality: 2 }", ".cost=1", listed),
                 ("{ cost: 1, quality: 2 }", ".cost.most=300", listed),
@@ -97,7 +97,8 @@ class Criteria(CliTest):
         self.assertIn("criteria.quality = 2 (stated)", ranking.stdout, ranking.stderr)
 
     def test_small_prices_are_noted_unless_they_count(self):
-        for options, reserve, note in (("", 1, "hardly counts"), ("scoring: min_max", 1, ""), ("mechanism: first_price", 1, ""),
+        for options, reserve, note in (("", 100, "hardly counts"), ("", 1, ""),
+                                       ("scoring: min_max", 100, ""), ("mechanism: first_price", 100, ""),
                                        ("criteria: { cost: 1 }", 1, ""), ("criteria: { cost: 1 }, risk_aversion: 0", 100, ""),
                                        ("criteria: { cost: { weight: 1, most: 1 } }", 2, "`most` has no effect")):
             with self.subTest(options, reserve=reserve):

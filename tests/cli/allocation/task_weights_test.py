@@ -54,7 +54,7 @@ agents:
         bids = result["outcome"]["auction"]["auctions"][1]["bids"]
         for bid, cost, quality in zip(bids, COSTS, QUALITIES, strict=True):
             believed = quality * bid["assessment"]["quality_calibration"]
-            self.assertAlmostEqual(0.25 * (1 - cost / 100) + 0.75 * believed, bid["score"], delta=1e-5)
+            self.assertAlmostEqual(0.25 * (1 - cost / max(COSTS)) + 0.75 * believed, bid["score"], delta=1e-5)
         self.assertEqual(("bidder[1]", 30), self.awards(result)[1])
 
     def test_a_row_has_the_promises_of_its_bid_whatever_is_scored(self):
@@ -83,12 +83,12 @@ agents:
                 self.assertRegex("\n".join(result["notes"]), r"tasks\.criteria` .*has no effect")
                 self.assertEqual(self.market("", options)["fingerprint"], result["fingerprint"])
 
-    def test_the_scale_of_a_measure_that_only_a_task_names_is_watched(self):
+    def test_the_scale_of_a_measure_that_only_a_task_names_follows_the_bidders(self):
         result = self.market("{ quality: 1 }", qualities=(0.4, 0.8, 9))
-        self.assertIn("raise its `most` in `criteria`", "\n".join(result["warnings"]))
-
-        result = self.market("{ quality: 1 }", "criteria: { cost: 1, quality: { weight: 0, most: 10 } }", qualities=(0.4, 0.8, 9))
         self.assertEqual(([], ("bidder[2]", 60)), (result["warnings"], self.awards(result)[1]))
+
+        result = self.market("{ quality: 1 }", "criteria: { cost: 1, quality: { weight: 0, most: 1 } }", qualities=(0.4, 0.8, 9))
+        self.assertIn("raise its `most` in `criteria`", "\n".join(result["warnings"]))
 
     def test_mistakes_have_a_position_and_a_remedy(self):
         for audit, error in (("{ qualty: 1 }", r"4:70(.|\n)*did you mean `quality`"), ("{ cost: 0 }", "no criterion has"),

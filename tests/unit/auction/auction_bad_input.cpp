@@ -44,8 +44,8 @@ TEST_CASE("auctioneer: criteria need weights, and bounds with something between 
   };
   CHECK(errors_of(criteria("{ of: quality, unit: share, weight: 0.5 }")).empty());
   CHECK(errors_of(criteria("{ of: quality, weight: 0.4 }")).empty());
-  check_refused(errors_of(criteria("{ of: quality, unit: share, weight: 0.5, least: 1 }")), "are empty: 1 to 1");
-  check_refused(errors_of(criteria("{ of: quality, unit: share, weight: 0.5, ideal: 2 }")), "outside of its bounds");
+  check_refused(errors_of(criteria("{ of: quality, weight: 0.5, least: 1, most: 1 }")), "are empty: 1 to 1");
+  check_refused(errors_of(criteria("{ of: quality, weight: 0.5, most: 1, ideal: 2 }")), "outside of its bounds");
   check_refused(errors_of(criteria("{ of: cost, unit: EUR, weight: 0.5, most: 100 }")), "two criteria of cost");
   check_refused(errors_of(criteria("{ of: quality }")), "missing key `weight`");
 }

@@ -31,8 +31,9 @@ bool of_bidder(Measure measure) {
   return measure == Measure::cost || measure == Measure::quality || measure == Measure::performance;
 }
 
-/// No machine is too fast: performance beyond the better bound counts as the bound.
+/// No machine is too fast: performance beyond the better bound counts as the bound. Only the reserve limits a price.
 bool within(const Criterion& criterion, Millionths value) {
+  if (criterion.of == Measure::cost) return criterion.least <= value;
   if (criterion.of == Measure::performance)
     return criterion.better == Better::higher ? criterion.least <= value : value <= criterion.most;
   return criterion.least <= value && value <= criterion.most;
@@ -80,7 +81,7 @@ Millionths expected(const AuctionTerms& terms, const Criterion& criterion, const
   };
   Millionths value = 0;
   switch (criterion.of) {
-    case Measure::cost: value = offer.price; break;
+    case Measure::cost: return offer.price;
     case Measure::quality: value = corrected(offer.quality, assessment.quality_calibration); break;
     case Measure::performance: value = corrected(offer.performance, assessment.performance_calibration); break;
     case Measure::reliability: value = assessment.reliability; break;
@@ -203,8 +204,6 @@ bool may_enter_round(const AuctionTerms& terms, const AuctionTask& task, AgentId
   Evaluated bid;
   bid.bidder = bidder;
   bid.offer = offer;
-  for (const Criterion& criterion : terms.criteria)
-    if (criterion.of == Measure::cost) bid.offer.price = std::min(bid.offer.price, criterion.most);
   if (why_infeasible(terms, task, bid.offer, assessment).first != BidLimit::none) return false;
   if (!custom.empty()) bid.measured.resize(terms.criteria.size());
   measure_custom(terms, task, assessment, custom, bid);

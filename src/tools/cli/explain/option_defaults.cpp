@@ -27,7 +27,8 @@ constexpr std::pair<std::string_view, std::string_view> kDerivedOptions[] = {
      "adapt_batches appends_in_flight batch_bytes election_spread election_timeout entries_in_flight "
      "entries_per_append first_election_timeout heartbeat"},
     {"consensus_client", "extend_retry outstanding retry"},
-    {"auctioneer", "answer_within bid_window busy_wait data_within grace recalls round shortest_window"},
+    {"auctioneer",
+     "answer_within bid_window busy_wait data_within epsilon grace recalls risk_aversion round scales shortest_window"},
     {"auctioned", "backoff"},
     {"bidder", "margin patience"},
     {"cbba", "heartbeat round silence"},

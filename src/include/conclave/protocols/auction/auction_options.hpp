@@ -75,7 +75,8 @@ struct CriterionOptions {
   Factor worth;
   Curve curve = Curve::linear;
   Missing missing = Missing::refused;
-  bool scaled_to_tasks = false;  ///< a cost or completion without `most`, which then follows `reserve` or `within`
+  /// It has no `most`, which then follows `scales`, or `within` for a completion.
+  bool scaled_to_tasks = false;
   /// Such a completion that is listed with its `unit`. Its scale is 1 s while the bids fit into that.
   bool prefers_one_second = false;
   static const ParamTable& params();
@@ -109,6 +110,14 @@ struct TaskOptions {
   std::optional<std::uint32_t> priority{};
   static const ParamTable& params();
   Duration plain_within() const { return given_within.value_or(within); }
+};
+
+/// The `most` of the criteria that state none. Each is derived if it is absent (market_scales.hpp).
+struct ScaleOptions {
+  std::optional<Factor> cost;
+  std::optional<Factor> quality;
+  std::optional<ComputeSpeed> performance;
+  static const ParamTable& params();
 };
 
 /// One group, or several that compete with each other.
@@ -158,6 +167,7 @@ struct AuctioneerOptions {
   std::optional<bool> close_early{};
   std::optional<Duration> shortest_window{};  ///< derived, unless the window is given
   std::optional<RecordScope> records{};
+  ScaleOptions scales{};
 
   static const ParamTable& params();
   /// What one option alone cannot tell.
@@ -173,6 +183,7 @@ struct AuctioneerOptions {
   std::unique_ptr<Mechanism> make_mechanism() const { return make_by_name<MechanismCatalog>(mechanism.published()); }
   /// Whom it asks, in the order of their numbers. Requires that the groups exist.
   std::vector<AgentRange> asked(const Roster& roster) const;
+  Factor highest_reserve() const;
   /// The weights sum to 1. A completion without `most` has no upper bound yet.
   AuctionTerms terms() const;
   /// The same with the weights of a task that has its own `criteria`.

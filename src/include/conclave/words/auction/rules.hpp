@@ -31,7 +31,7 @@ struct Scores {
 class ScoringRule {
  public:
   virtual ~ScoringRule() = default;
-  /// Requires that every measure lies within the bounds of its criterion.
+  /// Requires that every measure lies within the bounds of its criterion. Only a price can exceed `most`.
   virtual Scores score(const std::vector<Criterion>& criteria, const CriteriaMatrix& measured) const = 0;
   /// True if a bid's score does not depend on the other bids, so that deleting a losing bid changes nothing.
   virtual bool independent() const { return true; }

@@ -1,0 +1,16 @@
+// The defaults that have a unit of money, quality or speed. They follow the scenario, so that its units do not choose
+// the winner. They do not follow the bids, because no bid may change another's score.
+#pragma once
+
+#include "core/derivation.hpp"
+#include "protocols/auction/auction_options.hpp"
+
+namespace conclave {
+
+/// Derives `scales`, and with them `risk_aversion` and `epsilon`. derive_timers() must follow it.
+void derive_scales(AuctioneerOptions& options, const Deployment& deployment, Derivation& derivation);
+
+/// Reports a stated scale of cost on which the score of a price near the reserve would overflow.
+void check_scales(const AuctioneerOptions& options, const Value& written, Diagnostics& diagnostics);
+
+}  // namespace conclave
