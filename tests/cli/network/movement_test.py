@@ -228,7 +228,7 @@ class MovementTest(CliTest):
         peers = group("gossip_peer", 4, {"at": [[0, 0], [9, 0], [50, 0], [99, 0]], "speed": 1}, layers=["flood"], messages=1)
         result = self.simulate(peers, group("cbba", 1, {"at": [[5, 5]]}, "b", travel="tour"), radio={"within": 10},
                                checks=["coverage"])
-        self.assertLessEqual({"mostly_excused", "default_scale", "no_effect"}, {each["kind"] for each in result["advisories"]})
+        self.assertLessEqual({"mostly_excused", "no_effect"}, {each["kind"] for each in result["advisories"]})
 
     @in_both_sizes
     def test_cbba_does_each_task_at_its_place(self):

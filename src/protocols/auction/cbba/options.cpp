@@ -82,8 +82,9 @@ const ParamTable& CbbaOptions::params() {
           .add("operations", &Options::operations, "work of a task on its agent's host, for example `2Gf`")
           .add("travel", &Options::travel,
                "none: no travel; shuttle: return home after each task; tour: travel from task to task")
-          .add("crossing", &Options::crossing,
-               "travel time per unit of distance; random homes and tasks lie in the unit square")
+          .add("crossing", &Options::given_crossing,
+               "travel time per unit of distance. By default 10s for the longer side of the group's `places`; without "
+               "those, random homes and tasks lie in the unit square")
           .only_if("travel is not none")
           .add("half_life", &Options::half_life,
                "a task that is reached this much later is worth half; the work of earlier tasks delays it too. By "

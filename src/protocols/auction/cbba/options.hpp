@@ -128,6 +128,7 @@ struct CbbaOptions : CbbaRules {
   BundleTasks tasks;
   TableOf<BundleMember> members;
   CostTable costs;
+  std::optional<Duration> given_crossing{};  ///< the option `crossing`
 
   static const ParamTable& params();
   static void check(const CbbaOptions& options, const Deployment& deployment, const Value& written,

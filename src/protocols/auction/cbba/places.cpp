@@ -1,6 +1,7 @@
 #include "protocols/auction/cbba/places.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 
 #include "protocols/auction/cbba/options.hpp"
@@ -9,16 +10,18 @@ namespace conclave {
 
 namespace {
 
-/// CBBA's defaults suit the unit square, and a group's own places may have any scale.
-void note_unit_square(const CbbaOptions& options, const GroupPlaces& places, Diagnostics& diagnostics) {
-  const auto has_place = [](const BundleTask& task) { return task.x || task.y; };
-  if (!places.area && (options.tasks.list.empty() || !std::ranges::all_of(options.tasks.list, has_place)))
-    diagnostics.note("default_scale", "without `places.area`, CBBA's random tasks lie in the unit square",
-                     {{"option", "area"}});
-  if (places.speed == 0 && options.crossing == CbbaOptions().crossing)
-    diagnostics.note("default_scale",
-                     "without `places.speed`, CBBA's robots need " + text(options.crossing) + " for a distance of 1",
-                     {{"option", "speed"}});
+/// Returns the largest coordinates of the group's given places and of its tasks, without their signs.
+Point2 extent_of_places(const CbbaOptions& options, const GroupPlaces& places) {
+  Point2 extent;
+  const auto cover = [&extent](Point2 point) {
+    extent = {std::max(extent.x, std::abs(point.x)), std::max(extent.y, std::abs(point.y))};
+  };
+
+  for (const AgentTrack& track : places.given)
+    for (const Waypoint& point : track.points) cover(point.place);
+  for (const BundleTask& task : options.tasks.list)
+    if (const std::optional<Place> place = place_at(task.x, task.y)) cover(to_point(*place));
+  return extent;
 }
 
 }  // namespace
@@ -30,7 +33,11 @@ void add_cbba_places(const Value& resolved, const Value& written, std::optional<
   CbbaOptions::params().read(resolved, &options, reported_before);
   if (options.travel == Travel::none) return;
 
-  if (places) note_unit_square(options, *places, diagnostics);
+  // The defaults suit the unit square, and a group's own places may have any scale.
+  if (places && !places->area) {
+    const Point2 extent = extent_of_places(options, *places);
+    if (extent.x + extent.y > 0) places->area = extent;
+  }
   GroupPlaces& own = places ? *places : places.emplace();
   if (own.motion == GroupPlaces::Motion::random_waypoints || own.motion == GroupPlaces::Motion::recorded)
     diagnostics.error(written.at, "with `travel` the agents steer, but their `places` prescribe their tracks",
@@ -38,9 +45,11 @@ void add_cbba_places(const Value& resolved, const Value& written, std::optional<
   own.motion = GroupPlaces::Motion::steered;
 
   if (own.speed == 0) {
-    const auto crossing_ns = static_cast<double>(options.crossing.count());
+    const double side = own.area ? std::max(own.area->x, own.area->y) : 1;
+    const double crossing_ns = options.given_crossing ? static_cast<double>(options.given_crossing->count())
+                                                      : static_cast<double>(options.crossing.count()) / side;
     own.speed = crossing_ns > 0 ? 1e9 / crossing_ns : std::numeric_limits<double>::infinity();
-  } else if (options.crossing != CbbaOptions().crossing) {
+  } else if (options.given_crossing.value_or(options.crossing) != options.crossing) {
     diagnostics.error(written.at, "`crossing` beside `places.speed`", "expected one of them");
   }
 

@@ -63,7 +63,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "`option`, `waited_ns`; `stalls`, `busy_ns` and `bottleneck`, or `requests`; `without_peak_ns`"},
     {"deadline_extended", AdvisoryLevels::warning, "A membership check inferred a later deadline."},
     {"deadlocked_tasks", AdvisoryLevels::warning, "Python tasks wait for each other."},
-    {"default_scale", AdvisoryLevels::note, "CBBA has `places`, but uses a default for the unit square.", "`option`"},
     {"default_thread_pool", AdvisoryLevels::note,
      "Functions waited for a thread pool whose real size depends on the machine."},
     {"discarded_exception", AdvisoryLevels::note, "The exception of a Python task was discarded."},
