@@ -11,7 +11,9 @@ LOT_SOLVED_MOST = 8
 
 
 def worth(task, bid):
-    if "quasi_linear" not in task["call"].terms["scoring"]:
+    terms = task["call"].terms
+    valued = any(each["worth"] for each in terms["criteria"] if each["of"] in (QUALITY, PERFORMANCE))
+    if "quasi_linear" not in terms["scoring"] or not valued:
         return task["reserve"]
     return sum(each["worth"] * ({QUALITY: bid.quality, PERFORMANCE: bid.performance}.get(each["of"], each["least"]) / MILLION)
                ** (0.5 if each["curve"] else 1) for each in task["call"].terms["criteria"] if each["of"] != COST)
@@ -24,7 +26,9 @@ def money(run, tasks):
     paid = sum(earned.values())
     for each in run.events("task_left"):
         earned[run.names[each.by]] -= each.executed * bids[each.auctioneer, each.task, each.by].cost / MILLION
-    kept = sum(round(worth(tasks[each.by, each.task], bids[each.by, each.task, each.bidder]))
+    ended = last(run.events("contract_ended"), "by", "task")
+    kept = sum(round(worth(tasks[each.by, each.task], Event(bids[each.by, each.task, each.bidder],
+                                                            quality=ended[each.by, each.task].quality_delivered)))
                for each in run.events("task_closed") if each.done) / MILLION - paid
     return {"paid": paid, "earned": earned, "kept": kept, "welfare": kept + sum(earned.values())}
 
@@ -168,8 +172,9 @@ def unpaid_executions(run, started):
 
 
 def waste(run, tasks, started, unpaid):
-    awards = run.events("task_awarded")
-    found = {"repeated_calls": len(run.events("task_put_off")), "fallback_awards": len(awards) - len(first(awards, "by", "task")),
+    passed_on = sum(one.bidder != later.bidder for awards in grouped(run.events("task_awarded"), "by", "task").values()
+                    for one, later in zip(awards, awards[1:]))
+    found = {"repeated_calls": len(run.events("task_put_off")), "fallback_awards": passed_on,
              "repeated_executions": len(started) - len(first(started, "auctioneer", "task")), "unpaid_executions": len(unpaid),
              "unpaid_ns": Between(0, sum(each.until - each.t + 1 for each in unpaid)),  # shared cores make it less
              "accusations": len(run.events("accused")),
