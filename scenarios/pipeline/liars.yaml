@@ -61,3 +61,6 @@ checks:
   - delivery_integrity
   - no_duplication
   - fifo_order
+expect:
+  because: each task that the manager keeps waits for `task_timeout`, for which the root's prediction does not allow
+  checks: { prediction: fail }
