@@ -36,7 +36,7 @@ void add_cbba_places(const Value& resolved, const Value& written, std::optional<
   // The defaults suit the unit square, and a group's own places may have any scale.
   if (places && !places->area) {
     const Point2 extent = extent_of_places(options, *places);
-    if (extent.x + extent.y > 0) places->area = extent;
+    if (std::max(extent.x, extent.y) > 1) places->area = extent;
   }
   GroupPlaces& own = places ? *places : places.emplace();
   if (own.motion == GroupPlaces::Motion::random_waypoints || own.motion == GroupPlaces::Motion::recorded)
