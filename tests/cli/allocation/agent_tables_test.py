@@ -153,11 +153,11 @@ class AgentTables(CliTest):
                                  self.fingerprint(costs="Prices,,\n" + COSTS.replace(costs, ",") + "As of May,,\n"))
         self.assertIn("line 3: the row has a label but no values", self.error(costs=HEADER + "small,1,2\nlarge,,\n"))
 
-    def test_a_quality_above_the_range_is_a_warning(self) -> None:
+    def test_a_quality_above_a_stated_range_is_a_warning(self) -> None:
         scenario = self.scenario(costs=COSTS, qualities=RANKED.replace("0.95", "1.2"))
         self.assertIn("bidder[2] has a quality of 1.2, but the criterion `quality` ranges from 0 to 1",
-                      str(self.run_json(scenario)["warnings"]))
-        self.run_json(scenario, "--strict", "--set=agents.auctioneer.auctioneer.criteria.quality.most=2")
+                      str(self.run_json(scenario, "--set=agents.auctioneer.auctioneer.criteria.quality.most=1")["warnings"]))
+        self.run_json(scenario, "--strict")
 
     def test_a_minimum_quality_is_only_noted(self) -> None:
         result = self.run_json(self.scenario(qualities=QUALITIES), "--strict",

@@ -144,8 +144,8 @@ class Records(AllocationTest):
 
     def test_a_rejected_result_raises_the_risk(self):
         cheat = {"behaviour": "below_specification", "agents": "bidder[0]", "factor": 0.9}
-        report = self.run_document(market(with_costs(20, 21, 22), requests=2, faults=[cheat]))
-        risks = [bid["assessment"]["risk"] for bid in report["outcome"]["auction"]["auctions"][1]["bids"]]
+        report = self.run_document(market(with_costs(20, 21, 22), requests=5, faults=[cheat]))
+        risks = [bid["assessment"]["risk"] for bid in report["outcome"]["auction"]["auctions"][4]["bids"]]
         self.assertGreaterEqual(risks[0], risks[2])
 
 
