@@ -31,8 +31,9 @@ bool of_bidder(Measure measure) {
   return measure == Measure::cost || measure == Measure::quality || measure == Measure::performance;
 }
 
-/// No machine is too fast: performance beyond the better bound counts as the bound.
+/// No machine is too fast: performance beyond the better bound counts as the bound. Only the reserve limits a price.
 bool within(const Criterion& criterion, Millionths value) {
+  if (criterion.of == Measure::cost) return criterion.least <= value;
   if (criterion.of == Measure::performance)
     return criterion.better == Better::higher ? criterion.least <= value : value <= criterion.most;
   return criterion.least <= value && value <= criterion.most;
@@ -64,8 +65,10 @@ std::pair<BidLimit, std::string> why_infeasible(const AuctionTerms& terms, const
     const bool ability = criterion.of == Measure::quality || criterion.of == Measure::performance;
     if (said && !within(criterion, *said))
       return {ability ? BidLimit::ability : BidLimit::criteria, outside(criterion, *said)};
-    if (criterion.of == Measure::reliability && !within(criterion, assessment.reliability))
-      return {BidLimit::criteria, outside(criterion, assessment.reliability)};
+    // A trial affects only the score.
+    const Millionths reliability = assessment.own_reliability.value_or(assessment.reliability);
+    if (criterion.of == Measure::reliability && !within(criterion, reliability))
+      return {BidLimit::criteria, outside(criterion, reliability)};
   }
   return {};
 }
@@ -78,7 +81,7 @@ Millionths expected(const AuctionTerms& terms, const Criterion& criterion, const
   };
   Millionths value = 0;
   switch (criterion.of) {
-    case Measure::cost: value = offer.price; break;
+    case Measure::cost: return offer.price;
     case Measure::quality: value = corrected(offer.quality, assessment.quality_calibration); break;
     case Measure::performance: value = corrected(offer.performance, assessment.performance_calibration); break;
     case Measure::reliability: value = assessment.reliability; break;
@@ -154,6 +157,15 @@ std::vector<Evaluated> evaluate_offers(const AuctionTerms& terms, const ScoringR
                                        const TaskOffers& offers, const Assessments& assessments,
                                        const InnovationArchive& archive, const Stream& lots,
                                        const CustomMeasures& custom) {
+  const auto lot_of = [&lots](AgentId bidder) { return lots.at(index(bidder)); };
+  return evaluate_offers(terms, rule, task, offers, assessments, archive, lot_of, custom);
+}
+
+std::vector<Evaluated> evaluate_offers(const AuctionTerms& terms, const ScoringRule& rule, const AuctionTask& task,
+                                       const TaskOffers& offers, const Assessments& assessments,
+                                       const InnovationArchive& archive,
+                                       const std::function<std::uint64_t(AgentId)>& lot_of,
+                                       const CustomMeasures& custom) {
   std::vector<Evaluated> all;
   all.reserve(offers.size());
   auto next = assessments.begin();  // offers are usually in the same order
@@ -165,7 +177,7 @@ std::vector<Evaluated> evaluate_offers(const AuctionTerms& terms, const ScoringR
     Evaluated& bid = all.emplace_back();
     bid.bidder = bidder;
     bid.offer = offer;
-    bid.tie = lots.at(index(bidder));
+    bid.tie = lot_of(bidder);
     bid.risk = assessment.risk;
     std::tie(bid.missed, bid.infeasible) = why_infeasible(terms, task, offer, assessment);
     if (!bid.infeasible.empty()) continue;
@@ -192,8 +204,6 @@ bool may_enter_round(const AuctionTerms& terms, const AuctionTask& task, AgentId
   Evaluated bid;
   bid.bidder = bidder;
   bid.offer = offer;
-  for (const Criterion& criterion : terms.criteria)
-    if (criterion.of == Measure::cost) bid.offer.price = std::min(bid.offer.price, criterion.most);
   if (why_infeasible(terms, task, bid.offer, assessment).first != BidLimit::none) return false;
   if (!custom.empty()) bid.measured.resize(terms.criteria.size());
   measure_custom(terms, task, assessment, custom, bid);

@@ -63,6 +63,7 @@ struct TaskState {
   bool withdrawn = false;  ///< its seller no longer wants it
   bool rushed = false;     ///< its call leaves no time for `slack` and `margin` (detail/call_times.hpp)
   bool link_busy = false;  ///< it had no award, because its input would have been late or made another one late
+  bool next_is_late = false;  ///< The next bid of the ranking promises to end after `due`.
 };
 
 struct Session {
@@ -92,6 +93,7 @@ struct Session {
   Duration slowest_answer{};  ///< from the call to the latest bid or refusal to bid
   bool closed_early = false;  ///< the bidding, or its first round, has ended before its time
   bool scaled_to_one_second = false;  ///< Its terms have that scale for a completion that prefers it.
+  std::set<AgentId> withdrawn{};      ///< No bid of these bidders counts, even if it arrives after the withdrawal.
 
   std::size_t position(std::uint64_t task) const { return task - tasks.front().number; }
   /// By task, what was offered in sealed bids.
