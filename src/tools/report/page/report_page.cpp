@@ -10,10 +10,14 @@ namespace conclave {
 
 namespace {
 
+// The page is longer than the 65,536 characters that the standard guarantees, of which Clang warns.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Woverlength-strings"
 /// Built from src/tools/report/web by its build.mjs. It has a place for each part, `{{title}}`.
 constexpr std::string_view kTemplate =
 #include "tools/report/web/generated/report_page.inc"
     ;
+#pragma GCC diagnostic pop
 
 }  // namespace
 
