@@ -107,7 +107,7 @@ class Designs(Comparison):
         whole = DESIGNS.replace("platform.star.latency: 6ms", "agents.a.workload: { requests: 2, every: 2s }")
         for more, warning in (("set: { agents.a.workload.rate: 4 }", "overrides a value that the design `far"),
                               ("set: { agents.a.workload.start: 1s }", "^$"),
-                              ("metrics: { end: { path: sim_time_s, unit: kB } }", "only renames")):
+                              ("metrics: { end: { path: 2 * sim_time_s, unit: ms } }", "only renames")):
             self.write("sweep.yaml", f"{whole}{more}\n")
             self.assertRegex(self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml")).stderr, warning)
 

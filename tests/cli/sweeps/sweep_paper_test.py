@@ -132,22 +132,30 @@ references:
             self.write("sweep.yaml", SIZES.replace("4, 7, 10", "4") + f"derive: {{ title: {formula} }}")
             self.assertIn(f'"title":"{value}"', self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml", "--json")).stdout)
 
-    def test_a_unit_is_converted_or_reported(self):
+    def test_a_unit_is_converted_or_refused(self):
         size, time, rate = "metrics.bytes_sent", "performance.latency_ns.p50", "performance.completed_per_s"
         flow = "metrics.bytes_sent / sim_time_s"
         converted = [(size, "bit", 8), (size, "kbit", 8e-3), (size, "bytes", 1), (size, "kB/request", 1e-3),
                      (time, "msec", 1e-6), (flow, "MBps", 1e-6), (flow, "Mibps", 8 / 2**20), (flow, "kbit/min", 0.48),
                      (rate, "kops/s", 1e-3), (rate, "kTPS", 1e-3), (rate, "req/s", 1), (rate, "votes/s", 1), (rate, "Hz", 1)]
-        reported = [(size, "kb", 1), (size, "packets", 1), (time, "ticks", 1), (flow, "baud", 1), (rate, "MBps", 1)]
         metrics = {path: path for path in (size, time, rate, flow)}
-        metrics |= {f"{path} in {unit}": {"path": path, "unit": unit} for path, unit, _ in converted + reported}
-        warnings = self.study(SCENARIO + f"metrics: {json.dumps(metrics)}").stderr
-
-        self.assertCountEqual([f"{path} in {unit}" for path, unit, _ in reported],
-                              re.findall("only renames the unit of `(.*?)`", warnings))
+        metrics |= {f"{path} in {unit}": {"path": path, "unit": unit} for path, unit, _ in converted}
+        self.assertNotIn("renames", self.study(SCENARIO + f"metrics: {json.dumps(metrics)}").stderr)
         values = {row["metric"]: row["estimate"] for row in self.status()["estimates"]}
-        for path, unit, factor in converted + reported:
+        for path, unit, factor in converted:
             self.assertAlmostEqual(1, values[f"{path} in {unit}"] / values[path] / factor, msg=unit)
+
+        refused = [(size, "ms"), (size, "kb"), (size, "packets"), (time, "ticks"), (time, "%"), (flow, "baud"), (rate, "MBps"),
+                   ("metrics.messages_sent", "ms"), ("verdict", "kB")]
+        metrics = {f"{path} in {unit}": {"path": path, "unit": unit} for path, unit in refused}
+        self.write("sweep.yaml", SCENARIO + f"metrics: {json.dumps(metrics)}")
+        errors = self.run_sweep(code=USAGE).stderr
+        self.assertCountEqual(metrics, re.findall(r"yaml:\d+:\d+: error: `(.*?)` is .*, which cannot be converted to", errors))
+
+    def test_an_unknown_key_of_a_metric_is_refused(self):
+        self.write("sweep.yaml", SCENARIO + "metrics: { worst: { path: performance.latency_ns.max, sumary: median } }")
+        self.assertRegex(self.run_sweep(code=USAGE).stderr,
+                         r"(?s)yaml:\d+:55: error: the metric `worst` has the unknown key `sumary`.*did you mean `summary`")
 
     def test_references_follow_a_converted_unit(self):
         self.write("t.csv", "rate (req/s),size (kB)\n3000,2\n")

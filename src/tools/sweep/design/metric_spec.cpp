@@ -74,27 +74,58 @@ std::vector<MetricSpec> metrics_at(const std::string& name, const Value& path) {
   return metrics;
 }
 
-/// Converts the values if both units are known. The unit of a user's result without a unit in its name is not known.
-/// Neither is that of arithmetic with a plain factor, which may be a conversion by hand.
-void apply_metric_unit(MetricSpec& metric, const std::string& unit, Diagnostics& diagnostics) {
-  const std::string known = std::exchange(metric.unit, unit);
+/// Whether the metric is a verdict, or one number of the catalogue, so that no user has chosen its unit.
+bool is_built_in_number(const MetricSpec& metric) {
+  if (metric.shape == MetricShape::verdict) return true;
+  return !metric.arithmetic && look_up_result(metric.path).shape == ResultLookup::Shape::number;
+}
+
+/// The figures of a built-in summary `latency` are in nanoseconds, although their paths do not say so.
+std::string unit_in_results(const MetricSpec& metric) {
+  const bool is_latency = metric.path.find(".latency.") != std::string::npos && !metric.path.ends_with(".count");
+  return is_latency && metric.shape == MetricShape::number && is_built_in_number(metric) ? "ns" : metric.unit;
+}
+
+/// Converts the values if both units are known, and refuses a unit to which they cannot be converted. The unit of a
+/// user's result without a unit in its name is not known. Neither is that of arithmetic with a plain factor, which may
+/// be a conversion by hand.
+void apply_metric_unit(MetricSpec& metric, const Value& written, Diagnostics& diagnostics) {
+  const std::string& unit = written.text;
+  const std::string known = unit_in_results(metric);
+  metric.unit = unit;
   const std::optional<double> factor = unit_factor(known, unit);
   const auto is_own = [](const std::string& path) {
     return look_up_result(path).shape == ResultLookup::Shape::unknown;
   };
-  if (known == unit || factor == 1.0 || (known == "1" && !factor)) return;
+  if (known == unit) return;
+
+  if (known == "1" && is_physical_unit(unit) && is_built_in_number(metric)) {
+    diagnostics.error(written.at,
+                      fmt::format("`{}` is a plain number, which cannot be converted to `{}`", metric.name, unit),
+                      "remove `unit`, or name what it counts, as in `unit: messages`");
+    return;
+  }
+  if (factor == 1.0 || (known == "1" && !factor)) return;
+
+  if (!factor) {
+    if (has_dimension(unit) || unit == "%" || is_physical_unit(known) || is_physical_unit(unit))
+      diagnostics.error(written.at,
+                        fmt::format("`{}` is in {}, which cannot be converted to `{}`", metric.name, known, unit),
+                        "expected a unit of the same kind, such as `ms` for a time, `kB` or `kbit` for a size, or "
+                        "`requests/s` for a rate");
+    return;
+  }
 
   const bool by_hand = metric.arithmetic && metric.arithmetic->has_plain_factor();
   const bool unknown =
       known == "1" && metric.shape != MetricShape::verdict && std::ranges::any_of(metric.paths(), is_own);
-  if (factor && !by_hand && !unknown && metric.shape != MetricShape::histogram) {
+  if (!by_hand && !unknown && metric.shape != MetricShape::histogram) {
     metric.factor = *factor;
-  } else if (factor || has_dimension(unit) || unit == "%" || is_physical_unit(known) || is_physical_unit(unit)) {
-    diagnostics.warn("renamed_unit",
-                     fmt::format("`unit: {}` only renames the unit of `{}`, because {}", unit, metric.name,
-                                 !factor   ? fmt::format("{} cannot be converted to it", known)
-                                 : by_hand ? "its arithmetic has a factor that may convert it already"
-                                           : "that unit is not known"));
+  } else {
+    diagnostics.warn(
+        "renamed_unit",
+        fmt::format("`unit: {}` only renames the unit of `{}`, because {}", unit, metric.name,
+                    by_hand ? "its arithmetic has a factor that may convert it already" : "that unit is not known"));
   }
 }
 
@@ -161,7 +192,7 @@ std::vector<MetricSpec> read_metrics(const Value& written, Diagnostics& diagnost
     const std::vector<MetricSpec> named = metrics_at(entry.key, *path);
     for (const MetricSpec& metric : named) {
       metrics.push_back(metric);
-      if (unit) apply_metric_unit(metrics.back(), unit->text, diagnostics);
+      if (unit) apply_metric_unit(metrics.back(), *unit, diagnostics);
     }
     for (const Value::Entry& option : entry.value.entries) {
       if (option.key == "summary" && named.size() > 1)
@@ -170,8 +201,8 @@ std::vector<MetricSpec> read_metrics(const Value& written, Diagnostics& diagnost
       else if (option.key == "summary")
         apply_metric_summary(metrics.back(), option.value, diagnostics);
       else if (option.key != "path" && option.key != "unit")
-        diagnostics.warn(kNoEffect, fmt::format("the metric `{}` has the unknown key `{}`; {}", entry.key, option.key,
-                                                suggestion(option.key, {"path", "unit", "summary"})));
+        diagnostics.error(option.at, fmt::format("the metric `{}` has the unknown key `{}`", entry.key, option.key),
+                          suggestion(option.key, {"path", "unit", "summary"}));
     }
   }
   return metrics;
