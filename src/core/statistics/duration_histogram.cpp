@@ -1,5 +1,7 @@
 #include "core/statistics/duration_histogram.hpp"
 
+#include "core/statistics/sample_histogram.hpp"
+
 namespace conclave {
 
 void DurationHistogram::merge(const DurationHistogram& other) {
@@ -27,6 +29,14 @@ Duration DurationHistogram::percentile(std::uint32_t percent) const {
     if (seen >= rank) return Duration(static_cast<std::int64_t>(std::min(upper_end(i), most_)));
   }
   return most();
+}
+
+std::string DurationHistogram::recorded_text() const {
+  if (!HistogramRecording::is_active()) return {};
+  SampleHistogram entries;
+  for (std::size_t i = 0; i < buckets_.size(); i++)
+    if (buckets_[i] > 0) entries.push_back({static_cast<std::int64_t>(std::min(upper_end(i), most_)), buckets_[i]});
+  return histogram_text(entries);
 }
 
 }  // namespace conclave

@@ -6,6 +6,7 @@
 #include <bit>
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "core/time.hpp"
@@ -45,6 +46,8 @@ class DurationHistogram {
   Duration mean() const { return Duration(static_cast<std::int64_t>(count_ == 0 ? 0 : sum_ / count_)); }
   /// Upper end of the bucket that holds the quantile, but never beyond the maximum. Requires 0 < percent <= 100.
   Duration percentile(std::uint32_t percent) const;
+  /// The histogram_text() of the values that percentile() can return, if a HistogramRecording is active.
+  std::string recorded_text() const;
 
  private:
   static constexpr int kSubBits = 5;

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <nlohmann/json_fwd.hpp>
+#include <string>
 #include <vector>
 
 #include "core/time.hpp"
@@ -33,9 +34,13 @@ struct DurationSummary {
 
   std::uint64_t count = 0;
   Duration min{}, mean{}, p50{}, p90{}, p95{}, p99{}, max{};
+  std::string histogram;  ///< It is empty unless a HistogramRecording is active.
 
   /// An object with the members above, in nanoseconds. Without values, all but `count` are null.
   nlohmann::ordered_json value() const;
 };
+
+/// Returns an object that has percentiles, with the text of their histogram unless that is empty.
+nlohmann::ordered_json with_histogram(nlohmann::ordered_json summary, const std::string& histogram);
 
 }  // namespace conclave

@@ -10,6 +10,7 @@
 
 #include "core/containers/packed_table.hpp"
 #include "core/faults/agent_excuses.hpp"
+#include "core/statistics/sample_histogram.hpp"
 #include "observers/ledgers/deadline_clock.hpp"
 #include "observers/ledgers/served_work.hpp"
 
@@ -73,6 +74,11 @@ DurationSummary summary_of_packed(const PackedTable<Duration>& values) {
   summary.p90 = p90;
   summary.p95 = p95;
   summary.p99 = p99;
+
+  if (!HistogramRecording::is_active()) return summary;
+  HistogramBuilder builder;
+  values.each([&](std::uint64_t, Duration value) { builder.add(value.count()); });
+  summary.histogram = histogram_text(std::move(builder).finish());
   return summary;
 }
 

@@ -400,8 +400,9 @@ class DeliveryOutcome final : public Outcome {
         moments.add(static_cast<std::uint64_t>((copy.ended - copy.offered).count()));
     });
     const OrderedJson latency = latency_until(end).value();
-    return {{"moments", moments.value()}, {"median", latency["p50"]}, {"p90", latency["p90"]},
-            {"p99", latency["p99"]},      {"worst", latency["max"]},  {"quantiles_within", "0 %"}};
+    OrderedJson figures{{"moments", moments.value()}, {"median", latency["p50"]}, {"p90", latency["p90"]},
+                        {"p99", latency["p99"]},      {"worst", latency["max"]},  {"quantiles_within", "0 %"}};
+    return with_histogram(std::move(figures), latency_until(end).histogram);
   }
 
   /// How long messages took until all their receivers had them; of those that came to all.

@@ -40,9 +40,11 @@ OrderedJson redundancy_or_null(std::uint64_t copies, std::uint64_t receipts) {
 
 /// All statistics are null if there are no values.
 OrderedJson duration_statistics(std::vector<Duration> values) {
-  const OrderedJson all = DurationSummary(std::move(values)).value();
-  return {{"count", all["count"]}, {"least", all["min"]}, {"mean", all["mean"]}, {"median", all["p50"]},
-          {"p95", all["p95"]},     {"p99", all["p99"]},   {"worst", all["max"]}};
+  const DurationSummary summary(std::move(values));
+  const OrderedJson all = summary.value();
+  OrderedJson figures{{"count", all["count"]}, {"least", all["min"]}, {"mean", all["mean"]}, {"median", all["p50"]},
+                      {"p95", all["p95"]},     {"p99", all["p99"]},   {"worst", all["max"]}};
+  return with_histogram(std::move(figures), summary.histogram);
 }
 
 /// The share of all live receivers that has a message, at equal steps from its offer to the last receipt.

@@ -59,7 +59,8 @@ class AwaitedMembers {
 
 OrderedJson duration_statistics(const DurationSummary& summary) {
   const OrderedJson all = summary.value();
-  return {{"count", all["count"]}, {"mean", all["mean"]}, {"median", all["p50"]}, {"max", all["max"]}};
+  OrderedJson figures{{"count", all["count"]}, {"mean", all["mean"]}, {"median", all["p50"]}, {"max", all["max"]}};
+  return with_histogram(std::move(figures), summary.histogram);
 }
 
 class MembershipOutcome final : public Outcome, public EndDemand, private MembershipModel {

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "core/statistics/percentile.hpp"
 #include "simulator/trace/counters/usage_history.hpp"
 
 namespace conclave {
@@ -36,14 +37,15 @@ nlohmann::ordered_json time_if_measured(bool is_measured, Duration time) {
 
 nlohmann::ordered_json value_of(const DurationHistogram& latency) {
   const auto figure = [&latency](Duration time) { return time_if_measured(latency.count() > 0, time); };
-  return {{"count", latency.count()},
-          {"min", figure(latency.least())},
-          {"mean", figure(latency.mean())},
-          {"p50", figure(latency.percentile(50))},
-          {"p90", figure(latency.percentile(90))},
-          {"p99", figure(latency.percentile(99))},
-          {"max", figure(latency.most())},
-          {"quantiles_within", DurationHistogram::kWithin}};
+  nlohmann::ordered_json figures{{"count", latency.count()},
+                                 {"min", figure(latency.least())},
+                                 {"mean", figure(latency.mean())},
+                                 {"p50", figure(latency.percentile(50))},
+                                 {"p90", figure(latency.percentile(90))},
+                                 {"p99", figure(latency.percentile(99))},
+                                 {"max", figure(latency.most())},
+                                 {"quantiles_within", DurationHistogram::kWithin}};
+  return with_histogram(std::move(figures), latency.recorded_text());
 }
 
 template <class Use>

@@ -11,6 +11,7 @@
 #include "core/faults/fault_events.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/hosting/disk_events.hpp"
+#include "core/statistics/percentile.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
@@ -40,11 +41,12 @@ nlohmann::ordered_json disk_times(const DurationHistogram& times) {
   const auto figure = [&times](Duration time) {
     return times.count() > 0 ? nlohmann::ordered_json(time.count()) : nlohmann::ordered_json();
   };
-  return {{"mean", figure(times.mean())},
-          {"p50", figure(times.percentile(50))},
-          {"p99", figure(times.percentile(99))},
-          {"max", figure(times.most())},
-          {"quantiles_within", DurationHistogram::kWithin}};
+  nlohmann::ordered_json figures{{"mean", figure(times.mean())},
+                                 {"p50", figure(times.percentile(50))},
+                                 {"p99", figure(times.percentile(99))},
+                                 {"max", figure(times.most())},
+                                 {"quantiles_within", DurationHistogram::kWithin}};
+  return with_histogram(std::move(figures), times.recorded_text());
 }
 
 /// The part of `window` that lies in the periods, which are in order and apart.
