@@ -21,6 +21,7 @@ import sys
 from warnings import warn
 
 try:
+    import numpy
     import pandas
 except ImportError:
     sys.exit("conclave_results: error: pandas is missing: apt-get install python3-pandas python3-matplotlib, and run "
@@ -43,6 +44,12 @@ UNITS = {"ns": 1, "us": 1e3, "ms": 1e6, "s": 1e9, "min": 6e10, "h": 3.6e12, "B":
 # Two-sided 95 % quantiles of Student's t for 1 to 30 degrees of freedom (any textbook); beyond, by Cornish and Fisher.
 T95 = [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228, 2.201, 2.179, 2.160, 2.145, 2.131, 2.120,
        2.110, 2.101, 2.093, 2.086, 2.080, 2.074, 2.069, 2.064, 2.060, 2.056, 2.052, 2.048, 2.045, 2.042]
+
+# The constants of src/tools/sweep/statistics/pooled_percentile.cpp.
+RESAMPLES = 500
+UNITS_BEYOND_LEAST = 5
+# A path that takes a percentile of latencies within a run.
+LATENCY_PERCENTILE = re.compile(r"(?=.*(_ns|latency)).*(\.(p50|p9[059]|median|latency_median_ns)(?![\w.])|\b(p\d\d?|median)\()")
 
 
 def _without_quotes(text):
@@ -141,6 +148,17 @@ def _warn_of_missing_zeros(database, frame, paths):
              "run the sweep again to correct that", stacklevel=3)
 
 
+def _percentile_samples(frame: pandas.DataFrame, stored: list[str]) -> dict[str, dict]:
+    """For each percentile, the value, percent, size of the unit and histogram of each run, by its point and seed."""
+    samples: dict[str, dict] = {}
+    for row, (point, seed, text) in enumerate(zip(frame["point"], frame["seed"], stored)):
+        run = json.loads(text) if text else {"percentiles": {}}
+        for name, (percent, unit_ns, position) in run["percentiles"].items():
+            column = name if name in frame.attrs["units"] else f"metrics.{name}"
+            samples.setdefault(column, {})[point, seed] = (frame[column].iat[row], percent, unit_ns, run["histograms"][position])
+    return samples
+
+
 def load_sweep(database, *, settings=False):
     """A row for each run of the sweep's plan: its parameters under short names, seed, status, verdict and metrics.
 
@@ -148,7 +166,8 @@ def load_sweep(database, *, settings=False):
     A parameter `seed` is the column `first_seed`. `failed_checks` has names joined by ", ", `warnings` and `notes` texts
     joined by " | ".
 
-    `frame.attrs` holds `units` (of metrics), `shares` (the metrics that are shares), `paths` (of parameters) and `provenance`.
+    `frame.attrs` holds `units` (of metrics), `shares` (the metrics that are shares), `percentiles` (the histograms that
+    mean_ci() pools), `paths` (of parameters) and `provenance`.
     A sweep file stands for its default database, results/NAME.sqlite.
 
     With `settings=True`, there is instead a row for each setting of each point: the parameters, the path `setting`, its
@@ -179,6 +198,7 @@ def load_sweep(database, *, settings=False):
         failed_checks = _texts_by_run(connection, "failed_checks", "name")
         warnings = _texts_by_run(connection, "warnings", "text")
         notes = _texts_by_run(connection, "run_notes", "text")
+        histograms = _texts_by_run(connection, "run_histograms", "histograms")
     revision, _, campaign = meta.get("revision", "").partition(" ")
     own_seeds = campaign == meta["campaign"] and revision != "1"  # revision 1 ignored a parameter `seed`
     points = [json.loads(text) for text in runs["parameters"]]
@@ -224,6 +244,10 @@ def load_sweep(database, *, settings=False):
                              if each.get("shape") == "verdict" or re.fullmatch(r"[^ +*/(]*\.saturated", each.get("path", ""))]
     frame.attrs["shares"] = [name for name, unit in frame.attrs["units"].items()
                              if name in shares or unit == "%" or (unit == "1" and name.endswith("_share"))]
+    metric_paths = {name: name for name in values.columns} | {each["name"]: each.get("path", "") for each in declared}
+    frame.attrs["percentiles"] = {name: {} for name, path in metric_paths.items()
+                                  if LATENCY_PERCENTILE.match(path) and name not in frame.attrs["binary"]}
+    frame.attrs["percentiles"] |= _percentile_samples(frame, [histograms.get(run, [""])[0] for run in runs["run"]])
     frame.attrs["paths"] = {name: path for path, name in names.items()}
     frame.attrs["provenance"] = {key: meta[key] for key in ("sweep", "title", "version", "program", "scenario")}
     return frame
@@ -260,16 +284,89 @@ def _share_interval(values, ci, whole, binary):
     return max(mean - ci, 0), min(mean + ci, whole)
 
 
+def _resampling_weights(seeds: int) -> list[numpy.ndarray]:
+    """How often each seed is in each resample. The draws are those of SplitMix64."""
+    words = numpy.arange(1, RESAMPLES * seeds + 1, dtype=numpy.uint64) * numpy.uint64(0x9e3779b97f4a7c15)
+    for shift, factor in ((30, 0xbf58476d1ce4e5b9), (27, 0x94d049bb133111eb), (31, 1)):
+        words = (words ^ (words >> numpy.uint64(shift))) * numpy.uint64(factor)
+    draws = (words % numpy.uint64(seeds)).astype(int).reshape(RESAMPLES, seeds)
+    return [numpy.bincount(each, minlength=seeds) for each in draws]
+
+
+def _pooled_percentile(seeds: list[int], samples: list[tuple]) -> tuple[float, float, int]:
+    """The percentile of all units of some runs, half its interval, and the number of units. Runs of one seed are one draw."""
+    own_values, percents, units_ns, histograms = zip(*samples)
+    positions = {seed: position for position, seed in enumerate(sorted(set(seeds)))}
+    entries = []
+    for seed, histogram in zip(seeds, histograms):
+        distances, _, counts = zip(*(entry.partition("*") for entry in histogram.split()))
+        entries += zip(itertools.accumulate(map(int, distances)), (int(count or 1) for count in counts),
+                       itertools.repeat(positions[seed]))
+    values_ns, counts, owners = numpy.array(sorted(entries)).T
+
+    percent, units = percents[0], int(counts.sum())
+    beyond = units * min(percent, 100 - percent) // 100
+    if beyond < UNITS_BEYOND_LEAST and percent != 50:
+        return math.nan, math.nan, units
+    if len(set(own_values)) == 1:
+        return own_values[0], 0 if len(positions) > 1 else math.nan, units
+
+    def percentile(weights: numpy.ndarray) -> float:
+        seen = numpy.cumsum(weights[owners] * counts)
+        rank = (seen[-1] * percent + 99) // 100 - 1
+        lower, upper = values_ns[numpy.searchsorted(seen, [rank, seen[-1] // 2 if percent == 50 else rank], side="right")]
+        return (lower + upper) // 2 / units_ns[0]
+
+    drawn = len(positions)
+    estimate = percentile(numpy.ones(drawn, dtype=int))
+    if drawn == 1:
+        return estimate, math.nan, units
+    deviation = numpy.std([percentile(weights) for weights in _resampling_weights(drawn)], ddof=1)
+    return estimate, t95(min(drawn - 1, beyond)) * math.sqrt(drawn / (drawn - 1)) * deviation, units
+
+
+def _samples_of_rows(rows: pandas.DataFrame, metric: str, samples: dict) -> list[tuple] | None:
+    """The sample of each row, in the unit that the column has now. None if a row has none, or was changed in another way."""
+    if "point" not in rows or "seed" not in rows:
+        return None
+    found = [samples.get(key) for key in zip(rows["point"], rows["seed"])]
+    if not all(found):
+        return None
+
+    stored, shown = numpy.array([sample[0] for sample in found]), rows[metric].to_numpy(dtype=float)
+    scale = shown.sum() / stored.sum() if stored.any() else 1
+    if scale <= 0 or not numpy.allclose(shown, scale * stored, rtol=1e-9, atol=0):
+        return None
+    return [(value, percent, unit_ns / scale, histogram) for value, (_, percent, unit_ns, histogram) in zip(shown, found)]
+
+
+def _pool_percentiles(out: pandas.DataFrame, groups: list[pandas.DataFrame], metric: str, samples: dict) -> None:
+    """Replaces the mean of each group in `out` by the percentile of all its units, and warns where that is impossible."""
+    out["units"] = math.nan
+    for position, rows in enumerate(groups):
+        if found := _samples_of_rows(rows, metric, samples):
+            out.loc[position, ["mean", "ci", "units"]] = _pooled_percentile([int(seed) for seed in rows["seed"]], found)
+
+    if out["units"].isna().any():
+        warn(f"{metric} is the mean of each run's percentile, which is biased if the runs are short: "
+             "some rows have no histogram that fits their value", stacklevel=3)
+    if out["mean"].isna().any():
+        warn(f"{metric} is NaN in groups with too few units: a percentile needs {UNITS_BEYOND_LEAST} beyond it", stacklevel=3)
+
+
 def mean_ci(frame, by, metric):
     """For each group: mean, half the 95 % confidence interval (`ci`), and number (`runs`) of the runs with the metric.
 
     Points that leave a parameter of `by` unset form groups with NaN there. `ci` is NaN for a single run.
     The interval of a share is not symmetric, so use its further columns `low` and `high`. A list of metrics gives a row
     for each group and `metric`.
+
+    For a latency percentile, `mean` is the percentile of all `units` of the group's runs, as in the sweep's table.
     """
     if not isinstance(metric, str):
         return pandas.concat([mean_ci(frame, by, each).assign(metric=each) for each in metric], ignore_index=True)
-    groups = frame.dropna(subset=[metric]).groupby(by, sort=True, dropna=False)[metric]
+    measured = frame.dropna(subset=[metric])
+    groups = measured.groupby(by, sort=True, dropna=False)[metric]
     out = groups.agg(mean="mean", std="std", runs="count").reset_index()
     out["ci"] = [t95(runs - 1) * std / math.sqrt(runs) if runs > 1 else math.nan for std, runs in zip(out["std"], out["runs"])]
     if metric in frame.attrs.get("shares", ()):
@@ -277,6 +374,9 @@ def mean_ci(frame, by, metric):
         binary = metric in frame.attrs.get("binary", ())
         ends = [_share_interval(groups.obj[groups.ngroup() == group], ci, whole, binary) for group, ci in enumerate(out["ci"])]
         out["low"], out["high"] = [low for low, _ in ends], [high for _, high in ends]
+    if metric in frame.attrs.get("percentiles", ()):
+        numbers = groups.ngroup().to_numpy()
+        _pool_percentiles(out, [measured[numbers == group] for group in out.index], metric, frame.attrs["percentiles"][metric])
     return out.drop(columns="std")
 
 

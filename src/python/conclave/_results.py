@@ -181,7 +181,7 @@ class Sweep(_TrueIfPassed):
         return analysis_module().load_sweep(self.database)
 
     def summary(self) -> "pandas.DataFrame":
-        """A row per point and metric: the estimate, its interval, and the paired difference to the first design."""
+        """A row per point and metric: the estimate, its interval, and the paired difference and change against the first design."""
         text = call(["sweep", "export", "--summary", "--", str(self.database)]).stdout
         library = _import_pandas()
         return library.read_csv(io.StringIO(text), keep_default_na=False, na_values=[""]) if text else library.DataFrame()

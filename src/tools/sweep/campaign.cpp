@@ -291,11 +291,8 @@ std::string option_file_key(const Scenario& scenario, const std::string& text) {
   return (scenario.file.parent_path() / text).string();
 }
 
-std::optional<double> Campaign::stop_value(const RunRecord& run) const {
-  if (!sweep.until) return std::nullopt;
-  for (const Metric& metric : run.metrics)
-    if (metric.name == sweep.until->metric) return metric.value;
-  return std::nullopt;
+std::optional<RunValue> Campaign::stop_value(const RunRecord& run) const {
+  return sweep.until ? run_value(run, sweep.until->metric) : std::nullopt;
 }
 
 LoadedCampaign load_campaign(const std::filesystem::path& file, SweepUse use) {

@@ -12,6 +12,7 @@
 #include "simulator/scenario/scenario_text.hpp"
 #include "tools/sweep/design/design.hpp"
 #include "tools/sweep/design/where.hpp"
+#include "tools/sweep/statistics/pooled_percentile.hpp"
 #include "tools/sweep/storage/plan.hpp"
 
 namespace conclave {
@@ -36,7 +37,7 @@ struct Campaign {
   /// The document of a valid point as the user states it, and with `with_held` also with the overrides of `hold`.
   Value stated(std::size_t point, bool with_held = false) const;
   /// The value of the stop rule's metric; nothing if there is no rule, or the run does not have the metric.
-  std::optional<double> stop_value(const RunRecord& run) const;
+  std::optional<RunValue> stop_value(const RunRecord& run) const;
 };
 
 /// Identifies the file that the text of an option may name. Scenarios in different folders can use the same text.

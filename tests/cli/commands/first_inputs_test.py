@@ -50,7 +50,8 @@ class FirstInputs(CliTest):
                 self.said("new", "sweep", f"{family}.yaml")
                 self.assertNotRegex(self.said("sweep", "run", f"{family}_sweep.yaml"), "with warnings|failed checks")
                 estimates = json.loads(self.said("sweep", "status", f"{family}_sweep.yaml", "--json"))["estimates"]
-                for metric in ("mean_latency", "p99_latency", "messages"):
+                tail = "p99_latency" if family in ("delivery", "auction") else "p90_latency"  # The others offer few requests.
+                for metric in ("mean_latency", tail, "messages"):
                     first, *_, last = (each for each in estimates if each["metric"] == metric)
                     self.assertLess(first["high"], last["low"], metric)
                 self.said("report", f"{family}_sweep.yaml", "-o", "first.svg")

@@ -175,7 +175,7 @@ set: { faults: [{ link: jitter, mean: 10ms }] }
 repetitions: 2
 parameters:
   - grid: { platform.star.latency: [1ms, 20ms] }
-metrics: { "=latency": "median(outcome.consensus.rounds[].latency_ns)" }
+metrics: { "=latency": "mean(outcome.consensus.rounds[].latency_ns)" }
 """
 
     # The leader's link carries about 150 requests per second to two followers.

@@ -47,9 +47,9 @@ class Sweep(Sweeps):
         self.assertEqual([f"done[{i}]" for i in range(max(len(names), 11))], names)
 
     def test_gives_means_with_confidence_intervals(self):
-        means = conclave.mean_ci(self.frame, ["count", "latency"], "metrics.latency_ns.p50")
+        means = conclave.mean_ci(self.frame, ["count", "latency"], "metrics.latency_ns.mean")
         self.assertEqual([3] * 4, list(means["runs"]))
-        first = self.frame[(self.frame["count"] == 4) & (self.frame["latency"] == 500_000)]["metrics.latency_ns.p50"]
+        first = self.frame[(self.frame["count"] == 4) & (self.frame["latency"] == 500_000)]["metrics.latency_ns.mean"]
         mean = sum(first) / 3
         deviation = math.sqrt(sum((value - mean) ** 2 for value in first) / 2)
         self.assertGreater(deviation, 0)

@@ -63,7 +63,7 @@ class WholeStudy(CliTest):
         self.assertRegex((self.folder / "s.svg").read_text(), r">[45]00<")
 
     def test_a_load_sweep_draws_every_metric_and_has_one_row_for_saturation(self) -> None:
-        further = "".join(f"  {key}: performance.latency_ns.{key}\n" for key in ("min", "p50", "p90", "p95", "p99", "max"))
+        further = "".join(f"  {key}: performance.latency_ns.{key}\n" for key in ("min", "mean", "p50", "p90", "p95", "max"))
         self.write("s.yaml", LOAD + further)
         self.assertEqual(1, self.said("sweep", "run", "s.yaml", "--jobs", "1").count("backlog of jobs"))
         self.assertNotIn("Not drawn", self.said("report", "s.yaml", "-o", "s.svg"))

@@ -29,8 +29,8 @@ std::vector<std::size_t> all_of(const Sweep& sweep) {
 using Tasks = std::vector<std::pair<std::size_t, std::uint32_t>>;
 
 /// The value of a run: another for each, the same each time.
-double value_of(SweepTask task, std::uint64_t spread) {
-  return 100 + static_cast<double>(Stream(1, "test").child(task.point).at(task.repetition) % (spread + 1));
+RunValue value_of(SweepTask task, std::uint64_t spread) {
+  return {100 + static_cast<double>(Stream(1, "test").child(task.point).at(task.repetition) % (spread + 1))};
 }
 
 /// Does all runs with as many at a time as `jobs`, which end in an order that `shuffle` draws. Sorted.
@@ -74,8 +74,8 @@ TEST_CASE("a sweep goes through all points before it repeats one") {
 TEST_CASE("what is done is not done again") {
   const Sweep sweep = sweep_of(2, 2);
   Schedule schedule(sweep, {0, 1});
-  schedule.done({1, 0}, 1.0);
-  schedule.done({0, 1}, 1.0);
+  schedule.done({1, 0}, RunValue{1});
+  schedule.done({0, 1}, RunValue{1});
   CHECK(schedule.left() == 2);
   CHECK(schedule.next() == SweepTask{0, 0});
   CHECK(schedule.next() == SweepTask{1, 1});
@@ -100,7 +100,7 @@ TEST_CASE("what a stop rule would have asked for is told from results that are t
     for (const std::uint32_t every : {1u, 2u, 7u}) {
       sweep.until = StopRule{.metric = "x", .rel_ci = Factor::of(0.02), .max = 60, .every = every};
       const std::size_t asked = play(sweep, 1, 1, spread).size();
-      std::vector<std::optional<double>> results;
+      std::vector<std::optional<RunValue>> results;
       for (std::uint32_t i = 0; i < 60; i++) results.push_back(value_of({0, i}, spread));
       CHECK(repetitions_needed(*sweep.until, 3, results) == asked);
       results.resize(asked - 1);
@@ -129,10 +129,12 @@ TEST_CASE("the intervals at which a stop rule ends hold the true mean at their l
   int held = 0;
   for (int point = 0; point < kPoints; point++) {
     std::vector<double> values;
-    while (values.size() < 3 || !is_settled(rule, {values.begin(), values.end()})) {
+    std::vector<std::optional<RunValue>> runs;
+    while (values.size() < 3 || !is_settled(rule, runs)) {
       double sum = 0;  // nearly normal, with the mean 6 and the variance 1
       for (int i = 0; i < kTerms; i++) sum += (static_cast<double>(random.below(1000)) + 0.5) / 1000;
       values.push_back(sum - 2);
+      runs.emplace_back(RunValue{sum - 2});
     }
     const MeanEstimate estimate = estimate_mean(values, 0.95);
     held += std::abs(estimate.mean - 4) <= estimate.half_width;
@@ -169,7 +171,7 @@ TEST_CASE("the confidence interval is Student's") {
 TEST_CASE("a point none of whose runs has results is not repeated for ever") {
   const StopRule rule{.metric = "x", .rel_ci = Factor::of(0.05), .max = 200};
   CHECK(is_settled(rule, {std::nullopt, std::nullopt}));
-  CHECK_FALSE(is_settled(rule, {std::nullopt, 1.0}));
+  CHECK_FALSE(is_settled(rule, {std::nullopt, RunValue{1}}));
 }
 
 }  // namespace conclave

@@ -6,6 +6,7 @@
 
 #include "core/results/named_counts.hpp"
 #include "simulator/run/trials/pooled_runs.hpp"
+#include "simulator/run/trials/run_histograms.hpp"
 #include "simulator/run/trials/trial.hpp"
 #include "simulator/trace/results/result_path.hpp"
 
@@ -16,7 +17,8 @@ namespace {
 struct SeedNumbers {
   decltype(SeedRun::numbers) all;
   std::vector<FigureValue> main;
-  auto members() { return std::tie(all, main); }
+  std::string histograms{};
+  auto members() { return std::tie(all, main, histograms); }
 };
 
 SeedNumbers numbers_in(const nlohmann::json& results) {
@@ -26,6 +28,10 @@ SeedNumbers numbers_in(const nlohmann::json& results) {
     if (const std::optional<double> number = find_number(results, path)) numbers.all.emplace_back(path, *number);
   for (const FigureValue& figure : numbers.main)
     if (!std::ranges::binary_search(paths, figure.path)) numbers.all.emplace_back(figure.path, figure.value);
+
+  RunHistograms histograms;
+  for (const FigureValue& figure : numbers.main) histograms.add(figure.path, results, figure.path);
+  numbers.histograms = histograms.text();
   return numbers;
 }
 
@@ -64,6 +70,7 @@ SeedResults run_seed_range(const GivenScenario& given, const Overrides& first, s
   const ScenarioText text = given.parsed();
   const auto job = [&](std::size_t offset) {
     const Overrides overrides{.set = first.set, .seed = first_seed + offset, .swarm = first.swarm};
+    const HistogramRecording recording;
     nlohmann::json results;
     TrialOptions options{.results = &results};
     options.request.detail.omit_unread();
@@ -76,7 +83,8 @@ SeedResults run_seed_range(const GivenScenario& given, const Overrides& first, s
   std::uint64_t figures_offset = 0;
   run_in_pool(count, jobs, pooled_runs(job, time_limit), [&](JobResult&& ended) {
     TrialResult<SeedNumbers> trial = read_trial<SeedNumbers>(ended);
-    all.runs[first_seed + ended.tag] = {std::move(trial.verdict), std::move(trial.figures.all)};
+    all.runs[first_seed + ended.tag] = {std::move(trial.verdict), std::move(trial.figures.all),
+                                        std::move(trial.figures.histograms)};
 
     const std::size_t found = trial.figures.main.size();
     if (found > all.figures.size() || (found == all.figures.size() && ended.tag < figures_offset)) {

@@ -18,6 +18,7 @@ namespace conclave {
 struct SeedRun {
   RunVerdict verdict;
   std::vector<std::pair<std::string, double>> numbers;  ///< Each number has its path in the results.
+  std::string histograms;  ///< The RunHistograms::text() of the main figures, by their paths.
 };
 
 struct SeedResults {

@@ -224,12 +224,16 @@ std::vector<SuggestedParameter> suggested_parameters(const fs::path& file) {
   return valid;
 }
 
-/// A single unit of work has the same mean and 99th percentile.
-bool offers_one_request(const Scenario& scenario) {
+/// The higher of two percentiles for which 10 runs have enough units, even if a fault costs a quarter of them.
+std::optional<MainFigure> first_tail_metric(const Scenario& scenario) {
+  constexpr std::uint64_t kRequestsForP99 = 70, kRequestsForP90 = 7;
   std::uint64_t requests = 0;
   for (const GroupSection& group : scenario.groups)
-    if (group.workload) requests += std::min<std::uint64_t>(group.workload->requests, 2) * group.count;
-  return requests == 1;
+    if (group.workload) requests += std::min(group.workload->requests, kRequestsForP99) * group.count;
+
+  if (requests >= kRequestsForP99) return MainFigure{"p99_latency", "p99 latency", "performance.latency_ns.p99"};
+  if (requests >= kRequestsForP90) return MainFigure{"p90_latency", "p90 latency", "performance.latency_ns.p90"};
+  return std::nullopt;
 }
 
 /// A metric that no run has fails a sweep. So the figure's outcome must account for the scenario's work if it has any,
@@ -250,7 +254,7 @@ std::vector<MainFigure> first_metrics(const Scenario& scenario) {
                                   {"passed", "runs that pass", "verdict"}};
   if (measured_kinds(scenario).size() == 1) {
     metrics = {{"mean_latency", "mean latency", "performance.latency_ns.mean"}};
-    if (!offers_one_request(scenario)) metrics.push_back({"p99_latency", "p99 latency", "performance.latency_ns.p99"});
+    if (const std::optional<MainFigure> tail = first_tail_metric(scenario)) metrics.push_back(*tail);
     metrics.push_back({"messages", "messages per unit of work", "performance.messages_per_unit"});
   }
 

@@ -47,10 +47,30 @@ MetricSamples seed_samples(const std::string& path, const std::vector<double>& v
   return samples;
 }
 
+/// The samples of the main figures that are percentiles, by their paths.
+std::map<std::string, MetricSamples> pooled_seed_samples(const SeedResults& results) {
+  std::map<std::string, MetricSamples> pooled;
+  for (const auto& [seed, run] : results.runs) {
+    const std::map<std::string, PercentileSample> samples = percentile_samples(run.histograms);
+    for (const auto& [path, number] : run.numbers)
+      if (const auto sample = samples.find(path); sample != samples.end())
+        pooled.try_emplace(path, seed_samples(path, {})).first->second.add(0, seed, number, sample->second);
+  }
+  return pooled;
+}
+
+Json pooled_seeds_json(const PointEstimate& estimate) {
+  return {{"estimate", estimate.values > 0 ? Json(estimate.mean) : Json()},
+          {"low", estimate.interval ? Json(estimate.interval->low) : Json()},
+          {"high", estimate.interval ? Json(estimate.interval->high) : Json()},
+          {"units", estimate.units},
+          {"reason", estimate.absence.empty() ? Json() : Json(estimate.absence)}};
+}
+
 class SeedsPrinter {
  public:
   SeedsPrinter(const SeedsCommand& command, const SeedResults& results)
-      : command_(command), results_(results), numbers_(results.numbers()) {
+      : command_(command), results_(results), numbers_(results.numbers()), pooled_(pooled_seed_samples(results)) {
     for (const auto& [seed, run] : results.runs) {
       tally_.add(run.verdict, {.seed = seed});
       caveats_.add(run.verdict);
@@ -81,6 +101,7 @@ class SeedsPrinter {
                        {"least", *least},
                        {"most", *most},
                        {"runs", values.size()}};
+      if (pooled_.contains(path)) results[path]["pooled"] = pooled_seeds_json(pooled_.at(path).at(0));
     }
 
     Json all{{"scenario", command_.scenario.file},
@@ -143,7 +164,7 @@ class SeedsPrinter {
     for (const FigureValue& figure : results_.figures) {
       const std::vector<double>& values = numbers_.at(figure.path);
       if (figure.count && figure.better == BetterIf::lower && std::ranges::max(values) == 0) continue;
-      rows.push_back(seed_samples(figure.path, values));
+      rows.push_back(pooled_.contains(figure.path) ? pooled_.at(figure.path) : seed_samples(figure.path, values));
       rows.back().label = figure.label;
       rows.back().share = figure.share;
     }
@@ -168,12 +189,13 @@ class SeedsPrinter {
     if (rows.empty()) return rows;
     return fmt::format("  {:<52} {:>12}   {:<10} {:>12} {:>12} {:>6}\n", "", "mean", "95 %", "minimum", "maximum",
                        "runs") +
-           rows;
+           rows + "\nin this table, a percentile is the mean of each run's percentile\n";
   }
 
   const SeedsCommand& command_;
   const SeedResults& results_;
   const std::map<std::string, std::vector<double>> numbers_;
+  const std::map<std::string, MetricSamples> pooled_;
   const Style style_{colour_allowed(stdout)};
   VerdictTally tally_;
   PointCaveats caveats_;

@@ -134,6 +134,21 @@ Json difference_json(const PointEstimate& paired, double factor) {
   return out;
 }
 
+/// The same for a change, in per cent. Without a value, it has only a `text` with the reason.
+Json change_json(const PointEstimate& change) {
+  return change.values > 0 ? difference_json(change, 0.01) : Json{{"text", change.absence}};
+}
+
+/// Names the first few of some metrics.
+std::string metric_labels_text(std::vector<std::string> labels) {
+  constexpr std::size_t kNamedMax = 4;
+  if (labels.size() > kNamedMax) {
+    labels[kNamedMax - 1] = fmt::format("{} others", labels.size() - kNamedMax + 1);
+    labels.resize(kNamedMax);
+  }
+  return join_text(labels, ", ");
+}
+
 /// A sentence for each metric whose name has another path in a later sweep.
 std::vector<std::string> differing_metrics(const std::vector<StoredSweep>& sweeps) {
   std::map<std::string, std::string> paths;
@@ -164,6 +179,7 @@ class SweepPages {
   ReportPage page() {
     Json about = data();
     about["differences"] = differences();
+    for (const std::string& note : notes_on_percentiles()) about["notes"].push_back(note);
     for (const std::string& note : notes_on_settings("")) about["notes"].push_back(note);
     return {about.at("title"), about.at("sentence"), table_.pack(about)};
   }
@@ -251,6 +267,28 @@ class SweepPages {
     if (std::find(texts.begin(), texts.end(), text) == texts.end()) texts.push_back(text);
   }
 
+  bool lacks_units(const MetricSamples& metric) const {
+    return std::ranges::any_of(all_points(points_),
+                               [&](std::size_t point) { return !metric.at(point).absence.empty(); });
+  }
+
+  std::vector<std::string> notes_on_percentiles() const {
+    std::vector<std::string> too_few, not_pooled, notes;
+    for (const MetricSamples* metric : statistics_.metrics(true)) {
+      if (lacks_units(*metric)) too_few.push_back(metric->label);
+      if (metric->summary() == SeedSummary::mean_of_percentiles) not_pooled.push_back(metric->label);
+    }
+
+    if (!too_few.empty())
+      notes.push_back(
+          fmt::format("Some points have no value for {}, because of {}.", metric_labels_text(too_few), kTooFewUnits));
+    if (!not_pooled.empty())
+      notes.push_back(
+          fmt::format("The values of {} are means of each run's percentile, which are biased if the runs are short.",
+                      metric_labels_text(not_pooled)));
+    return notes;
+  }
+
   Json parameters() const {
     Json list = Json::array();
     for (const std::string& path : paths_) {
@@ -300,8 +338,8 @@ class SweepPages {
     return list;
   }
 
-  /// Lists each point of a later design with its `baseline` point, and by metric the difference to it as on the
-  /// console.
+  /// Lists each point of a later design with its `baseline` point, and by metric the difference to it and its `change`
+  /// as on the console.
   Json differences() const {
     Json list = Json::array();
     const std::vector<const MetricSamples*> named = statistics_.metrics(false);
@@ -311,9 +349,12 @@ class SweepPages {
       for (const auto& [own, first] : baseline_points(sweep.plan, all_points(sweep.plan.points.size()))) {
         const std::size_t point = sweep.first_point + own, baseline = sweep.first_point + first;
         Json metrics = Json::object();
-        for (std::size_t i = 0; i < named.size(); i++)
-          if (const PointEstimate paired = named[i]->difference(point, baseline); paired.values > 0)
-            metrics[named[i]->name] = difference_json(paired, factors[i]);
+        for (std::size_t i = 0; i < named.size(); i++) {
+          const PointEstimate paired = named[i]->difference(point, baseline);
+          if (paired.values == 0) continue;
+          metrics[named[i]->name] = difference_json(paired, factors[i]);
+          metrics[named[i]->name]["change"] = change_json(named[i]->change(point, baseline));
+        }
         if (!metrics.empty())
           list.push_back({{"point", point}, {"baseline", baseline}, {"metrics", std::move(metrics)}});
       }
@@ -372,8 +413,9 @@ class SweepPages {
     for (const MetricSamples* metric : statistics_.metrics(true)) {
       Json estimates = Json::array();
       for (std::size_t point = 0; point < points_; point++) {
-        const auto [values, mean, half, interval] = metric->at(point);
-        estimates.push_back(Json::array({values, values > 0 ? Json(mean) : Json(), half ? Json(*half) : Json()}));
+        const auto [values, mean, half, interval, units, absence] = metric->at(point);
+        estimates.push_back(
+            Json::array({metric->runs_at(point), values > 0 ? Json(mean) : Json(), half ? Json(*half) : Json()}));
         if (interval && !half)
           estimates.back().insert(estimates.back().end(), {Json(interval->low), Json(interval->high)});
       }
@@ -384,6 +426,8 @@ class SweepPages {
                       {"unit", unit},
                       {"factor", factor},
                       {"median", metric->median},
+                      {"summary", name_of(metric->summary())},
+                      {"absence", lacks_units(*metric) ? kTooFewUnits : ""},
                       {"shape", name_of(metric->shape)},
                       {"entry_of", metric->entry_of},
                       {"is_time", step_times_.contains(metric->entry_of)},

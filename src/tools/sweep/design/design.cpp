@@ -104,10 +104,11 @@ struct ParamType<Written<kPart>> {
 const ParamTable& StopRule::params() {
   static const auto table =
       Params<StopRule>()
-          .require("metric", &StopRule::metric, "name of the entry of `metrics` whose mean is estimated")
-          .require("rel_ci", &StopRule::rel_ci,
-                   "stop when half the confidence interval is at most this fraction of the mean, such as 0.05 for 5%",
-                   {.least = Factor{1}, .most = Factor::of(1)})
+          .require("metric", &StopRule::metric, "name of the entry of `metrics` whose mean or percentile is estimated")
+          .require(
+              "rel_ci", &StopRule::rel_ci,
+              "stop when half the confidence interval is at most this fraction of the estimate, such as 0.05 for 5%",
+              {.least = Factor{1}, .most = Factor::of(1)})
           .require("max", &StopRule::max, "maximum number of repetitions of a point",
                    {.least = 2, .most = kRepetitionsMax})
           .add("confidence", &StopRule::confidence, "confidence level of the interval (Student's t)")
@@ -145,7 +146,7 @@ const ParamTable& sweep_params() {
                "seed of the first repetition; repetition r uses seed + r; the default is the scenario's seed")
           .add("repetitions", &SweepSection::repetitions, "runs of each point, with the same seeds at every point",
                {.least = 1, .most = kRepetitionsMax})
-          .add("until", &SweepSection::until, "repeat each point until the mean of a metric is precise enough")
+          .add("until", &SweepSection::until, "repeat each point until the estimate of a metric is precise enough")
           .add("limit", &SweepSection::limit,
                "search for the highest or lowest value of a parameter that meets a target, instead of running all "
                "values")

@@ -11,23 +11,21 @@ std::string PointPrecision::text() const {
   std::string width = precision.all_equal ? "all values are equal"
                       : relative          ? fmt::format("±{:.3g}%", *relative * 100)
                                           : "no estimate";
+  if (!precision.absence.empty()) width = precision.absence;
   if (precision.values == runs) return width;
   return fmt::format("{} ({} of {} runs {} a value)", width, precision.values, runs,
                      precision.values == 1 ? "has" : "have");
 }
 
 void PrecisionTally::add(const SweepPlan& plan, const RunRecord& run) {
-  if (!plan.until) return;
-  std::optional<double>& value = values_[run.point][run.seed];
-  for (const Metric& metric : run.metrics)
-    if (metric.name == plan.until->metric) value = metric.value;
+  if (plan.until) values_[run.point][run.seed] = run_value(run, plan.until->metric);
 }
 
 std::vector<PointPrecision> PrecisionTally::points(const SweepPlan& plan) const {
   std::vector<PointPrecision> all;
   if (!plan.until) return all;
   for (const auto& [point, runs] : values_) {
-    std::vector<double> values;
+    std::vector<RunValue> values;
     for (const auto& [seed, value] : runs)
       if (value) values.push_back(*value);
     all.push_back({point, runs.size(), precision_of(*plan.until, values)});
@@ -39,8 +37,10 @@ std::string precision_summary(const SweepPlan& plan, const std::vector<PointPrec
   const StopRule rule = plan.until.value_or(StopRule{});
   const auto reached =
       std::count_if(points.begin(), points.end(), [](const PointPrecision& each) { return each.precision.reached; });
-  return fmt::format("{} of {} points reached ±{:g}% for the mean of `{}`", reached, points.size(),
-                     rule.rel_ci.value() * 100, rule.metric);
+  const bool is_pooled =
+      std::ranges::any_of(points, [](const PointPrecision& each) { return each.precision.is_pooled; });
+  return fmt::format("{} of {} points reached ±{:g}% for the {} `{}`", reached, points.size(),
+                     rule.rel_ci.value() * 100, is_pooled ? "percentile" : "mean of", rule.metric);
 }
 
 }  // namespace conclave

@@ -28,7 +28,8 @@ class PrecisionTally {
   std::vector<PointPrecision> points(const SweepPlan& plan) const;
 
  private:
-  std::map<std::size_t, std::map<std::uint64_t, std::optional<double>>> values_;  ///< The value of each point and seed.
+  std::map<std::size_t, std::map<std::uint64_t, std::optional<RunValue>>>
+      values_;  ///< The value of each point and seed.
 };
 
 /// Returns a text such as "21 of 40 points reached ±5% for the mean of `latency`". Requires a stop rule.

@@ -30,9 +30,8 @@ void ProgressTally::add(const SweepPlan& plan, const RunRecord& run) {
   runs.met += plan.limit && plan.limit->is_met_by(run);
 
   if (!plan.until) return;
-  std::optional<double>& value = runs.values[plan.repetition_of(run.point, run.seed).value_or(0)];
-  for (const Metric& metric : run.metrics)
-    if (metric.name == plan.until->metric) value = metric.value;
+  runs.values[plan.repetition_of(run.point, run.seed).value_or(0)] = run_value(run, plan.until->metric);
+  runs.is_settled.reset();
 }
 
 RunProgress ProgressTally::of_point(const SweepPlan& plan, std::size_t point) const {
@@ -45,12 +44,14 @@ RunProgress ProgressTally::of_point(const SweepPlan& plan, std::size_t point) co
   if (plan.limit && runs.count == 0) return {};  // total() adds the points that a search needs
   if (!plan.until) return {.done = runs.count, .planned = plan.repetitions};
 
-  std::vector<std::optional<double>> first;
-  for (const auto& [repetition, value] : runs.values)
-    if (repetition == first.size()) first.push_back(value);
-  const std::optional<std::uint32_t> needed = repetitions_needed(*plan.until, plan.repetitions_least, first);
-  return {
-      .done = runs.count, .planned = needed ? runs.count : std::max(runs.count, plan.repetitions), .at_most = !needed};
+  if (!runs.is_settled) {
+    std::vector<std::optional<RunValue>> first;
+    for (const auto& [repetition, value] : runs.values)
+      if (repetition == first.size()) first.push_back(value);
+    runs.is_settled = repetitions_needed(*plan.until, plan.repetitions_least, first).has_value();
+  }
+  if (runs.is_settled.value_or(false)) return {.done = runs.count, .planned = runs.count};
+  return {.done = runs.count, .planned = std::max(runs.count, plan.repetitions), .at_most = true};
 }
 
 RunProgress ProgressTally::total(const SweepPlan& plan, const Where& where) const {

@@ -8,6 +8,7 @@
 
 #include "tools/sweep/design/where.hpp"
 #include "tools/sweep/statistics/limit_search.hpp"
+#include "tools/sweep/statistics/pooled_percentile.hpp"
 #include "tools/sweep/storage/plan.hpp"
 
 namespace conclave {
@@ -40,7 +41,8 @@ class ProgressTally {
   struct PointRuns {
     std::uint64_t count = 0;
     std::size_t met = 0;                                    ///< the runs that meet the target of the plan's `limit`
-    std::map<std::uint64_t, std::optional<double>> values;  ///< the stop rule's metric, by repetition
+    std::map<std::uint64_t, std::optional<RunValue>> values;  ///< the stop rule's metric, by repetition
+    mutable std::optional<bool> is_settled;  ///< The stop rule's answer is kept, because it may resample the runs.
   };
   std::map<std::size_t, PointRuns> points_;
 };

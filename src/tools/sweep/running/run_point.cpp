@@ -15,6 +15,7 @@
 #include "simulator/run/results/figure_values.hpp"
 #include "simulator/run/results/verdicts/advisory_json.hpp"
 #include "simulator/run/trials/pooled_runs.hpp"
+#include "simulator/run/trials/run_histograms.hpp"
 #include "simulator/run/trials/trial.hpp"
 #include "simulator/run/waits/wait_demand.hpp"
 #include "simulator/trace/results/result_path.hpp"
@@ -38,7 +39,10 @@ struct PointFigures {
   std::vector<std::pair<std::string, std::string>> missing;  ///< the metrics that the run lacks, with hints
   std::string resolved, packed_results, advisories, settings;
   std::vector<RunInput> inputs;
-  auto members() { return std::tie(metrics, missing, resolved, packed_results, advisories, settings, inputs); }
+  std::string histograms;
+  auto members() {
+    return std::tie(metrics, missing, resolved, packed_results, advisories, settings, inputs, histograms);
+  }
 };
 
 void keep_arithmetic(const MetricSpec& spec, const Expression& expression, const SortedJson& results,
@@ -115,6 +119,18 @@ void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& result
   }
 }
 
+/// Returns the RunRecord::histograms of the metrics that keep_metrics() has found.
+std::string histograms_of(const std::vector<MetricSpec>& specs, const SortedJson& results,
+                          const std::vector<Metric>& metrics) {
+  RunHistograms histograms;
+  if (specs.empty())
+    for (const Metric& metric : metrics) histograms.add(metric.name, results, metric.name);
+  for (const MetricSpec& spec : specs)
+    if (!spec.arithmetic && spec.shape == MetricShape::number)
+      histograms.add(spec.name, results, spec.path, spec.factor);
+  return histograms.text();
+}
+
 /// A run measures the waits of all kinds of work or of none.
 bool has_measured_waits(const SortedJson& results) {
   const SortedJson timing = results.value("work_timing", SortedJson::object());
@@ -171,6 +187,7 @@ RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenar
   std::string resolved = key_of_scenario(campaign, scenario, files);
   const ProgramFiles program_files(scenario);
 
+  const HistogramRecording recording;  // The stored results then also serve a percentile that is added later.
   SortedJson results;
   TrialOptions options{.results = &results};
   if (task.repetition == 0)
@@ -190,6 +207,7 @@ RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenar
   used = program_files.hashes();
   figures.resolved = std::move(resolved);
   keep_metrics(campaign.sweep.metrics, results, figures);
+  figures.histograms = histograms_of(campaign.sweep.metrics, results, figures.metrics);
   figures.packed_results = pack_results(results);
 
   SortedJson& advisories = results.at("advisories");
@@ -254,6 +272,7 @@ std::optional<RunRecord> with_metrics_of(const Campaign& campaign, RunRecord sto
   keep_metrics(campaign.sweep.metrics, *results, figures);
   if (!figures.missing.empty()) return std::nullopt;  // a new run lists more, or reports why the metric is missing
   stored.metrics = std::move(figures.metrics);
+  stored.histograms = histograms_of(campaign.sweep.metrics, *results, stored.metrics);
   return stored;
 }
 
@@ -264,7 +283,8 @@ RunRecord record_of(const Workers::Ended& ended, std::map<std::string, std::stri
                 .inputs = std::move(figures.inputs),
                 .packed_results = std::move(figures.packed_results),
                 .advisories = std::move(figures.advisories),
-                .settings = std::move(figures.settings)};
+                .settings = std::move(figures.settings),
+                .histograms = std::move(figures.histograms)};
   store_verdict(verdict, run);
   missing.insert(figures.missing.begin(), figures.missing.end());
 

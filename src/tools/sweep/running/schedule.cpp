@@ -1,6 +1,7 @@
 #include "tools/sweep/running/schedule.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "tools/sweep/statistics/stop_rule.hpp"
 
@@ -23,9 +24,9 @@ bool Schedule::needs(SweepTask task) const {
   return !progress_[task.point].settled && progress_[task.point].share.has(task.repetition);
 }
 
-void Schedule::done(SweepTask task, std::optional<double> value) {
+void Schedule::done(SweepTask task, std::optional<RunValue> value) {
   Progress& progress = progress_[task.point];
-  if (!needs(task) || !progress.results.emplace(task.repetition / progress.share.step, value).second) return;
+  if (!needs(task) || !progress.results.emplace(task.repetition / progress.share.step, std::move(value)).second) return;
   left_--;
   while (!progress.settled && progress.results.contains(progress.known)) {
     progress.known++;
@@ -57,13 +58,14 @@ void Schedule::allow(std::size_t point, std::uint32_t repetitions) {
 
 void Schedule::judge(std::size_t point) {
   Progress& progress = progress_[point];
-  std::vector<std::optional<double>> values;
+  std::vector<std::optional<RunValue>> values;
   for (std::uint32_t i = 0; i < progress.known; i++) values.push_back(progress.results.at(i));
   progress.settled = !sweep_.until || is_settled(*sweep_.until, values);
   if (!progress.settled) return allow(point, std::min(sweep_.until->max, progress.allowed + sweep_.until->every));
   // What was done beyond what was needed has been counted already.
   const auto counted = static_cast<std::uint32_t>(progress.results.size());
   left_ -= progress.share.count - std::min(counted, progress.share.count);
+  for (auto& [repetition, value] : progress.results) value.reset();  // Their histograms are no longer needed.
 }
 
 }  // namespace conclave

@@ -11,6 +11,7 @@
 
 #include "tools/sweep/design/design.hpp"
 #include "tools/sweep/running/shard.hpp"
+#include "tools/sweep/statistics/pooled_percentile.hpp"
 
 namespace conclave {
 
@@ -28,7 +29,7 @@ class Schedule {
   /// Adds a point that was not among them.
   void add(std::size_t point, Shard shard = {});
   /// Notes that a run has this result: the value of the stop rule's metric, or none. In any order.
-  void done(SweepTask task, std::optional<double> value);
+  void done(SweepTask task, std::optional<RunValue> value);
   /// The next run that is needed and not known to be done; nothing when there is none now. It is not given out again.
   std::optional<SweepTask> next();
   /// Runs that are still needed at most, those under way included.
@@ -38,7 +39,7 @@ class Schedule {
 
  private:
   struct Progress {
-    std::map<std::uint32_t, std::optional<double>> results;  ///< by repetition
+    std::map<std::uint32_t, std::optional<RunValue>> results;  ///< by repetition
     std::uint32_t allowed = 0;                               ///< repetitions that may run
     std::uint32_t issued = 0;                                ///< repetitions that have been given out, or were done
     std::uint32_t known = 0;                                 ///< repetitions 0..known-1 are done

@@ -43,6 +43,7 @@ struct PairedMetric {
   /// Each difference as a share of the sum of its pair, so that one extreme run cannot hide a consistent effect.
   std::vector<double> differences;
   double origin;  ///< sizes are measured from here: 1 judges a completed share by the failed work
+  bool is_pooled = false;
 
   PairedMetric(const std::string& name, const RunsBySeed& unchanged, const RunsBySeed& changed, double from = 0)
       : origin(from) {
@@ -57,6 +58,25 @@ struct PairedMetric {
       before += (old->value - before) / static_cast<double>(differences.size());
       after += (now->value - after) / static_cast<double>(differences.size());
     }
+  }
+
+  /// Replaces the means of a percentile by the percentiles of all units, unless these are too few.
+  void pool(const std::string& name, const RunsBySeed& unchanged, const RunsBySeed& changed) {
+    std::vector<RunValue> old_runs, new_runs;
+    for (const auto& [seed, run] : changed) {
+      if (!unchanged.contains(seed)) continue;
+      const std::optional<RunValue> old = run_value(unchanged.at(seed), name), now = run_value(run, name);
+      if (!old || !now) continue;
+      old_runs.push_back(*old);
+      new_runs.push_back(*now);
+    }
+    if (!can_pool(old_runs) || !can_pool(new_runs)) return;
+
+    const PointEstimate old = pooled_estimate(old_runs), now = pooled_estimate(new_runs);
+    is_pooled = old.values > 0 && now.values > 0;
+    if (!is_pooled) return;
+    before = old.mean;
+    after = now.mean;
   }
 
   bool exceeds(double share) const { return std::abs(after - before) > share * std::abs(before - origin); }
@@ -152,6 +172,8 @@ class SettingRanker {
 
     for (const RankingJson& metric : presentation_.at("metrics"))
       if (metric.at("name") == metric_ && metric.value("path", "").ends_with(".completed_share")) origin_ = 1;
+    for (const MetricSamples* metric : statistics_.metrics(false))
+      if (metric->name == metric_) is_percentile_ = metric->takes_percentile;
 
     // Each measured setting has two changes, and all of them together may show a false effect in 5% of the sweeps.
     const auto measured = std::ranges::count_if(changes_, [](const auto& setting) {
@@ -187,11 +209,16 @@ class SettingRanker {
   RankingJson json() const {
     const RunsBySeed& runs = unchanged_.fresh.empty() ? unchanged_.first : unchanged_.fresh;
     RankingJson out{{"metric", metric_}, {"label", metric_}, {"better", sign_of(metric_) > 0 ? "higher" : "lower"}};
-    for (const MetricSamples* metric : statistics_.metrics(false))
-      if (const auto [unit, factor] = metric->display_unit(); metric->name == metric_)
-        out.update({{"label", metric->label}, {"unit", metric->unit}, {"shown_unit", unit}, {"shown_factor", factor}});
+    const PairedMetric figure = ranked_metric(runs, runs);
+    for (const MetricSamples* metric : statistics_.metrics(false)) {
+      if (metric->name != metric_) continue;
+      const auto [unit, factor] = metric->display_unit();
+      out.update({{"label", metric->label}, {"unit", metric->unit}, {"shown_unit", unit}, {"shown_factor", factor}});
+      if (metric->takes_percentile && !figure.is_pooled)
+        out["label"] = metric->label + ", mean of each run's percentile";
+    }
 
-    out.update({{"figure", PairedMetric(metric_, runs, runs).before},
+    out.update({{"figure", figure.before},
                 {"marks", marks_of(unchanged_)},
                 {"seeds", unchanged_.first.size()},
                 {"fresh_seeds", unchanged_.fresh.size()},
@@ -211,6 +238,12 @@ class SettingRanker {
     std::uint64_t seed;
     double badness;
   };
+
+  PairedMetric ranked_metric(const RunsBySeed& unchanged, const RunsBySeed& changed) const {
+    PairedMetric paired(metric_, unchanged, changed, origin_);
+    if (is_percentile_) paired.pool(metric_, unchanged, changed);
+    return paired;
+  }
 
   std::optional<WorstRun> worst_of(const RunsBySeed& runs) const {
     std::optional<WorstRun> worst;
@@ -277,8 +310,8 @@ class SettingRanker {
   }
 
   void add_change(const ChangeRuns& runs, RankedSetting& setting) const {
-    const PairedMetric first(metric_, unchanged_.first, runs.first, origin_);
-    const PairedMetric fresh(metric_, unchanged_.fresh, runs.fresh, origin_);
+    const PairedMetric first = ranked_metric(unchanged_.first, runs.first);
+    const PairedMetric fresh = ranked_metric(unchanged_.fresh, runs.fresh);
     if (first.exceeds(kEffectLeast)) {
       setting.first_size = std::max(setting.first_size, std::abs(first.after - first.before));
       if (marks_of({.first = runs.first}).empty())
@@ -319,6 +352,7 @@ class SettingRanker {
   const std::string metric_;
   std::size_t planned_, done_ = 0;
   double origin_ = 0;  ///< The origin of the ranked metric; see PairedMetric.
+  bool is_percentile_ = false;
   double confidence_ = 0;
   PointStatistics statistics_;
   ChangeRuns unchanged_;

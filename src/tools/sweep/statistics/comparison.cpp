@@ -22,6 +22,7 @@ namespace conclave {
 namespace {
 
 constexpr std::size_t kComparedMetricsMax = 6, kComparedColumnsMax = 8, kComparedRowsMax = 16;
+constexpr std::string_view kPooledCaption = "a latency percentile is that of the units of all seeds together";
 
 /// The letters that qualify a mean.
 class CaveatMarks {
@@ -33,17 +34,30 @@ class CaveatMarks {
       found += use('C', "client: much of the latency is the wait for one of a client's default sessions");
     if (caveats.incomplete > 0 && is_duration)
       found += use('I', "incomplete: a run has failed, dropped or overdue work, which its latency omits");
-    if (estimate.values < caveats.with_results || !complete)
+    if ((estimate.values < caveats.with_results && estimate.absence.empty()) || !complete)
       found += use('M', "missing: some runs are not done, or lack the metric");
     if (caveats.partly_counted > 0)
       found += use('N', "not counted: a run leaves out work of agents that were Byzantine or down");
     if (caveats.is_saturated())
       found += use('S', "saturated: the backlog kept growing, so the latency depends on the length of the run");
+    if (!estimate.absence.empty()) found += of_absence(estimate);
 
     if (!found.empty()) found.insert(0, " ");
     if (caveats.failed == 0) return found;
     return fmt::format(" {}{}{}", use('F', "failed: this many runs failed a check or have no results"), caveats.failed,
                        found);
+  }
+
+  /// Requires an estimate that says why it has no value. Only a percentile counts its units.
+  char of_absence(const PointEstimate& estimate) {
+    if (estimate.units > 0) return use('T', kTooFewUnits);
+    return use('Z', "zero: there is no change in per cent, because the first design's interval includes 0");
+  }
+
+  /// Returns estimate_text(), with a mark if the estimate says why it has no value.
+  std::string marked_text(const PointEstimate& estimate, double factor, bool with_sign) {
+    const std::string text = estimate_text(estimate, factor, with_sign);
+    return estimate.absence.empty() ? text : fmt::format("{} {}", text, of_absence(estimate));
   }
 
   char use(char mark, std::string_view meaning) {
@@ -64,7 +78,10 @@ class CaveatMarks {
 };
 
 std::string metric_heading(const MetricSamples& metric, const std::string& unit) {
-  return metric.label + (unit.empty() ? "" : fmt::format(" [{}]", unit)) + (metric.median ? ", median over seeds" : "");
+  std::string heading = metric.label + (unit.empty() ? "" : fmt::format(" [{}]", unit));
+  if (metric.median) heading += ", median over seeds";
+  if (metric.summary() == SeedSummary::mean_of_percentiles) heading += ", mean of each run's percentile";
+  return heading;
 }
 
 /// Returns a text such as `29 (+3.4%)`.
@@ -91,7 +108,10 @@ class SweepComparison {
     std::vector<const MetricSamples*> metrics;
     for (const MetricSamples* metric : statistics_.metrics(false)) {
       const nlohmann::ordered_json declared = declaration_of(*metric);
-      const auto is_zero = [&](std::size_t point) { return metric->at(point).mean == 0; };
+      const auto is_zero = [&](std::size_t point) {
+        const PointEstimate estimate = metric->at(point);
+        return estimate.mean == 0 && estimate.absence.empty();
+      };
       if (declared.contains("part_of") && std::ranges::all_of(summary_.points, is_zero)) continue;
       const bool optional = is_optional(*metric), of_outcome = declared.value("path", "").starts_with("outcome.");
       if (!optional || (of_outcome && metrics.size() < kComparedMetricsMax))
@@ -168,12 +188,16 @@ class SweepComparison {
     add_further_table();
 
     const bool medians = std::ranges::all_of(metrics, &MetricSamples::median);
+    const bool percentiles = std::ranges::all_of(
+        metrics, [](const MetricSamples* metric) { return metric->summary() == SeedSummary::pooled; });
+    const char* estimates = percentiles ? "percentiles" : "means";
     result_.caption.push_back(
         fmt::format("{}{}",
-                    has_intervals_ ? fmt::format("{} with 95% confidence intervals", medians ? "medians" : "means")
+                    has_intervals_ ? fmt::format("{} with 95% confidence intervals", medians ? "medians" : estimates)
                     : medians      ? "medians"
                                    : "single runs",
                     designs_.size() > 1 ? fmt::format("; differences to {}, paired by seed", designs_.front()) : ""));
+    if (has_pooled_) result_.caption.emplace_back(kPooledCaption);
     if (has_references_)
       result_.caption.emplace_back("in parentheses: the deviation of the result from that reference");
     if (!has_intervals_)
@@ -196,7 +220,7 @@ class SweepComparison {
                                         marks_.of(statistics_.caveats(point), {.values = plan_.repetitions}, true,
                                                   std::ranges::any_of(metrics, &MetricSamples::is_duration))));
       for (const MetricSamples* metric : metrics)
-        rows.back().push_back(estimate_text(metric->at(point), metric->display_unit().second, false));
+        rows.back().push_back(marks_.marked_text(metric->at(point), metric->display_unit().second, false));
     }
 
     const std::string label = statistics_.label(plan_.limit.value_or(LimitRule()).parameter, plan_.paths);
@@ -211,11 +235,15 @@ class SweepComparison {
       TextRows rows{{""}};
       for (const std::string& path : plan_.sampled) rows.push_back({statistics_.label(path, plan_.paths)});
       const std::vector<SampledEffect> effects = sampled_effects(plan_, summary_.points, *metric);
+      const bool omits_points =
+          std::ranges::any_of(summary_.points, [&](std::size_t point) { return !metric->at(point).absence.empty(); });
+      const std::string mark = omits_points ? fmt::format(" {}", marks_.use('T', kTooFewUnits)) : "";
+
       for (std::size_t i = 0; i < effects.size(); i++) {
         const std::size_t row = i % plan_.sampled.size();
         if (row == 0) rows.front().push_back(effects[i].group.name);
-        rows[row + 1].push_back(estimate_text(effects[i].correlation, 1, true));
-        has_gaps = has_gaps || effects[i].correlation.values == 0;
+        rows[row + 1].push_back(estimate_text(effects[i].correlation, 1, true) + mark);
+        has_gaps = has_gaps || (effects[i].correlation.values == 0 && !omits_points);
       }
       result_.tables.push_back(
           {fmt::format("rank correlation of {} with each sampled parameter", metric->label), std::move(rows)});
@@ -308,14 +336,16 @@ class SweepComparison {
                        summary_.progress.of_point(plan_, own->second).complete(), metric.is_duration());
       present = true;
 
-      has_repetitions_ = has_repetitions_ || (estimate.values > 1 && !metric.binary);
+      const bool is_repeated = metric.runs_at(own->second) > 1;
+      has_repetitions_ = has_repetitions_ || (is_repeated && !metric.binary);
       has_variation_ = has_variation_ || metric.varies_at(own->second);
-      has_intervals_ = has_intervals_ || estimate.interval;
+      has_intervals_ = has_intervals_ || estimate.interval || (is_repeated && !estimate.absence.empty());
+      has_pooled_ = has_pooled_ || (is_repeated && estimate.units > 0);
 
       if (first == cells_.end() || first == own) continue;
       const PointEstimate paired = metric.difference(own->second, first->second);
-      difference = estimate_text(paired, factor, true);
-      if (paired.values < std::max(estimate.values, metric.at(first->second).values)) {
+      difference = marks_.marked_text(paired, factor, true);
+      if (paired.absence.empty() && paired.values < std::max(estimate.values, metric.at(first->second).values)) {
         difference += " U";
         marks_.use('U', "unpaired: the difference omits seeds for which only one design has a value");
       }
@@ -328,6 +358,24 @@ class SweepComparison {
 
     if (present) rows.push_back(std::move(means));
     if (compared) rows.push_back(std::move(differences));
+  }
+
+  /// The row is left out if it would add nothing to the differences, because these are all 0 or have no value.
+  void add_change_row(const MetricSamples& metric, const std::string& group, const std::string& design,
+                      TextRows& rows) {
+    std::map<std::string, PointEstimate> changes;
+    bool is_needed = false;
+    for (const std::string& column : columns_) {
+      const auto own = cells_.find({group, design, column}), first = cells_.find({group, designs_.front(), column});
+      if (own == cells_.end() || first == cells_.end() || first == own) continue;
+      const PointEstimate& change = changes[column] = metric.change(own->second, first->second);
+      is_needed = is_needed || (change.values > 0 ? change : metric.difference(own->second, first->second)).mean != 0;
+    }
+    if (!is_needed) return;
+
+    TextRow& row = rows.emplace_back(TextRow{"  change [%]"});
+    for (const std::string& column : columns_)
+      row.push_back(changes.contains(column) ? marks_.marked_text(changes.at(column), 0.01, true) : "");
   }
 
   void add_reference_rows(const MetricSamples& metric, double factor, const std::string& group,
@@ -359,6 +407,7 @@ class SweepComparison {
       if (!design_.empty() && !group.empty()) rows.push_back({group + ":"});
       for (const std::string& design : designs_) {
         add_rows(metric, factor, group, design, rows);
+        add_change_row(metric, group, design, rows);
         add_reference_rows(metric, factor, group, design, rows);
       }
     }
@@ -402,6 +451,7 @@ class SweepComparison {
   bool has_repetitions_ = false;  ///< Verdicts do not count, because they are equal in most sound studies.
   bool has_variation_ = false;
   bool has_references_ = false;
+  bool has_pooled_ = false;
   /// The groups and columns in which all designs keep up, but their throughputs differ a little.
   std::set<std::pair<std::string, std::string>> similar_throughputs_;
   std::size_t groups_max_ = 0;
@@ -467,8 +517,11 @@ std::string point_table(const std::vector<MetricSamples>& metrics, const PointCa
                           marks.of(caveats, estimate, complete, metric.is_duration()));
   }
 
+  std::vector<std::string> caption = marks.legend();
+  if (std::ranges::count(metrics, SeedSummary::pooled, &MetricSamples::summary) > 0)
+    caption.emplace(caption.begin(), kPooledCaption);
   return aligned_rows(rows) + "\nmeans with 95% confidence intervals; --verbose prints all results\n" +
-         console_text({.caption = marks.legend()});
+         console_text({.caption = caption});
 }
 
 }  // namespace conclave

@@ -1,5 +1,5 @@
 // The console's answer to a sweep: for each metric, the designs against the first parameter, with the paired
-// differences to the first design; or its limits; or the effects of its sampled parameters.
+// differences and changes against the first design; or its limits; or the effects of its sampled parameters.
 #pragma once
 
 #include <cstdint>

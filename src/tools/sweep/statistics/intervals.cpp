@@ -1,6 +1,7 @@
 #include "tools/sweep/statistics/intervals.hpp"
 
 #include <algorithm>
+#include <boost/math/distributions/students_t.hpp>
 #include <boost/math/special_functions/beta.hpp>
 #include <cmath>
 
@@ -13,10 +14,7 @@ namespace conclave {
 
 namespace {
 
-constexpr double kIntervalConfidence = 0.95;
-constexpr double kNormalQuantile = 1.959963984540054;  ///< the 97.5% quantile
-
-PointEstimate with_interval(PointEstimate estimate, double low, double high) {
+PointEstimate with_interval(const PointEstimate& estimate, double low, double high) {
   return {estimate.values, estimate.mean, std::nullopt, ConfidenceInterval{low, high}};
 }
 
@@ -34,6 +32,30 @@ std::vector<double> centred_ranks(const std::vector<double>& values) {
 
 }  // namespace
 
+double student_quantile(std::uint64_t degrees, double confidence) {
+  const boost::math::students_t_distribution<double, MathPolicy> distribution(static_cast<double>(degrees));
+  return boost::math::quantile(distribution, 0.5 + confidence / 2);
+}
+
+double sample_covariance(std::span<const double> first, std::span<const double> second) {
+  CONCLAVE_ASSERT(first.size() == second.size() && first.size() > 1);
+  double first_mean = 0, second_mean = 0, products = 0;
+  for (std::size_t i = 0; i < first.size(); i++) {
+    const double step = first[i] - first_mean;
+    first_mean += step / static_cast<double>(i + 1);
+    second_mean += (second[i] - second_mean) / static_cast<double>(i + 1);
+    products += step * (second[i] - second_mean);
+  }
+  return products / static_cast<double>(first.size() - 1);
+}
+
+ConfidenceInterval wilson_interval(double share, double trials, double quantile) {
+  const double added = quantile * quantile / trials;
+  const double centre = (share + added / 2) / (1 + added);
+  const double half = std::sqrt(added * share * (1 - share) + added * added / 4) / (1 + added);
+  return {share == 0 ? 0 : centre - half, share == 1 ? 1 : centre + half};
+}
+
 PointEstimate mean_estimate(const std::vector<double>& values) {
   if (values.size() < 2) return {values.size(), values.empty() ? 0 : values.front()};
   // equal values must give no rounding noise
@@ -43,25 +65,22 @@ PointEstimate mean_estimate(const std::vector<double>& values) {
 }
 
 PointEstimate bounded_mean_estimate(const std::vector<double>& values, double whole) {
-  const PointEstimate plain = mean_estimate(values);
+  PointEstimate plain = mean_estimate(values);
   if (!plain.interval || std::ranges::min(values) < 0 || std::ranges::max(values) > whole) return plain;
   const auto [low, high] = *plain.interval;
   return low >= 0 && high <= whole ? plain : with_interval(plain, std::max(low, 0.0), std::min(high, whole));
 }
 
 PointEstimate share_estimate(const std::vector<double>& values, double whole) {
-  const PointEstimate plain = mean_estimate(values);
+  PointEstimate plain = mean_estimate(values);
   if (!plain.interval) return plain;
 
-  const auto count = static_cast<double>(values.size());
-  const double share = plain.mean / whole, added = kNormalQuantile * kNormalQuantile / count;
-  const double centre = (share + added / 2) / (1 + added);
-  const double half = std::sqrt(added * share * (1 - share) + added * added / 4) / (1 + added);
-  return with_interval(plain, share == 0 ? 0 : whole * (centre - half), share == 1 ? whole : whole * (centre + half));
+  const auto [low, high] = wilson_interval(plain.mean / whole, static_cast<double>(values.size()), kNormalQuantile);
+  return with_interval(plain, whole * low, whole * high);
 }
 
 PointEstimate share_difference_estimate(const std::vector<double>& differences, double whole) {
-  const PointEstimate plain = mean_estimate(differences);
+  PointEstimate plain = mean_estimate(differences);
   if (!plain.interval) return plain;
 
   const auto gained = static_cast<double>(std::ranges::count(differences, whole)) + 0.5;
@@ -74,7 +93,7 @@ PointEstimate share_difference_estimate(const std::vector<double>& differences, 
 
 PointEstimate median_estimate(std::vector<double> values) {
   if (values.empty()) return {};
-  const PointEstimate estimate{values.size(), percentile(values, 50)};
+  PointEstimate estimate{values.size(), percentile(values, 50)};
   const std::optional<std::size_t> rank = convincing_successes(values.size(), 0.5);
   std::ranges::sort(values);
   return rank ? with_interval(estimate, values[values.size() - *rank], values[*rank - 1]) : estimate;
@@ -92,7 +111,7 @@ PointEstimate rank_correlation(const std::vector<double>& first, const std::vect
   if (xx == 0 || yy == 0) return {};
 
   const double rho = std::clamp(xy / std::sqrt(xx * yy), -1.0, 1.0);
-  const PointEstimate estimate{x.size(), rho};
+  PointEstimate estimate{x.size(), rho};
   if (x.size() <= 3 || std::abs(rho) == 1) return estimate;
 
   // The variance is that of Bonett and Wright.

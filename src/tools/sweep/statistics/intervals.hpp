@@ -2,10 +2,16 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
+#include <span>
+#include <string>
 #include <vector>
 
 namespace conclave {
+
+inline constexpr double kIntervalConfidence = 0.95;
+inline constexpr double kNormalQuantile = 1.959963984540054;  ///< the 97.5% quantile
 
 struct ConfidenceInterval {
   double low = 0;
@@ -14,10 +20,19 @@ struct ConfidenceInterval {
 
 struct PointEstimate {
   std::size_t values = 0;
-  double mean = 0;                               ///< the mean, the median, or the correlation coefficient
+  double mean = 0;                               ///< the mean, median, percentile or correlation coefficient
   std::optional<double> half_width{};            ///< set if the interval is symmetric
   std::optional<ConfidenceInterval> interval{};  ///< nothing if there are too few values
+  std::uint64_t units = 0;                       ///< The units of all runs, for a pooled percentile.
+  std::string absence{};                         ///< Why `values` is 0, if the runs do have the metric.
 };
+
+/// The two-sided quantile of Student's t. Requires a degree of freedom, and 0 < confidence < 1.
+double student_quantile(std::uint64_t degrees, double confidence);
+/// Divides by n - 1, and is exactly 0 if a list is constant. Requires lists of equal length, with two values or more.
+double sample_covariance(std::span<const double> first, std::span<const double> second);
+/// Wilson's score interval for a share of `trials`, at a quantile of the normal distribution.
+ConfidenceInterval wilson_interval(double share, double trials, double quantile);
 
 /// The mean, with Student's t interval.
 PointEstimate mean_estimate(const std::vector<double>& values);

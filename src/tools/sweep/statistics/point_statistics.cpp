@@ -7,6 +7,7 @@
 
 #include "core/text/json.hpp"
 #include "tools/sweep/design/paths.hpp"
+#include "tools/sweep/statistics/relative_change.hpp"
 #include "tools/sweep/storage/series_names.hpp"
 
 namespace conclave {
@@ -19,40 +20,101 @@ MetricSamples entry_samples(MetricSamples list, const std::string& name) {
   return list;
 }
 
+std::vector<double> values_of_runs(const std::vector<RunValue>& runs) {
+  std::vector<double> values(runs.size());
+  std::ranges::transform(runs, values.begin(), &RunValue::value);
+  return values;
+}
+
 }  // namespace
+
+std::string_view name_of(SeedSummary summary) {
+  constexpr std::array<std::string_view, 4> kNames{"mean", "median", "pooled", "mean_of_percentiles"};
+  return kNames.at(static_cast<std::size_t>(summary));
+}
 
 std::optional<double> MetricSamples::whole() const {
   if (unit == "%") return 100;
   return share || (unit == "1" && name.ends_with("_share")) ? std::optional(1.0) : std::nullopt;
 }
 
-PointEstimate MetricSamples::at(std::size_t point) const {
-  std::vector<double> values;
-  if (const auto own = samples_.find(point); own != samples_.end())
-    for (const auto& [seed, value] : own->second) values.push_back(value);
+void MetricSamples::add(std::size_t point, std::uint64_t seed, double value, PercentileSample sample) {
+  samples_[point].emplace_back(seed, RunValue{value, std::move(sample)});
+  pooled_.erase(point);
+}
 
-  if (median) return median_estimate(std::move(values));
+std::vector<RunValue> MetricSamples::runs_of(std::size_t point) const {
+  std::vector<RunValue> runs;
+  if (const auto own = samples_.find(point); own != samples_.end())
+    for (const auto& [seed, run] : own->second) runs.push_back(run);
+  return runs;
+}
+
+std::pair<std::vector<RunValue>, std::vector<RunValue>> MetricSamples::paired_runs(std::size_t point,
+                                                                                   std::size_t baseline) const {
+  std::pair<std::vector<RunValue>, std::vector<RunValue>> pairs;
+  if (!samples_.contains(point) || !samples_.contains(baseline)) return pairs;
+
+  const std::map<std::uint64_t, RunValue> others(samples_.at(baseline).begin(), samples_.at(baseline).end());
+  for (const auto& [seed, run] : samples_.at(point)) {
+    const auto other = others.find(seed);
+    if (other == others.end()) continue;
+    pairs.first.push_back(run);
+    pairs.second.push_back(other->second);
+  }
+  return pairs;
+}
+
+SeedSummary MetricSamples::summary_at(std::size_t point) const {
+  if (median) return SeedSummary::median;
+  if (can_pool(runs_of(point))) return SeedSummary::pooled;
+  return takes_percentile ? SeedSummary::mean_of_percentiles : SeedSummary::mean;
+}
+
+SeedSummary MetricSamples::summary() const {
+  for (const auto& [point, samples] : samples_)
+    if (const SeedSummary own = summary_at(point); own != SeedSummary::pooled) return own;
+  return samples_.empty() ? summary_at(0) : SeedSummary::pooled;
+}
+
+PointEstimate MetricSamples::at(std::size_t point) const {
+  if (const auto known = pooled_.find(point); known != pooled_.end()) return known->second;
+  const std::vector<RunValue> runs = runs_of(point);
+  if (median) return median_estimate(values_of_runs(runs));
+  if (can_pool(runs)) return pooled_[point] = pooled_estimate(runs);
+
+  const std::vector<double> values = values_of_runs(runs);
   const std::optional<double> all = whole();
   if (!all) return mean_estimate(values);
   return binary ? share_estimate(values, *all) : bounded_mean_estimate(values, *all);
 }
 
 bool MetricSamples::varies_at(std::size_t point) const {
-  if (!samples_.contains(point)) return false;
-  const auto& own = samples_.at(point);
-  return std::ranges::any_of(own, [&](const auto& sample) { return sample.second != own.front().second; });
+  const std::vector<double> values = values_of_runs(runs_of(point));
+  return !values.empty() && std::ranges::min(values) != std::ranges::max(values);
+}
+
+PointEstimate MetricSamples::change(std::size_t point, std::size_t baseline) const {
+  const auto [runs, others] = paired_runs(point, baseline);
+  if (runs.empty()) return {};
+  const PointEstimate base = at(baseline);
+  const auto [low, high] = base.interval.value_or(ConfidenceInterval{base.mean, base.mean});
+  if (base.values > 0 && low <= 0 && high >= 0) return change_without_baseline();
+
+  if (median) return median_change(values_of_runs(runs), values_of_runs(others));
+  if (can_pool(runs) && can_pool(others)) return pooled_change(runs, others);
+  if (binary) return share_change(values_of_runs(runs), values_of_runs(others));
+  return mean_change(values_of_runs(runs), values_of_runs(others));
 }
 
 PointEstimate MetricSamples::difference(std::size_t point, std::size_t baseline) const {
-  if (!samples_.contains(point) || !samples_.contains(baseline)) return {};
-  const std::map<std::uint64_t, double> others(samples_.at(baseline).begin(), samples_.at(baseline).end());
-  std::vector<double> differences;
+  const auto [runs, others] = paired_runs(point, baseline);
+  if (runs.empty()) return {};
+  if (!median && can_pool(runs) && can_pool(others)) return pooled_difference(runs, others);
+
+  std::vector<double> differences = values_of_runs(runs);
+  for (std::size_t i = 0; i < differences.size(); i++) differences[i] -= others[i].value;
   const double all = whole().value_or(0);
-  for (const auto& [seed, value] : samples_.at(point)) {
-    const auto other = others.find(seed);
-    if (other == others.end()) continue;
-    differences.push_back(value - other->second);
-  }
 
   if (median) return median_estimate(std::move(differences));
   if (binary && all > 0) return share_difference_estimate(differences, all);
@@ -74,7 +136,7 @@ std::pair<std::string, double> MetricSamples::display_unit() const {
   std::vector<double> means;
   for (const auto& [point, samples] : samples_) {
     double sum = 0;
-    for (const auto& [seed, value] : samples) sum += value;
+    for (const auto& [seed, run] : samples) sum += run.value;
     if (sum != 0) means.push_back(std::abs(sum) / static_cast<double>(samples.size()));
   }
   std::ranges::sort(means);
@@ -124,15 +186,19 @@ void PointStatistics::present(const SweepPlan& plan) {
     const std::string path = each.value("path", "");
     const bool is_flag = path.ends_with(".saturated") && path.find_first_of(" +*/(") == std::string::npos;
     metric.binary = metric.shape == MetricShape::verdict || is_flag;
+    metric.takes_percentile =
+        metric.shape != MetricShape::verdict && takes_latency_percentile(path.empty() ? metric.name : path);
   }
 }
 
 void PointStatistics::add(const RunRecord& run) {
+  const std::map<std::string, PercentileSample> percentiles = percentile_samples(run.histograms);
   for (const Metric& metric : run.metrics) {
     const auto [entry, added] = metrics_.try_emplace({metric.name, metric.unit});
     MetricSamples& samples = entry->second;
     if (added) {
       samples.name = samples.label = metric.name;
+      samples.takes_percentile = takes_latency_percentile(metric.name);
       if (const auto known = std::ranges::find(declared_, metric.name, &MetricSamples::name); known != declared_.end())
         samples = *known;
       else if (const auto list =
@@ -141,7 +207,9 @@ void PointStatistics::add(const RunRecord& run) {
         samples = entry_samples(*list, metric.name);
       samples.unit = metric.unit;
     }
-    samples.add(run.point, run.seed, metric.value);
+
+    const auto sample = percentiles.find(metric.name);
+    samples.add(run.point, run.seed, metric.value, sample == percentiles.end() ? PercentileSample() : sample->second);
   }
 
   caveats_.resize(std::max(caveats_.size(), run.point + 1));

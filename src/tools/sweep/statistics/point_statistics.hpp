@@ -1,18 +1,29 @@
-// The means and intervals of a sweep's points, for the console, the page and the figures.
+// The estimates and intervals of a sweep's points, for the console, the page and the figures.
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "tools/sweep/statistics/intervals.hpp"
+#include "tools/sweep/statistics/pooled_percentile.hpp"
 #include "tools/sweep/storage/plan.hpp"
 #include "tools/sweep/storage/run_record.hpp"
 
 namespace conclave {
+
+/// How the runs of a point give its estimate.
+enum class SeedSummary : std::uint8_t {
+  mean,
+  median,
+  pooled,               ///< the percentile of all their units
+  mean_of_percentiles,  ///< for runs without histograms, and for arithmetic on percentiles
+};
+std::string_view name_of(SeedSummary summary);
 
 /// The values of one metric in all runs.
 class MetricSamples {
@@ -23,15 +34,23 @@ class MetricSamples {
   bool share = false;   ///< shown as a percentage
   bool binary = false;  ///< by its definition, each run has 0 or 100%
   bool median = false;  ///< summarised by the median over seeds instead of the mean
+  bool takes_percentile = false;  ///< See takes_latency_percentile().
   MetricShape shape = MetricShape::number;
   std::string entry_of;  ///< for `NAME[3]`, the declared metric NAME
 
-  void add(std::size_t point, std::uint64_t seed, double value) { samples_[point].emplace_back(seed, value); }
+  void add(std::size_t point, std::uint64_t seed, double value, PercentileSample sample = {});
   PointEstimate at(std::size_t point) const;
+  /// The number of the point's runs that have the metric.
+  std::size_t runs_at(std::size_t point) const { return samples_.contains(point) ? samples_.at(point).size() : 0; }
+  SeedSummary summary_at(std::size_t point) const;
+  /// The summary of all points. It is `pooled` only if each of them is.
+  SeedSummary summary() const;
   /// Whether the runs of the point have different values.
   bool varies_at(std::size_t point) const;
-  /// The mean or median difference between runs with the same seed.
+  /// The difference to the baseline, from the seeds that both points have.
   PointEstimate difference(std::size_t point, std::size_t baseline) const;
+  /// That difference as a share of the baseline's size. It has no value if the baseline's interval includes 0.
+  PointEstimate change(std::size_t point, std::size_t baseline) const;
   /// The unit that suits the median of the means, and its size in `unit`. That of a count is empty.
   std::pair<std::string, double> display_unit() const;
   /// A duration, such as a latency, covers only the work that was completed.
@@ -40,9 +59,13 @@ class MetricSamples {
  private:
   /// The value that stands for 100%, if it is a share.
   std::optional<double> whole() const;
+  std::vector<RunValue> runs_of(std::size_t point) const;
+  /// The runs of both points whose seeds both have, in the same order.
+  std::pair<std::vector<RunValue>, std::vector<RunValue>> paired_runs(std::size_t point, std::size_t baseline) const;
 
   /// The seeds and values of each point.
-  std::map<std::size_t, std::vector<std::pair<std::uint64_t, double>>> samples_;
+  std::map<std::size_t, std::vector<std::pair<std::uint64_t, RunValue>>> samples_;
+  mutable std::map<std::size_t, PointEstimate> pooled_;  ///< The pooled estimates so far, which are costly.
 };
 
 /// Counts of the runs whose values need a caveat.

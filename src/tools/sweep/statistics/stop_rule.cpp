@@ -1,13 +1,22 @@
 #include "tools/sweep/statistics/stop_rule.hpp"
 
 #include <algorithm>
-#include <boost/math/distributions/students_t.hpp>
+#include <bit>
 #include <cmath>
 
-#include "simulator/run/math_policy.hpp"
 #include "simulator/scenario/document/yaml.hpp"
 
 namespace conclave {
+
+namespace {
+
+/// Resampling after each run would take quadratic time. So it is done only 16 times while the runs double.
+bool is_resampled_at(const StopRule& rule, std::size_t repetitions) {
+  constexpr std::size_t kLooksPerDoubling = 16;
+  return repetitions % std::max<std::size_t>(std::bit_floor(repetitions) / kLooksPerDoubling, 1) < rule.every;
+}
+
+}  // namespace
 
 MeanEstimate estimate_mean(const std::vector<double>& values, double confidence) {
   const auto count = static_cast<double>(values.size());
@@ -16,9 +25,7 @@ MeanEstimate estimate_mean(const std::vector<double>& values, double confidence)
   const double mean = sum / count;
   for (const double value : values) squares += (value - mean) * (value - mean);
   const double deviation = std::sqrt(squares / (count - 1));
-  const boost::math::students_t_distribution<double, MathPolicy> distribution(count - 1);
-  const double t = boost::math::quantile(distribution, 0.5 + confidence / 2);
-  return {mean, t * deviation / std::sqrt(count)};
+  return {mean, student_quantile(values.size() - 1, confidence) * deviation / std::sqrt(count)};
 }
 
 std::optional<double> Precision::relative() const {
@@ -27,12 +34,25 @@ std::optional<double> Precision::relative() const {
   return estimate->half_width / std::abs(estimate->mean);
 }
 
-Precision precision_of(const StopRule& rule, const std::vector<double>& values) {
-  Precision precision{.values = values.size()};
-  if (values.size() < 2) return precision;
+Precision precision_of(const StopRule& rule, const std::vector<RunValue>& runs) {
+  Precision precision{.values = runs.size(), .is_pooled = can_pool(runs)};
+  if (runs.size() < 2) return precision;
   const double share = rule.rel_ci.value(), confidence = rule.confidence.value();
-  precision.all_equal = std::all_of(values.begin(), values.end(), [&](double value) { return value == values[0]; });
-  const MeanEstimate estimate = precision.all_equal ? MeanEstimate{values[0], 0} : estimate_mean(values, confidence);
+  std::vector<double> values(runs.size());
+  std::ranges::transform(runs, values.begin(), &RunValue::value);
+
+  MeanEstimate estimate{values[0], 0};
+  const bool all_equal = std::ranges::min(values) == std::ranges::max(values);
+  if (precision.is_pooled) {
+    const PointEstimate pooled = pooled_estimate(runs, confidence);
+    precision.absence = pooled.absence;
+    if (!pooled.half_width) return precision;
+    estimate = {pooled.mean, *pooled.half_width};
+  } else if (!all_equal) {
+    estimate = estimate_mean(values, confidence);
+  }
+
+  precision.all_equal = all_equal;
   precision.estimate = estimate;
   precision.reached = precision.all_equal
                           ? std::pow(std::max(0.0, 1 - share), static_cast<double>(values.size())) <= 1 - confidence
@@ -40,12 +60,14 @@ Precision precision_of(const StopRule& rule, const std::vector<double>& values) 
   return precision;
 }
 
-bool is_settled(const StopRule& rule, const std::vector<std::optional<double>>& repetitions) {
+bool is_settled(const StopRule& rule, const std::vector<std::optional<RunValue>>& repetitions) {
   if (repetitions.size() >= rule.max) return true;
-  std::vector<double> values;
+  std::vector<RunValue> values;
   for (const auto& value : repetitions)
     if (value) values.push_back(*value);
   if (values.empty()) return repetitions.size() > 1;  // nothing to be known: more of it would help nobody
+  if (can_pool(values) && !is_resampled_at(rule, repetitions.size())) return false;
+
   const Precision precision = precision_of(rule, values);
   if (!precision.reached || precision.all_equal) return precision.reached;
   values.resize(values.size() - std::min(values.size(), kConfirmingValues));
@@ -53,7 +75,7 @@ bool is_settled(const StopRule& rule, const std::vector<std::optional<double>>& 
 }
 
 std::optional<std::uint32_t> repetitions_needed(const StopRule& rule, std::uint32_t least,
-                                                const std::vector<std::optional<double>>& repetitions) {
+                                                const std::vector<std::optional<RunValue>>& repetitions) {
   for (std::uint32_t count = least; count <= repetitions.size(); count = std::min(rule.max, count + rule.every))
     if (is_settled(rule, {repetitions.begin(), repetitions.begin() + count})) return count;
   return std::nullopt;

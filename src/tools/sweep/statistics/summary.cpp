@@ -25,7 +25,7 @@ void put_estimate(SummaryJson& object, const char* key, const std::string& prefi
 
 /// Every row gets the keys of all references, because the rows are also those of a CSV file.
 void put_references(SummaryJson& row, const SweepPlan& plan, const Point& point, const std::string& metric,
-                    double estimate) {
+                    const PointEstimate& estimate) {
   for (const MetricReference& reference : plan.references) {
     const std::string value_key = "reference." + reference.name, deviation_key = "deviation." + reference.name;
     row.emplace(value_key, nullptr);
@@ -34,8 +34,8 @@ void put_references(SummaryJson& row, const SweepPlan& plan, const Point& point,
     const std::optional<double> expected = reference.metric == metric ? reference.at(point) : std::nullopt;
     if (!expected) continue;
     row[value_key] = *expected;
-    if (const std::optional<double> deviation = relative_deviation(estimate, *expected))
-      row[deviation_key] = *deviation;
+    const std::optional<double> deviation = relative_deviation(estimate.mean, *expected);
+    if (estimate.values > 0 && deviation) row[deviation_key] = *deviation;
   }
 }
 
@@ -118,17 +118,17 @@ SummaryJson SweepSummary::estimates_json(bool all) const {
     const PointCaveats caveats = statistics.caveats(point);
     for (const MetricSamples* metric : metrics) {
       const PointEstimate estimate = metric->at(point);
-      if (estimate.values == 0) continue;
+      if (metric->runs_at(point) == 0) continue;
       SummaryJson row{{"point", point},
                       {"parameters", parameter_values_json(plan.points[point])},
                       {"metric", metric->name},
                       {"unit", metric->unit},
-                      {"summary", metric->median ? "median" : "mean"},
+                      {"summary", name_of(metric->summary_at(point))},
                       {"runs", caveats.runs},
                       {"failed", caveats.failed},
                       {"incomplete", caveats.incomplete},
                       {"saturated", caveats.saturated},
-                      {"values", estimate.values}};
+                      {"values", metric->runs_at(point)}};
       put_estimate(row, "estimate", "", estimate);
 
       const bool compared = baseline != baselines.end();
@@ -136,7 +136,13 @@ SummaryJson SweepSummary::estimates_json(bool all) const {
       row["baseline"] = compared ? SummaryJson(baseline->second) : SummaryJson();
       row["pairs"] = paired.values;
       put_estimate(row, "difference", "difference_", paired);
-      put_references(row, plan, plan.points[point], metric->name, estimate.mean);
+      const PointEstimate change = compared ? metric->change(point, baseline->second) : PointEstimate();
+      put_estimate(row, "change", "change_", change);
+
+      const std::string& absence = estimate.absence.empty() ? change.absence : estimate.absence;
+      row["units"] = estimate.units > 0 ? SummaryJson(estimate.units) : SummaryJson();
+      row["reason"] = absence.empty() ? SummaryJson() : SummaryJson(absence);
+      put_references(row, plan, plan.points[point], metric->name, estimate);
       rows.push_back(std::move(row));
     }
   }

@@ -119,6 +119,7 @@ Json to_json(const RunRecord& run) {
   if (!run.warnings.empty()) line["warnings"] = run.warnings;
   if (!run.notes.empty()) line["notes"] = run.notes;
   if (!run.advisories.empty()) line["advisories"] = run.advisories;
+  if (!run.histograms.empty()) line["histograms"] = run.histograms;
   if (!run.settings.empty()) line["settings"] = run.settings;
   for (const RunInput& input : run.inputs) line["inputs"].push_back(Json::array({input.path, input.hash}));
   if (!run.packed_results.empty()) {
@@ -153,6 +154,7 @@ RunRecord run_of(const Json& line) {
   run.warnings = line.value("warnings", std::vector<std::string>());
   run.notes = line.value("notes", std::vector<std::string>());
   run.advisories = line.value("advisories", "");
+  run.histograms = line.value("histograms", "");
   run.settings = line.value("settings", "");
   run.results_key = line.value("results_key", "");
   run.packed_results = from_base64(line.value("packed_results", ""));

@@ -60,6 +60,8 @@ struct RunRecord {
   std::vector<ExpectationResult> missed_expectations{};  ///< earlier versions stored none
   /// The text of PointSettings. Only the first repetition of a point has it, and earlier versions stored none.
   std::string settings{};
+  /// The RunHistograms::text() of the metrics that are percentiles. Versions up to 0.14 stored none.
+  std::string histograms{};
 
   bool ok() const { return status == kRunOk; }
 };

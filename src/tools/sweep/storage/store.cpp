@@ -124,6 +124,14 @@ CREATE TABLE IF NOT EXISTS run_results (
 ) STRICT;
 )";
 
+/// Added to older files in the same way.
+constexpr const char* kHistograms = R"(
+CREATE TABLE IF NOT EXISTS run_histograms (
+  run INTEGER PRIMARY KEY REFERENCES runs(id) ON DELETE CASCADE,
+  histograms TEXT NOT NULL  -- JSON, see RunRecord::histograms
+) STRICT;
+)";
+
 /// Takes runs out of the current campaign and frees their keys. A further condition follows.
 constexpr std::string_view kSupersede =
     "UPDATE runs SET campaign = 'superseded', key = key || ':' || id "
@@ -202,6 +210,7 @@ struct Store::Parts {
   bool has_run_notes = false;
   bool has_advisories = false;
   bool has_settings = false;
+  bool has_histograms = false;
   bool has_reworded_checks = false;  ///< only in a file that an earlier version has written
   bool has_states = false;  ///< the tables vacuous_checks and missed_expectations
   bool has_whole_results = false;
@@ -326,6 +335,9 @@ struct Store::Parts {
     has_advisories = database->tableExists("run_advisories");
     has_reworded_checks = database->tableExists("reworded_checks");
     has_notes = database->tableExists("notes");
+
+    if (writing && !has_table("run_histograms")) transact([&] { database->exec(kHistograms); });
+    has_histograms = has_table("run_histograms");
   }
 
   void migrate() {
@@ -468,6 +480,9 @@ struct Store::Parts {
     if (has_advisories)
       each_row("SELECT list, '' FROM run_advisories WHERE run = ?",
                [&](const std::string& list, const std::string&) { run.advisories = list; });
+    if (has_histograms)
+      each_row("SELECT histograms, '' FROM run_histograms WHERE run = ?",
+               [&](const std::string& histograms, const std::string&) { run.histograms = histograms; });
     if (has_settings)
       each_row("SELECT settings, '' FROM run_settings WHERE run = ?",
                [&](const std::string& settings, const std::string&) { run.settings = settings; });
@@ -495,6 +510,7 @@ struct Store::Parts {
     for (const std::string& warning : run.warnings) insert_row("INSERT INTO warnings VALUES (?, ?)", warning);
     for (const std::string& note : run.notes) insert_row("INSERT INTO run_notes VALUES (?, ?)", note);
     if (!run.advisories.empty()) insert_row("INSERT OR REPLACE INTO run_advisories VALUES (?, ?)", run.advisories);
+    if (!run.histograms.empty()) insert_row("INSERT OR REPLACE INTO run_histograms VALUES (?, ?)", run.histograms);
     if (!run.settings.empty()) insert_row("INSERT OR REPLACE INTO run_settings VALUES (?, ?)", run.settings);
     if (!run.packed_results.empty()) {
       SQLite::Statement& statement = prepared("INSERT OR REPLACE INTO run_results VALUES (?, ?, ?)");
@@ -542,12 +558,12 @@ struct Store::Parts {
     struct Known {
       std::int64_t id;
       std::uint64_t repetition;
-      std::optional<double> value;
+      std::optional<RunValue> value;
     };
     std::vector<std::int64_t> surplus;
     std::vector<Known> of_point;
     const auto judge = [&] {
-      std::vector<std::optional<double>> results;
+      std::vector<std::optional<RunValue>> results;
       for (const Known& run : of_point)
         if (run.repetition == results.size()) results.push_back(run.value);
       const auto needed = repetitions_needed(*plan.until, plan.repetitions_least, results);
@@ -557,7 +573,8 @@ struct Store::Parts {
     };
     SQLite::Statement query(*database,
                             "SELECT r.id, ordinal, seed, (SELECT value FROM metrics m JOIN metric_names n ON m.name = "
-                            "n.id WHERE m.run = r.id AND n.name = ?) "
+                            "n.id WHERE m.run = r.id AND n.name = ?), "
+                            "(SELECT histograms FROM run_histograms WHERE run = r.id) "
                             "FROM runs r JOIN points p ON r.point = p.id WHERE ordinal IS NOT NULL AND campaign = "
                             "(SELECT value FROM meta WHERE name = 'campaign') ORDER BY ordinal, length(seed), seed");
     query.bind(1, plan.until->metric);
@@ -568,9 +585,10 @@ struct Store::Parts {
       const std::optional<std::uint64_t> repetition =
           plan.repetition_of(static_cast<std::size_t>(point), std::stoull(query.getColumn(2).getString()));
       if (!repetition) continue;
-      const bool has_value = !query.getColumn(3).isNull();
-      of_point.push_back({query.getColumn(0).getInt64(), *repetition,
-                          has_value ? std::optional(query.getColumn(3).getDouble()) : std::nullopt});
+      of_point.push_back({query.getColumn(0).getInt64(), *repetition, std::nullopt});
+      if (query.getColumn(3).isNull()) continue;
+      of_point.back().value = RunValue{query.getColumn(3).getDouble(),
+                                       percentile_samples(query.getColumn(4).getString())[plan.until->metric]};
     }
     judge();
     SQLite::Statement hide(*database,
