@@ -14,11 +14,11 @@ const withUnit = (text, unit) => (unit === "%" ? `${text}%` : `${text} ${unit}`.
 /** Returns 1 or -1 if a paired difference lies above or below 0, with its whole interval if it has one; otherwise 0. */
 const signOf = ({ value, low = value, high = value }) => Number(low > 0) - Number(high < 0);
 
-/** The size of some differences of one sign, such as `20% to 31%`. It is in the metric's unit for a share, or if a baseline is 0. */
+/** The size of some differences of one sign, such as `20% to 31%`. It is in the metric's unit for a share, or if a baseline may be 0. */
 function sizeText(metric, rows) {
-  const baseline = (row) => metric.estimates[row.baseline].mean;
-  const isRelative = metric.unit !== "%" && rows.every((row) => baseline(row) > 0);
-  const sizes = rows.map((row) => Math.abs(row.metrics[metric.name].value) * (isRelative ? 100 / baseline(row) : 1)).sort((a, b) => a - b);
+  const differences = rows.map((row) => row.metrics[metric.name]);
+  const isRelative = metric.unit !== "%" && differences.every(({ change }) => change.value !== undefined);
+  const sizes = differences.map((paired) => Math.abs((isRelative ? paired.change : paired).value)).sort((a, b) => a - b);
   const ends = [...new Set([sizes[0], sizes[sizes.length - 1]].map((size) => rounded(size, 2)))];
   if (metric.unit === "%") return `${ends.join(" to ")} percentage points`;
   return ends.map((end) => withUnit(end, isRelative ? "%" : metric.unit)).join(" to ");
@@ -27,7 +27,7 @@ function sizeText(metric, rows) {
 /** Says where the metric of one design is lower or higher than that of the first. `rows` are all differences of that design. */
 function designSentence(sweep, metric, rows, [design, first]) {
   const paired = rows.filter((row) => row.metrics[metric.name]);
-  if (!paired.length) return `${design} and ${first} have no seed with ${metric.label} in common.`;
+  if (!paired.length) return `${design} and ${first} have ${metric.absence ? "too few units" : "no seed"} with ${metric.label} in common.`;
 
   const varying = varyingAmong(sweep, rows.map((row) => row.point));
   const where = (some) => {
@@ -97,7 +97,14 @@ export function differenceSection(sweep, rows) {
     return { name: title, value: (row) => row.metrics[name]?.value, show, onlyInCsv: rows.every(isZero) };
   };
 
-  const columns = sweep.metrics.filter(({ name }) => rows.some((row) => row.metrics[name])).map(column);
+  const changeColumn = ({ name, label }) => {
+    const changeOf = (row) => row.metrics[name]?.change;
+    const show = (row) => (signOf(changeOf(row) ?? {}) ? changeOf(row).text : h("span", { class: "quiet" }, changeOf(row)?.text ?? NO_VALUE));
+    return { name: `${label}, change [%]`, value: (row) => changeOf(row)?.value, show };
+  };
+
+  const compared = sweep.metrics.filter(({ name }) => rows.some((row) => row.metrics[name]));
+  const columns = compared.map(column).flatMap((own, i) => (own.onlyInCsv ? [own] : [own, changeColumn(compared[i])]));
   const equal = columns.filter(({ onlyInCsv }) => onlyInCsv).map(({ name }) => name);
   return section("Differences between designs",
     h("p", { class: "quiet" }, "Each design minus the first design, paired by seed, with the 95% confidence interval. It is grey if that includes 0.",

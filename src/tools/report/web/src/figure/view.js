@@ -103,9 +103,10 @@ const constantText = ({ label, unit, estimates }) => `${label} (${estimateText(e
 function meansSentence(drawn, { kind, x, ys, colour }) {
   const sizes = drawn.flatMap((point) => (point.value ? [point.value.size] : x.isParameter || kind ? [point.y.size] : [point.x.size, point.y.size]));
   const [least, most] = [sizes.reduce((a, b) => Math.min(a, b), Infinity), sizes.reduce((a, b) => Math.max(a, b), 0)];
-  const values = most > 0 && `${least < most ? `${count(least)} to ` : ""}${counted(most, "value")}`;
+  const isPooled = ({ summary }) => summary === "pooled";
+  const values = most > 0 && `${least < most ? `${count(least)} to ` : ""}${counted(most, (colour ? [colour] : ys).some(isPooled) ? "run" : "value")}`;
   if (kind === "distribution") return values && `Each curve pools ${values} from all its runs, in buckets of up to 3.2%.`;
-  const summary = grouped((colour ? [colour] : ys).map(({ median }) => (median ? "median" : "mean")), String).map(([word]) => word).join(" or ");
+  const summary = grouped((colour ? [colour] : ys).map((y) => (isPooled(y) ? "pooled percentile" : y.median ? "median" : "mean")), String).map(([word]) => word).join(" or ");
   const hasInterval = !colour && most > 1 && (summary === "mean" || drawn.some(({ y }) => y.low < y.high));
   const interval = hasInterval ? `, with its 95% confidence interval${kind === "timeline" ? " as a band" : ""}` : "";
   return values && `Each ${colour ? "cell" : kind === "timeline" ? "step" : "point"} is the ${summary} of ${values}${interval}.`;
@@ -134,9 +135,9 @@ export function viewOf(sweep, choices) {
 
   const [omitted, remarks] = [[], []];
   const notes = { omit: (reason) => omitted.push(reason), remark: (sentence) => remarks.push(sentence) };
-  const omission = ({ estimates, log, min, max }, point) => {
-    const { mean } = estimates[point];
-    if (mean === null) return "without a value";
+  const omission = ({ estimates, log, min, max, absence }, point) => {
+    const { mean, size } = estimates[point];
+    if (mean === null) return absence && size > 0 ? `with ${absence}` : "without a value";
     return log && mean <= 0 ? "at or below zero on a logarithmic axis" : (mean < min || mean > max) && OUTSIDE;
   };
   const isDrawn = (point, across, y) => {
@@ -163,6 +164,7 @@ export function viewOf(sweep, choices) {
     ...grouped(omitted, String).map((alike) => `Not drawn: ${counted(alike.length, "point")} ${alike[0]}.`),
     ...((colour ?? x).references ?? []).filter(({ name }) => !plots.some((plot) => plot.references.some((drawn) => drawn.name === name)))
       .map(({ name }) => `Not drawn: the reference ${name}, because ${(colour ?? x).label} is not on a y axis.`),
+    ...[x, ...ys, colour].filter((axis) => axis?.summary === "mean_of_percentiles").map(({ label }) => `${label} is the mean of each run's percentile.`),
     ...grouped(remarks, String).map(([sentence]) => sentence),
     chosen.length < lines.length && `The plot shows ${chosen.length} of ${count(lines.length)} lines.`,
     parts.length > PANEL_VALUES_MAX && `The panels show ${PANEL_VALUES_MAX} of ${count(parts.length)} values of ${panels.label}.`,
