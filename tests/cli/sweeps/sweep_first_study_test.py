@@ -61,8 +61,8 @@ faults:
     def test_an_asymmetric_interval_shows_that_seeds_differ_but_that_of_a_verdict_does_not(self):
         peers = "agents: [{ group: peer, count: 2, stack: [traffic], workload: { requests: 20, every: 10ms } }]\n"
         sweep = "repetitions: 5\nmetrics: [performance.completed_share, performance.latency_ns.p50, verdict]"
-        self.assertIn("all seeds", self.study(peers, sweep).stdout)
-        self.assertNotIn("all seeds", self.study(peers + "faults: [{ link: loss, probability: 1% }]", sweep).stdout)
+        self.assertIn("all seeds gave", self.study(peers, sweep).stdout)
+        self.assertNotIn("all seeds gave", self.study(peers + "faults: [{ link: loss, probability: 1% }]", sweep).stdout)
 
     def test_the_table_comes_first_and_each_kind_of_note_has_one_line(self):
         ran = self.study(PBFT, """\
