@@ -14,11 +14,11 @@ const withUnit = (text, unit) => (unit === "%" ? `${text}%` : `${text} ${unit}`.
 /** Returns 1 or -1 if a paired difference lies above or below 0, with its whole interval if it has one; otherwise 0. */
 const signOf = ({ value, low = value, high = value }) => Number(low > 0) - Number(high < 0);
 
-/** The size of some differences of one sign, such as `20% to 31%`. It is in the metric's unit for a share, or if a baseline is 0. */
+/** The size of some differences of one sign, such as `20% to 31%`. It is in the metric's unit for a share, or if a baseline may be 0. */
 function sizeText(metric, rows) {
-  const baseline = (row) => metric.estimates[row.baseline].mean;
-  const isRelative = metric.unit !== "%" && rows.every((row) => baseline(row) > 0);
-  const sizes = rows.map((row) => Math.abs(row.metrics[metric.name].value) * (isRelative ? 100 / baseline(row) : 1)).sort((a, b) => a - b);
+  const differences = rows.map((row) => row.metrics[metric.name]);
+  const isRelative = metric.unit !== "%" && differences.every(({ change }) => change.value !== undefined);
+  const sizes = differences.map((paired) => Math.abs((isRelative ? paired.change : paired).value)).sort((a, b) => a - b);
   const ends = [...new Set([sizes[0], sizes[sizes.length - 1]].map((size) => rounded(size, 2)))];
   if (metric.unit === "%") return `${ends.join(" to ")} percentage points`;
   return ends.map((end) => withUnit(end, isRelative ? "%" : metric.unit)).join(" to ");
@@ -57,7 +57,7 @@ function designSentences(sweep, metric, rows, [design, first]) {
 
   const value = paired.length > 0 ? "a value" : `a value for ${metric.label}`;
   const gaps = [[true, false, `Only ${design} has ${value}`], [false, true, `Only ${first} has ${value}`],
-    [false, false, `Neither ${design} nor ${first} has ${value}`], [true, true, `${design} and ${first} have no common seed with ${value}`]]
+    [false, false, `Neither ${design} nor ${first} has ${value}`], [true, true, `${design} and ${first} have ${metric.absence ? "too few units in common seeds for" : "no common seed with"} ${value}`]]
     .map(([inDesign, inFirst, words]) => {
       const some = rows.filter((row) => !row.metrics[metric.name] && hasValue(metric, row.point) === inDesign && hasValue(metric, row.baseline) === inFirst);
       return some.length > 0 && `${words}${where(some)}.`;
@@ -138,12 +138,25 @@ export function differenceSection(sweep, rows) {
       inCsv("low", "low"), inCsv("high", "high"), inCsv("number of pairs", "pairs")];
   };
 
-  const columns = [...sweep.totals, ...sweep.metrics.filter(({ name }) => rows.some((row) => row.metrics[name]))].map(column);
+  const changeColumns = ({ name, label }) => {
+    const title = `${label}, change [%]`;
+    const changeOf = (row) => row.metrics[name]?.change;
+    const show = (row) => (signOf(changeOf(row) ?? {}) ? changeOf(row).text : h("span", { class: "quiet" }, changeOf(row)?.text ?? NO_VALUE));
+    const inCsv = (key) => ({ name: `${title}, ${key}`, value: (row) => changeOf(row)?.[key], onlyInCsv: true });
+    return [{ name: title, value: (row) => changeOf(row)?.value, show }, inCsv("low"), inCsv("high")];
+  };
+
+  const withChange = (metric) => {
+    const own = column(metric);
+    return own[0].onlyInCsv ? own : [...own, ...changeColumns(metric)];
+  };
+
+  const columns = [...sweep.totals, ...sweep.metrics.filter(({ name }) => rows.some((row) => row.metrics[name]))].map(withChange);
   const equal = columns.filter(([{ onlyInCsv }]) => onlyInCsv).map(([{ name }]) => name);
   const baseline = { name: "baseline", value: (row) => pointName(varyingAmong(sweep, [row.point, row.baseline]), row.baseline), onlyInCsv: true };
   return section("Differences between designs",
     h("p", { class: "quiet" }, "Each design minus the first design, paired by seed, with the 95% confidence interval. It is grey if that includes 0.",
-      rows.some((row) => columns.some(([{ value }]) => value(row) === undefined)) && ` A ${NO_VALUE} means that no seed has a value in both designs.`,
+      rows.some((row) => columns.some(([{ value }]) => value(row) === undefined)) && ` A ${NO_VALUE} means that no seed has a value in both designs, or that these seeds have too few units for a percentile.`,
       equal.length > 0 && ` The designs are equal in: ${equal.join(", ")}.`),
     table([...sweep.parameterColumns((row) => row.point), baseline, ...columns.flat()], rows, "differences"));
 }
