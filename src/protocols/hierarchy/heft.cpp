@@ -14,9 +14,9 @@ namespace {
 class Heft {
  public:
   Heft(const SchedulingProblem& problem, bool insertion)
-      : problem_(problem), insertion_(insertion), placed_(problem.tasks.size()), by_end_(problem.workers.size()) {
+      : problem_(problem), insertion_(insertion), placed_(problem.tasks.size()), by_end_(problem.workers.size()), memory_(problem.workers.size()) {
     std::size_t usable = 0;  // the most cores that all tasks together can use
-    for (const SchedulingTask& task : problem.tasks) usable += task.memory > 0 ? kCoresMax : task.cores;
+    for (const SchedulingTask& task : problem.tasks) usable += task.cores;
 
     for (std::size_t worker = 0; worker < problem.workers.size(); worker++) {
       Core core{worker, {}};
@@ -88,20 +88,19 @@ class Heft {
     return own;
   }
 
-  /// A task with several cores or with memory reserves its slots after their last bookings.
+  /// A task with several cores or with memory reserves its cores after their last bookings.
   void place_wide(std::uint32_t task) {
-    TaskDetails needs;
-    needs.cores = problem_.tasks[task].cores;
-    needs.memory = problem_.tasks[task].memory;
+    const SchedulingTask& needs = problem_.tasks[task];
 
     std::span<Core* const> best;
     Duration begins{}, done = Duration::max();
     for (std::size_t worker = 0; worker < problem_.workers.size(); worker++) {
       if (!problem_.qualified(task, worker)) continue;
       const std::vector<Core*>& all = cores_by_end(worker);
-      const std::size_t slots = needs.slots(problem_.workers[worker].cores, problem_.workers[worker].memory);
-      const std::span<Core* const> own(all.data(), std::min(all.size(), slots));
-      const Duration start = std::min(kPlanningHorizon, std::max(ready(task, worker), end_of(own.back())));
+      const std::span<Core* const> own(all.data(), std::min<std::size_t>(all.size(), needs.cores));
+      const Time cores_free(std::max(ready(task, worker), end_of(own.back())));
+      const Time all_free = memory_[worker].first_fit(needs.memory, memory_limit(worker), cores_free);
+      const Duration start = std::min(kPlanningHorizon, all_free - Time());
       const Duration takes = problem_.duration(task, worker);
       if (!best.empty() && start + takes >= done) continue;
       best = own;
@@ -110,9 +109,13 @@ class Heft {
     }
 
     for (Core* core : best) core->busy.emplace(begins, done);
-    placed_[task] = {best.front()->worker, begins, done};
-    by_end_[placed_[task].worker].clear();
+    const std::size_t worker = best.front()->worker;
+    if (needs.memory > 0) memory_[worker].book(Time(done), needs.memory, memory_limit(worker), Time(begins));
+    placed_[task] = {worker, begins, done};
+    by_end_[worker].clear();
   }
+
+  std::uint64_t memory_limit(std::size_t worker) const { return problem_.workers[worker].memory.value_or(UINT64_MAX); }
 
   /// Returns the time at which all inputs of the task can be at the worker.
   Duration ready(std::uint32_t task, std::size_t worker) const {
@@ -143,6 +146,7 @@ class Heft {
   std::vector<Place> placed_;  ///< indexed by task
   /// The result of cores_by_end() for each worker, which is empty after a change.
   std::vector<std::vector<Core*>> by_end_;
+  std::vector<MemoryBookings> memory_;  ///< indexed by worker
 };
 
 void add_details(SchedulingTask& task, const TaskDetails& details, const std::vector<SchedulingWorker>& workers) {

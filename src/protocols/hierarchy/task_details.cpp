@@ -34,10 +34,4 @@ bool TaskDetails::fits(AgentId worker, std::uint32_t worker_cores, std::optional
   return cores <= worker_cores && memory <= worker_memory.value_or(UINT64_MAX) && (times.empty() || time_on(worker));
 }
 
-std::uint32_t TaskDetails::slots(std::uint32_t worker_cores, std::optional<std::uint64_t> worker_memory) const {
-  const std::uint64_t at_once = memory == 0 || !worker_memory ? worker_cores : *worker_memory / memory;
-  const std::uint64_t for_memory = worker_cores / std::clamp<std::uint64_t>(at_once, 1, worker_cores);
-  return std::clamp(std::max(cores, static_cast<std::uint32_t>(for_memory)), 1u, worker_cores);
-}
-
 }  // namespace conclave

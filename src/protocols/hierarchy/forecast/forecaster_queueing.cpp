@@ -28,12 +28,20 @@ class BacklogEstimate {
     }
   }
 
-  void add_time(AgentId worker, Duration time) { core_seconds_[worker] += seconds(time); }
+  /// `time` is summed over the task's cores.
+  void add_time(const JobTask& task, AgentId worker, Duration time) {
+    core_seconds_[worker] += seconds(time);
+
+    const TaskDetails& needs = details_of(task);
+    if (needs.memory == 0) return;
+    const std::uint64_t at_once = std::max<std::uint64_t>(1, workforce_.memory(worker) / needs.memory);
+    memory_seconds_[worker] += seconds(time) / needs.cores / static_cast<double>(at_once);
+  }
   /// `worker` is kNobody if the task will be assigned online. `chain_flops` is the longest chain that it waits for.
   void add_task(const JobTask& task, AgentId worker, double chain_flops) {
     if (workforce_.has(worker)) {
       const Workforce::Work work{task.flops, task.kind, true, &details_of(task)};
-      return add_time(worker, workforce_.time_on(worker, work) * details_of(task).cores);
+      return add_time(task, worker, workforce_.time_on(worker, work) * details_of(task).cores);
     }
     unassigned_[task.kind] += static_cast<double>(task.flops);
     chain_flops_ = std::max(chain_flops_, chain_flops);
@@ -56,8 +64,10 @@ class BacklogEstimate {
     std::map<AgentId, Duration> all;
     for (const OrgNode& node : nodes_) {
       const auto own = core_seconds_.find(node.holder);
-      const double time = (own == core_seconds_.end() ? 0 : own->second / node.cores) +
-                          std::max(0.0, shared[node.holder] - chain_flops_ / fastest_);
+      const auto memory = memory_seconds_.find(node.holder);
+      const double assigned = std::max(own == core_seconds_.end() ? 0 : own->second / node.cores,
+                                       memory == memory_seconds_.end() ? 0 : memory->second);
+      const double time = assigned + std::max(0.0, shared[node.holder] - chain_flops_ / fastest_);
       all[node.holder] = Duration(static_cast<std::int64_t>(std::min(time * 1e9, 1e18)));
     }
     return all;
@@ -68,6 +78,8 @@ class BacklogEstimate {
   Workforce workforce_;
   double fastest_ = 1;
   std::map<AgentId, double> core_seconds_;
+  /// The time for which each worker's tasks would fill its memory.
+  std::map<AgentId, double> memory_seconds_;
   std::map<std::uint32_t, double> unassigned_;  ///< The flops of each kind of task.
   double chain_flops_ = 0;
 };
@@ -109,7 +121,7 @@ std::map<AgentId, Duration> Forecaster::backlog(const std::vector<OrgNode>& node
       if (given == progress.end()) {
         estimate.add_task(tasks[task], timetable_.worker({id, task}), chain[task]);
       } else {
-        estimate.add_time(given->second.worker, given->second.left);
+        estimate.add_time(tasks[task], given->second.worker, given->second.left);
       }
       chain[task] += static_cast<double>(tasks[task].flops);
     }

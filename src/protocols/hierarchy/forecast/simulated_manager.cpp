@@ -118,7 +118,7 @@ void SimulatedManager::dispatch(Time now, const Callbacks& callbacks) {
       note_given(order, choice);
       callbacks.give(order.task, choice);
     } else {
-      if (choice.worker != kNobody) workforce_.book(reserved.emplace_back(choice).worker, choice.done, choice.slots);
+      if (choice.worker != kNobody) workforce_.book(reserved.emplace_back(choice).worker, choice.done, choice.slots, choice.memory);
       ++cursor->next;
       cursor->passed++;
     }
@@ -142,13 +142,13 @@ void SimulatedManager::count(const Workforce::Work& work, std::uint32_t branch, 
 void SimulatedManager::note_given(const SimulatedOrder& order, const Workforce::Choice& choice) {
   waiting_count_--;
   count(order.work, choice.branch, 1);
-  loads_.book(workforce_, {choice.worker, choice.takes, choice.done, choice.slots});
+  loads_.book(workforce_, {choice.worker, choice.takes, choice.done, choice.slots, choice.memory});
 }
 
 void SimulatedManager::note_result(Time now, const SimulatedOrder& order, const Workforce::Choice& choice) {
   count(order.work, choice.branch, -1);
   workforce_.unmark(choice.branch);
-  loads_.release(workforce_, now, {choice.worker, choice.takes, choice.done, choice.slots});
+  loads_.release(workforce_, now, {choice.worker, choice.takes, choice.done, choice.slots, choice.memory});
 }
 
 bool SimulatedManager::may_borrow(const SimulatedOrder& order) const {

@@ -231,12 +231,12 @@ class DispatchSimulation {
       ++next;
       if (choice.worker == kNobody) continue;
       reserved.push_back(choice);
-      workforce_.book(choice.worker, choice.done, choice.slots);
+      workforce_.book(choice.worker, choice.done, choice.slots, choice.memory);
     }
 
     // Undo the bookings of the tasks that still wait.
     for (auto each = reserved.rbegin(); each != reserved.rend(); ++each) {
-      workforce_.release(each->worker, each->done, now_, each->slots);
+      workforce_.release(each->worker, each->done, now_, each->slots, each->memory);
       workforce_.set_free(each->worker, each->free);
     }
   }
@@ -253,7 +253,7 @@ class DispatchSimulation {
     Task& task = tasks_[number];
     task.worker = choice.worker;
     change_room(task, -1);
-    workforce_.book(choice.worker, choice.done, choice.slots);
+    workforce_.book(choice.worker, choice.done, choice.slots, choice.memory);
     results_.emplace(choice.done + trip(task.source->bytes), number);
   }
 

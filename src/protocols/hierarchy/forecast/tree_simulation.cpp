@@ -424,7 +424,7 @@ class TreeSimulation {
     const Workforce::Choice choice = workers_.of(agent, states_[task].order.work, network_.now());
     const Time done =
         std::min(kFarFuture, choice.done + handling_.pause(choice.takes, nodes_[worker].cores, worker != 0));
-    workers_.book(agent, done, choice.slots);
+    workers_.book(agent, done, choice.slots, choice.memory);
 
     network_.at(done, [this, worker, task] {
       report(worker, task);

@@ -211,7 +211,7 @@ class Forecast {
     for (const std::uint32_t before : tasks_[task].after) holders_[before].insert(chosen.branch);
     holders_[task].insert(chosen.branch);
     const Duration pause = handling_.pause(chosen.takes, workforce_.cores(chosen.worker), !alone);
-    workforce_.book(chosen.worker, std::min(Time(kPlanningHorizon), chosen.done + pause), chosen.slots);
+    workforce_.book(chosen.worker, std::min(Time(kPlanningHorizon), chosen.done + pause), chosen.slots, chosen.memory);
     // The way up includes the handling of the last piece, but a root without workers has none.
     chosen.done += alone ? pause : pause - handling_.per_input();
     shortest_task_ = std::min(shortest_task_, chosen.takes);
@@ -228,7 +228,7 @@ class Forecast {
     Workforce::Choice chosen = working_root_.of(root_, work_of(task, true), arrival);
     chosen.done += handling_.pause(chosen.takes, working_root_.cores(root_), false);
     shortest_task_ = std::min(shortest_task_, chosen.takes);
-    working_root_.book(root_, chosen.done, chosen.slots);
+    working_root_.book(root_, chosen.done, chosen.slots, chosen.memory);
     holders_[task].insert(0);
     busy_[root_] += chosen.takes;
     moments_.insert({chosen.done - Time() + Duration(1), false, {}, task});

@@ -47,6 +47,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
     if (node.skills == 0) continue;
     report.several_roles = report.several_roles || !std::has_single_bit(node.skills);
     report.workers += node.cores, workers_ += node.cores;
+    report.memory += std::min(node.memory.value_or(UINT64_MAX), UINT64_MAX - report.memory);
     for (std::uint32_t kind = 0; kind < kKinds; kind++)
       if (node.skills >> kind & 1) counted(report.by_kind, kind) += node.cores;
     workforce_.add(node.holder, {index(branch[i]), node.skills, std::max<std::uint64_t>(1, node.speed), node.paces},
@@ -74,7 +75,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
       if (checks_silence_) silence_of(report)->excuse(view.now);
     }
     for (const auto& [name, given] : report.given)
-      loads_.rebook(workforce_, view.now, {given.worker, given.takes, given.due, given.slots});
+      loads_.rebook(workforce_, view.now, {given.worker, given.takes, given.due, given.slots, given.memory()});
   }
   // A static schedule has no work for workers that have come since, and the managers below cannot tell how old it is.
   if (workers_ > workers_before) queue_.drop_plans_of_jobs(held_);

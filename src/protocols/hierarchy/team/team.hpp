@@ -293,6 +293,7 @@ class Team {
     std::vector<std::int64_t> hidden_by_kind;
     std::vector<std::uint32_t> by_kind;  ///< workers for each kind of task
 
+    std::uint64_t memory = 0;  ///< of its workers, in bytes; UINT64_MAX if one has no limit
     std::uint64_t link = 0;                      ///< bits a second; 0 if unknown
     std::set<TaskName> returned;                 ///< on request, since it last had no task
     std::map<TaskName, std::uint32_t> obsolete;  ///< of `inherited`: heartbeats that have listed them since
@@ -322,6 +323,10 @@ class Team {
   }
 
   static std::uint32_t priority_of(const HierarchyDelegate& order) { return details_of(order.task).priority; }
+  /// True if one free core is not enough for the task, so that smaller tasks could keep it waiting for ever.
+  static bool is_wide(const HierarchyDelegate& order) {
+    return details_of(order.task).cores > 1 || details_of(order.task).memory > 0;
+  }
   /// Returns these orders, which have left the queue, and ends this manager's charge of them.
   std::vector<OrderPtr> give_up(std::vector<OrderPtr> orders);
   bool full() const { return given_ >= std::size_t{rules_.window} * workers_; }

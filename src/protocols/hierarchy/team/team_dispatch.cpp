@@ -34,9 +34,15 @@ bool Team::has_room(const Report& report, const HierarchyDelegate& order) const 
                           (expected_roles_ && count_at(report.by_kind, kind) == report.workers);
   const std::uint64_t given = report.given.cores_from(priority_of(order), any_worker ? kNoSkill : kind);
   const std::uint64_t cores = any_worker ? report.workers : count_at(report.by_kind, kind);
-  // With a window of 1 no task queues in the branch, so a task with several cores needs all of them free.
-  if (rules_.window == 1) return given + std::max(1u, details_of(order.task).cores) <= cores;
-  return given < rules_.window * cores;
+  const TaskDetails& needs = details_of(order.task);
+  // Tasks of a higher priority overtake those that wait at a worker, so only the others are held back for memory.
+  const bool counts_memory = needs.memory > 0 && needs.priority == 0 && report.memory != UINT64_MAX;
+
+  // With a window of 1 no task queues in the branch, so all cores and all memory of a task must be free.
+  if (rules_.window == 1)
+    return given + std::max(1u, needs.cores) <= cores &&
+           (!counts_memory || report.given.memory() + needs.memory <= report.memory);
+  return given < rules_.window * cores && (!counts_memory || report.given.memory() / rules_.window < report.memory);
 }
 
 bool Team::anybody_has_room(const HierarchyDelegate& order) {
@@ -86,8 +92,8 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
   const BranchRoutes::Bytes traffic = sender_.traffic_of(order, all);
   const Time there = view.now + sender_.routes().least_delay(traffic);
   Workforce::Work work = work_of(order);
-  // Without a priority or several cores, has_room() depends only on the role that a task needs.
-  if (now && priority_of(order) == 0 && details_of(order.task).cores == 1) work.room = work.by_role ? work.kind + 2 : 1;
+  // Without a priority, several cores or memory, has_room() depends only on the role that a task needs.
+  if (now && priority_of(order) == 0 && !is_wide(order)) work.room = work.by_role ? work.kind + 2 : 1;
   work.skips_closed = true;
 
   std::vector<std::pair<std::uint32_t, std::uint32_t>> found_full;  // each branch with its mark
@@ -227,7 +233,7 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
   };
 
   std::vector<Workforce::Choice> reserved;          // provisional bookings for waiting tasks; undone below
-  std::map<std::uint32_t, std::uint64_t> blocking;  // for each kind, the job whose task waits for several free cores
+  std::map<std::uint32_t, std::uint64_t> blocking;  // for each kind, the job whose task waits for cores or memory
   const auto is_blocked = [&](const HierarchyDelegate& order) {
     const auto first = blocking.find(order.task.kind);
     return first != blocking.end() && first->second != order.name.job;
@@ -255,11 +261,11 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     if (!has_room(report, *order)) {
       const bool goes_on = plans_further(view, *order, choice, reserved.size());
       if (!goes_on) pass.skip_class();
-      if (rules_.window == 1 && details_of(order->task).cores > 1)
+      if (rules_.window == 1 && is_wide(*order))
         blocking.try_emplace(order->task.kind, order->name.job);
       reserved.push_back(choice);
       budget_.note_booking(choice.done, goes_on && !follows_plan(*order));
-      workforce_.book(choice.worker, choice.done, choice.slots);
+      workforce_.book(choice.worker, choice.done, choice.slots, choice.memory);
       pass.leave();
       continue;
     }
@@ -283,15 +289,19 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
   return own;
 }
 
-/// True if the tasks that the worker was given earlier leave too few cores for this one.
+/// True if the tasks that the worker was given earlier leave too few cores or too little memory for this one.
 bool Team::waits_at_worker(const Report& report, const TaskAssignment& given) const {
   std::uint32_t slots = 0;
+  std::uint64_t memory = 0;
   for (const auto& [name, other] : report.given) {
     const bool is_ahead =
         other.worker == given.worker && std::tie(other.since, other.due) < std::tie(given.since, given.due);
-    if (is_ahead && !other.redundant && !other.finished) slots += other.slots;
+    if (!is_ahead || other.redundant || other.finished) continue;
+    slots += other.slots;
+    memory += other.memory();
   }
-  return slots > 0 && slots + given.slots > workforce_.cores(given.worker);
+  return slots > 0 && (slots + given.slots > workforce_.cores(given.worker) ||
+                       memory + given.memory() > workforce_.memory(given.worker));
 }
 
 bool Team::would_end_sooner(const View& view, const HierarchyDelegate& order, Duration left) {
@@ -374,7 +384,7 @@ void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Wo
   // A task that overtakes others ends early, and delays them.
   const Time busy =
       workforce_.cores(choice.worker) > 1 ? choice.done : std::max(choice.done, choice.free + choice.takes);
-  loads_.book(workforce_, {choice.worker, choice.takes, busy, choice.slots});
+  loads_.book(workforce_, {choice.worker, choice.takes, busy, choice.slots, details_of(order->task).memory});
 }
 
 }  // namespace conclave

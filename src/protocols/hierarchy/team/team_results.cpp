@@ -161,7 +161,7 @@ TaskAssignments::iterator Team::take(const View& view, Report& report, TaskAssig
   workforce_.unmark(index(report.agent));
   given_--;
   deadlines_.note_ended(ended);
-  loads_.release(workforce_, view.now, {ended.worker, ended.takes, ended.due, ended.slots});
+  loads_.release(workforce_, view.now, {ended.worker, ended.takes, ended.due, ended.slots, ended.memory()});
   sender_.note_assignment_ended(report.agent, given->first);
   if (report.given.size() == 1) report.returned.clear();
   return report.given.remove(given);

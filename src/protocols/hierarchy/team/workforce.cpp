@@ -140,9 +140,12 @@ void Workforce::add(AgentId worker, Kind kind, Time free, std::uint32_t cores, s
 Workforce::Choice Workforce::of(AgentId worker, const Work& work, Time arrival) const {
   const Worker& known = workers_.at(find(worker));
   const Duration takes = time_on(worker, work);
-  const std::uint32_t slots = work.details ? work.details->slots(known.cores, known.memory) : 1;
-  const Time start = std::max({known.free, arrival, slots > 1 ? first_free(known, known.free, slots) : arrival});
-  return {worker, known.kind.branch, known.free, start + takes, takes, slots};
+  const std::uint32_t slots = work.details ? std::clamp(work.details->cores, 1U, known.cores) : 1;
+  const std::uint64_t memory = work.details ? work.details->memory : 0;
+
+  Time start = std::max({known.free, arrival, slots > 1 ? first_free(known, known.free, slots) : arrival});
+  if (memory > 0 && known.can_lack_memory()) start = known.booked_memory.first_fit(memory, *known.memory, start);
+  return {worker, known.kind.branch, known.free, start + takes, takes, slots, memory};
 }
 
 Duration Workforce::time_on(AgentId worker, const Work& work) const {
@@ -177,21 +180,32 @@ std::uint32_t Workforce::cores(AgentId id) const {
   return known == kUnknown ? 1 : workers_[known].cores;
 }
 
-Time Workforce::book(AgentId id, Time done, std::uint32_t slots) {
+std::uint64_t Workforce::memory(AgentId id) const {
+  const std::uint32_t known = find(id);
+  return known == kUnknown ? UINT64_MAX : workers_[known].memory.value_or(UINT64_MAX);
+}
+
+Time Workforce::book(AgentId id, Time done, std::uint32_t slots, std::uint64_t memory) {
   const std::uint32_t known = find(id);
   Worker& worker = workers_.at(known);
+  if (memory > 0 && worker.can_lack_memory())
+    worker.booked_memory.book(done, memory, *worker.memory,
+                              first_free(worker, worker.free, std::min(slots, worker.cores)));
   for (std::uint32_t slot = 0; worker.cores > 1 && slot < slots; slot++) worker.ends.insert(worker.ends.end(), done);
-  move_free(known, worker.cores > 1 ? first_free(worker, worker.free) : done);
+
+  move_free(known, worker.cores > 1 ? worker.booked_memory.unblocked(first_free(worker, worker.free)) : done);
   return worker.free;
 }
 
-Time Workforce::release(AgentId id, Time done, Time now, std::uint32_t slots) {
+Time Workforce::release(AgentId id, Time done, Time now, std::uint32_t slots, std::uint64_t memory) {
   const std::uint32_t known = find(id);
   if (known == kUnknown) return now;
-  std::multiset<Time>& ends = workers_[known].ends;
-  for (auto end = ends.lower_bound(done); slots > 0 && end != ends.end() && *end == done; slots--)
-    end = ends.erase(end);
-  return first_free(workers_[known], now);
+
+  Worker& worker = workers_[known];
+  if (memory > 0) worker.booked_memory.release(done, memory);
+  for (auto end = worker.ends.lower_bound(done); slots > 0 && end != worker.ends.end() && *end == done; slots--)
+    end = worker.ends.erase(end);
+  return worker.booked_memory.unblocked(first_free(worker, now));
 }
 
 std::vector<AgentId> Workforce::able_workers(const Work& work) const {

@@ -17,6 +17,7 @@
 #include "core/time.hpp"
 #include "core/units.hpp"
 #include "protocols/hierarchy/task_details.hpp"
+#include "protocols/hierarchy/team/detail/memory_bookings.hpp"
 
 namespace conclave {
 
@@ -70,6 +71,8 @@ class Workforce {
     Duration takes{};  ///< the execution time, without waiting
     /// The number of the worker's cores that the task reserves.
     std::uint32_t slots = 1;
+    /// The memory that the task reserves, in bytes.
+    std::uint64_t memory = 0;
   };
 
   void clear() { *this = {}; }
@@ -86,11 +89,13 @@ class Workforce {
   void set_free(AgentId worker, Time free);
   /// The worker's cores, or 1 for an unknown agent.
   std::uint32_t cores(AgentId worker) const;
+  /// The worker's memory in bytes, or UINT64_MAX without a limit and for an unknown agent.
+  std::uint64_t memory(AgentId worker) const;
   /// Books a task on the worker until `done`. Returns when its first core is free. Requires has().
-  Time book(AgentId worker, Time done, std::uint32_t slots = 1);
+  Time book(AgentId worker, Time done, std::uint32_t slots = 1, std::uint64_t memory = 0);
   /// Removes a booking, but leaves set_free() to the caller. Returns when the worker's first core is free according to
   /// its other bookings, or `now` if a core is idle.
-  Time release(AgentId worker, Time done, Time now, std::uint32_t slots = 1);
+  Time release(AgentId worker, Time done, Time now, std::uint32_t slots = 1, std::uint64_t memory = 0);
   /// The workers that qualify for the work, in ascending order.
   std::vector<AgentId> able_workers(const Work& work) const;
   void set_speed(AgentId worker, std::uint64_t speed);
@@ -233,6 +238,10 @@ class Workforce {
     /// The ends of the booked tasks, once for each core that they reserve. Empty for a worker with one core.
     std::multiset<Time> ends{};
     std::optional<std::uint64_t> memory{};
+    MemoryBookings booked_memory{};
+
+    /// A worker with one core runs one task at a time, so its memory delays none.
+    bool can_lack_memory() const { return cores > 1 && memory.has_value(); }
   };
 
   /// With c cores, a task of s slots starts when all but c - s of the other slots have ended.

@@ -140,9 +140,6 @@ struct TaskDetails {
   std::optional<Duration> time_on(AgentId worker) const;
   /// A worker without a `worker_memory` has no limit.
   bool fits(AgentId worker, std::uint32_t worker_cores, std::optional<std::uint64_t> worker_memory) const;
-  /// Returns the cores that a schedule reserves for the task: its own, or its share of the worker's memory if that is
-  /// larger.
-  std::uint32_t slots(std::uint32_t worker_cores, std::optional<std::uint64_t> worker_memory) const;
 };
 
 /// The longest entry of a table of times.

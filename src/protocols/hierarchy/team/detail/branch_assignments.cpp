@@ -22,6 +22,7 @@ BranchAssignments::iterator BranchAssignments::remove(iterator assignment) {
 
 void BranchAssignments::carry_over() {
   cores_ = 0;
+  memory_ = 0;
   by_kind_.clear();
   by_priority_.clear();
   for (auto& [name, assignment] : tasks_) {
@@ -58,6 +59,7 @@ void BranchAssignments::count(const JobTask& task, Change change) {
   };
 
   apply(cores_);
+  memory_ = change == Change::add ? memory_ + details.memory : memory_ - details.memory;
   if (details.priority > 0) apply(by_priority_[{details.priority, task.kind}]);
   if (task.kind >= kKindsWithRoles) return;
   if (task.kind >= by_kind_.size()) by_kind_.resize(task.kind + 1);

@@ -1,5 +1,5 @@
-// The tasks that a manager has assigned to one subordinate, with the cores that they need and the work that the branch
-// has had. The cores decide whether the branch has room, and the work decides when a task is overdue.
+// The tasks that a manager has assigned to one subordinate, with the cores and memory that they need and the work that
+// the branch has had. The needs decide whether the branch has room, and the work decides when a task is overdue.
 #pragma once
 
 #include <cstddef>
@@ -13,7 +13,7 @@
 
 namespace conclave {
 
-/// Callers may change an assignment in place, except for its `takes` and its task's cores, kind and priority.
+/// Callers may change an assignment in place, except for its `takes` and its task's needs, kind and priority.
 class BranchAssignments {
  public:
   using iterator = TaskAssignments::iterator;
@@ -35,6 +35,7 @@ class BranchAssignments {
   // Counts.
 
   std::uint64_t cores() const { return cores_; }
+  std::uint64_t memory() const { return memory_; }
   std::uint64_t cores_of_kind(std::uint32_t kind) const { return kind < by_kind_.size() ? by_kind_[kind] : 0; }
   /// No kind from this number on has any cores.
   std::size_t kinds() const { return by_kind_.size(); }
@@ -64,6 +65,7 @@ class BranchAssignments {
 
   TaskAssignments tasks_;
   std::uint64_t cores_ = 0;
+  std::uint64_t memory_ = 0;
   /// The cores of each kind of task that can have a role.
   std::vector<std::uint64_t> by_kind_;
   /// The cores of each pair of a priority above 0 and a kind.

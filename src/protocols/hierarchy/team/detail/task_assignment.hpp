@@ -49,6 +49,7 @@ struct TaskAssignment {
 
   /// True if the order has left and is in no transfer. The subordinate then has it, unless a message was lost.
   bool is_delivered() const { return !unsent && transfer == 0; }
+  std::uint64_t memory() const { return details_of(order->task).memory; }
   /// The estimated execution time that remains. A task that is late is assumed to need 1/8 of its time.
   Duration left(Time now) const { return std::clamp(due - now, takes / 8, takes); }
 };

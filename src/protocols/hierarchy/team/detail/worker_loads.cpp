@@ -8,7 +8,7 @@ namespace conclave {
 
 void cancel_provisional_bookings(Workforce& workforce, Time now, const std::vector<Workforce::Choice>& bookings) {
   for (auto each = bookings.rbegin(); each != bookings.rend(); ++each) {
-    workforce.release(each->worker, each->done, now, each->slots);
+    workforce.release(each->worker, each->done, now, each->slots, each->memory);
     workforce.set_free(each->worker, each->free);
   }
 }
@@ -21,7 +21,7 @@ WorkerLoads::Load& WorkerLoads::add(const Booking& booking) {
 }
 
 void WorkerLoads::book(Workforce& workforce, const Booking& booking) {
-  add(booking).due = workforce.book(booking.worker, booking.end, booking.slots);
+  add(booking).due = workforce.book(booking.worker, booking.end, booking.slots, booking.memory);
 }
 
 void WorkerLoads::rebook(Workforce& workforce, Time now, const Booking& booking) {
@@ -41,7 +41,7 @@ void WorkerLoads::release(Workforce& workforce, Time now, const Booking& booking
   CONCLAVE_ASSERT(load.tasks > 0 || load.backlog == Duration());
   const bool has_several_cores = workforce.cores(booking.worker) > 1;
   load.due =
-      has_several_cores ? workforce.release(booking.worker, booking.end, now, booking.slots) : now + load.backlog;
+      has_several_cores ? workforce.release(booking.worker, booking.end, now, booking.slots, booking.memory) : now + load.backlog;
   workforce.set_free(booking.worker, load.due);
 }
 

@@ -31,6 +31,7 @@ class WorkerLoads {
     /// The time until which the task occupies its slots.
     Time end{};
     std::uint32_t slots = 1;
+    std::uint64_t memory = 0;
   };
 
   void clear() { loads_.clear(); }
