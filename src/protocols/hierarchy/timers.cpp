@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
+#include <span>
 #include <vector>
 
 #include "core/component.hpp"
@@ -32,7 +34,20 @@ constexpr std::uint64_t kHeartbeatHeadroom = 4;
 struct OwnerLoad {
   JobSize job;                ///< The group's largest job.
   const OfferedLoad* offers;  ///< It is null without a workload.
+  std::uint64_t requests;     ///< The number of jobs that the group offers.
 };
+
+/// Replaces the figures of a log's largest job by those of all its jobs.
+void average_over_log(JobSize& size, std::span<const RecordedJob> log) {
+  if (log.empty()) return;
+  double flops = 0, tasks = 0;
+  for (const RecordedJob& row : log) {
+    flops += row.estimated_flops.value_or(row.flops) * row.tasks;
+    tasks += row.tasks;
+    size.has_parallel_task = size.has_parallel_task || row.cores > 1;
+  }
+  size.mean_flops = flops / std::max(tasks, 1.0);
+}
 
 std::vector<OwnerLoad> owner_loads(const Deployment& deployment) {
   std::vector<OwnerLoad> owners;
@@ -40,17 +55,19 @@ std::vector<OwnerLoad> owner_loads(const Deployment& deployment) {
     const Value* owner = deployment.estimate.options(group.name, ProtocolCatalog::built_in_name("job_owner"));
     if (!owner || owner->find("members")->text != deployment.group.name) continue;
     const std::optional<JobSection> section = option_in<JobSection>(owner, "job");
+    if (!section) continue;
+
     const ReplayedJobs log(deployment.estimate, deployment.roster, group);
-    if (section)
-      owners.push_back(
-          {size_of_job(largest_replayed_job(*section, log)), offered_load(deployment.estimate, group.agents)});
+    JobSize size = size_of_job(largest_replayed_job(*section, log));
+    average_over_log(size, log.all());
+    owners.push_back({size, offered_load(deployment.estimate, group.agents), deployment.estimate.of(group.agents).requests});
   }
   return owners;
 }
 
 JobSize largest_job(const std::vector<OwnerLoad>& owners) {
   JobSize largest{.least_flops = UINT64_MAX};
-  for (const auto& [size, offers] : owners)
+  for (const auto& [size, offers, requests] : owners)
     largest = {std::max(largest.tasks, size.tasks), std::max(largest.offer_bytes, size.offer_bytes),
                std::max(largest.data_bytes, size.data_bytes), std::min(largest.least_flops, size.least_flops)};
   return largest;
@@ -105,7 +122,7 @@ std::uint64_t tasks_in_busy_period(const std::vector<OwnerLoad>& owners, Duratio
   constexpr std::uint64_t kOpenJobsMost = 1000;  // a root holds no more, so the iteration ends
   for (std::uint64_t tasks = 0;;) {
     std::uint64_t offered = 0;
-    for (const auto& [job, offers] : owners)
+    for (const auto& [job, offers, requests] : owners)
       if (offers) offered += job.tasks * std::min(kOpenJobsMost, offers->most_within(start + repeated(each, tasks)));
     if (offered <= tasks) return tasks;
     tasks = offered;
@@ -138,6 +155,34 @@ void derive_planning(MemberOptions& options, const PathEstimate& path, Derivatio
   const Duration queueing = path.fan_in(kSmallMessage) - path.worst;  // with the hold of the layers
   const Duration delay = derivation.given("latency") ? options.latency : 2 * path.worst;
   derivation.at_least("register_for", options.register_for, delay + 2 * queueing);
+}
+
+/// The mean time of the owners' tasks at the members' mean speed, in seconds, or 0 if their work does not tell it.
+double mean_task_s(const MemberOptions& options, const Deployment& deployment, const std::vector<OwnerLoad>& owners) {
+  double flops = 0, tasks = 0;
+  for (const auto& [job, offers, requests] : owners) {
+    if (job.mean_flops == 0) return 0;
+    const double count = static_cast<double>(job.tasks) * static_cast<double>(std::max<std::uint64_t>(1, requests));
+    flops += job.mean_flops * count;
+    tasks += count;
+  }
+
+  double speed = 0;
+  for (const AgentId member : deployment.group.agents) {
+    const ComputeSpeed own = options.machine ? options.machine->speed : deployment.estimate.of({member, 1}).speed;
+    speed += static_cast<double>(own.flops) / deployment.group.agents.count;
+  }
+  return tasks > 0 && speed > 0 ? flops / tasks / speed : 0;
+}
+
+/// A worker waits for orders unless `window` - 1 tasks last as long as a result and the next order travel.
+void derive_window(MemberOptions& options, const PathEstimate& path, std::uint32_t levels, double task_s) {
+  if (task_s == 0) return;
+  // In teams, the tasks wait at the worker's own leader.
+  const std::uint32_t hops = has_teams(options.structure) ? 1 : levels;
+  const Duration round_trip = 2 * std::max(path.worst, repeated(path.typical, hops));
+  const double wanted = 1 + std::ceil(seconds(round_trip) / task_s);
+  options.window = static_cast<std::uint32_t>(std::clamp<double>(wanted, options.window, kWindowMax));
 }
 
 Duration suitable_heartbeat(MemberOptions options, const PathEstimate& path, std::uint32_t span,
@@ -220,6 +265,13 @@ JobSize size_of_job(const JobSection& section) {
     if (task.bytes <= kBulkBytes)
       size.data_bytes =
           std::max(size.data_bytes, std::min(kBulkBytes, task.bytes * std::max<std::uint64_t>(1, task.after.size())));
+
+  const auto is_parallel = [](const JobTask& task) { return details_of(task).cores > 1; };
+  size.has_parallel_task = std::ranges::any_of(job.tasks, is_parallel) ||
+                           std::ranges::any_of(section.types, [](const TaskSection& type) { return type.cores > 1U; });
+  if (std::ranges::all_of(job.tasks, [](const JobTask& task) { return details_of(task).follows_speed(); }))
+    for (const JobTask& task : job.tasks)
+      size.mean_flops += static_cast<double>(task.flops) / details_of(task).cores / static_cast<double>(size.tasks);
   return size;
 }
 
@@ -265,6 +317,13 @@ PredictionLimits prediction_limits(const MemberOptions& options, const Deploymen
           .message_is_handling = is_raised && options.message_cost == path.receivers.handling};
 }
 
+void derive_cores(MemberOptions& options, const Deployment& deployment, const Derivation& derivation) {
+  const AgentsEstimate hosts = deployment.estimate.of(deployment.group.agents);
+  if (derivation.given("all_cores") || options.machine || hosts.host_cores <= 1 || hosts.own_cores > 1) return;
+  options.all_cores =
+      std::ranges::any_of(owner_loads(deployment), [](const OwnerLoad& owner) { return owner.job.has_parallel_task; });
+}
+
 void derive_timers(MemberOptions& options, const Deployment& deployment, Derivation& derivation) {
   const AgentRange group = deployment.group.agents;
   if (group.count < 2) return;
@@ -274,6 +333,9 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
   const Shape shape = expected_shape(options, group.count, derivation);
   const Duration round_trip = path.round_trip(kSmallMessage, kSmallMessage);
   const std::vector<OwnerLoad> owners = owner_loads(deployment);
+  // A sold task takes the time of its auction and its contractor.
+  if (!derivation.given("window") && !sells_work(deployment.estimate, deployment.group))
+    derive_window(options, path, shape.levels, mean_task_s(options, deployment, owners));
   Duration burst = burst_time(options, path, largest_job(owners));
   const Duration placing = round_trip + commit_delay(deployment, HierarchyCharter::kName);
 

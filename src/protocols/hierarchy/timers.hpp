@@ -17,6 +17,9 @@ struct JobSize {
   std::uint64_t data_bytes = 0;
   /// The estimated work of the job's shortest task.
   std::uint64_t least_flops = 0;
+  /// The estimated work on one core of an average task. It is 0 if some task's time does not follow from its work.
+  double mean_flops = 0;
+  bool has_parallel_task = false;  ///< Some task needs several cores.
 };
 JobSize size_of_job(const JobSection& section);
 
@@ -25,6 +28,10 @@ Duration serial_time(const HierarchyJob& job, const PathEstimate& path);
 
 PredictionLimits prediction_limits(const MemberOptions& options, const Deployment& deployment, bool any_worker);
 
+/// Turns `all_cores` off for members that share their hosts so closely that one task each keeps all cores busy.
+void derive_cores(MemberOptions& options, const Deployment& deployment, const Derivation& derivation);
+
+/// Also derives `window`, on which the timers depend.
 void derive_timers(MemberOptions& options, const Deployment& deployment, Derivation& derivation);
 
 }  // namespace conclave

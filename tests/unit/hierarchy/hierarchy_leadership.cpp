@@ -12,14 +12,14 @@ namespace {
 using namespace std::chrono_literals;
 
 TEST_CASE("leadership: each term belongs to one elector") {
-  const Leadership leadership({agent(10), 3});
+  const Leadership leadership({agent(10), 3}, agent(10));
   CHECK(leadership.root() == agent(10));
   CHECK(leadership.owner_of({7, 1}) == agent(11));
   CHECK(leadership.elector_list() == std::vector{agent(10), agent(11), agent(12)});
 }
 
 TEST_CASE("leadership: only an elector leads, and only while it leads does it begin revisions") {
-  Leadership leadership({agent(0), 3});
+  Leadership leadership({agent(0), 3}, agent(0));
   CHECK_THROWS_AS(leadership.take_over(agent(3), {3, 1}), std::logic_error);
   leadership.take_over(agent(1), {4, 1});
   CHECK(leadership.begin_revision() == Epoch{4, 2});
@@ -29,7 +29,7 @@ TEST_CASE("leadership: only an elector leads, and only while it leads does it be
 }
 
 TEST_CASE("leadership: the known epoch never decreases") {
-  Leadership leadership({agent(0), 3});
+  Leadership leadership({agent(0), 3}, agent(0));
   leadership.obey({4, 5});
   leadership.learn_term({4, 9});
   CHECK(leadership.known() == Epoch{4, 5});
@@ -40,7 +40,7 @@ TEST_CASE("leadership: the known epoch never decreases") {
 }
 
 TEST_CASE("leadership: an elector confirms the latest confirmable heartbeat of its present root") {
-  Leadership leadership({agent(0), 3});
+  Leadership leadership({agent(0), 3}, agent(0));
   leadership.note_root_heartbeat({3, 1}, Time(200ms), true);
   leadership.note_root_heartbeat({3, 1}, Time(100ms), true);
   leadership.note_root_heartbeat({3, 2}, Time(300ms), false);

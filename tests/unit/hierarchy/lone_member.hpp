@@ -50,7 +50,7 @@ struct LoneMember {
   Outbox out;
 
   MemberOptions options;
-  Leadership leadership{{agent(0), 3}};
+  Leadership leadership{{agent(0), 3}, agent(0)};
   MemberPlace place;
 };
 

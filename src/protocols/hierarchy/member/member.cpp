@@ -59,7 +59,7 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
       transit_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst),
       clocks_(deployment.estimate),
       scheduler_(make_scheduler(options, deployment)),
-      leadership_({deployment.group.agents.first, std::min(options.electors, deployment.group.agents.count)}),
+      leadership_({deployment.group.agents.first, std::min(options.electors, deployment.group.agents.count)}, first_root(options, deployment)),
       tasks_({options_, profile_, leadership_, place_}, *scheduler_, deployment, *this),
       oversight_({options.detector, options.heartbeat, options.timeout, options.phi, true}, MemberTimer::kSilence),
       supervision_({options.supervision, options.restarts, options.period, options.backoff}),
@@ -85,6 +85,7 @@ void HierarchyMember::derive(Options& options, const Deployment& deployment, Der
   // A task that has crashed its worker is late, and each copy would crash another before the loss is counted.
   if (!derivation.given("speculate") && options.worker_loss_limit) options.speculate = false;
 
+  derive_cores(options, deployment, derivation);
   derive_timers(options, deployment, derivation);
   if (options.caller) note_capped_backoff(*options.caller, derivation);
   options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many

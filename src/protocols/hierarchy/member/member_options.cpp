@@ -35,7 +35,9 @@ void add_plan(Params<MemberOptions>& table) {
            {.least = 1, .most = 999})
       .add("data", &O::data,
            "results above 4KiB go through the root, or directly to the worker that needs them, at no cost on one host")
-      .add("all_cores", &O::all_cores, "a worker runs one task on each core of its host, instead of one at a time")
+      .add("all_cores", &O::all_cores, 
+           "a worker runs one task on each core of its host, instead of one at a time. By default false only if the "
+           "hosts are shared so that no agent has two cores, and no task needs several")
       .add("memory", &O::memory, "memory that each member has for the tasks that it runs at once; unlimited by default")
       .add("speculate", &O::speculate,
            "give a late task to a second worker as well; false by default with a `caller` or a `worker_loss_limit`, "
@@ -66,8 +68,9 @@ void add_plan(Params<MemberOptions>& table) {
       .add("lead_least", &O::lead_least, "minimum leadership ability of a manager", {.most = kAbilityMost})
       .add("resources", &O::resources, "number of resources that roles demand and agents have", {.most = 8})
       .add("window", &O::window,
-           "tasks that a subordinate is given at once, per worker in its branch, or per core with `all_cores`",
-           {.least = 1, .most = 1000})
+           "tasks that a subordinate is given at once, per core of the workers in its branch. By default enough to "
+           "cover the round trip to the root, and at least 2",
+           {.least = 1, .most = kWindowMax})
       .add("retries", &O::retries, "times that the root retries a task before it reports the task as failed");
 }
 
@@ -246,6 +249,19 @@ std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group)
   return electors;
 }
 
+AgentId first_root(const MemberOptions& options, const Deployment& deployment) {
+  const AgentRange group = deployment.group.agents;
+  // A stated `machine` is the same for all. `options` cannot tell, because the engine fills in each agent's host.
+  const Value* stated = deployment.estimate.options(deployment.group.name, deployment.group.protocol);
+  if (stated && stated->find("machine") && stated->find("machine")->is_map()) return group.first;
+
+  const auto power = [&](AgentId elector) {
+    const AgentsEstimate host = deployment.estimate.of({elector, 1});
+    return static_cast<double>(host.speed.flops) * (options.all_cores ? host.host_cores : 1);
+  };
+  return std::ranges::min(electors_of(options, group), {}, power);
+}
+
 std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment) {
   if (options.scheduler) return options.scheduler->chosen.make(deployment);
   Diagnostics none;
@@ -316,15 +332,6 @@ void warn_about_options(const MemberOptions& options, const Deployment& deployme
   const bool flat = options.structure == StructureKind::flat || options.structure == StructureKind::heft;
   if (flat && options.span > 0 && options.span + 1 < members)
     derivation.warn(kNoEffect, "span", fmt::format("has no effect with `structure: {}`", name(options.structure)));
-  const AgentsEstimate hosts = deployment.estimate.of(deployment.group.agents);
-  if (options.machine) return;  // it replaces the cores of the host
-  if (options.all_cores && hosts.host_cores == 1)
-    derivation.no_effect("all_cores", "has no effect, because each host has one core");
-  if (!derivation.given("all_cores") && hosts.own_cores > 1 && !sells_work(deployment.estimate, deployment.group))
-    derivation.note(
-        "unused_cores", "all_cores",
-        fmt::format("is not set, so a worker runs one task at a time, although it has up to {} cores", hosts.own_cores),
-        {{"cores", hosts.own_cores}});
 }
 
 void check_member(const MemberOptions& options, const Deployment& deployment, const Value& written,

@@ -50,6 +50,8 @@ struct Choices<FailurePolicy> {
                                                                           {FailurePolicy::stop_job, "stop_job"}};
 };
 
+inline constexpr std::uint32_t kWindowMax = 1000;
+
 struct MemberOptions {
   StructureKind structure = StructureKind::tree;
   std::uint32_t span = 0;
@@ -92,7 +94,7 @@ struct MemberOptions {
   bool pace = true;
   std::optional<SchedulerChoice> scheduler;
   DataPath data = DataPath::root;
-  bool all_cores = false;
+  bool all_cores = true;
   bool speculate = true;
   std::optional<ByteCount> memory{};
   std::optional<CallerOptions> caller{};
@@ -117,6 +119,8 @@ Profile own_profile(const MemberOptions& options, const Deployment& deployment);
 /// What the member believes of links: what it is told, or its own one's.
 Bandwidth bandwidth_of(const MemberOptions& options);
 std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group);
+/// The elector that starts as the root. A root computes nothing, so it is the first of those with the weakest host.
+AgentId first_root(const MemberOptions& options, const Deployment& deployment);
 /// The scheduler that is written, or the default for the structure.
 std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment);
 

@@ -76,6 +76,8 @@ class Succession {
   /// Somebody leads: the election is over.
   void settled(Outbox& out);
 
+  /// All its candidacies are for terms after round 1.
+  void skip_first_round() { term_floor_ = electors_.size(); }
   /// The elector has restarted without its state, so it does not know which terms it has used. It continues above them
   /// all, with a round that is the time in microseconds. No election is that quick.
   void skip_used_terms(Time now) {

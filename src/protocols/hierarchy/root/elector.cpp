@@ -74,8 +74,11 @@ void Elector::open_registration(const View& view, Outbox& out) {
 
 void Elector::start(const View& view, bool late, Outbox& out) {
   const bool is_first = view.self == leadership_.root();
+  // The first root has its term of round 1. An elector of a lower rank that never hears of it must still outrank it.
+  const std::uint32_t first_rank = leadership_.electors().rank(leadership_.root());
+  if (first_rank > 0) succession_.skip_first_round();
   if (is_first && !late) {
-    leadership_.take_over(view.self, {succession_.electors().size(), 1});  // round 1 of the elector of rank 0
+    leadership_.take_over(view.self, {succession_.electors().size() + first_rank, 1});
     lease_.begin(view, succession_.electors());
     return renew_lease(view, out);
   }

@@ -52,8 +52,8 @@ class Elector {
 
   /// The first step of a start: begins to collect profiles.
   void open_registration(const View& view, Outbox& out);
-  /// The second step of a start. The elector of rank 0 becomes the first root, unless it starts `late`, which means
-  /// that it may have lost its state.
+  /// The second step of a start. The elector that first_root() names becomes the root, unless it starts `late`,
+  /// which means that it may have lost its state.
   void start(const View& view, bool late, Outbox& out);
   /// The first step of a restart: sets the timers for registration, the lease and pending removals.
   void restart_timers(const View& view, Outbox& out);

@@ -96,9 +96,19 @@ bool has_memory_limit(const Value* members) {
   return member_option(members, "memory") || (profiles && std::ranges::any_of(profiles->items, has_memory));
 }
 
+/// The cores of the members' hosts, as far as the scenario itself states them.
+std::uint32_t stated_cores(const Value* members, const Value& document) {
+  const Value* host = member_option(members, "machine");
+  const Value* platform = document.find("platform");
+  if (!host && platform && platform->is_map())
+    for (const Value::Entry& kind : platform->entries)
+      if (kind.value.is_map() && kind.value.find("cores")) host = &kind.value;
+  return option_in<std::uint32_t>(host, "cores").value_or(1);
+}
+
 /// An option of the job replaces the file's values. Cores and memory count only if the members have them.
 /// Otherwise the tasks could never run, or their messages would change without an effect.
-UsedNeeds choose_needs(Workflow& workflow, const Value& job, const Value* members) {
+UsedNeeds choose_needs(Workflow& workflow, const Value& job, const Value* members, const Value& document) {
   const std::vector<WorkflowTask>& tasks = workflow.tasks;
   const auto is_used = [&](const std::string& need, bool in_file, bool supported, std::string_view lack) {
     const bool used = supported && !job.find(need);
@@ -115,10 +125,14 @@ UsedNeeds choose_needs(Workflow& workflow, const Value& job, const Value* member
 
   const Value* options = members ? members->find(protocol_of(*members)) : nullptr;
   const auto [lowest, highest] = std::ranges::minmax_element(tasks, {}, &WorkflowTask::priority);
+  const auto widest = std::ranges::max_element(tasks, {}, &WorkflowTask::cores)->cores;
+  const std::optional<bool> all_cores = option_in<bool>(options, "all_cores");
+  const std::string lack = all_cores ? "the members have `all_cores: false`"
+                                     : fmt::format("the scenario gives the hosts no `cores: {}`, and the members no "
+                                                   "`all_cores: true`", widest);
   UsedNeeds used;
-  used.cores = is_used("cores", std::ranges::any_of(tasks, [](const WorkflowTask& task) { return task.cores > 1; }),
-                       option_in<bool>(options, "all_cores").value_or(false),
-                       "the members lack `all_cores: true`; each task takes its run time on one core");
+  used.cores = is_used("cores", widest > 1, all_cores.value_or(stated_cores(members, document) >= widest),
+                       lack + "; each task takes its run time on one core");
   used.memory =
       is_used("memory", std::ranges::any_of(tasks, [](const WorkflowTask& task) { return task.memory_bytes > 0; }),
               has_memory_limit(members), "no member has a `memory`");
@@ -217,7 +231,7 @@ Value with_tasks_of_file(const Value& entry, Draft& draft) {
       const Value* members = members_entry(entry.find(protocol_of(entry)), draft.document);
       match_roles(workflow, member_option(members, "roles"));
       warn_of_missing_run_times(workflow, *job);
-      tasks.set("graph", graph_of(workflow.tasks, *job, choose_needs(workflow, *job, members), file.at));
+      tasks.set("graph", graph_of(workflow.tasks, *job, choose_needs(workflow, *job, members, draft.document), file.at));
       workflow.report.taken = workflow.tasks.size();
       draft.data.add_report(file.text, workflow.report);
     });

@@ -336,7 +336,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"untested_check", AdvisoryLevels::warning,
      "A check is untested: it passes [without evidence](checks.md#untested-checks)."},
     {"unused_columns", AdvisoryLevels::warning, "A column of `costs` or `qualities` belongs to no task.", "`group`"},
-    {"unused_cores", AdvisoryLevels::note, "Workers use one of several cores.", "`option`, `cores`"},
     {"unused_disk", AdvisoryLevels::note, "The group of an application has a `disk`.", "`group`"},
     {"unused_rule", AdvisoryLevels::warning, "A [rule](delivery-rules.md#message-rules) selected no message.",
      "`option`"},

@@ -18,8 +18,8 @@ namespace conclave {
 /// elector can lead, and only a member that leads can begin a revision.
 class Leadership {
  public:
-  explicit Leadership(AgentRange electors) : electors_(electors), root_(electors.first) {
-    CONCLAVE_ASSERT(electors.count > 0);
+  Leadership(AgentRange electors, AgentId first_root) : electors_(electors), root_(first_root) {
+    CONCLAVE_ASSERT(electors.contains(first_root));
   }
 
   AgentRange electors() const { return electors_; }
