@@ -11,6 +11,7 @@ bool declare_unheld_options() {
       {"consensus", "first_leader"},  // A smaller group may lack this rank.
       {"consensus", "outstanding"},   // It decides whether the workload is an open loop.
       {"hierarchy", "electors"},      // A group cannot have more electors than members.
+      {"hierarchy", "structure"},     // It follows from options that a point may lack, such as `chart`.
       {"coded", "needed"},            // The honest members alone must have this many fragments.
       {"gossip", "rounds"},           // A larger group needs more rounds to reach every peer.
       {"gossip", "until"},            // Gossip must outlast the workload.

@@ -115,6 +115,7 @@ std::vector<ResultKeys> hierarchy_result_keys() {
        "finished_ns}}",
        "a job's execution"},
       {"structure{" + event + " structure$ members managers levels span reason$ quicker$}", "the reporting structure"},
+      {"structure{teams[]{manager reports[]}}", "the teams at the end, by ranks in the group, as in the option `chart`"},
       {"assigned assignment_efficiency% unassigned_agents[]$ assignments[]{role$ position agent$ suitability "
        "confidence "
        "expected adaptations[]{skill has needs slowdown}} unassigned_roles[]{" +

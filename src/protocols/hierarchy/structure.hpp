@@ -18,15 +18,15 @@
 namespace conclave {
 
 /// `best` is whichever of the first five is expected to be done soonest; `heft` is flat, and every task goes where a
-/// schedule made before the job has it (heft.hpp).
-enum class StructureKind { flat, tree, deep, teams, hybrid, best, heft };
+/// schedule made before the job has it (heft.hpp). `given` is the scenario's own chart (root/chart.hpp).
+enum class StructureKind { flat, tree, deep, teams, hybrid, best, heft, given };
 
 template <>
 struct Choices<StructureKind> {
   static constexpr std::pair<StructureKind, std::string_view> kNames[] = {
       {StructureKind::flat, "flat"},   {StructureKind::tree, "tree"},     {StructureKind::deep, "deep"},
       {StructureKind::teams, "teams"}, {StructureKind::hybrid, "hybrid"}, {StructureKind::best, "best"},
-      {StructureKind::heft, "heft"}};
+      {StructureKind::heft, "heft"},   {StructureKind::given, "given"}};
 };
 std::string_view name(StructureKind kind);
 
@@ -62,7 +62,7 @@ std::uint32_t best_span(std::uint32_t members, const ManagerCosts& costs);
 /// Time for one message of the root to reach all members of such a tree.
 Duration reach_time(std::uint32_t members, std::uint32_t span, const ManagerCosts& costs);
 
-/// The shape for so many members; `span` of 0 means the best. Requires members >= 1, and not `best`.
+/// The shape for so many members; `span` of 0 means the best. Requires members >= 1, and not `best` or `given`.
 Shape design(StructureKind kind, std::uint32_t members, std::uint32_t span, const ManagerCosts& costs);
 
 /// Members of a site at least for it to have a manager of its own.

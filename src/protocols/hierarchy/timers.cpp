@@ -88,7 +88,10 @@ Duration longest_heartbeat(const MemberOptions& options, const Derivation& deriv
 }
 
 /// A longer heartbeat lets the root choose a wider span, so this expects the span for the longest one.
-Shape expected_shape(const MemberOptions& options, std::uint32_t members, const Derivation& derivation) {
+Shape expected_shape(const MemberOptions& options, AgentRange group, const Derivation& derivation) {
+  if (options.structure == StructureKind::given) return Chart(*options.chart, group).shape();
+
+  const std::uint32_t members = group.count;
   const StructureKind kind = options.structure == StructureKind::best ? StructureKind::flat : options.structure;
   const ManagerCosts costs{options.latency, options.message_cost, longest_heartbeat(options, derivation)};
   Shape shape = design(kind, members, options.span, costs);
@@ -330,7 +333,7 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
 
   const PathEstimate path = deployment.estimate.between(group, group);
   derive_planning(options, path, derivation);
-  const Shape shape = expected_shape(options, group.count, derivation);
+  const Shape shape = expected_shape(options, group, derivation);
   const Duration round_trip = path.round_trip(kSmallMessage, kSmallMessage);
   const std::vector<OwnerLoad> owners = owner_loads(deployment);
   // A sold task takes the time of its auction and its contractor.

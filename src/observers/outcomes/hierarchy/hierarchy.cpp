@@ -249,6 +249,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     put_list(out, "jobs", std::move(jobs), jobs_.size());
     progress_.add_ends(out, warm_up_end_, end.at);
     if (designed_) out["structure"] = value_of(designed_);
+    if (designed_) out["structure"]["teams"] = teams();
     if (is_narrowed_) out["structure"]["reason"] = kNarrowedText;
     if (!members_.empty()) out["coordination"] = coordination_of(member_options(), designed_);
     add_assignments(out);
@@ -560,6 +561,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
 
   void on_joined(const Event& event, const MemberJoined& joined) {
     joins_++;
+    managers_[event.agent] = joined.manager;
     placeless_.erase(event.agent);
     term_of(event) = std::max(term_of(event), joined.epoch.term);
     // A new root may not have heard of a removal. Then the member keeps its roles, which are not announced again.
@@ -576,6 +578,19 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   void on_left(const Event& event) {
     places_.leave(event.agent, event.time);
     placeless_.insert(event.agent);
+  }
+
+  /// Who reports to whom at the end, in the form of the option `chart`.
+  OrderedJson teams() const {
+    const AgentRange group = designer_->agents;
+    std::map<std::uint32_t, std::vector<std::uint32_t>> reports;
+    for (const auto& [member, manager] : managers_)
+      if (group.contains(member) && group.contains(manager) && in_office(member) && roles_.contains(member))
+        reports[group.rank(manager)].push_back(group.rank(member));
+
+    OrderedJson all = OrderedJson::array();
+    for (const auto& [manager, ranks] : reports) all.push_back({{"manager", manager}, {"reports", ranks}});
+    return all;
   }
 
   /// The live members without a role.
@@ -890,6 +905,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   PredictionMarks marks_;
   std::map<std::uint64_t, Job> jobs_;
   Places places_;
+  std::map<AgentId, AgentId> managers_;  ///< of each member, when it last took a place
   RecordPtr designed_;
   AgentId narrowed_by_ = kNobody;  ///< The last root that has halved the span.
   bool is_narrowed_ = false;       ///< The last design has that span.

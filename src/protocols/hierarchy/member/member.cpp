@@ -78,6 +78,8 @@ void HierarchyMember::check(const Options& options, const Deployment& deployment
 }
 
 void HierarchyMember::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+  imply_defaults(options, [&](std::string_view option) { return derivation.given(option); });
+
   // The root's estimates do not include the auction, so sold tasks always seem to be late.
   if (!derivation.given("speculate") && sells_work(deployment.estimate, deployment.group)) options.speculate = false;
   // Calls are usually late because of a rate limit. A copy would wait for the same limit, and be paid for as well.

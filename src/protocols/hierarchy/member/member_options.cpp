@@ -16,7 +16,9 @@ constexpr Duration kMoment = std::chrono::nanoseconds(1);
 
 void add_plan(Params<MemberOptions>& table) {
   using O = MemberOptions;
-  table.add("structure", &O::structure, "shape of the organisation")
+  table.add("structure", &O::structure, "shape of the organisation; by default `given` with a `chart`")
+      .add("chart", &O::chart,
+           "the teams of `structure: given`, which must form one tree of all members below member 0")
       .add("span", &O::span, "subordinates per manager; 0 chooses the best for `latency` and `message_cost`",
            {.most = 1'000'000})
       .add("staffing", &O::staffing,
@@ -249,8 +251,17 @@ std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group)
   return electors;
 }
 
+bool has_fixed_shape(const MemberOptions& options) {
+  return options.structure == StructureKind::given;
+}
+
+void imply_defaults(MemberOptions& options, const std::function<bool(std::string_view)>& is_stated) {
+  if (options.chart && !is_stated("structure")) options.structure = StructureKind::given;
+}
+
 AgentId first_root(const MemberOptions& options, const Deployment& deployment) {
   const AgentRange group = deployment.group.agents;
+  if (options.structure == StructureKind::given) return group.first;
   // A stated `machine` is the same for all. `options` cannot tell, because the engine fills in each agent's host.
   const Value* stated = deployment.estimate.options(deployment.group.name, deployment.group.protocol);
   if (stated && stated->find("machine") && stated->find("machine")->is_map()) return group.first;
@@ -304,6 +315,25 @@ void check_staffing(const MemberOptions& options, const Deployment& deployment, 
                       "expected a group that runs `job_owner` with a `deadline`");
 }
 
+void check_chart(const MemberOptions& options, std::uint32_t members, const Value& written, Diagnostics& diagnostics) {
+  if (options.structure != StructureKind::given) return;
+  const auto at = [&](std::string_view key) { return written.find(key) ? written.find(key)->at : written.at; };
+  if (!options.chart) {
+    diagnostics.error(at("structure"), "`structure: given` needs a `chart`",
+                      "expected teams such as `chart: [{ manager: 0, reports: 1..3 }]`");
+  } else if (const std::string problem = chart_problem(*options.chart, members); !problem.empty()) {
+    diagnostics.error(at("chart"), "the `chart` " + problem,
+                      "expected one tree of all members of the group, with member 0 at the top");
+  }
+
+  if (options.span > 0)
+    diagnostics.error(at("span"), "`structure: given` takes its teams from the `chart`, so it has no `span`",
+                      "expected no `span`, or another `structure`");
+  if (options.staffing == StaffingPolicy::fewest)
+    diagnostics.error(at("staffing"), "`structure: given` has a place for every member, so it keeps no spares",
+                      "expected `staffing: all`, or another `structure`");
+}
+
 void check_combinations(const MemberOptions& options, const Deployment& deployment, const Value& written,
                         Diagnostics& diagnostics) {
   const auto at = [&](std::string_view key) { return written.find(key) ? written.find(key)->at : written.at; };
@@ -332,10 +362,14 @@ void warn_about_options(const MemberOptions& options, const Deployment& deployme
   const bool flat = options.structure == StructureKind::flat || options.structure == StructureKind::heft;
   if (flat && options.span > 0 && options.span + 1 < members)
     derivation.warn(kNoEffect, "span", fmt::format("has no effect with `structure: {}`", name(options.structure)));
+  if (options.chart && options.structure != StructureKind::given)
+    derivation.no_effect("chart", fmt::format("has no effect with `structure: {}`", name(options.structure)));
 }
 
-void check_member(const MemberOptions& options, const Deployment& deployment, const Value& written,
+void check_member(const MemberOptions& stated, const Deployment& deployment, const Value& written,
                   Diagnostics& diagnostics) {
+  MemberOptions options = stated;
+  imply_defaults(options, [&](std::string_view option) { return is_given(written, option); });
   const auto complain = [&](std::string_view key, std::string problem, std::string hint = {}) {
     const Value* value = written.find(key);
     diagnostics.error(value ? value->at : written.at, std::move(problem), std::move(hint));
@@ -343,6 +377,7 @@ void check_member(const MemberOptions& options, const Deployment& deployment, co
   const std::uint32_t members = deployment.group.agents.count;
   check_combinations(options, deployment, written, diagnostics);
   check_staffing(options, deployment, written, diagnostics);
+  check_chart(options, members, written, diagnostics);
   if (options.electors > members && written.find("electors"))
     complain("electors", fmt::format("{} electors in a group of {}", options.electors, members));
   if (options.roles.size() > 31) complain("roles", "more than 31 roles");

@@ -1,7 +1,9 @@
 // The options of a member of a hierarchy, and the rules of its parts that follow from them.
 #pragma once
 
+#include <functional>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "core/catalog.hpp"
@@ -9,6 +11,7 @@
 #include "protocols/hierarchy/member/oversight.hpp"
 #include "protocols/hierarchy/member/succession.hpp"
 #include "protocols/hierarchy/profile.hpp"
+#include "protocols/hierarchy/root/chart.hpp"
 #include "protocols/hierarchy/root/planning.hpp"
 #include "protocols/hierarchy/root/prediction.hpp"
 #include "protocols/hierarchy/team/supervision.hpp"
@@ -107,6 +110,7 @@ struct MemberOptions {
   std::optional<StaffingPolicy> staffing{};
   std::optional<FailurePolicy> on_failure{};
   std::optional<std::uint32_t> worker_loss_limit{};
+  std::optional<std::vector<TeamSection>> chart{};
   static const ParamTable& params();
 };
 
@@ -119,14 +123,19 @@ Profile own_profile(const MemberOptions& options, const Deployment& deployment);
 /// What the member believes of links: what it is told, or its own one's.
 Bandwidth bandwidth_of(const MemberOptions& options);
 std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group);
-/// The elector that starts as the root. A root computes nothing, so it is the first of those with the weakest host.
+/// True if the root must not change the shape of the organisation, even for an overloaded manager.
+bool has_fixed_shape(const MemberOptions& options);
+/// The elector that starts as the root. A root computes nothing, so it is the first of those with the weakest host,
+/// unless the chart is given.
 AgentId first_root(const MemberOptions& options, const Deployment& deployment);
 /// The scheduler that is written, or the default for the structure.
 std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment);
 
+/// Sets the defaults that follow from other options, such as `structure: given` from a `chart`.
+void imply_defaults(MemberOptions& options, const std::function<bool(std::string_view)>& is_stated);
 /// Warns about options that have no effect beside others.
 void warn_about_options(const MemberOptions& options, const Deployment& deployment, Derivation& derivation);
-void check_member(const MemberOptions& options, const Deployment& deployment, const Value& written,
+void check_member(const MemberOptions& stated, const Deployment& deployment, const Value& written,
                   Diagnostics& diagnostics);
 
 }  // namespace conclave

@@ -25,6 +25,7 @@ void Elector::on_profile(const View& view, AgentId from, const HierarchyProfile&
   if (audit_.is_dismissed(from, view.now)) return;
   Profile believed{profile.abilities, profile.capacity, profile.roles_max, profile.machine};
   if (audit_.is_demoted(from)) believed.abilities[kLead] = 0;  // or the next design would appoint it again
+  if (audit_.is_demoted(from)) office_.bar_from_managing(from);
   reorganiser_.register_member(from, std::move(believed), out);
 
   // Tasks wait at a lone root for a holder of their role. The last absent member may have shown that none will come.
@@ -66,6 +67,7 @@ void Elector::on_loss(const View& view, const HierarchyLoss& loss, Outbox& out) 
 void Elector::remove_member(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out) {
   if (const auto accusation = audit_.review_loss(gone, manager, reason, view.now))
     return member_.accuse(view, *accusation, out);
+  if (reason != LossReason::silent) office_.bar_from_managing(gone);
   reorganiser_.remove_member(view, gone, reason, out);
 }
 

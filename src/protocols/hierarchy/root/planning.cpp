@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 
+#include "protocols/hierarchy/root/chart.hpp"
 #include "protocols/hierarchy/root/role_balance.hpp"
 #include "protocols/hierarchy/root/role_rules.hpp"
 #include "protocols/hierarchy/root/role_search.hpp"
@@ -104,6 +105,11 @@ class Planner {
  private:
   /// Sites that are far from the root's, and have people enough, get managers of their own. The others count as its.
   Shape choose_shape() {
+    if (rules_.structure == StructureKind::given) {
+      SeatedShape seated = rules_.chart->seat(root_, profiles_, rules_.barred, rules_.all_cores);
+      charted_ = std::move(seated.holders);
+      return std::move(seated.shape);
+    }
     const auto members = static_cast<std::uint32_t>(profiles_.size());
     const bool flat = rules_.structure == StructureKind::flat || rules_.structure == StructureKind::heft;
     std::map<std::uint32_t, std::uint32_t> at_site;
@@ -139,6 +145,11 @@ class Planner {
   void place_managers(const Shape& shape) {
     put(0, root_, lead_role(0, shape), 0, shape);
     if (shape.managers <= 1) return;
+    if (!charted_.empty()) {
+      for (std::uint32_t position = 1; position < shape.managers; position++)
+        put(position, charted_[position], lead_role(shape.level[position], shape), 0, shape);
+      return;
+    }
     std::vector<Wanted> wanted;
     for (std::uint32_t position = 1; position < shape.managers; position++) {
       const std::uint32_t level = shape.level[position], before = shape.level[position - 1];
@@ -197,20 +208,35 @@ class Planner {
     std::map<AgentId, std::uint32_t> skills;
     for (std::size_t role = 0; role < wanted.size(); role++)
       for (const AgentId holder : holders[role]) skills[holder] |= wanted[role].mask;
-    std::vector<std::pair<std::uint32_t, AgentId>> by_skills;  // so that teams are mixed
+    for (const auto& [place, seat] : charted_.empty() ? seats_in_mixed_teams(shape, skills) : seats_in_chart(skills))
+      for (const Wanted& role : wanted)
+        if (seat.first & role.mask) put(place, seat.second, role, seat.first, shape);
+  }
+
+  /// The skills and the worker at each place.
+  using Seats = std::map<std::uint32_t, std::pair<std::uint32_t, AgentId>>;
+
+  Seats seats_in_mixed_teams(const Shape& shape, const std::map<AgentId, std::uint32_t>& skills) const {
+    std::vector<std::pair<std::uint32_t, AgentId>> by_skills;
     for (const auto& [agent, mask] : skills) by_skills.emplace_back(mask, agent);
     std::sort(by_skills.begin(), by_skills.end());
     std::vector<std::vector<std::uint32_t>> places = workplaces(shape);
     for (auto& site : places) std::reverse(site.begin(), site.end());
-    std::map<std::uint32_t, std::pair<std::uint32_t, AgentId>> seated;
+    Seats seated;
     for (const auto& seat : by_skills) {
       std::vector<std::uint32_t>& free = places[site_of(seat.second)];
       seated[free.back()] = seat;
       free.pop_back();
     }
-    for (const auto& [place, seat] : seated)
-      for (const Wanted& role : wanted)
-        if (seat.first & role.mask) put(place, seat.second, role, seat.first, shape);
+    return seated;
+  }
+
+  /// A worker without a role gets no place.
+  Seats seats_in_chart(const std::map<AgentId, std::uint32_t>& skills) const {
+    Seats seated;
+    for (std::uint32_t place = 0; place < charted_.size(); place++)
+      if (const auto own = skills.find(charted_[place]); own != skills.end()) seated[place] = {own->second, own->first};
+    return seated;
   }
 
   Wanted work_role(std::size_t kind, std::uint64_t count) const {
@@ -569,6 +595,7 @@ class Planner {
   std::uint32_t kinds_ = 0;                         ///< of tasks, as bits
   std::map<std::uint32_t, std::uint32_t> sites_{};  ///< those that have managers of their own, counted from 1
   std::set<AgentId> placed_;
+  std::vector<AgentId> charted_;                  ///< by position, if the chart is given
   std::map<std::uint32_t, std::uint32_t> index_;  ///< of the node at a position
 };
 

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <set>
 #include <vector>
 
@@ -18,6 +19,8 @@
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
+
+class Chart;
 
 enum class AssignmentMethod { greedy, optimal };
 template <>
@@ -42,6 +45,8 @@ struct PlanningRules {
   bool all_cores = false;
   bool jobs_overlap = false;  ///< so a design must not trade throughput for the makespan of one job
   bool switch_roles = false;  ///< see role_switching.hpp
+  std::shared_ptr<const Chart> chart{};  ///< for `structure: given`
+  std::set<AgentId> barred{};            ///< members that may no longer manage, whatever the chart says
 
   /// The role's own fallback, or else that of the group.
   Fallback fallback_of(std::size_t kind) const {

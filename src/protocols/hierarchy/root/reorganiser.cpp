@@ -4,6 +4,7 @@
 //
 // - If a member leaves, a member below it fills its place.
 // - If a member joins, it gets a place in a team with room. If no team has room, the root redesigns the organisation.
+//   With a given chart, it gets its stated place.
 // - For a new job, the root redesigns if the gain exceeds the cost of the hand-over, at most once per `calm`.
 // - If a role is vacant, the root redesigns if that fills it.
 // - After a failure, a return or a cancellation, the root divides the roles by the remaining work if that pays.
@@ -127,6 +128,7 @@ void Reorganiser::design_if_due(const View& view, Outbox& out) {
 /// The same revision removes the members that have left meanwhile.
 void Reorganiser::place_newcomers(const View& view, Outbox& out) {
   if (!place_.ready() && leadership_.known().revision > 1) return;  // on_tree_ready() sets the timer again
+  if (has_chart()) return restore_chart(view, out);
 
   const bool removes = staffing_.has_removals();
   std::vector<OrgNode> nodes = removes ? without_removed(out) : place_.nodes();
@@ -159,6 +161,45 @@ void Reorganiser::place_newcomers(const View& view, Outbox& out) {
 
   design_if_due(view, out);  // schedules the redesign if newcomers still wait
   if (is_root() && place_.ready()) add_spares(view, out);
+}
+
+/// Gives the newcomers their stated places by a new plan, in which their deputies return to their own.
+void Reorganiser::restore_chart(const View& view, Outbox& out) {
+  const bool removes = staffing_.has_removals();
+  std::vector<OrgNode> nodes = removes ? without_removed(out) : place_.nodes();
+  const std::set<AgentId> newcomers = staffing_.take_newcomers();
+
+  // A worker that has lost its place unnoticed would look unchanged and get no charter, so it is removed first.
+  AgentId about = kNobody;
+  for (const AgentId each : newcomers) {
+    const std::uint32_t place = place_of(nodes, each);
+    if (place == 0 || place == nodes.size() || nodes[place].skills == 0) continue;
+    nodes = without(std::move(nodes), each);
+    about = each;
+  }
+  if (about != kNobody) {
+    for (const AgentId each : newcomers) staffing_.add_newcomer(each);  // on_tree_ready() sets the timer for them
+    begin_forced_revision("somebody has come", about, out);
+    return enact(view, std::move(nodes), out);
+  }
+
+  const std::vector<OrgNode> planned = newcomers.empty() ? nodes : office_.preview(view.self);
+  for (const AgentId each : newcomers) {
+    if (place_of(planned, each) != planned.size()) {
+      staffing_.accept(each);
+      about = each;
+    } else if (staffing_.decline(each)) {
+      out.emit(MemberDeclined{.member = each});
+    }
+  }
+
+  if (about != kNobody) {
+    begin_forced_revision("somebody has come", about, out);
+    enact(view, office_.found(view, leadership_.known(), out), out);
+  } else if (removes) {
+    leadership_.begin_revision();
+    enact(view, std::move(nodes), out);
+  }
 }
 
 /// Returns `nodes` with a place for the agent, if a role suits it and a team has room. An agent that lacks only room
@@ -218,9 +259,11 @@ std::vector<OrgNode> Reorganiser::without_removed(Outbox& out) {
 void Reorganiser::reassign_unfit_workers(const View& view, Outbox& out) {
   for (const AgentId agent : office_.take_unfit()) {
     staffing_.decline(agent);  // AbilityObserved already explains why it may get no place
-    std::vector<OrgNode> nodes = with_newcomer(without(place_.nodes(), agent), agent);
     begin_forced_revision("somebody cannot do what it works at", agent, out);
-    enact(view, std::move(nodes), out);
+    enact(view,
+          has_chart() ? office_.found(view, leadership_.known(), out)
+                      : with_newcomer(without(place_.nodes(), agent), agent),
+          out);
   }
 }
 
@@ -304,7 +347,7 @@ void Reorganiser::divide_roles(const View& view, const RootOffice::Change& chang
 /// change. The root never widens the span again, because it could only find out by a new overload whether the cause has
 /// passed.
 bool Reorganiser::halve_span_if_worthwhile(const View& view, Duration lag, Outbox& out) {
-  if (!office_.has_jobs() || !calm_has_passed(view)) return false;
+  if (has_fixed_shape(options_) || !office_.has_jobs() || !calm_has_passed(view)) return false;
   const std::uint32_t span = widest(place_.nodes());
   const Duration price = office_.price_of(place_.nodes().size());
   if (span < 4 || lag <= price) return false;

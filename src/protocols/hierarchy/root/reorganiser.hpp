@@ -84,10 +84,12 @@ class Reorganiser {
 
  private:
   bool is_root() const { return leadership_.leads() && place_.placed(); }
+  bool has_chart() const { return options_.structure == StructureKind::given; }
   bool calm_has_passed(const View& view) const { return staffing_.calm_left(view.now) == Duration::zero(); }
 
   void design_if_due(const View& view, Outbox& out);
   void place_newcomers(const View& view, Outbox& out);
+  void restore_chart(const View& view, Outbox& out);
   std::vector<OrgNode> with_newcomer(std::vector<OrgNode> nodes, AgentId agent);
   std::vector<OrgNode> without_removed(Outbox& out);
   void redesign_for_new_job(const View& view, Outbox& out);

@@ -117,6 +117,10 @@ class RootOffice {
 
   /// An organisation for the jobs that are there. Before the first job, it gives all roles equal shares.
   std::vector<OrgNode> found(const View& view, Epoch epoch, Outbox& out);
+  /// The organisation that found() would return now. Nothing is announced.
+  std::vector<OrgNode> preview(AgentId root) const { return choose_plan(root, {}).nodes; }
+  /// A given chart no longer makes this member a manager, because it was demoted or dismissed.
+  void bar_from_managing(AgentId member) { rules_.barred.insert(member); }
   /// Has those work who have no reports. Signs the appointment of every manager that has none for this epoch, and says
   /// who has a role that it had not `before`. Works out which kinds of tasks nobody is for.
   void appoint(const View& view, Epoch epoch, std::vector<OrgNode>& nodes, const std::vector<OrgNode>& before,

@@ -33,7 +33,7 @@ constexpr std::pair<std::string_view, std::string_view> kDerivedOptions[] = {
     {"cbba", "heartbeat round silence"},
     {"hierarchy_member",
      "all_cores answer_within electors heartbeat join_within latency lease message_cost register_for speculate "
-     "task_timeout timeout window"},
+     "structure task_timeout timeout window"},
     {"job_owner", "retry"},
     {"at_least_once exactly_once", "attempts cap congestion_control jitter least pace timeout timer window_bytes"},
     {"fifo per_key", "history retry"},
