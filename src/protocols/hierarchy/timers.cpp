@@ -337,7 +337,7 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
   const Duration round_trip = path.round_trip(kSmallMessage, kSmallMessage);
   const std::vector<OwnerLoad> owners = owner_loads(deployment);
   // A sold task takes the time of its auction and its contractor.
-  if (!derivation.given("window") && !sells_work(deployment.estimate, deployment.group))
+  if (!derivation.given("window") && !has_batch_queue(options) && !sells_work(deployment.estimate, deployment.group))
     derive_window(options, path, shape.levels, mean_task_s(options, deployment, owners));
   Duration burst = burst_time(options, path, largest_job(owners));
   const Duration placing = round_trip + commit_delay(deployment, HierarchyCharter::kName);

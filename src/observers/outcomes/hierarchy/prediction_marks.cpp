@@ -23,7 +23,10 @@ bool misses_prediction(Duration makespan, Duration predicted) {
 
 std::vector<PredictionMark> known_omissions(const PredictionMarks::PredictedJob& job) {
   std::vector<PredictionMark> marks;
-  if (job.predicted.other_choices)
+  const bool backfills = option_in<std::string>(job.member_options, "scheduler") == "backfill";
+  if (backfills)
+    marks.push_back({"without backfilling", "tasks start in the order of the queue, and none is backfilled"});
+  if (job.predicted.other_choices && !backfills)
     marks.push_back({"for the earliest finish times",
                      "each task goes to the worker that finishes it first, which this scheduler need not choose"});
   if (job.predicted.ignores_fallback)

@@ -16,7 +16,7 @@ constexpr Duration kMoment = std::chrono::nanoseconds(1);
 
 void add_plan(Params<MemberOptions>& table) {
   using O = MemberOptions;
-  table.add("structure", &O::structure, "shape of the organisation; by default `given` with a `chart`")
+  table.add("structure", &O::structure, "shape of the organisation; by default `given` with a `chart`, and `flat` with `scheduler: backfill`")
       .add("chart", &O::chart,
            "the teams of `structure: given`, which must form one tree of all members below member 0")
       .add("span", &O::span, "subordinates per manager; 0 chooses the best for `latency` and `message_cost`",
@@ -43,7 +43,7 @@ void add_plan(Params<MemberOptions>& table) {
       .add("memory", &O::memory, "memory that each member has for the tasks that it runs at once; unlimited by default")
       .add("speculate", &O::speculate,
            "give a late task to a second worker as well; false by default with a `caller` or a `worker_loss_limit`, "
-           "and inside the layer `auctioned`")
+           "with `scheduler: backfill`, and inside the layer `auctioned`")
       .add("speculate_after", &O::speculate_after,
            "copy a task only once it is this late. By default there is no such wait, unless the derived `lease` "
            "allows for a queue of results at the root")
@@ -71,7 +71,7 @@ void add_plan(Params<MemberOptions>& table) {
       .add("resources", &O::resources, "number of resources that roles demand and agents have", {.most = 8})
       .add("window", &O::window,
            "tasks that a subordinate is given at once, per core of the workers in its branch. By default enough to "
-           "cover the round trip to the root, and at least 2",
+           "cover the round trip to the root, and at least 2; 1 with `scheduler: backfill`",
            {.least = 1, .most = kWindowMax})
       .add("retries", &O::retries, "times that the root retries a task before it reports the task as failed");
 }
@@ -251,11 +251,29 @@ std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group)
   return electors;
 }
 
+std::string_view scheduler_name(const MemberOptions& options) {
+  if (options.scheduler) return options.scheduler->chosen.name;
+  return default_scheduler(name(options.structure));
+}
+
+bool backfills(const MemberOptions& options) {
+  return scheduler_name(options) == "backfill";
+}
+
+bool has_batch_queue(const MemberOptions& options) {
+  return backfills(options);
+}
+
 bool has_fixed_shape(const MemberOptions& options) {
-  return options.structure == StructureKind::given;
+  return options.structure == StructureKind::given || has_batch_queue(options);
 }
 
 void imply_defaults(MemberOptions& options, const std::function<bool(std::string_view)>& is_stated) {
+  if (has_batch_queue(options)) {
+    if (!is_stated("structure")) options.structure = StructureKind::flat;
+    if (!is_stated("window")) options.window = 1;
+    if (!is_stated("speculate")) options.speculate = false;
+  }
   if (options.chart && !is_stated("structure")) options.structure = StructureKind::given;
 }
 
@@ -286,8 +304,7 @@ std::string staffing_obstacle(const MemberOptions& options, const Deployment& de
   if (sells_work(deployment.estimate, deployment.group)) return "the layer `auctioned` leaves the work to contractors";
   if (options.data == DataPath::direct)
     return "these leave out that `data: direct` makes transfers share the workers' links";
-  const std::string_view scheduler =
-      options.scheduler ? options.scheduler->chosen.name : default_scheduler(name(options.structure));
+  const std::string_view scheduler = scheduler_name(options);
   if (scheduler == "adaptive" || scheduler == "earliest_finish") return {};
   return fmt::format("the scheduler `{}` may place tasks otherwise than the prediction assumes", scheduler);
 }
@@ -334,6 +351,26 @@ void check_chart(const MemberOptions& options, std::uint32_t members, const Valu
                       "expected `staffing: all`, or another `structure`");
 }
 
+void check_batch_queue(const MemberOptions& options, std::uint32_t members, const Value& written,
+                       Diagnostics& diagnostics) {
+  if (!has_batch_queue(options)) return;
+  const auto at = [&](std::string_view key) { return written.find(key) ? written.find(key)->at : written.at; };
+  const std::string_view cause = "`scheduler: backfill`";
+
+  const auto is_roots = [](const TeamSection& team) { return team.manager == 0; };
+  const bool is_charted = options.structure == StructureKind::given && options.chart;
+  if (is_charted ? !std::ranges::all_of(*options.chart, is_roots) : options.structure != StructureKind::flat)
+    diagnostics.error(at(is_charted ? "chart" : "structure"),
+                      fmt::format("{} keeps one queue at the root, so it allows no managers below it", cause),
+                      "expected `structure: flat`");
+  if (options.window > 1)
+    diagnostics.error(at("window"), fmt::format("{} assigns a task only when it can start", cause),
+                      "expected `window: 1`");
+  if (members < 2)
+    diagnostics.error(written.at, fmt::format("{} needs a worker besides the root", cause),
+                      "expected a `count` of at least 2");
+}
+
 void check_combinations(const MemberOptions& options, const Deployment& deployment, const Value& written,
                         Diagnostics& diagnostics) {
   const auto at = [&](std::string_view key) { return written.find(key) ? written.find(key)->at : written.at; };
@@ -378,6 +415,7 @@ void check_member(const MemberOptions& stated, const Deployment& deployment, con
   check_combinations(options, deployment, written, diagnostics);
   check_staffing(options, deployment, written, diagnostics);
   check_chart(options, members, written, diagnostics);
+  check_batch_queue(options, members, written, diagnostics);
   if (options.electors > members && written.find("electors"))
     complain("electors", fmt::format("{} electors in a group of {}", options.electors, members));
   if (options.roles.size() > 31) complain("roles", "more than 31 roles");

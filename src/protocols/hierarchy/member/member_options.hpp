@@ -123,6 +123,11 @@ Profile own_profile(const MemberOptions& options, const Deployment& deployment);
 /// What the member believes of links: what it is told, or its own one's.
 Bandwidth bandwidth_of(const MemberOptions& options);
 std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group);
+/// The name of the scheduler that is written, or of the default for the structure.
+std::string_view scheduler_name(const MemberOptions& options);
+bool backfills(const MemberOptions& options);
+/// True if all tasks wait at the root until a worker can start them (team/team_batch.cpp).
+bool has_batch_queue(const MemberOptions& options);
 /// True if the root must not change the shape of the organisation, even for an overloaded manager.
 bool has_fixed_shape(const MemberOptions& options);
 /// The elector that starts as the root. A root computes nothing, so it is the first of those with the weakest host,

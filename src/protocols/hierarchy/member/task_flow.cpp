@@ -68,7 +68,8 @@ Team::Rules team_rules(const MemberOptions& options, const Profile& profile, Sch
           .electors = electors,
           .network = works_itself ? &deployment.estimate : nullptr,
           .restores_speeds = works_itself,
-          .slowest_contractor = options.task_timeout > Duration() ? slowest_contractor(deployment) : 0};
+          .slowest_contractor = options.task_timeout > Duration() ? slowest_contractor(deployment) : 0,
+          .backfills = backfills(options)};
 }
 
 }  // namespace

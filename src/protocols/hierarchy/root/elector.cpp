@@ -13,7 +13,6 @@
 #include "protocols/hierarchy/root/owner_check.hpp"
 #include "protocols/hierarchy/sold_skills.hpp"
 #include "protocols/hierarchy/timers.hpp"
-#include "words/hierarchy/default_scheduler.hpp"
 
 namespace conclave {
 
@@ -50,7 +49,7 @@ Elector::Elector(const Context& context, Scheduler& scheduler, const Deployment&
       office_(planning_with_chart(options_, deployment.group.agents),
               {options_.latency, options_.message_cost, bandwidth_of(options_), options_.speed,
                options_.data == DataPath::direct, options_.all_cores,
-               prediction_limits(options_, deployment, scheduler.chooses())},
+               prediction_limits(options_, deployment, scheduler.chooses() || has_batch_queue(options_))},
               options_.retries, &scheduler, options_.job_order),
       reorganiser_({options_, place_, tasks_.team(), context.send_queue, leadership_, office_}, member),
       audit_({leadership_, place_, tasks_.team(), context.clocks},
@@ -58,9 +57,7 @@ Elector::Elector(const Context& context, Scheduler& scheduler, const Deployment&
   CONCLAVE_ASSERT(leadership_.is_elector(deployment.self));
   office_.set_network({deployment.estimate, deployment.group.agents, deployment.self});
 
-  const std::string_view scheduler_name =
-      options_.scheduler ? options_.scheduler->chosen.name : default_scheduler(name(options_.structure));
-  if (scheduler_name == "adaptive") office_.allow_plan_previews();
+  if (scheduler_name(options_) == "adaptive") office_.allow_plan_previews();
   // Such a limit expects tasks that crash their workers, and a hierarchy ends with the majority of its electors.
   if (options_.worker_loss_limit) office_.hold_in_reserve(leadership_.electors());
 

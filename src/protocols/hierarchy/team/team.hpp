@@ -28,6 +28,7 @@
 //
 //   team.cpp             who is in the team, and which tasks enter and leave the queue
 //   team_dispatch.cpp    who gets which task
+//   team_batch.cpp       the same under `scheduler: backfill`
 //   team_roles.cpp       workers that may switch roles
 //   team_transfers.cpp   ended transfers, lost orders and restarts
 //   team_balance.cpp     tasks that move to idle workers
@@ -53,6 +54,7 @@
 #include "protocols/hierarchy/team/detail/deadline_model.hpp"
 #include "protocols/hierarchy/team/detail/order_sender.hpp"
 #include "protocols/hierarchy/team/detail/planning_budget.hpp"
+#include "protocols/hierarchy/team/detail/reservation.hpp"
 #include "protocols/hierarchy/team/detail/running_tasks.hpp"
 #include "protocols/hierarchy/team/detail/speed_estimates.hpp"
 #include "protocols/hierarchy/team/detail/task_assignment.hpp"
@@ -88,6 +90,8 @@ class Team {
     bool restores_speeds = true;
     /// The speed of the slowest agent to which the workers sell their tasks, or 0. Offences allow for its time.
     std::uint64_t slowest_contractor = 0;
+    /// EASY backfilling. It requires a window of 1, and that all subordinates are workers.
+    bool backfills = false;
   };
   /// `transfer` names the transfers of its orders.
   Team(const Rules& rules, std::uint32_t transfer)
@@ -372,6 +376,20 @@ class Team {
   Time sizes_known_until(const View& view) const;
   Workforce::Choice soonest_in(const View& view, const HierarchyDelegate& order,
                                const std::vector<std::uint32_t>& branches) const;
+
+  // team_batch.cpp
+  struct Reserved {
+    AgentId worker;
+    Reservation slot;
+  };
+  static WorkerResources needs_of(const HierarchyDelegate& order);
+  static WorkerResources free_resources(const Report& worker);
+  bool is_eligible(const Report& worker, const HierarchyDelegate& order) const;
+  Workforce::Choice first_fit(const View& view, const HierarchyDelegate& order, const std::vector<AgentId>& open,
+                              const std::optional<Reserved>& reserved) const;
+  std::optional<Reserved> reserve(Time now, const HierarchyDelegate& order) const;
+  bool falls_to_manager(AgentId self, const HierarchyDelegate& order) const;
+  std::vector<OrderPtr> dispatch_batch(const View& view, Epoch epoch, Outbox& out);
 
   using AssignmentFilter = std::function<bool(const TaskAssignment&)>;
   /// Where the tasks of one class could start at once.

@@ -224,6 +224,8 @@ bool Team::plans_further(const View& view, const HierarchyDelegate& order, const
 
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
   if (reports_.empty()) return give_away_all();
+  if (rules_.backfills) return dispatch_batch(view, epoch, out);
+
   std::vector<OrderPtr> own;
   TaskQueue::Pass pass(queue_);
   const auto keep = [&] {

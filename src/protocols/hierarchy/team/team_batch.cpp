@@ -1,0 +1,121 @@
+// Dispatching as in a batch system, for a root whose subordinates are all workers. Tasks wait in one queue, and each is
+// assigned only when it can start. Nothing is booked for the tasks that wait.
+//
+// Under `scheduler: backfill`, the first task that does not fit gets the only reservation, which is computed again in
+// each pass. A later task may start on another worker, or on the reserved one if it does not delay that task.
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "protocols/hierarchy/team/team.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A pass examines at most this many tasks behind the first one that waits.
+constexpr std::size_t kBackfillDepthMax = 100;
+
+}  // namespace
+
+WorkerResources Team::needs_of(const HierarchyDelegate& order) {
+  return {std::max(1U, details_of(order.task).cores), details_of(order.task).memory};
+}
+
+WorkerResources Team::free_resources(const Report& worker) {
+  return {worker.free_cores(), worker.memory - std::min(worker.memory, worker.given.memory())};
+}
+
+/// True if the worker may have the task once it is free.
+bool Team::is_eligible(const Report& worker, const HierarchyDelegate& order) const {
+  if (!worker.joined || worker.missed.contains(order.name)) return false;
+  return follows_plan(order) ? worker.agent == order.only : workforce_.can(worker.agent, work_of(order));
+}
+
+/// The worker that can start the task now and would end it first. A tie goes to the lowest rank.
+Workforce::Choice Team::first_fit(const View& view, const HierarchyDelegate& order, const std::vector<AgentId>& open,
+                                  const std::optional<Reserved>& reserved) const {
+  const WorkerResources needs = needs_of(order);
+  Workforce::Choice best{.done = kFarFuture};
+  for (const AgentId worker : open) {
+    const Report& report = reports_.at(worker);
+    if (!free_resources(report).covers(needs) || !is_eligible(report, order)) continue;
+
+    const Time arrival = sender_.arrival_time(view.now, order, worker);
+    Workforce::Choice choice = workforce_.of(worker, work_of(order), arrival);
+    choice.done = arrival + choice.takes;
+    if (reserved && reserved->worker == worker && !reserved->slot.admits(needs, choice.done)) continue;
+    if (choice.done < best.done) best = choice;
+  }
+  return best;
+}
+
+/// The earliest time and worker at which the task fits, by the estimates. A tie goes to the lowest rank.
+std::optional<Team::Reserved> Team::reserve(Time now, const HierarchyDelegate& order) const {
+  std::optional<Reserved> best;
+  for (const auto& [worker, report] : reports_) {
+    if (!report.accepts_tasks() || !is_eligible(report, order)) continue;
+
+    Reservation::Running running;
+    for (const auto& [name, given] : report.given) running.emplace(given.due, needs_of(*given.order));
+    // The manager has no estimates for the tasks from an earlier organisation.
+    if (report.hidden_cores > 0) running.emplace(now, WorkerResources{.cores = report.hidden_cores});
+
+    const std::optional<Reservation> slot = Reservation::earliest(needs_of(order), free_resources(report), running, now);
+    if (slot && (!best || slot->start() < best->slot.start())) best = Reserved{worker, *slot};
+  }
+  return best;
+}
+
+/// True if no worker will ever get the task from the queue, and the manager can do it.
+bool Team::falls_to_manager(AgentId self, const HierarchyDelegate& order) const {
+  return order.kind == OrderKind::by_manager ||
+         (details_of(order.task).constrained() && !has_worker_for(order) && manager_fits(self, order));
+}
+
+std::vector<OrderPtr> Team::dispatch_batch(const View& view, Epoch epoch, Outbox& out) {
+  std::vector<AgentId> open;  // the workers with a free core, by rank
+  for (const auto& [worker, report] : reports_)
+    if (report.accepts_tasks() && report.free_cores() > 0) open.push_back(worker);
+
+  std::vector<OrderPtr> own;
+  std::optional<Reserved> reserved;
+  std::size_t depth = 0;
+  TaskQueue::Pass pass(queue_);
+  while (pass.has_task() && !open.empty() && depth < kBackfillDepthMax) {
+    const OrderPtr order = pass.order();
+    if (!pass.examine(false)) continue;
+    if (falls_to_manager(view.self, *order)) {
+      own.push_back(order);
+      pass.take();
+      continue;
+    }
+    if (!has_worker_for(*order)) {
+      pass.skip_class();
+      pass.leave();
+      continue;
+    }
+
+    if (reserved) depth++;
+    const Workforce::Choice choice = first_fit(view, *order, open, reserved);
+    if (choice.worker == kNobody) {
+      const auto is_candidate = [&](const auto& each) { return is_eligible(each.second, *order); };
+      if (std::ranges::none_of(reports_, is_candidate) && forgive(order->name)) continue;
+      if (!reserved) reserved = reserve(view.now, *order);
+      pass.leave();  // a shorter task of its class may still fit
+      continue;
+    }
+
+    if (reserved && reserved->worker == choice.worker) reserved->slot.note_backfill(needs_of(*order), choice.done);
+    pass.take();
+    give(view, choice.worker, order, choice);
+    if (reports_.at(choice.worker).free_cores() <= 0) std::erase(open, choice.worker);
+  }
+
+  pass.finish();
+  send_waiting(view, epoch, out);
+  return give_up(std::move(own));
+}
+
+}  // namespace conclave
