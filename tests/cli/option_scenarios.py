@@ -407,7 +407,9 @@ OF_COMPONENT = {
                          hierarchy(member={"all_cores": True, "machine": {"cores": 2}}, job={"cores": 2}),
                          hierarchy(member={"machine": {"number": 1}}), worth_a_redesign(),
                          hierarchy([crash("member[0]", "200ms")], {"election": "ring", "electors": 6}),
-                         hierarchy(member={"profiles": [{"first": 4}]}, job={"memory": "1kB"}), CALLING[0], DELEGATED_CALLS],
+                         hierarchy(member={"profiles": [{"first": 4}]}, job={"memory": "1kB"}), CALLING[0], DELEGATED_CALLS,
+                         hierarchy(member={"span": 0, "chart": [{"manager": 0, "reports": "1..5"}, {"manager": 1, "reports": 6}]}),
+                         hierarchy(member={"span": 0, "elastic": {"start_up": "50ms", "keep_alive": "200ms"}})],
     "job_owner": [hierarchy([LOSS]), hierarchy(job={"graph": GRAPH}), hierarchy(member=ROLES),
                   hierarchy(member=ROLES, job={"graph": GRAPH}), with_twin(hierarchy(), "member"),
                   hierarchy([crash("member", "0s")], star={"bandwidth": "1kbps"}, stop_at="10min"),
@@ -629,6 +631,7 @@ NOT_SHOWN = {
     "sender_belief.within": "the built-in layers confirm a message only after its delivery",
     "hierarchy_member.speed": "every member declares its own speed, which a note says",
     "reorganisations.calm": "it needs two voluntary reorganisations, which only large groups make",
+    "hierarchy_member.chart.reports": "a member that leaves one team must join another, so it cannot change alone",
     "job_owner.job_model": "it names a class in Python",
     **{f"small_segments.{option}": "it needs streams, so python_write_stops_test.py shows it"
        for option in ("from", "until", "bytes")},

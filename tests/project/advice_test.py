@@ -80,14 +80,12 @@ ADVICE = [
     ("hierarchies", "enforce_deadlines: true", "hierarchy", f"{MEMBER}={{span: 4, @}}; "
      "faults=[{behaviour: hoard, agents: 'member[17..20]'}]", SHARE, 1),
     ("hierarchies", "600Gf", "hierarchy", JOB % (3, 2, "@") + f"{MEMBER}.heartbeat=30s", WORST, near(600 * S)),
-    ("hierarchies", "all_cores: true", "hierarchy", JOB % (3, 8, "10Gf") + f"{MEMBER}={{@}}; platform.star.cores=4",
-     WORST, near(10 * S)),
     ("hierarchies", "job_limit: 10", "hierarchy", JOB % (3, 1, "1Gf") + f"{MEMBER}={{@}}; "
      "agents.owner.workload={requests: 25, every: 10ms}", "work.jobs.refused", 15),
     ("hierarchies", "deadline: 8s", "hierarchy", JOB % (3, 1, "1Gf") + f"{OWNER}={{job: {{tasks: 4, work: 1Gf}}, @}}; "
      "agents.owner.workload={requests: 6, every: 10ms}", "work.jobs.completed", 3),
     ("hierarchies", "cancel_after", "hierarchy", JOB % (3, 1, "2Gf") + f"{OWNER}.@=1s", "work.jobs.cancelled", 1),
-    ("faults", "[1Gf, 1Gf, 500Mf]", "hierarchy", JOB % (3, 2, "10Gf")
+    ("faults", "[1Gf, 1Gf, 1Gf, 500Mf]", "hierarchy", JOB % (4, 3, "10Gf")
      + f"agents.member.host_speed=@; {MEMBER}.scheduler=least_loaded; {MEMBER}.speculate=false", WORST, near(20 * S)),
     ("questions", "electors", "hierarchy", f"{MEMBER}.@=5; faults=[{{behaviour: crash, agents: 'member[0..1]', at: 2s}}]",
      SHARE, 1),

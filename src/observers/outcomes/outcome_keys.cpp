@@ -115,7 +115,8 @@ std::vector<ResultKeys> hierarchy_result_keys() {
        "finished_ns}}",
        "a job's execution"},
       {"structure{" + event + " structure$ members managers levels span reason$ quicker$}", "the reporting structure"},
-      {"structure{teams[]{manager reports[]}}", "the teams at the end, by ranks in the group, as in the option `chart`"},
+      {"structure{teams[]{manager reports[]}}",
+       "the teams at the end, by ranks in the group, as in the option `chart`"},
       {"assigned assignment_efficiency% unassigned_agents[]$ assignments[]{role$ position agent$ suitability "
        "confidence "
        "expected adaptations[]{skill has needs slowdown}} unassigned_roles[]{" +
@@ -130,6 +131,7 @@ std::vector<ResultKeys> hierarchy_result_keys() {
       {"jobs_stopped_by_failure", "failed jobs that `on_failure: stop_job` has ended"},
       {"staffing{members available predicted_ns deadline_ns members_most unmet_choices}",
        "the first choice under `staffing: fewest`, the largest staff, and the choices at which no size met a deadline"},
+      {"pool{starts worker_ns}", "starts of workers under `elastic`, and the sum of the times for which they were on"},
       {"coordination{NAME$}", "the settings that decide how the members coordinate, with derived values"},
       {"designs places_taken places_shared_ns stale_refused reorganisations hand_over{messages bytes downtime_ns}",
        "changes of the structure"},

@@ -22,6 +22,8 @@ def run(program, scenario):
     for check in report["checks"]:
         print(f"  {check['name']}: {check['verdict']}: {check['detail']}")
     failed = [check["name"] for check in report["checks"] if check["verdict"] == "fail"]
+    if not all(each["met"] for each in report.get("expectations", [])):
+        failed.append("expect")
     outcome = report["outcome"]
     decided = any(each["participants"] for each in outcome.get("consensus", {}).get("rounds", []))
     decided = decided or outcome.get("broadcast", {}).get("deliveries", 0) > 0

@@ -14,7 +14,11 @@ namespace {
 class Heft {
  public:
   Heft(const SchedulingProblem& problem, bool insertion)
-      : problem_(problem), insertion_(insertion), placed_(problem.tasks.size()), by_end_(problem.workers.size()), memory_(problem.workers.size()) {
+      : problem_(problem),
+        insertion_(insertion),
+        placed_(problem.tasks.size()),
+        by_end_(problem.workers.size()),
+        memory_(problem.workers.size()) {
     std::size_t usable = 0;  // the most cores that all tasks together can use
     for (const SchedulingTask& task : problem.tasks) usable += task.cores;
 

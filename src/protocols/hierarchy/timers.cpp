@@ -60,7 +60,8 @@ std::vector<OwnerLoad> owner_loads(const Deployment& deployment) {
     const ReplayedJobs log(deployment.estimate, deployment.roster, group);
     JobSize size = size_of_job(largest_replayed_job(*section, log));
     average_over_log(size, log.all());
-    owners.push_back({size, offered_load(deployment.estimate, group.agents), deployment.estimate.of(group.agents).requests});
+    owners.push_back(
+        {size, offered_load(deployment.estimate, group.agents), deployment.estimate.of(group.agents).requests});
   }
   return owners;
 }

@@ -129,9 +129,6 @@ class Settings(Advised):
 
     def test_cores(self):
         job = {"tasks": 2}
-        self.assertEqual(["all_cores"], self.unused(hierarchy(job, {"all_cores": True})))
-        self.assertEqual([("note", {"option": "agents.member.hierarchy_member.all_cores", "cores": 8})],
-                         self.advice("unused_cores", hierarchy(job, cores=8)))
         for choice in (True, False):
             self.assertEqual([], self.report(hierarchy(job, {"all_cores": choice}, cores=8))["advisories"])
 

@@ -328,6 +328,7 @@ CASES["hierarchy/even_network"] = Case(hierarchy("1kB", spread="10ns"), (75, 300
 CASES["hierarchy/teams"] = Case(hierarchy("1kB", structure="teams", span=0), (75, 300), (20, 2))
 CASES["hierarchy/deadline"] = Case(expiring_jobs, (75, 300), (20, 2))
 CASES["hierarchy/data"] = Case(hierarchy("100kB"), (75, 300), (20, 2))
+CASES["hierarchy/backfill"] = Case(hierarchy("1kB", scheduler="backfill", span=0), (75, 300), (20, 2))
 for each in ("earliest_finish", "heft", "least_loaded", "shortest_job"):
     CASES[f"hierarchy/{each}"] = Case(hierarchy("1kB", scheduler=each), (75, 300), (20, 2))
 add_behaviours("hierarchy", "hierarchy/tree", "member", {name: {} for name in (

@@ -2,7 +2,8 @@
 // has, or the same role twice, or two that `exclusive` names; nobody both manages and works; no role has more holders
 // than are wanted of it, and none fewer than it must have unless that has been said. What agents have is what they have
 // declared. The roles that a Byzantine root gives are judged when a truthful member takes its place with them.
-// role_change_audit.hpp has the rules for the roles that workers take on their own.
+// role_change_audit.hpp has the rules for the roles that workers take on their own. In an elastic pool, only a worker
+// that is ready begins a task.
 
 #include <fmt/format.h>
 
@@ -15,6 +16,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "observers/checkers/hierarchy/role_change_audit.hpp"
+#include "observers/ledgers/hierarchy/pool_ledger.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
@@ -32,11 +34,11 @@ class Capacity final : public Checker {
   };
 
   Capacity(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), exclusive_(options.exclusive), changes_(facts) {}
+      : roster_(facts.roster), exclusive_(options.exclusive), changes_(facts), pool_(facts) {}
 
   EventKinds interests() const override { return {EventKind::emitted, EventKind::restarted}; }
   bool reads_record(const RecordType& kind) const override {
-    return RoleChangeAudit::reads_record(kind) ||
+    return RoleChangeAudit::reads_record(kind) || PoolLedger::reads_record(kind) ||
            is_kind_among<ProfileDeclared, RoleAssigned, RoleUnassigned, RoleChanged, MemberJoined, AssignmentCertified>(
                kind);
   }
@@ -46,6 +48,7 @@ class Capacity final : public Checker {
     if (roster_.truthful(event.agent))
       if (const std::string problem = changes_.observe(event); !problem.empty()) return fail(event, problem);
     if (event.kind != EventKind::emitted) return;
+    pool_.observe(event);
     if (const auto* profile = event.record->as<ProfileDeclared>())
       profiles_[event.agent] = {profile->capacity, profile->roles_max};
     if (!roster_.truthful(event.agent)) {
@@ -53,6 +56,7 @@ class Capacity final : public Checker {
         offered_[given->holder][given->epoch].insert_or_assign(given->role, *given);
       return;
     }
+    if (const auto* task = event.record->as<TaskStarted>()) on_task(event, *task);
     if (const auto* change = event.record->as<RoleChanged>()) on_changed(event, *change);
     if (const auto* joined = event.record->as<MemberJoined>()) on_joined(event, *joined);
     if (const auto* certified = event.record->as<AssignmentCertified>()) on_certified(event, *certified);
@@ -103,6 +107,14 @@ class Capacity final : public Checker {
     std::map<AgentId, Load> loads;                       ///< of the newest epoch
     std::set<std::pair<Epoch, std::string>> left_empty;  ///< roles of which it was said
   };
+
+  /// An order can be on its way when its job is cancelled or its root is replaced, so the worker need only have been
+  /// ready at some time since the job began.
+  void on_task(const Event& event, const TaskStarted& task) {
+    if (!pool_.is_elastic(event.agent) || task.manager == kNobody || !roster_.truthful(task.manager)) return;
+    if (!pool_.was_ready_for(event.agent, task.job))
+      fail(event, fmt::format("begins task {} although it is off or still starting", task.task));
+  }
 
   void on_certified(const Event& event, const AssignmentCertified& certified) {
     for (std::size_t role = 0; role < certified.roles.size() && role < certified.holders.size(); role++) {
@@ -182,6 +194,7 @@ class Capacity final : public Checker {
   const Roster& roster_;
   const std::vector<std::vector<std::string>> exclusive_;
   RoleChangeAudit changes_;
+  PoolLedger pool_;
   std::map<AgentId, Limits> profiles_;
   Hierarchy hierarchy_;
   /// The roles from Byzantine agents that their holders have not taken, by holder, epoch and name.
@@ -198,7 +211,8 @@ const bool registered = CheckerCatalog::add<Capacity>(
      .summary = "no member holds more roles or resources than it declared",
      .about = "A case is a role that is given to a member, or that it switches to. A worker may switch only for a task "
               "that it is able to do and starts at once. Under a Byzantine root, the roles that other members take "
-              "from it are judged.",
+              "from it are judged. With `elastic`, a worker may begin a task only if it was ready at some time since "
+              "the job began.",
      .traits = {.checker = {.property = PropertyKind::safety},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::group}}});

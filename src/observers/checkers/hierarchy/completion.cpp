@@ -49,6 +49,7 @@
 #include "observers/checkers/job_name.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/hierarchy/job_work.hpp"
+#include "observers/ledgers/hierarchy/pool_ledger.hpp"
 #include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/staged_healing.hpp"
 #include "observers/ledgers/work_recorder.hpp"
@@ -213,6 +214,15 @@ class ExpiredJobs {
   std::uint64_t earlier_ = 0;
 };
 
+/// A worker that replaces a failed one has to start first, which no prediction foresees.
+Duration longest_start_up(const RunFacts& facts) {
+  Duration longest{};
+  for (const Group& group : facts.roster.groups())
+    if (const auto times = pool_times_in(facts.estimate.options(group.name, group.protocol)))
+      longest = std::max(longest, times->start_up);
+  return longest;
+}
+
 class Completion final : public Checker, public EndDemand {
  public:
   struct Options {
@@ -226,7 +236,7 @@ class Completion final : public Checker, public EndDemand {
                   "time in which a job must end. By default 60s, or 4 times the sum of the job's predicted lower bound "
                   "and its unplanned work if that is more, without the time in which it waits for other jobs or "
                   "members wait for models. It is at least twice the job's first predicted makespan or, if the members "
-                  "predict nothing, twice the time of all its tasks in turn",
+                  "predict nothing, twice the time of all its tasks in turn. With `elastic`, `start_up` is added",
                   {.least = std::chrono::nanoseconds(1)})
               .add("failed_most", &Options::failed_most,
                    "maximum number of failed tasks in a job; unlimited by default");
@@ -242,6 +252,7 @@ class Completion final : public Checker, public EndDemand {
         healing_(options.within ? StagedHealing(facts.heal_at) : staged_healing_of(facts, "hierarchy")),
         within_(options.within),
         failed_most_(options.failed_most),
+        start_up_(longest_start_up(facts)),
         has_unplanned_work_(may_exceed_estimates(facts)),
         demand_(hold_open(facts, *this)) {}
 
@@ -511,8 +522,9 @@ class Completion final : public Checker, public EndDemand {
       return work_deadline(work_->job(id), within, healing_.time(), work_->timeline());
     };
     if (within_) return due(*within_);
-    const Duration alone = job.allowed() + wait_for_models(id, job, now);
-    return due(alone) > now ? due(alone) : due(std::max(alone, job.allowed_in_turn() + wait_for_jobs(job, now)));
+    const Duration alone = job.allowed() + wait_for_models(id, job, now) + start_up_;
+    if (due(alone) > now) return due(alone);
+    return due(std::max(alone, job.allowed_in_turn() + wait_for_jobs(job, now) + start_up_));
   }
 
   void on_created(const Event& event, const TaskCreated& task) {
@@ -622,6 +634,7 @@ class Completion final : public Checker, public EndDemand {
   mutable StagedHealing healing_;  ///< Queries advance it too, because a fault can begin without an event.
   const std::optional<Duration> within_;
   const std::optional<std::uint32_t> failed_most_;
+  const Duration start_up_;
   bool has_unplanned_work_;  ///< a task was created, or can exceed its estimate
   bool awaits_predictions_ = false;
   std::map<std::uint64_t, Job> jobs_;

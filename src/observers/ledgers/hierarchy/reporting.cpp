@@ -13,6 +13,7 @@ const bool registered = add_phrases({
     {"escalated", "escalates its work to its manager"},
     {"estimate_exceeded", "has needed {~excess} more than estimated for task {task}"},
     {"hierarchy_job_abandoned", "stops the job, because one of its tasks has failed"},
+    {"hierarchy_pool_changed", "has its worker {@worker} {state}"},
     {"hierarchy_staff_chosen", "uses {members} of {available} members, and expects the open work to take {~makespan}"},
     {"hierarchy_task_lost_worker", "counts the loss of {@worker} against task {task}"},
     {"job_accepted", "receives the result of its job: {completed} tasks done, {failed} failed"},

@@ -26,6 +26,7 @@
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observers/ledgers/computation_borrower.hpp"
+#include "observers/ledgers/hierarchy/pool_ledger.hpp"
 #include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/run_logs.hpp"
 #include "observers/outcomes/hierarchy/hierarchy_waste.hpp"
@@ -163,7 +164,7 @@ OrderedJson coordination_of(const Value* options, const RecordPtr& designed) {
 constexpr std::string_view kOverloadReason = "a manager is overloaded", kGivenSpanReason = "the span is given";
 constexpr std::string_view kNarrowedText = "the root halved the span, because a manager was overloaded (`overload`)";
 
-class HierarchyOutcome final : public Outcome, public ComputationReader, public ComputationBorrower {
+class HierarchyOutcome final : public Outcome, public ComputationReader, public ComputationBorrower, public EndDemand {
  public:
   HierarchyOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -172,7 +173,13 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
         progress_(facts),
         executions_(TaskExecutions::Of::jobs, facts.roster, progress_.timeline()),
         waste_(facts),
-        computations_(follow_computations(facts, *this)) {}
+        pool_(facts),
+        computations_(follow_computations(facts, *this)),
+        demand_(hold_open(facts, *this)) {}
+
+  /// The run lasts until an elastic pool is at rest, because its idle workers are still paid.
+  Time waits_until(Time, Time) const override { return pool_.rest_due(); }
+  Time effects_due(Time, Time) const override { return pool_.rest_due(); }
 
   EventKinds interests() const override {
     return JobProgress::kInterests | EventKinds{EventKind::delivered, EventKind::sent, EventKind::dropped};
@@ -183,7 +190,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
            is_kind_among<ProfileDeclared, TaskAnalysed, StructureDesigned, RoleAssigned, RoleUnassigned>(kind) ||
            is_kind_among<AssignmentCertified, PerformancePredicted, JobStarted, JobFinished, JobAccepted>(kind) ||
            is_kind_among<TaskStarted, TaskFinished, TaskSettled, FallbackExecuted, MemberJoined>(kind) ||
-           is_kind_among<StaleRefused, RoleChanged>(kind);
+           is_kind_among<StaleRefused, RoleChanged>(kind) || PoolLedger::reads_record(kind);
   }
 
   void observe(const Event& event) override {
@@ -196,6 +203,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     progress_.observe(event);
     executions_.observe(event);
     if (event.kind == EventKind::emitted) marks_.observe(*event.record);
+    if (event.kind == EventKind::emitted) pool_.observe(event);
     if (event.kind == EventKind::requested) return;
     if (event.kind == EventKind::stopped) return on_stopped(event);
     if (event.kind == EventKind::restarted) return on_restarted(event);
@@ -266,6 +274,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     out["role_changes"] = role_changes_;
     job_changes_.add_to(out);
     progress_.policies().add_to(out);
+    if (pool_.is_used()) out["pool"] = {{"starts", pool_.starts()}, {"worker_ns", paid_time(end).count()}};
     out["places_taken"] = joins_;
     out["places_shared_ns"] = places_.shared(end.at).count();
     out["stale_refused"] = stale_;
@@ -301,6 +310,9 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     figures.add_key(job_changes_.summary());
     figures.add_key(progress_.deadline_summary(end.at));
     progress_.policies().add_figures(figures, jobs.offered);
+    if (pool_.is_used())
+      figures.add_key(fmt::format("{}, and {} of paid worker time", counted(pool_.starts(), "worker start"),
+                                  rounded(paid_time(end))));
     const Job& first = jobs_.begin()->second;
     if (first.predicted && first.makespan && !progress_.policies().is_abandoned(jobs_.begin()->first))
       figures.add_key(fmt::format("the {}job took {} after the tree was built ({})", jobs_.size() > 1 ? "first " : "",
@@ -374,6 +386,10 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
                       .began = job.began.value_or(kStartOfRun),
                       .contention = logs_of(end).contention,
                       .speeds = misdeclared_speeds(job)});
+  }
+
+  Duration paid_time(const RunEnd& end) const {
+    return pool_.paid_time(end.at, progress_.jobs().count(end.at).open() > 0);
   }
 
   ComputeSpeed host_speed(AgentId member) const { return estimate_.of({member, 1}).speed; }
@@ -723,7 +739,8 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
                     {"predicted", value_of(job.predicted)}};
     if (const std::string_view reason = waste_.why_unbounded(id); job.predicted && !reason.empty()) {
       out["predicted"].erase("upper");
-      out["predicted"]["no_upper"] = reason;
+      out["predicted"]["no_upper"] =
+          pool_times_in(job.root_options) ? "workers start and stop under `elastic`" : reason;
     }
     std::vector<std::string> assumed;
     if (job.predicted)
@@ -850,9 +867,10 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     return out;
   }
 
-  /// The time in the measurement period in which the member was up, and had a worker's role or a task.
+  /// The time in the measurement period in which the member was up, and had a worker's role or a task. In an
+  /// elastic pool, it must have been on.
   Duration present(AgentId member, const RunEnd& end, TaskExecutions::Totals& totals) const {
-    std::vector<TimeWindow> periods = attendance_.periods(member);
+    std::vector<TimeWindow> periods = pool_.is_elastic(member) ? pool_.periods_on(member) : attendance_.periods(member);
     periods.insert(periods.end(), totals.periods[member].begin(), totals.periods[member].end());
     return executions_.time_up(member, std::move(periods), end);
   }
@@ -896,6 +914,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   JobProgress progress_;
   TaskExecutions executions_;
   HierarchyWaste waste_;
+  PoolLedger pool_;
   std::map<AgentId, RecordPtr> members_;  ///< with their profiles
   std::set<AgentId> off_;
   Attendance attendance_;
@@ -933,6 +952,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   std::uint64_t role_changes_ = 0;
   std::uint64_t stale_ = 0;
   Subscription computations_;
+  Subscription demand_;
 };
 
 const bool registered = OutcomeCatalog::add<HierarchyOutcome>(

@@ -8,6 +8,7 @@
 #include "core/derivation.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/units.hpp"
+#include "observers/ledgers/hierarchy/pool_ledger.hpp"
 #include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
@@ -26,7 +27,11 @@ std::vector<PredictionMark> known_omissions(const PredictionMarks::PredictedJob&
   const bool backfills = option_in<std::string>(job.member_options, "scheduler") == "backfill";
   if (backfills)
     marks.push_back({"without backfilling", "tasks start in the order of the queue, and none is backfilled"});
-  if (job.predicted.other_choices && !backfills)
+  const bool is_elastic = pool_times_in(job.member_options).has_value();
+  if (is_elastic)
+    marks.push_back({"for workers that all start at once",
+                     "each worker that is off starts when the job begins, and none stops before it ends"});
+  if (job.predicted.other_choices && !backfills && !is_elastic)
     marks.push_back({"for the earliest finish times",
                      "each task goes to the worker that finishes it first, which this scheduler need not choose"});
   if (job.predicted.ignores_fallback)

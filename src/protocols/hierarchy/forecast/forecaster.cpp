@@ -123,6 +123,7 @@ Forecaster::Draft Forecaster::judge_schedule(const Start& start, const JobSchedu
                         .stated_order = timetable_.stated_order(job.job),
                         .at_team_leaders = start.in_teams};
   if (jobs_.begun() > 1) queue.backlog = backlog(start.nodes, start.progress, tasks_ahead_of(start.ledger));
+  for (const auto& [worker, wait] : start.start_up) queue.backlog[worker] += wait;
 
   const auto written = [&](const std::vector<AgentId>& workers, const PredictionQueue& waits) {
     return expect(start.epoch, job, start.nodes, workers, start.ledger.urgencies(), waits);
@@ -150,7 +151,7 @@ PerformancePredicted Forecaster::complete(const Start& start, Draft draft) const
 
   // In a stream, the simulated delay replaces the backlog, which it includes.
   if (const std::optional<Duration> delay = stream_.delay({jobs_, timetable_, start.progress, start.nodes, facts_})) {
-    draft.queue.backlog.clear();
+    draft.queue.backlog = start.start_up;
     PerformancePredicted simulated = refined();
     if (*delay > Duration()) set_makespan(simulated, simulated.makespan + *delay);
     add_queueing(simulated, start.ledger, start.nodes, start.progress);
@@ -158,7 +159,8 @@ PerformancePredicted Forecaster::complete(const Start& start, Draft draft) const
     if (difference > 1.0 / kSimulationResolution * seconds(predicted.makespan)) predicted = simulated;
   }
 
-  if (jobs_.begun() > 1) predicted.upper = {};  // the bound is for a job that has the workers to itself
+  // The bound is for a job that has all workers to itself.
+  if (jobs_.begun() > 1 || !start.start_up.empty()) predicted.upper = {};
   return predicted;
 }
 

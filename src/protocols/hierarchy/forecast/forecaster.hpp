@@ -70,6 +70,8 @@ class Forecaster {
     const std::vector<OrgNode>& nodes;
     const TaskProgress& progress;
     bool in_teams = false;
+    /// The time until each worker of an elastic pool can be ready. Empty without a pool.
+    std::map<AgentId, Duration> start_up{};
   };
   struct Draft {
     /// The prediction for the written tasks.

@@ -118,7 +118,8 @@ void SimulatedManager::dispatch(Time now, const Callbacks& callbacks) {
       note_given(order, choice);
       callbacks.give(order.task, choice);
     } else {
-      if (choice.worker != kNobody) workforce_.book(reserved.emplace_back(choice).worker, choice.done, choice.slots, choice.memory);
+      if (choice.worker != kNobody)
+        workforce_.book(reserved.emplace_back(choice).worker, choice.done, choice.slots, choice.memory);
       ++cursor->next;
       cursor->passed++;
     }

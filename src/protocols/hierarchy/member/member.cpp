@@ -59,7 +59,8 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
       transit_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst),
       clocks_(deployment.estimate),
       scheduler_(make_scheduler(options, deployment)),
-      leadership_({deployment.group.agents.first, std::min(options.electors, deployment.group.agents.count)}, first_root(options, deployment)),
+      leadership_({deployment.group.agents.first, std::min(options.electors, deployment.group.agents.count)},
+                  first_root(options, deployment)),
       tasks_({options_, profile_, leadership_, place_}, *scheduler_, deployment, *this),
       oversight_({options.detector, options.heartbeat, options.timeout, options.phi, true}, MemberTimer::kSilence),
       supervision_({options.supervision, options.restarts, options.period, options.backoff}),
@@ -166,6 +167,8 @@ void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
     case MemberTimer::kSilence: return on_silence(view, agent(key.id), out);
     case MemberTimer::kOrphan: return leave_place(view, "its manager is gone", out);
     case MemberTimer::kBackoff: return resume(view, key.id, out);
+    case MemberTimer::kStartUp:
+    case MemberTimer::kKeepAlive: return tasks_.on_pool_timer(view, key, out);
     default:
       if (elector_) elector_->on_timer(view, key, out);
   }

@@ -16,7 +16,10 @@ constexpr Duration kMoment = std::chrono::nanoseconds(1);
 
 void add_plan(Params<MemberOptions>& table) {
   using O = MemberOptions;
-  table.add("structure", &O::structure, "shape of the organisation; by default `given` with a `chart`, and `flat` with `scheduler: backfill`")
+  table
+      .add("structure", &O::structure,
+           "shape of the organisation; by default `given` with a `chart`, and `flat` with `elastic` or `scheduler: "
+           "backfill`")
       .add("chart", &O::chart,
            "the teams of `structure: given`, which must form one tree of all members below member 0")
       .add("span", &O::span, "subordinates per manager; 0 chooses the best for `latency` and `message_cost`",
@@ -24,8 +27,10 @@ void add_plan(Params<MemberOptions>& table) {
       .add("staffing", &O::staffing,
            "use all members, which is the default, or the fewest whose predicted makespan meets the owners' "
            "`deadline`; the others are spares")
+      .add("elastic", &O::elastic, "start workers when tasks wait, and stop them when they have been idle")
       .add("scheduler", &O::scheduler,
-           "decides the order of tasks and their workers; by default `adaptive`, and `heft` for `structure: heft`")
+           "decides the order of tasks and their workers; by default `adaptive`, `heft` for `structure: heft`, and "
+           "`earliest_finish` with `elastic`")
       .add("rebalance", &O::rebalance,
            "move waiting tasks to idle workers, unless a static schedule has placed them. True by default; false keeps "
            "each task where the scheduler put it")
@@ -37,13 +42,13 @@ void add_plan(Params<MemberOptions>& table) {
            {.least = 1, .most = 999})
       .add("data", &O::data,
            "results above 4KiB go through the root, or directly to the worker that needs them, at no cost on one host")
-      .add("all_cores", &O::all_cores, 
+      .add("all_cores", &O::all_cores,
            "a worker runs one task on each core of its host, instead of one at a time. By default false only if the "
            "hosts are shared so that no agent has two cores, and no task needs several")
       .add("memory", &O::memory, "memory that each member has for the tasks that it runs at once; unlimited by default")
       .add("speculate", &O::speculate,
            "give a late task to a second worker as well; false by default with a `caller` or a `worker_loss_limit`, "
-           "with `scheduler: backfill`, and inside the layer `auctioned`")
+           "with `elastic` or `scheduler: backfill`, and inside the layer `auctioned`")
       .add("speculate_after", &O::speculate_after,
            "copy a task only once it is this late. By default there is no such wait, unless the derived `lease` "
            "allows for a queue of results at the root")
@@ -71,7 +76,7 @@ void add_plan(Params<MemberOptions>& table) {
       .add("resources", &O::resources, "number of resources that roles demand and agents have", {.most = 8})
       .add("window", &O::window,
            "tasks that a subordinate is given at once, per core of the workers in its branch. By default enough to "
-           "cover the round trip to the root, and at least 2; 1 with `scheduler: backfill`",
+           "cover the round trip to the root, and at least 2; 1 with `elastic` or `scheduler: backfill`",
            {.least = 1, .most = kWindowMax})
       .add("retries", &O::retries, "times that the root retries a task before it reports the task as failed");
 }
@@ -257,11 +262,11 @@ std::string_view scheduler_name(const MemberOptions& options) {
 }
 
 bool backfills(const MemberOptions& options) {
-  return scheduler_name(options) == "backfill";
+  return scheduler_name(options) == SchedulerCatalog::built_in_name("backfill");
 }
 
 bool has_batch_queue(const MemberOptions& options) {
-  return backfills(options);
+  return backfills(options) || options.elastic.has_value();
 }
 
 bool has_fixed_shape(const MemberOptions& options) {
@@ -269,6 +274,11 @@ bool has_fixed_shape(const MemberOptions& options) {
 }
 
 void imply_defaults(MemberOptions& options, const std::function<bool(std::string_view)>& is_stated) {
+  if (options.elastic && !options.scheduler) {
+    Diagnostics none;
+    const std::string_view online = SchedulerCatalog::built_in_name("earliest_finish");
+    options.scheduler = SchedulerChoice{SchedulerCatalog::configure(online, Value::map(), none)};
+  }
   if (has_batch_queue(options)) {
     if (!is_stated("structure")) options.structure = StructureKind::flat;
     if (!is_stated("window")) options.window = 1;
@@ -355,7 +365,7 @@ void check_batch_queue(const MemberOptions& options, std::uint32_t members, cons
                        Diagnostics& diagnostics) {
   if (!has_batch_queue(options)) return;
   const auto at = [&](std::string_view key) { return written.find(key) ? written.find(key)->at : written.at; };
-  const std::string_view cause = "`scheduler: backfill`";
+  const std::string_view cause = options.elastic ? "`elastic`" : "`scheduler: backfill`";
 
   const auto is_roots = [](const TeamSection& team) { return team.manager == 0; };
   const bool is_charted = options.structure == StructureKind::given && options.chart;
@@ -369,6 +379,27 @@ void check_batch_queue(const MemberOptions& options, std::uint32_t members, cons
   if (members < 2)
     diagnostics.error(written.at, fmt::format("{} needs a worker besides the root", cause),
                       "expected a `count` of at least 2");
+}
+
+void check_elastic(const MemberOptions& options, std::uint32_t members, const Value& written,
+                   Diagnostics& diagnostics) {
+  if (!options.elastic) return;
+  const auto at = [&](std::string_view key) { return written.find(key) ? written.find(key)->at : written.at; };
+  if (const std::string_view scheduler = scheduler_name(options); scheduler == "adaptive" || scheduler == "heft")
+    diagnostics.error(at("scheduler"),
+                      fmt::format("the scheduler `{}` plans with all workers, and `elastic` turns some off", scheduler),
+                      "expected `earliest_finish`, which is the default with `elastic`");
+  if (options.staffing == StaffingPolicy::fewest)
+    diagnostics.error(at("staffing"), "`staffing: fewest` and `elastic` both decide how many members work",
+                      "expected one of them");
+  if (options.roles.size() > 1)
+    diagnostics.error(at("roles"), fmt::format("`elastic` has one pool, and there are {} roles", options.roles.size()),
+                      "expected at most one role");
+  if (members > 1 && options.elastic->least >= members)
+    diagnostics.error(
+        at("elastic"),
+        fmt::format("`least` is {}, but the root has only {} workers", options.elastic->least, members - 1),
+        "expected less than the group's `count`");
 }
 
 void check_combinations(const MemberOptions& options, const Deployment& deployment, const Value& written,
@@ -416,6 +447,7 @@ void check_member(const MemberOptions& stated, const Deployment& deployment, con
   check_staffing(options, deployment, written, diagnostics);
   check_chart(options, members, written, diagnostics);
   check_batch_queue(options, members, written, diagnostics);
+  check_elastic(options, members, written, diagnostics);
   if (options.electors > members && written.find("electors"))
     complain("electors", fmt::format("{} electors in a group of {}", options.electors, members));
   if (options.roles.size() > 31) complain("roles", "more than 31 roles");

@@ -14,6 +14,7 @@
 #include "protocols/hierarchy/root/chart.hpp"
 #include "protocols/hierarchy/root/planning.hpp"
 #include "protocols/hierarchy/root/prediction.hpp"
+#include "protocols/hierarchy/team/detail/worker_pool.hpp"
 #include "protocols/hierarchy/team/supervision.hpp"
 #include "protocols/models/caller/caller_options.hpp"
 #include "words/hierarchy/scheduler.hpp"
@@ -111,6 +112,7 @@ struct MemberOptions {
   std::optional<FailurePolicy> on_failure{};
   std::optional<std::uint32_t> worker_loss_limit{};
   std::optional<std::vector<TeamSection>> chart{};
+  std::optional<ElasticSection> elastic{};
   static const ParamTable& params();
 };
 

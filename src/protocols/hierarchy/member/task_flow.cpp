@@ -69,7 +69,8 @@ Team::Rules team_rules(const MemberOptions& options, const Profile& profile, Sch
           .network = works_itself ? &deployment.estimate : nullptr,
           .restores_speeds = works_itself,
           .slowest_contractor = options.task_timeout > Duration() ? slowest_contractor(deployment) : 0,
-          .backfills = backfills(options)};
+          .backfills = backfills(options),
+          .elastic = options.elastic};
 }
 
 }  // namespace
@@ -108,8 +109,13 @@ void TaskFlow::restart(const View& view, Outbox& out) {
   idle_since_ = view.now;
   outgoing_.clear();
   exchange_.restart();
-  team_.restart(view);
+  team_.restart(view, out);
   labour_.restart(view, out);
+  assign_tasks(view, out);
+}
+
+void TaskFlow::on_pool_timer(const View& view, TimerKey key, Outbox& out) {
+  team_.on_pool_timer(view, key, place_.epoch(), out);
   assign_tasks(view, out);
 }
 

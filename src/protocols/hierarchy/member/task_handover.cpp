@@ -30,6 +30,7 @@ OrderPtr order_for_team(const OrderPtr& own, std::uint32_t skills) {
 void TaskFlow::on_new_place(const View& view, PlaceChange change) {
   CONCLAVE_ASSERT(place_.placed());
   const AgentId manager = place_.manager();
+  if (change.new_root) team_.forget_pool();
   team_.reset(view, place_.nodes(), change.kept);
   // Managers above teams delegate all tasks immediately, so tasks queue at the team leaders, which can exchange them.
   team_.set_window(place_.in_teams() && !leads_team(place_.nodes()) ? kNoWindow : options_.window);

@@ -17,6 +17,8 @@ struct MemberTimer {
     kElection,                 ///< Succession uses this name and the next one.
     kRemoval = kElection + 2,  ///< The root enacts the removals that waited for its link.
     kRootSearch,               ///< An elector that has found no root calls an election.
+    kStartUp,                  ///< A worker of an elastic pool is ready. The key's id is that worker.
+    kKeepAlive,                ///< Such a worker has been idle for `keep_alive`. The key's id is that worker.
   };
 };
 

@@ -63,7 +63,8 @@ SeatedShape with_managers_first(const std::vector<OrgNode>& nodes) {
   const std::vector<std::uint32_t> reports = reports_of(nodes);
   std::vector<std::uint32_t> order(nodes.size()), position(nodes.size());
   std::iota(order.begin(), order.end(), 0);
-  const auto workers = std::ranges::stable_partition(order, [&](std::uint32_t i) { return i == 0 || reports[i] > 0; });
+  const auto workers =
+      std::stable_partition(order.begin(), order.end(), [&](std::uint32_t i) { return i == 0 || reports[i] > 0; });
 
   SeatedShape seated;
   Shape& shape = seated.shape;
@@ -76,7 +77,7 @@ SeatedShape with_managers_first(const std::vector<OrgNode>& nodes) {
 
   shape.kind = StructureKind::given;
   shape.span = widest(nodes);
-  shape.managers = static_cast<std::uint32_t>(nodes.size() - workers.size());
+  shape.managers = static_cast<std::uint32_t>(workers - order.begin());
   shape.levels = std::ranges::max(shape.level);
   shape.reason = "the chart is given";
   return seated;
@@ -138,7 +139,8 @@ SeatedShape Chart::seat(AgentId root, const Profiles& present, const std::set<Ag
       absent.push_back(member);
     } else if (nodes[i].skills == 0 && barred.contains(member)) {
       absent.push_back(member);
-      nodes.push_back({.position = static_cast<std::uint32_t>(nodes.size()), .holder = member, .parent = i, .skills = 1});
+      nodes.push_back(
+          {.position = static_cast<std::uint32_t>(nodes.size()), .holder = member, .parent = i, .skills = 1});
     } else {
       nodes[i].ability = barred.contains(member) ? 0 : profile->second.abilities[kLead];
       nodes[i].speed = profile->second.machine.speed;

@@ -394,7 +394,7 @@ void RootOffice::begin_job(const View& view, Epoch epoch, const Offer& offer, co
   JobSchedule plan = open_ledger(view, offer, nodes, progress);
   TaskLedger& ledger = *jobs_.ledger(id);
   if (jobs_.mark_analysed(id)) out.emit(analyse(id, offer.job->tasks));
-  out.emit(schedule(epoch, ledger, nodes, progress, std::move(plan)));
+  out.emit(schedule(epoch, ledger, nodes, progress, team.start_up_waits(view.now), std::move(plan)));
   out.emit(JobStarted{.epoch = epoch, .job = id});
   release(view, epoch, ledger, team, out);
   for (const auto& [task, result] : jobs_.take_early_results(id)) {

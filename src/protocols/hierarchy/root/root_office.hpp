@@ -201,7 +201,7 @@ class RootOffice {
   JobSchedule open_ledger(const View& view, const Offer& offer, const std::vector<OrgNode>& nodes,
                           const TaskProgress& progress);
   PerformancePredicted schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
-                                const TaskProgress& progress, JobSchedule plan);
+                                const TaskProgress& progress, std::map<AgentId, Duration> start_up, JobSchedule plan);
 
   // root_office_data.cpp
   void note_holder(Epoch epoch, const TaskLedger& ledger, const HierarchyResult& result, Team& team, Outbox& out);

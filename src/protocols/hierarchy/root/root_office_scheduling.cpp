@@ -91,8 +91,9 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
 
 /// Adopts the static schedule unless it is optional and slower, and returns the prediction.
 PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
-                                          const TaskProgress& progress, JobSchedule plan) {
-  const Forecaster::Start start{epoch, ledger, nodes, progress, in_teams()};
+                                          const TaskProgress& progress, std::map<AgentId, Duration> start_up,
+                                          JobSchedule plan) {
+  const Forecaster::Start start{epoch, ledger, nodes, progress, in_teams(), std::move(start_up)};
   Forecaster::Draft draft = forecaster_->judge_schedule(start, plan);
   if (!draft.workers.empty()) timetable_->fix(ledger.job().job, std::move(plan), draft.queue.follows);
   return forecaster_->complete(start, std::move(draft));

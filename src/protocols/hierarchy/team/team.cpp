@@ -27,7 +27,10 @@ OrderPtr avoiding_electors(HierarchyDelegate order) {
 
 void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
   AgentMap<Report> before = std::exchange(reports_, {});
-  for (const AgentId head : heads_of_branches(nodes)) reports_[head].agent = head;
+  for (const AgentId head : heads_of_branches(nodes)) {
+    reports_[head].agent = head;
+    reports_[head].is_off = pool_ && !pool_->is_ready(head);
+  }
   const std::size_t workers_before = std::exchange(workers_, 0);
   plans_outdated_ = !queue_.empty() || given_ > 0;
   workforce_.clear();

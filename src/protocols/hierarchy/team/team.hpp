@@ -23,12 +23,14 @@
 //   DeadlineModel        the estimates from which deadlines follow
 //   OrderSender          when orders leave, and which data go with them
 //   RunningTasks         which of its tasks a worker is running
+//   WorkerPool           which workers are off, starting or ready
 //
 // Its methods are in these files:
 //
 //   team.cpp             who is in the team, and which tasks enter and leave the queue
 //   team_dispatch.cpp    who gets which task
-//   team_batch.cpp       the same under `scheduler: backfill`
+//   team_batch.cpp       the same under `scheduler: backfill` and `elastic`
+//   team_pool.cpp        which workers are on under `elastic`
 //   team_roles.cpp       workers that may switch roles
 //   team_transfers.cpp   ended transfers, lost orders and restarts
 //   team_balance.cpp     tasks that move to idle workers
@@ -60,6 +62,7 @@
 #include "protocols/hierarchy/team/detail/task_assignment.hpp"
 #include "protocols/hierarchy/team/detail/task_queue.hpp"
 #include "protocols/hierarchy/team/detail/worker_loads.hpp"
+#include "protocols/hierarchy/team/detail/worker_pool.hpp"
 #include "protocols/hierarchy/team/pending_orders.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 #include "words/hierarchy/scheduler.hpp"
@@ -92,6 +95,8 @@ class Team {
     std::uint64_t slowest_contractor = 0;
     /// EASY backfilling. It requires a window of 1, and that all subordinates are workers.
     bool backfills = false;
+    /// Workers are started and stopped on demand. It requires the same.
+    std::optional<ElasticSection> elastic{};
   };
   /// `transfer` names the transfers of its orders.
   Team(const Rules& rules, std::uint32_t transfer)
@@ -146,7 +151,7 @@ class Team {
   /// A transfer of an order has ended; others may leave.
   void arrived(const View& view, const WorkFinished& transfer, Epoch epoch, Outbox& out);
   /// Transfers have ended with the host, and so have pauses.
-  void restart(const View& view);
+  void restart(const View& view, Outbox& out);
 
   /// Takes a subordinate's heartbeat, for the next two functions. All three require has().
   void note_running(Time now, AgentId worker, const HierarchyBeat& beat) {
@@ -217,6 +222,14 @@ class Team {
   /// True once after dispatch() has met a task for which it has no worker.
   bool take_stranded() { return std::exchange(stranded_, false); }
 
+  // team_pool.cpp
+  /// Another term begins, whose root decides anew which workers are on.
+  void forget_pool();
+  /// Takes the pool's timers. The caller must dispatch afterwards.
+  void on_pool_timer(const View& view, TimerKey key, Epoch epoch, Outbox& out);
+  /// The time until each worker can be ready. Empty without `elastic`.
+  std::map<AgentId, Duration> start_up_waits(Time now) const;
+
   // team_balance.cpp
   using OrderFilter = std::function<bool(const HierarchyDelegate&)>;
   struct IdleCores {
@@ -264,7 +277,9 @@ class Team {
 
  private:
   Team(const Rules& rules, OrderSender sender)
-      : rules_(rules), sender_(std::move(sender)), deadlines_(rules.bandwidth) {}
+      : rules_(rules), sender_(std::move(sender)), deadlines_(rules.bandwidth) {
+    forget_pool();
+  }
 
   /// The part of a Report that lasts while the subordinate stays.
   struct SubordinateRecord {
@@ -286,6 +301,7 @@ class Team {
   struct Report : SubordinateRecord, BranchHistory {
     // Every heartbeat reads these, so they are adjacent.
     AgentId agent = kNobody;
+    bool is_off = false;             ///< or still starting, under `elastic`
     bool several_roles = false;      ///< of one of its workers
     std::uint32_t members = 0;       ///< below it and itself, as planned
     std::uint32_t workers = 0;       ///< likewise
@@ -297,7 +313,7 @@ class Team {
     std::vector<std::int64_t> hidden_by_kind;
     std::vector<std::uint32_t> by_kind;  ///< workers for each kind of task
 
-    std::uint64_t memory = 0;  ///< of its workers, in bytes; UINT64_MAX if one has no limit
+    std::uint64_t memory = 0;                    ///< of its workers, in bytes; UINT64_MAX if one has no limit
     std::uint64_t link = 0;                      ///< bits a second; 0 if unknown
     std::set<TaskName> returned;                 ///< on request, since it last had no task
     std::map<TaskName, std::uint32_t> obsolete;  ///< of `inherited`: heartbeats that have listed them since
@@ -312,7 +328,7 @@ class Team {
       const std::int64_t hidden = kind < hidden_by_kind.size() ? hidden_by_kind[kind] : 0;
       return std::int64_t{count_at(by_kind, kind)} - static_cast<std::int64_t>(given.cores_of_kind(kind)) - hidden;
     }
-    bool accepts_tasks() const { return joined && overdue.size() < std::max(1u, workers); }
+    bool accepts_tasks() const { return joined && !is_off && overdue.size() < std::max(1u, workers); }
     bool accepts(TaskName name) const { return accepts_tasks() && !missed.contains(name); }
   };
 
@@ -385,11 +401,20 @@ class Team {
   static WorkerResources needs_of(const HierarchyDelegate& order);
   static WorkerResources free_resources(const Report& worker);
   bool is_eligible(const Report& worker, const HierarchyDelegate& order) const;
+  bool stands_for_class(const HierarchyDelegate& order) const;
   Workforce::Choice first_fit(const View& view, const HierarchyDelegate& order, const std::vector<AgentId>& open,
                               const std::optional<Reserved>& reserved) const;
+  Workforce::Choice choose_now(const View& view, const HierarchyDelegate& order, const std::vector<AgentId>& open,
+                               const std::optional<Reserved>& reserved);
   std::optional<Reserved> reserve(Time now, const HierarchyDelegate& order) const;
   bool falls_to_manager(AgentId self, const HierarchyDelegate& order) const;
   std::vector<OrderPtr> dispatch_batch(const View& view, Epoch epoch, Outbox& out);
+
+  // team_pool.cpp
+  static bool has_tasks(const Report& worker);
+  void update_pool(const WorkerPool::Step& step);
+  std::set<AgentId> start_workers(const WorkerPool::Step& step);
+  void resize_pool(const WorkerPool::Step& step);
 
   using AssignmentFilter = std::function<bool(const TaskAssignment&)>;
   /// Where the tasks of one class could start at once.
@@ -418,6 +443,8 @@ class Team {
   SpeedEstimates speeds_;
   TaskQueue queue_;
   PlanningBudget budget_;
+  std::optional<WorkerPool> pool_;         ///< empty without `elastic`
+  bool has_taken_over_pool_ = false;       ///< this root has dispatched to its workers
   std::set<TaskName> held_;                ///< waiting or given out, and not done
   std::set<TaskName> doubled_;             ///< of them, those that two reports have
   std::set<TaskName> kept_from_electors_;  ///< See keep_from_electors().

@@ -3,6 +3,8 @@
 //
 // Under `scheduler: backfill`, the first task that does not fit gets the only reservation, which is computed again in
 // each pass. A later task may start on another worker, or on the reserved one if it does not delay that task.
+//
+// Under `elastic` alone nothing is reserved. As with any window of 1, later jobs wait behind a wide task instead.
 
 #include <algorithm>
 #include <utility>
@@ -33,7 +35,14 @@ bool Team::is_eligible(const Report& worker, const HierarchyDelegate& order) con
   return follows_plan(order) ? worker.agent == order.only : workforce_.can(worker.agent, work_of(order));
 }
 
-/// The worker that can start the task now and would end it first. A tie goes to the lowest rank.
+/// False if the task has a worker of its own, or was overdue at one. Others of its class may fit where it does not.
+bool Team::stands_for_class(const HierarchyDelegate& order) const {
+  const auto has_missed = [&](const auto& each) { return each.second.missed.contains(order.name); };
+  return !follows_plan(order) && !(checks_silence_ && std::ranges::any_of(reports_, has_missed));
+}
+
+/// The worker that can start the task now and would end it first. A tie goes to the lowest rank. A pool
+/// always takes the lowest rank, so that the highest ones stay idle and stop.
 Workforce::Choice Team::first_fit(const View& view, const HierarchyDelegate& order, const std::vector<AgentId>& open,
                                   const std::optional<Reserved>& reserved) const {
   const WorkerResources needs = needs_of(order);
@@ -46,9 +55,19 @@ Workforce::Choice Team::first_fit(const View& view, const HierarchyDelegate& ord
     Workforce::Choice choice = workforce_.of(worker, work_of(order), arrival);
     choice.done = arrival + choice.takes;
     if (reserved && reserved->worker == worker && !reserved->slot.admits(needs, choice.done)) continue;
+    if (pool_) return choice;
     if (choice.done < best.done) best = choice;
   }
   return best;
+}
+
+/// Like first_fit(), but a scheduler that chooses workers has the last word.
+Workforce::Choice Team::choose_now(const View& view, const HierarchyDelegate& order, const std::vector<AgentId>& open,
+                                   const std::optional<Reserved>& reserved) {
+  const Workforce::Choice first = first_fit(view, order, open, reserved);
+  if (first.worker == kNobody || !rules_.scheduler || follows_plan(order)) return first;
+  const Workforce::Choice chosen = ask_scheduler(view, order);
+  return chosen.worker == kNobody ? first : chosen;
 }
 
 /// The earliest time and worker at which the task fits, by the estimates. A tie goes to the lowest rank.
@@ -62,7 +81,8 @@ std::optional<Team::Reserved> Team::reserve(Time now, const HierarchyDelegate& o
     // The manager has no estimates for the tasks from an earlier organisation.
     if (report.hidden_cores > 0) running.emplace(now, WorkerResources{.cores = report.hidden_cores});
 
-    const std::optional<Reservation> slot = Reservation::earliest(needs_of(order), free_resources(report), running, now);
+    const std::optional<Reservation> slot =
+        Reservation::earliest(needs_of(order), free_resources(report), running, now);
     if (slot && (!best || slot->start() < best->slot.start())) best = Reserved{worker, *slot};
   }
   return best;
@@ -81,6 +101,7 @@ std::vector<OrderPtr> Team::dispatch_batch(const View& view, Epoch epoch, Outbox
 
   std::vector<OrderPtr> own;
   std::optional<Reserved> reserved;
+  std::optional<std::uint64_t> blocking_job;
   std::size_t depth = 0;
   TaskQueue::Pass pass(queue_);
   while (pass.has_task() && !open.empty() && depth < kBackfillDepthMax) {
@@ -97,13 +118,17 @@ std::vector<OrderPtr> Team::dispatch_batch(const View& view, Epoch epoch, Outbox
       continue;
     }
 
+    if (blocking_job && order->name.job != *blocking_job) break;
     if (reserved) depth++;
-    const Workforce::Choice choice = first_fit(view, *order, open, reserved);
+    const Workforce::Choice choice = choose_now(view, *order, open, reserved);
     if (choice.worker == kNobody) {
       const auto is_candidate = [&](const auto& each) { return is_eligible(each.second, *order); };
       if (std::ranges::none_of(reports_, is_candidate) && forgive(order->name)) continue;
-      if (!reserved) reserved = reserve(view.now, *order);
-      pass.leave();  // a shorter task of its class may still fit
+      // With backfilling, a shorter task of the same class may still fit.
+      if (rules_.backfills && !reserved) reserved = reserve(view.now, *order);
+      if (!rules_.backfills && is_wide(*order)) blocking_job = order->name.job;
+      if (!rules_.backfills && stands_for_class(*order)) pass.skip_class();
+      pass.leave();
       continue;
     }
 
@@ -114,6 +139,7 @@ std::vector<OrderPtr> Team::dispatch_batch(const View& view, Epoch epoch, Outbox
   }
 
   pass.finish();
+  if (pool_) resize_pool({view.now, epoch, out});
   send_waiting(view, epoch, out);
   return give_up(std::move(own));
 }

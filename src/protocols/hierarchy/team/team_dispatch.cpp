@@ -223,8 +223,9 @@ bool Team::plans_further(const View& view, const HierarchyDelegate& order, const
 }
 
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
+  if (pool_) update_pool({view.now, epoch, out});
   if (reports_.empty()) return give_away_all();
-  if (rules_.backfills) return dispatch_batch(view, epoch, out);
+  if (rules_.backfills || pool_) return dispatch_batch(view, epoch, out);
 
   std::vector<OrderPtr> own;
   TaskQueue::Pass pass(queue_);
@@ -263,8 +264,7 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     if (!has_room(report, *order)) {
       const bool goes_on = plans_further(view, *order, choice, reserved.size());
       if (!goes_on) pass.skip_class();
-      if (rules_.window == 1 && is_wide(*order))
-        blocking.try_emplace(order->task.kind, order->name.job);
+      if (rules_.window == 1 && is_wide(*order)) blocking.try_emplace(order->task.kind, order->name.job);
       reserved.push_back(choice);
       budget_.note_booking(choice.done, goes_on && !follows_plan(*order));
       workforce_.book(choice.worker, choice.done, choice.slots, choice.memory);

@@ -21,7 +21,8 @@ void Team::arrived(const View& view, const WorkFinished& transfer, Epoch epoch, 
   sender_.on_transfer_end(view.now, epoch, transfer, find, out);
 }
 
-void Team::restart(const View& view) {
+void Team::restart(const View& view, Outbox& out) {
+  if (pool_) pool_->restart({view.now, {}, out});
   queue_.end_all_pauses();
   sender_.note_restart();
   for (auto& [agent, report] : reports_) {

@@ -128,8 +128,10 @@ UsedNeeds choose_needs(Workflow& workflow, const Value& job, const Value* member
   const auto widest = std::ranges::max_element(tasks, {}, &WorkflowTask::cores)->cores;
   const std::optional<bool> all_cores = option_in<bool>(options, "all_cores");
   const std::string lack = all_cores ? "the members have `all_cores: false`"
-                                     : fmt::format("the scenario gives the hosts no `cores: {}`, and the members no "
-                                                   "`all_cores: true`", widest);
+                                     : fmt::format(
+                                           "the scenario gives the hosts no `cores: {}`, and the members no "
+                                           "`all_cores: true`",
+                                           widest);
   UsedNeeds used;
   used.cores = is_used("cores", widest > 1, all_cores.value_or(stated_cores(members, document) >= widest),
                        lack + "; each task takes its run time on one core");
@@ -231,7 +233,8 @@ Value with_tasks_of_file(const Value& entry, Draft& draft) {
       const Value* members = members_entry(entry.find(protocol_of(entry)), draft.document);
       match_roles(workflow, member_option(members, "roles"));
       warn_of_missing_run_times(workflow, *job);
-      tasks.set("graph", graph_of(workflow.tasks, *job, choose_needs(workflow, *job, members, draft.document), file.at));
+      tasks.set("graph",
+                graph_of(workflow.tasks, *job, choose_needs(workflow, *job, members, draft.document), file.at));
       workflow.report.taken = workflow.tasks.size();
       draft.data.add_report(file.text, workflow.report);
     });

@@ -74,6 +74,8 @@ class TaskFlow {
   bool on_other_message(const View& view, const Message& message, Outbox& out);
   /// Assigns the waiting tasks as far as the subordinates have room. A new root first waits for its tree.
   void assign_tasks(const View& view, Outbox& out);
+  /// A worker of an elastic pool has started, or has been idle for too long.
+  void on_pool_timer(const View& view, TimerKey key, Outbox& out);
   /// Resumes after an outage, which has ended all computations and transfers.
   void restart(const View& view, Outbox& out);
 

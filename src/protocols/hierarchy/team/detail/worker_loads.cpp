@@ -40,8 +40,8 @@ void WorkerLoads::release(Workforce& workforce, Time now, const Booking& booking
   load.backlog -= booking.takes;
   CONCLAVE_ASSERT(load.tasks > 0 || load.backlog == Duration());
   const bool has_several_cores = workforce.cores(booking.worker) > 1;
-  load.due =
-      has_several_cores ? workforce.release(booking.worker, booking.end, now, booking.slots, booking.memory) : now + load.backlog;
+  load.due = has_several_cores ? workforce.release(booking.worker, booking.end, now, booking.slots, booking.memory)
+                               : now + load.backlog;
   workforce.set_free(booking.worker, load.due);
 }
 

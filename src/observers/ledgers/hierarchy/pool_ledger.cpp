@@ -1,0 +1,132 @@
+#include "observers/ledgers/hierarchy/pool_ledger.hpp"
+
+#include <algorithm>
+
+#include "core/estimate.hpp"
+#include "core/groups/group_stack.hpp"
+#include "core/roster.hpp"
+#include "words/hierarchy/stop_events.hpp"
+
+namespace conclave {
+
+std::optional<PoolTimes> pool_times_in(const Value* member_options) {
+  const Value* elastic = member_options && member_options->is_map() ? member_options->find("elastic") : nullptr;
+  const auto start_up = option_in<Duration>(elastic, "start_up"),
+             keep_alive = option_in<Duration>(elastic, "keep_alive");
+  if (!start_up || !keep_alive) return std::nullopt;
+  return PoolTimes{*start_up, *keep_alive};
+}
+
+PoolLedger::PoolLedger(const RunFacts& facts) : roster_(facts.roster) {
+  for (const Group& group : roster_.groups()) {
+    const Value* options = facts.estimate.options(group.name, group.protocol);
+    const std::optional<PoolTimes> times = pool_times_in(options);
+    if (!times) continue;
+    const std::uint32_t least = option_in<std::uint32_t>(options->find("elastic"), "least").value_or(0);
+    pools_.emplace(group.agents.first, Pool{group.agents, *times, least});
+  }
+}
+
+bool PoolLedger::reads_record(const RecordType& kind) {
+  return is_kind_among<PoolChanged, StructureReady, JobStarted, TaskStarted, TaskFinished, TaskStopped>(kind);
+}
+
+void PoolLedger::observe(const Event& event) {
+  if (pools_.empty()) return;
+  const auto known = pools_.find(roster_.group_of(event.agent).agents.first);
+  if (known == pools_.end()) return;
+  Pool& pool = known->second;
+
+  const Record& record = *event.record;
+  if (const auto* change = record.as<PoolChanged>()) {
+    on_changed(pool, *change, event.time);
+  } else if (const auto* ready = record.as<StructureReady>()) {
+    begin_term(pool, ready->epoch.term, event.time);
+  } else if (const auto* job = record.as<JobStarted>()) {
+    job_beginnings_.try_emplace(job->job, event.time);
+  } else if (const auto* task = record.as<TaskStarted>()) {
+    if (task->manager == kNobody) workers_[event.agent].last_ready = event.time;
+  } else if (record.as<TaskFinished>() || record.as<TaskStopped>()) {
+    pool.last_activity = event.time;
+  }
+}
+
+/// A new root says at once which workers it takes for ready.
+void PoolLedger::begin_term(Pool& pool, std::uint64_t term, Time now) {
+  if (term <= pool.term) return;
+  pool.is_first_term = pool.term == 0;
+  pool.term = term;
+  while (!pool.on.empty()) turn_off(pool, *pool.on.begin(), now);
+}
+
+void PoolLedger::on_changed(Pool& pool, const PoolChanged& change, Time now) {
+  begin_term(pool, change.epoch.term, now);
+  Worker& worker = workers_[change.worker];
+  if (change.epoch.term < pool.term) {  // a replaced root can still give tasks to the workers that it has
+    if (change.state == kWorkerReady) worker.last_ready = now;
+    return;
+  }
+
+  pool.last_activity = now;
+  if (change.state == kWorkerOff) return turn_off(pool, change.worker, now);
+  worker.is_ready = change.state == kWorkerReady;
+  if (!worker.is_ready) starts_++;
+  if (!pool.on.insert(change.worker).second) return;
+
+  // The root has no organisation before the first job, but the first `least` workers have been waiting for it.
+  const bool is_initial = worker.is_ready && pool.is_first_term && worker.periods.empty();
+  worker.periods.push_back({is_initial ? kStartOfRun : now, kNever});
+}
+
+void PoolLedger::turn_off(Pool& pool, AgentId worker, Time now) {
+  if (pool.on.erase(worker) == 0) return;
+  Worker& known = workers_.at(worker);
+  known.periods.back().until = now;
+  if (known.is_ready) known.last_ready = now;
+  known.is_ready = false;
+}
+
+bool PoolLedger::is_used() const {
+  return std::ranges::any_of(pools_, [](const auto& each) { return each.second.term > 0; });
+}
+
+std::vector<TimeWindow> PoolLedger::periods_on(AgentId worker) const {
+  const auto known = workers_.find(worker);
+  return known == workers_.end() ? std::vector<TimeWindow>() : known->second.periods;
+}
+
+Duration PoolLedger::paid_time(Time end, bool has_open_jobs) const {
+  Duration total{};
+  for (const auto& [first, pool] : pools_) {
+    const Time until = has_open_jobs || pool.on.size() > pool.least ? end : pool.last_activity;
+    for (const AgentId member : pool.members)
+      for (const TimeWindow& period : periods_on(member))
+        total += std::max(Duration(), (period.until == kNever ? until : period.until) - period.from);
+  }
+  return total;
+}
+
+bool PoolLedger::was_ready_for(AgentId worker, std::uint64_t job) const {
+  const auto known = workers_.find(worker);
+  if (known == workers_.end()) return false;
+  const auto began = job_beginnings_.find(job);
+  const Time since = began == job_beginnings_.end() ? kStartOfRun : began->second;
+  return known->second.is_ready || known->second.last_ready >= since;
+}
+
+Time PoolLedger::rest_due() const {
+  // The root counts `keep_alive` by its own clock, and from the arrival of a result.
+  constexpr Duration kMargin = std::chrono::seconds(5);
+  constexpr std::int64_t kDriftShare = 10;
+
+  Time due = kStartOfRun;
+  for (const auto& [first, pool] : pools_) {
+    if (pool.on.size() <= pool.least) continue;
+    const bool is_starting = std::ranges::any_of(pool.on, [&](AgentId each) { return !workers_.at(each).is_ready; });
+    const Duration wait = pool.times.keep_alive + (is_starting ? pool.times.start_up : Duration());
+    due = std::max(due, pool.last_activity + std::min(kLongestDuration, wait + wait / kDriftShare + kMargin));
+  }
+  return due;
+}
+
+}  // namespace conclave

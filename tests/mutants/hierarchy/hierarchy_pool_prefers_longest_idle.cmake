@@ -1,0 +1,6 @@
+# The worker that has been idle longest gets the task, which keeps all of them warm.
+set(source src/protocols/hierarchy/team/team_batch.cpp)
+replace([[if (pool_) return choice;]]
+        [[if (choice.done == best.done) Workforce::keep_better(best, choice);]])
+set(scenario tests/mutants/hierarchy/hierarchy_elastic.yaml)
+set(checker expect)

@@ -1,0 +1,6 @@
+# Any task that fits may start on the reserved worker.
+set(source src/protocols/hierarchy/team/team_batch.cpp)
+replace([[if (rules_.backfills && !reserved) reserved = reserve(view.now, *order);]]
+        [[]])
+set(scenario tests/mutants/hierarchy/hierarchy_backfilled.yaml)
+set(checker expect)
