@@ -1,5 +1,5 @@
 # An elastic pool backfills wide and narrow tasks, while members fail and the root is replaced.
-x-components: [hierarchy_member, job_owner, backfill]
+x-components: [hierarchy_member, job_owner]
 platform: { star: { latency: 1ms, cores: 2 } }
 agents:
   - group: member

@@ -6,7 +6,7 @@ import unittest
 
 from allocation_support import AllocationTest, group, latency_s, short_hierarchy
 from sizes import count, in_both_sizes, only_in_full
-from support import USAGE
+from support import OK, USAGE
 
 
 def elastic(least, start_up, keep_alive):
@@ -43,7 +43,7 @@ def pool_model(tasks, workers, least, start_up, keep_alive):
 class ElasticWorkers(AllocationTest):
     def logged(self, tasks, workers, options, **sections):
         self.write("log.csv", "submit,run_time\n" + "".join(f"{arrival:.3f},{time:.3f}\n" for arrival, time in tasks))
-        workload = {"start": f"{round(tasks[0][0] * 1000)}ms", "replay": {"file": "log.csv", "jobs": True}}
+        workload = {"replay": {"file": "log.csv", "jobs": True}}
         return {"platform": {"star": {"latency": "1us"}},
                 "agents": [group("member", workers + 1, "hierarchy_member", {"heartbeat": "1s", **options}),
                            group("owner", 1, "job_owner", {"retry": "1h"}, workload=workload)], **sections}
@@ -122,11 +122,11 @@ class ElasticWorkers(AllocationTest):
         self.assertAlmostEqual(4.3 + 15, pool["worker_ns"] / 1e9, delta=0.15)
 
     def test_a_new_root_takes_busy_workers_for_ready(self):
-        """Member 1 is elected, and ends its task as the root. Member 2 goes on, and member 3 needs a start."""
+        """Member 2 is elected, and ends its task as the root. Member 1 is still warm at 9 s, and member 3 needs a start."""
         faults = [{"behaviour": "crash", "agents": "member[0]", "at": "5s"}]
-        document = self.logged([(1, 4), (1.5, 10), (9, 1)], 3, {**elastic(0, 2, 3), "heartbeat": "100ms"}, faults=faults)
+        document = self.logged([(1, 4), (1.5, 10), (9, 5), (10, 1)], 3, {**elastic(0, 2, 3), "heartbeat": "100ms"}, faults=faults)
         outcome = self.run_document(document)["outcome"]["hierarchy"]
-        self.assertEqual([("member[1]", 3), ("member[2]", 3.5), ("member[3]", 11)],
+        self.assertEqual([("member[1]", 3), ("member[2]", 3.5), ("member[1]", 9), ("member[3]", 12)],
                          [(each["member"], round(each["started_ns"] / 1e9, 1)) for each in outcome["executions"]])
         self.assertEqual(3, outcome["pool"]["starts"])
 
@@ -134,6 +134,21 @@ class ElasticWorkers(AllocationTest):
         faults = [{"behaviour": "crash_recover", "agents": "member[0]", "at": at, "lasts": "100ms"} for at in ("2s", "5s")]
         document = self.logged([(1, 1)], 2, {**elastic(0, 2, 3), "electors": 1}, faults=faults)
         self.assert_pool(document, [3], 1, 6)
+
+    def test_waits_and_the_page_show_a_cold_start(self):
+        file = self.write("a.yaml", json.dumps(self.logged([(1, 1)], 2, elastic(0, 5, 1))))
+        self.assertRegex(self.expect(OK, self.conclave("waits", file)).printed, r"start_up +5 s")
+        self.expect(OK, self.conclave("report", file))
+        self.assertIn("hierarchy_pool_changed", (self.folder / "report.html").read_text())
+
+    def test_a_sweep_trades_starts_for_paid_time(self):
+        self.write("a.yaml", json.dumps(self.logged([(1, 1), (10, 1)], 2, elastic(0, 2, 1))))
+        self.write("sweep.yaml", json.dumps({
+            "scenario": "a.yaml", "parameters": [{"grid": {"agents.member.hierarchy_member.elastic.keep_alive": ["1s", "20s"]}}],
+            "repetitions": 1, "metrics": {"starts": "outcome.hierarchy.pool.starts", "paid": "outcome.hierarchy.pool.worker_ns"}}))
+        printed = self.expect(OK, self.conclave("sweep", "run", "sweep.yaml")).printed
+        self.assertRegex(printed, r"\b1 ?s .* 2 .* 8(\.0*)? s")
+        self.assertRegex(printed, r"\b20 ?s .* 1 .* 30(\.0*)? s")
 
     def test_options_that_conflict(self):
         for options, text in (({"scheduler": "heft"}, "plans with all workers"), ({"staffing": "fewest"}, "both decide"),

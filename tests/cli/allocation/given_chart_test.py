@@ -70,10 +70,10 @@ class GivenChart(AllocationTest):
                         self.outcome(charted(TWO_TEAMS, 48, LEADERS, faults=[crash(member, lasts, state=state)]), TWO_TEAMS)
 
     def test_an_elected_worker_takes_the_top(self):
-        self.outcome(charted(TWO_TEAMS, 24, faults=[crash(0)]), {1: [3, 4], 3: [2, 6, 8], 4: [5, 7]}, 5)
+        self.outcome(charted(TWO_TEAMS, 24, faults=[crash(0)]), {2: [1, 3, 4], 3: [6, 8], 4: [5, 7]}, 5)
 
     def test_the_former_root_takes_the_place_of_the_present_one(self):
-        self.outcome(charted(TWO_TEAMS, 48, faults=[crash(0, "2s")]), swapped(TWO_TEAMS, 0, 1))
+        self.outcome(charted(TWO_TEAMS, 48, faults=[crash(0, "2s")]), swapped(TWO_TEAMS, 0, 2))
 
     def test_a_dismissed_manager_returns_as_a_worker(self):
         options = {**LEADERS, "enforce_deadlines": True, "probation": "1s"}
@@ -115,7 +115,7 @@ class GivenChart(AllocationTest):
 
     def test_another_structure_ignores_the_chart(self):
         report = self.run_document(charted(UNEQUAL, 24, {"structure": "best"}))
-        self.assertEqual("flat", report["outcome"]["hierarchy"]["structure"]["structure"].replace("tree", "flat"))
+        self.assertEqual(as_chart({0: list(range(1, 9))}), report["outcome"]["hierarchy"]["structure"]["teams"])
         self.assertIn("chart` has no effect with `structure: best`", notes(report, "no_effect")[0]["text"])
 
     def test_errors_name_the_member(self):

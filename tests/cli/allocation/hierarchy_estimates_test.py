@@ -28,11 +28,12 @@ class Speeds(EstimatesTest):
 
     def test_a_worker_gets_its_share_again_after_a_delay(self):
         delay = {"behaviour": "slow", "agents": "member[8]", "by": "40ms", "from": "1s", "until": "3s"}
-        self.assertGreater(min(self.finished_tasks([delay])), 55)
+        # More orders at once would also delay its heartbeats, so that the root reorganises.
+        self.assertGreater(min(self.finished_tasks([delay], {"window": 2})), 55)
 
     def test_a_worker_that_stays_slow_is_rarely_tried(self):
         slow = {"behaviour": "over_claim", "agents": "member[8]"}
-        options = {"profiles": [{"first": 8, "count": 1, "abilities": [80, 4]}]}
+        options = {"window": 2, "profiles": [{"first": 8, "count": 1, "abilities": [80, 4]}]}  # a trial is one window
         for faults in [slow], [slow, LOSS]:
             document = short_hierarchy(9, options, {"tasks": 32}, {"requests": 30, "every": "1s"}, platform=STAR, faults=faults)
             self.assertLess(sum(each["member"] == "member[8]" for each in self.outcome(document)["executions"]), 15)

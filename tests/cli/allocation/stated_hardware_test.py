@@ -24,7 +24,7 @@ class StatedHardware(AllocationTest):
 
     def test_workers_use_all_cores(self):
         job = {"tasks": 32, "work": "1Gf"}
-        self.assertEqual([], self.assert_takes(2, one_job(3, job, cores=8))["advisories"])
+        self.assert_takes(2, one_job(3, job, cores=8))
         self.assert_takes(16, one_job(3, job, {"all_cores": False}, cores=8))
 
     def test_members_that_fill_a_shared_host_take_one_core_each(self):

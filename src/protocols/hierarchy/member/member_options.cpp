@@ -432,6 +432,8 @@ void warn_about_options(const MemberOptions& options, const Deployment& deployme
     derivation.warn(kNoEffect, "span", fmt::format("has no effect with `structure: {}`", name(options.structure)));
   if (options.chart && options.structure != StructureKind::given)
     derivation.no_effect("chart", fmt::format("has no effect with `structure: {}`", name(options.structure)));
+  if (has_fixed_shape(options) && options.overload > Duration() && options.overload != MemberOptions().overload)
+    derivation.no_effect("overload", "has no effect, because the root may not change this structure");
 }
 
 void check_member(const MemberOptions& stated, const Deployment& deployment, const Value& written,

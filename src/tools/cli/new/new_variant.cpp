@@ -57,6 +57,8 @@ struct RefusedOriginal {
 };
 
 constexpr RefusedOriginal kRefusedOriginals[] = {
+    {"protocols/hierarchy/schedulers/backfill.*", "the members implement its rule, and find it by its name",
+     "copy another scheduler from protocols/hierarchy/schedulers, or write one in Python"},
     {"protocols/hierarchy/schedulers*", ""},
     {"protocols/hierarchy*", "the members and owners of a hierarchy share their types and options with the library",
      "copy a scheduler from protocols/hierarchy/schedulers, write a scheduler or a job model in Python, or replace the "
