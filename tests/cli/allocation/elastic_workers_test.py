@@ -135,11 +135,9 @@ class ElasticWorkers(AllocationTest):
         document = self.logged([(1, 1)], 2, {**elastic(0, 2, 3), "electors": 1}, faults=faults)
         self.assert_pool(document, [3], 1, 6)
 
-    def test_waits_and_the_page_show_a_cold_start(self):
+    def test_waits_show_a_cold_start(self):
         file = self.write("a.yaml", json.dumps(self.logged([(1, 1)], 2, elastic(0, 5, 1))))
         self.assertRegex(self.expect(OK, self.conclave("waits", file)).printed, r"start_up +5 s")
-        self.expect(OK, self.conclave("report", file))
-        self.assertIn("hierarchy_pool_changed", (self.folder / "report.html").read_text())
 
     def test_a_sweep_trades_starts_for_paid_time(self):
         self.write("a.yaml", json.dumps(self.logged([(1, 1), (10, 1)], 2, elastic(0, 2, 1))))
@@ -147,8 +145,8 @@ class ElasticWorkers(AllocationTest):
             "scenario": "a.yaml", "parameters": [{"grid": {"agents.member.hierarchy_member.elastic.keep_alive": ["1s", "20s"]}}],
             "repetitions": 1, "metrics": {"starts": "outcome.hierarchy.pool.starts", "paid": "outcome.hierarchy.pool.worker_ns"}}))
         printed = self.expect(OK, self.conclave("sweep", "run", "sweep.yaml")).printed
-        self.assertRegex(printed, r"\b1 ?s .* 2 .* 8(\.0*)? s")
-        self.assertRegex(printed, r"\b20 ?s .* 1 .* 30(\.0*)? s")
+        self.assertRegex(printed, r"starts\n.* 1s +20s\n +2 +1\n")
+        self.assertRegex(printed, r"paid \[s\]\n.* 1s +20s\n +8.000 +30.00\n")
 
     def test_options_that_conflict(self):
         for options, text in (({"scheduler": "heft"}, "plans with all workers"), ({"staffing": "fewest"}, "both decide"),

@@ -43,17 +43,23 @@ def draw_members(draft: Draft, count: int, skills: Sequence[str], options: Json)
     return members
 
 
+def first_root(members: Sequence[Member]) -> int:
+    """The rank of the weakest of the three electors."""
+    return min(range(min(3, len(members))), key=lambda rank: members[rank].speed * members[rank].cores)
+
+
 def working_members(members: Sequence[Member], managers: int, crashed: Sequence[int]) -> list[Member]:
     """All but the root, the crashed and as many of the weakest as there are other managers. The last one with a skill stays."""
-    staff = [member for rank, member in enumerate(members) if rank > 0 and rank not in crashed]
-    lacking = members[0].skills.difference(*(member.skills for member in staff))
-    spare = managers - 1 + (0 in crashed)
+    root = first_root(members)
+    staff = [member for rank, member in enumerate(members) if rank != root and rank not in crashed]
+    lacking = members[root].skills.difference(*(member.skills for member in staff))
+    spare = managers - 1 + (root in crashed)
     for member in sorted(staff, key=lambda each: each.speed * each.cores):
         others = list(staff)
         others.remove(member)
         if spare > 0 and others and member.skills <= frozenset().union(*(other.skills for other in others)):
             staff, spare = others, spare - 1
-    return staff + [dataclasses.replace(members[0], skills=lacking)] * bool(lacking)
+    return staff + [dataclasses.replace(members[root], skills=lacking)] * bool(lacking)
 
 
 def allowed_time(draft: Draft, job: Job, staff: Sequence[Member], members: Sequence[Member]) -> float:
@@ -94,14 +100,14 @@ def losses(result: Json, repeats: int, needless: frozenset[str] = frozenset()) -
             yield f"a makespan of {makespan} ns is outside the reported bounds"
 
 
-def add_fault(draft: Draft, count: int, busy_for: float) -> list[int]:
+def add_fault(draft: Draft, count: int, busy_for: float, root: int = 0) -> list[int]:
     """Returns the ranks that crash."""
     fault = draft.random.choice(["none", "none", "none", "root crash", "root crash", "crash", "jitter"])
     if fault == "jitter":
         draft.faults.append({"link": "jitter", "mean": duration(draft.network.delay / 5)})
     if "crash" not in fault or "able root" in draft.features:
         return []
-    rank = 0 if fault == "root crash" else draft.random.randrange(1, count)
+    rank = root if fault == "root crash" else (root + draft.random.randrange(1, count)) % count
     draft.features.add(fault)
     draft.faults.append({"behaviour": "crash", "agents": f"member[{rank}]",
                          "at": duration(START + draft.random.uniform(0, busy_for))})
@@ -134,7 +140,7 @@ def own_workers(draft: Draft) -> Case:
     jobs = [draw_job(draft, count * draft.random.choice([1, 4]), median, skills) for _ in range(draft.random.choice([1, 1, 4]))]
     least = [least_makespan(job, members) for job in jobs]
     arrivals = add_stream(draft, jobs, max(least) * draft.random.choice([1, 10]))
-    crashed = add_fault(draft, count, arrivals[-1] - START + least[-1])
+    crashed = add_fault(draft, count, arrivals[-1] - START + least[-1], first_root(members))
     tasks = sum(len(job.executed()) for job in jobs)
     needed = {task.skill for job in jobs for task in job.executed()}
     has_jitter = any(fault.get("link") == "jitter" for fault in draft.faults)
