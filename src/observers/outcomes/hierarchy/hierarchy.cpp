@@ -26,6 +26,7 @@
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observers/ledgers/computation_borrower.hpp"
+#include "observers/ledgers/hierarchy/pool_ledger.hpp"
 #include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/run_logs.hpp"
 #include "observers/outcomes/hierarchy/hierarchy_waste.hpp"
@@ -163,7 +164,7 @@ OrderedJson coordination_of(const Value* options, const RecordPtr& designed) {
 constexpr std::string_view kOverloadReason = "a manager is overloaded", kGivenSpanReason = "the span is given";
 constexpr std::string_view kNarrowedText = "the root halved the span, because a manager was overloaded (`overload`)";
 
-class HierarchyOutcome final : public Outcome, public ComputationReader, public ComputationBorrower {
+class HierarchyOutcome final : public Outcome, public ComputationReader, public ComputationBorrower, public EndDemand {
  public:
   HierarchyOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -172,7 +173,13 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
         progress_(facts),
         executions_(TaskExecutions::Of::jobs, facts.roster, progress_.timeline()),
         waste_(facts),
-        computations_(follow_computations(facts, *this)) {}
+        pool_(facts),
+        computations_(follow_computations(facts, *this)),
+        demand_(hold_open(facts, *this)) {}
+
+  /// The run lasts until an elastic pool is at rest, because its idle workers are still paid.
+  Time waits_until(Time, Time) const override { return pool_.rest_due(); }
+  Time effects_due(Time, Time) const override { return pool_.rest_due(); }
 
   EventKinds interests() const override {
     return JobProgress::kInterests | EventKinds{EventKind::delivered, EventKind::sent, EventKind::dropped};
@@ -183,7 +190,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
            is_kind_among<ProfileDeclared, TaskAnalysed, StructureDesigned, RoleAssigned, RoleUnassigned>(kind) ||
            is_kind_among<AssignmentCertified, PerformancePredicted, JobStarted, JobFinished, JobAccepted>(kind) ||
            is_kind_among<TaskStarted, TaskFinished, TaskSettled, FallbackExecuted, MemberJoined>(kind) ||
-           is_kind_among<StaleRefused, RoleChanged>(kind);
+           is_kind_among<StaleRefused, RoleChanged>(kind) || PoolLedger::reads_record(kind);
   }
 
   void observe(const Event& event) override {
@@ -196,6 +203,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     progress_.observe(event);
     executions_.observe(event);
     if (event.kind == EventKind::emitted) marks_.observe(*event.record);
+    if (event.kind == EventKind::emitted) pool_.observe(event);
     if (event.kind == EventKind::requested) return;
     if (event.kind == EventKind::stopped) return on_stopped(event);
     if (event.kind == EventKind::restarted) return on_restarted(event);
@@ -249,6 +257,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     put_list(out, "jobs", std::move(jobs), jobs_.size());
     progress_.add_ends(out, warm_up_end_, end.at);
     if (designed_) out["structure"] = value_of(designed_);
+    if (designed_) out["structure"]["teams"] = teams();
     if (is_narrowed_) out["structure"]["reason"] = kNarrowedText;
     if (!members_.empty()) out["coordination"] = coordination_of(member_options(), designed_);
     add_assignments(out);
@@ -265,6 +274,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     out["role_changes"] = role_changes_;
     job_changes_.add_to(out);
     progress_.policies().add_to(out);
+    if (pool_.is_used()) out["pool"] = {{"starts", pool_.starts()}, {"worker_ns", paid_time(end).count()}};
     out["places_taken"] = joins_;
     out["places_shared_ns"] = places_.shared(end.at).count();
     out["stale_refused"] = stale_;
@@ -300,6 +310,9 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     figures.add_key(job_changes_.summary());
     figures.add_key(progress_.deadline_summary(end.at));
     progress_.policies().add_figures(figures, jobs.offered);
+    if (pool_.is_used())
+      figures.add_key(fmt::format("{}, and {} of paid worker time", counted(pool_.starts(), "worker start"),
+                                  rounded(paid_time(end))));
     const Job& first = jobs_.begin()->second;
     if (first.predicted && first.makespan && !progress_.policies().is_abandoned(jobs_.begin()->first))
       figures.add_key(fmt::format("the {}job took {} after the tree was built ({})", jobs_.size() > 1 ? "first " : "",
@@ -373,6 +386,10 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
                       .began = job.began.value_or(kStartOfRun),
                       .contention = logs_of(end).contention,
                       .speeds = misdeclared_speeds(job)});
+  }
+
+  Duration paid_time(const RunEnd& end) const {
+    return pool_.paid_time(end.at, progress_.jobs().count(end.at).open() > 0);
   }
 
   ComputeSpeed host_speed(AgentId member) const { return estimate_.of({member, 1}).speed; }
@@ -560,6 +577,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
 
   void on_joined(const Event& event, const MemberJoined& joined) {
     joins_++;
+    managers_[event.agent] = joined.manager;
     placeless_.erase(event.agent);
     term_of(event) = std::max(term_of(event), joined.epoch.term);
     // A new root may not have heard of a removal. Then the member keeps its roles, which are not announced again.
@@ -576,6 +594,19 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   void on_left(const Event& event) {
     places_.leave(event.agent, event.time);
     placeless_.insert(event.agent);
+  }
+
+  /// Who reports to whom at the end, in the form of the option `chart`.
+  OrderedJson teams() const {
+    const AgentRange group = designer_->agents;
+    std::map<std::uint32_t, std::vector<std::uint32_t>> reports;
+    for (const auto& [member, manager] : managers_)
+      if (group.contains(member) && group.contains(manager) && in_office(member) && roles_.contains(member))
+        reports[group.rank(manager)].push_back(group.rank(member));
+
+    OrderedJson all = OrderedJson::array();
+    for (const auto& [manager, ranks] : reports) all.push_back({{"manager", manager}, {"reports", ranks}});
+    return all;
   }
 
   /// The live members without a role.
@@ -708,7 +739,8 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
                     {"predicted", value_of(job.predicted)}};
     if (const std::string_view reason = waste_.why_unbounded(id); job.predicted && !reason.empty()) {
       out["predicted"].erase("upper");
-      out["predicted"]["no_upper"] = reason;
+      out["predicted"]["no_upper"] =
+          pool_times_in(job.root_options) ? "workers start and stop under `elastic`" : reason;
     }
     std::vector<std::string> assumed;
     if (job.predicted)
@@ -835,9 +867,10 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     return out;
   }
 
-  /// The time in the measurement period in which the member was up, and had a worker's role or a task.
+  /// The time in the measurement period in which the member was up, and had a worker's role or a task. In an
+  /// elastic pool, it must have been on.
   Duration present(AgentId member, const RunEnd& end, TaskExecutions::Totals& totals) const {
-    std::vector<TimeWindow> periods = attendance_.periods(member);
+    std::vector<TimeWindow> periods = pool_.is_elastic(member) ? pool_.periods_on(member) : attendance_.periods(member);
     periods.insert(periods.end(), totals.periods[member].begin(), totals.periods[member].end());
     return executions_.time_up(member, std::move(periods), end);
   }
@@ -881,6 +914,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   JobProgress progress_;
   TaskExecutions executions_;
   HierarchyWaste waste_;
+  PoolLedger pool_;
   std::map<AgentId, RecordPtr> members_;  ///< with their profiles
   std::set<AgentId> off_;
   Attendance attendance_;
@@ -890,6 +924,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   PredictionMarks marks_;
   std::map<std::uint64_t, Job> jobs_;
   Places places_;
+  std::map<AgentId, AgentId> managers_;  ///< of each member, when it last took a place
   RecordPtr designed_;
   AgentId narrowed_by_ = kNobody;  ///< The last root that has halved the span.
   bool is_narrowed_ = false;       ///< The last design has that span.
@@ -917,6 +952,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   std::uint64_t role_changes_ = 0;
   std::uint64_t stale_ = 0;
   Subscription computations_;
+  Subscription demand_;
 };
 
 const bool registered = OutcomeCatalog::add<HierarchyOutcome>(

@@ -59,7 +59,8 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
       transit_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst),
       clocks_(deployment.estimate),
       scheduler_(make_scheduler(options, deployment)),
-      leadership_({deployment.group.agents.first, std::min(options.electors, deployment.group.agents.count)}),
+      leadership_({deployment.group.agents.first, std::min(options.electors, deployment.group.agents.count)},
+                  first_root(options, deployment)),
       tasks_({options_, profile_, leadership_, place_}, *scheduler_, deployment, *this),
       oversight_({options.detector, options.heartbeat, options.timeout, options.phi, true}, MemberTimer::kSilence),
       supervision_({options.supervision, options.restarts, options.period, options.backoff}),
@@ -78,6 +79,8 @@ void HierarchyMember::check(const Options& options, const Deployment& deployment
 }
 
 void HierarchyMember::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+  imply_defaults(options, [&](std::string_view option) { return derivation.given(option); });
+
   // The root's estimates do not include the auction, so sold tasks always seem to be late.
   if (!derivation.given("speculate") && sells_work(deployment.estimate, deployment.group)) options.speculate = false;
   // Calls are usually late because of a rate limit. A copy would wait for the same limit, and be paid for as well.
@@ -85,6 +88,7 @@ void HierarchyMember::derive(Options& options, const Deployment& deployment, Der
   // A task that has crashed its worker is late, and each copy would crash another before the loss is counted.
   if (!derivation.given("speculate") && options.worker_loss_limit) options.speculate = false;
 
+  derive_cores(options, deployment, derivation);
   derive_timers(options, deployment, derivation);
   if (options.caller) note_capped_backoff(*options.caller, derivation);
   options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many
@@ -163,6 +167,8 @@ void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
     case MemberTimer::kSilence: return on_silence(view, agent(key.id), out);
     case MemberTimer::kOrphan: return leave_place(view, "its manager is gone", out);
     case MemberTimer::kBackoff: return resume(view, key.id, out);
+    case MemberTimer::kStartUp:
+    case MemberTimer::kKeepAlive: return tasks_.on_pool_timer(view, key, out);
     default:
       if (elector_) elector_->on_timer(view, key, out);
   }

@@ -16,14 +16,21 @@ constexpr Duration kMoment = std::chrono::nanoseconds(1);
 
 void add_plan(Params<MemberOptions>& table) {
   using O = MemberOptions;
-  table.add("structure", &O::structure, "shape of the organisation")
+  table
+      .add("structure", &O::structure,
+           "shape of the organisation; by default `given` with a `chart`, and `flat` with `elastic` or `scheduler: "
+           "backfill`")
+      .add("chart", &O::chart,
+           "the teams of `structure: given`, which must form one tree of all members below member 0")
       .add("span", &O::span, "subordinates per manager; 0 chooses the best for `latency` and `message_cost`",
            {.most = 1'000'000})
       .add("staffing", &O::staffing,
            "use all members, which is the default, or the fewest whose predicted makespan meets the owners' "
            "`deadline`; the others are spares")
+      .add("elastic", &O::elastic, "start workers when tasks wait, and stop them when they have been idle")
       .add("scheduler", &O::scheduler,
-           "decides the order of tasks and their workers; by default `adaptive`, and `heft` for `structure: heft`")
+           "decides the order of tasks and their workers; by default `adaptive`, `heft` for `structure: heft`, and "
+           "`earliest_finish` with `elastic`")
       .add("rebalance", &O::rebalance,
            "move waiting tasks to idle workers, unless a static schedule has placed them. True by default; false keeps "
            "each task where the scheduler put it")
@@ -35,11 +42,13 @@ void add_plan(Params<MemberOptions>& table) {
            {.least = 1, .most = 999})
       .add("data", &O::data,
            "results above 4KiB go through the root, or directly to the worker that needs them, at no cost on one host")
-      .add("all_cores", &O::all_cores, "a worker runs one task on each core of its host, instead of one at a time")
+      .add("all_cores", &O::all_cores,
+           "a worker runs one task on each core of its host, instead of one at a time. By default false only if the "
+           "hosts are shared so that no agent has two cores, and no task needs several")
       .add("memory", &O::memory, "memory that each member has for the tasks that it runs at once; unlimited by default")
       .add("speculate", &O::speculate,
            "give a late task to a second worker as well; false by default with a `caller` or a `worker_loss_limit`, "
-           "and inside the layer `auctioned`")
+           "with `elastic` or `scheduler: backfill`, and inside the layer `auctioned`")
       .add("speculate_after", &O::speculate_after,
            "copy a task only once it is this late. By default there is no such wait, unless the derived `lease` "
            "allows for a queue of results at the root")
@@ -66,8 +75,9 @@ void add_plan(Params<MemberOptions>& table) {
       .add("lead_least", &O::lead_least, "minimum leadership ability of a manager", {.most = kAbilityMost})
       .add("resources", &O::resources, "number of resources that roles demand and agents have", {.most = 8})
       .add("window", &O::window,
-           "tasks that a subordinate is given at once, per worker in its branch, or per core with `all_cores`",
-           {.least = 1, .most = 1000})
+           "tasks that a subordinate is given at once, per core of the workers in its branch. By default enough to "
+           "cover the round trip to the root, and at least 2; 1 with `elastic` or `scheduler: backfill`",
+           {.least = 1, .most = kWindowMax})
       .add("retries", &O::retries, "times that the root retries a task before it reports the task as failed");
 }
 
@@ -246,6 +256,51 @@ std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group)
   return electors;
 }
 
+std::string_view scheduler_name(const MemberOptions& options) {
+  if (options.scheduler) return options.scheduler->chosen.name;
+  return default_scheduler(name(options.structure));
+}
+
+bool backfills(const MemberOptions& options) {
+  return scheduler_name(options) == SchedulerCatalog::built_in_name("backfill");
+}
+
+bool has_batch_queue(const MemberOptions& options) {
+  return backfills(options) || options.elastic.has_value();
+}
+
+bool has_fixed_shape(const MemberOptions& options) {
+  return options.structure == StructureKind::given || has_batch_queue(options);
+}
+
+void imply_defaults(MemberOptions& options, const std::function<bool(std::string_view)>& is_stated) {
+  if (options.elastic && !options.scheduler) {
+    Diagnostics none;
+    const std::string_view online = SchedulerCatalog::built_in_name("earliest_finish");
+    options.scheduler = SchedulerChoice{SchedulerCatalog::configure(online, Value::map(), none)};
+  }
+  if (has_batch_queue(options)) {
+    if (!is_stated("structure")) options.structure = StructureKind::flat;
+    if (!is_stated("window")) options.window = 1;
+    if (!is_stated("speculate")) options.speculate = false;
+  }
+  if (options.chart && !is_stated("structure")) options.structure = StructureKind::given;
+}
+
+AgentId first_root(const MemberOptions& options, const Deployment& deployment) {
+  const AgentRange group = deployment.group.agents;
+  if (options.structure == StructureKind::given) return group.first;
+  // A stated `machine` is the same for all. `options` cannot tell, because the engine fills in each agent's host.
+  const Value* stated = deployment.estimate.options(deployment.group.name, deployment.group.protocol);
+  if (stated && stated->find("machine") && stated->find("machine")->is_map()) return group.first;
+
+  const auto power = [&](AgentId elector) {
+    const AgentsEstimate host = deployment.estimate.of({elector, 1});
+    return static_cast<double>(host.speed.flops) * (options.all_cores ? host.host_cores : 1);
+  };
+  return std::ranges::min(electors_of(options, group), {}, power);
+}
+
 std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment) {
   if (options.scheduler) return options.scheduler->chosen.make(deployment);
   Diagnostics none;
@@ -259,8 +314,7 @@ std::string staffing_obstacle(const MemberOptions& options, const Deployment& de
   if (sells_work(deployment.estimate, deployment.group)) return "the layer `auctioned` leaves the work to contractors";
   if (options.data == DataPath::direct)
     return "these leave out that `data: direct` makes transfers share the workers' links";
-  const std::string_view scheduler =
-      options.scheduler ? options.scheduler->chosen.name : default_scheduler(name(options.structure));
+  const std::string_view scheduler = scheduler_name(options);
   if (scheduler == "adaptive" || scheduler == "earliest_finish") return {};
   return fmt::format("the scheduler `{}` may place tasks otherwise than the prediction assumes", scheduler);
 }
@@ -286,6 +340,66 @@ void check_staffing(const MemberOptions& options, const Deployment& deployment, 
   if (!has_owner)
     diagnostics.error(at, "`staffing: fewest` needs a deadline, and no `job_owner` submits jobs to this group",
                       "expected a group that runs `job_owner` with a `deadline`");
+}
+
+void check_chart(const MemberOptions& options, std::uint32_t members, const Value& written, Diagnostics& diagnostics) {
+  if (options.structure != StructureKind::given) return;
+  const auto at = [&](std::string_view key) { return written.find(key) ? written.find(key)->at : written.at; };
+  if (!options.chart) {
+    diagnostics.error(at("structure"), "`structure: given` needs a `chart`",
+                      "expected teams such as `chart: [{ manager: 0, reports: 1..3 }]`");
+  } else if (const std::string problem = chart_problem(*options.chart, members); !problem.empty()) {
+    diagnostics.error(at("chart"), "the `chart` " + problem,
+                      "expected one tree of all members of the group, with member 0 at the top");
+  }
+
+  if (options.span > 0)
+    diagnostics.error(at("span"), "`structure: given` takes its teams from the `chart`, so it has no `span`",
+                      "expected no `span`, or another `structure`");
+  if (options.staffing == StaffingPolicy::fewest)
+    diagnostics.error(at("staffing"), "`structure: given` has a place for every member, so it keeps no spares",
+                      "expected `staffing: all`, or another `structure`");
+}
+
+void check_batch_queue(const MemberOptions& options, std::uint32_t members, const Value& written,
+                       Diagnostics& diagnostics) {
+  if (!has_batch_queue(options)) return;
+  const auto at = [&](std::string_view key) { return written.find(key) ? written.find(key)->at : written.at; };
+  const std::string_view cause = options.elastic ? "`elastic`" : "`scheduler: backfill`";
+
+  const auto is_roots = [](const TeamSection& team) { return team.manager == 0; };
+  const bool is_charted = options.structure == StructureKind::given && options.chart;
+  if (is_charted ? !std::ranges::all_of(*options.chart, is_roots) : options.structure != StructureKind::flat)
+    diagnostics.error(at(is_charted ? "chart" : "structure"),
+                      fmt::format("{} keeps one queue at the root, so it allows no managers below it", cause),
+                      "expected `structure: flat`");
+  if (options.window > 1)
+    diagnostics.error(at("window"), fmt::format("{} assigns a task only when it can start", cause),
+                      "expected `window: 1`");
+  if (members < 2)
+    diagnostics.error(written.at, fmt::format("{} needs a worker besides the root", cause),
+                      "expected a `count` of at least 2");
+}
+
+void check_elastic(const MemberOptions& options, std::uint32_t members, const Value& written,
+                   Diagnostics& diagnostics) {
+  if (!options.elastic) return;
+  const auto at = [&](std::string_view key) { return written.find(key) ? written.find(key)->at : written.at; };
+  if (const std::string_view scheduler = scheduler_name(options); scheduler == "adaptive" || scheduler == "heft")
+    diagnostics.error(at("scheduler"),
+                      fmt::format("the scheduler `{}` plans with all workers, and `elastic` turns some off", scheduler),
+                      "expected `earliest_finish`, which is the default with `elastic`");
+  if (options.staffing == StaffingPolicy::fewest)
+    diagnostics.error(at("staffing"), "`staffing: fewest` and `elastic` both decide how many members work",
+                      "expected one of them");
+  if (options.roles.size() > 1)
+    diagnostics.error(at("roles"), fmt::format("`elastic` has one pool, and there are {} roles", options.roles.size()),
+                      "expected at most one role");
+  if (members > 1 && options.elastic->least >= members)
+    diagnostics.error(
+        at("elastic"),
+        fmt::format("`least` is {}, but the root has only {} workers", options.elastic->least, members - 1),
+        "expected less than the group's `count`");
 }
 
 void check_combinations(const MemberOptions& options, const Deployment& deployment, const Value& written,
@@ -316,19 +430,16 @@ void warn_about_options(const MemberOptions& options, const Deployment& deployme
   const bool flat = options.structure == StructureKind::flat || options.structure == StructureKind::heft;
   if (flat && options.span > 0 && options.span + 1 < members)
     derivation.warn(kNoEffect, "span", fmt::format("has no effect with `structure: {}`", name(options.structure)));
-  const AgentsEstimate hosts = deployment.estimate.of(deployment.group.agents);
-  if (options.machine) return;  // it replaces the cores of the host
-  if (options.all_cores && hosts.host_cores == 1)
-    derivation.no_effect("all_cores", "has no effect, because each host has one core");
-  if (!derivation.given("all_cores") && hosts.own_cores > 1 && !sells_work(deployment.estimate, deployment.group))
-    derivation.note(
-        "unused_cores", "all_cores",
-        fmt::format("is not set, so a worker runs one task at a time, although it has up to {} cores", hosts.own_cores),
-        {{"cores", hosts.own_cores}});
+  if (options.chart && options.structure != StructureKind::given)
+    derivation.no_effect("chart", fmt::format("has no effect with `structure: {}`", name(options.structure)));
+  if (has_fixed_shape(options) && options.overload > Duration() && options.overload != MemberOptions().overload)
+    derivation.no_effect("overload", "has no effect, because the root may not change this structure");
 }
 
-void check_member(const MemberOptions& options, const Deployment& deployment, const Value& written,
+void check_member(const MemberOptions& stated, const Deployment& deployment, const Value& written,
                   Diagnostics& diagnostics) {
+  MemberOptions options = stated;
+  imply_defaults(options, [&](std::string_view option) { return is_given(written, option); });
   const auto complain = [&](std::string_view key, std::string problem, std::string hint = {}) {
     const Value* value = written.find(key);
     diagnostics.error(value ? value->at : written.at, std::move(problem), std::move(hint));
@@ -336,6 +447,9 @@ void check_member(const MemberOptions& options, const Deployment& deployment, co
   const std::uint32_t members = deployment.group.agents.count;
   check_combinations(options, deployment, written, diagnostics);
   check_staffing(options, deployment, written, diagnostics);
+  check_chart(options, members, written, diagnostics);
+  check_batch_queue(options, members, written, diagnostics);
+  check_elastic(options, members, written, diagnostics);
   if (options.electors > members && written.find("electors"))
     complain("electors", fmt::format("{} electors in a group of {}", options.electors, members));
   if (options.roles.size() > 31) complain("roles", "more than 31 roles");

@@ -1,7 +1,9 @@
 // The options of a member of a hierarchy, and the rules of its parts that follow from them.
 #pragma once
 
+#include <functional>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "core/catalog.hpp"
@@ -9,8 +11,10 @@
 #include "protocols/hierarchy/member/oversight.hpp"
 #include "protocols/hierarchy/member/succession.hpp"
 #include "protocols/hierarchy/profile.hpp"
+#include "protocols/hierarchy/root/chart.hpp"
 #include "protocols/hierarchy/root/planning.hpp"
 #include "protocols/hierarchy/root/prediction.hpp"
+#include "protocols/hierarchy/team/detail/worker_pool.hpp"
 #include "protocols/hierarchy/team/supervision.hpp"
 #include "protocols/models/caller/caller_options.hpp"
 #include "words/hierarchy/scheduler.hpp"
@@ -49,6 +53,8 @@ struct Choices<FailurePolicy> {
   static constexpr std::pair<FailurePolicy, std::string_view> kNames[] = {{FailurePolicy::continue_job, "continue"},
                                                                           {FailurePolicy::stop_job, "stop_job"}};
 };
+
+inline constexpr std::uint32_t kWindowMax = 1000;
 
 struct MemberOptions {
   StructureKind structure = StructureKind::tree;
@@ -92,7 +98,7 @@ struct MemberOptions {
   bool pace = true;
   std::optional<SchedulerChoice> scheduler;
   DataPath data = DataPath::root;
-  bool all_cores = false;
+  bool all_cores = true;
   bool speculate = true;
   std::optional<ByteCount> memory{};
   std::optional<CallerOptions> caller{};
@@ -105,6 +111,8 @@ struct MemberOptions {
   std::optional<StaffingPolicy> staffing{};
   std::optional<FailurePolicy> on_failure{};
   std::optional<std::uint32_t> worker_loss_limit{};
+  std::optional<std::vector<TeamSection>> chart{};
+  std::optional<ElasticSection> elastic{};
   static const ParamTable& params();
 };
 
@@ -117,12 +125,24 @@ Profile own_profile(const MemberOptions& options, const Deployment& deployment);
 /// What the member believes of links: what it is told, or its own one's.
 Bandwidth bandwidth_of(const MemberOptions& options);
 std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group);
+/// The name of the scheduler that is written, or of the default for the structure.
+std::string_view scheduler_name(const MemberOptions& options);
+bool backfills(const MemberOptions& options);
+/// True if all tasks wait at the root until a worker can start them (team/team_batch.cpp).
+bool has_batch_queue(const MemberOptions& options);
+/// True if the root must not change the shape of the organisation, even for an overloaded manager.
+bool has_fixed_shape(const MemberOptions& options);
+/// The elector that starts as the root. A root computes nothing, so it is the first of those with the weakest host,
+/// unless the chart is given.
+AgentId first_root(const MemberOptions& options, const Deployment& deployment);
 /// The scheduler that is written, or the default for the structure.
 std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment);
 
+/// Sets the defaults that follow from other options, such as `structure: given` from a `chart`.
+void imply_defaults(MemberOptions& options, const std::function<bool(std::string_view)>& is_stated);
 /// Warns about options that have no effect beside others.
 void warn_about_options(const MemberOptions& options, const Deployment& deployment, Derivation& derivation);
-void check_member(const MemberOptions& options, const Deployment& deployment, const Value& written,
+void check_member(const MemberOptions& stated, const Deployment& deployment, const Value& written,
                   Diagnostics& diagnostics);
 
 }  // namespace conclave

@@ -13,7 +13,6 @@
 #include "protocols/hierarchy/root/owner_check.hpp"
 #include "protocols/hierarchy/sold_skills.hpp"
 #include "protocols/hierarchy/timers.hpp"
-#include "words/hierarchy/default_scheduler.hpp"
 
 namespace conclave {
 
@@ -22,6 +21,12 @@ namespace {
 /// The clock drift that a lease allows for, in thousandths: the default, or the declared drift if that is larger.
 std::uint32_t lease_drift(const ClockBounds& bounds) {
   return std::max(Succession::Rules{}.drift, static_cast<std::uint32_t>((bounds.drift_ppm + 999) / 1000));
+}
+
+PlanningRules planning_with_chart(const MemberOptions& options, AgentRange group) {
+  PlanningRules rules = planning_of(options);
+  if (options.structure == StructureKind::given) rules.chart = std::make_shared<const Chart>(*options.chart, group);
+  return rules;
 }
 
 }  // namespace
@@ -41,10 +46,10 @@ Elector::Elector(const Context& context, Scheduler& scheduler, const Deployment&
                    .drift = lease_drift(context.clocks.of(deployment.self)),
                    .ring = ring_of(leadership_.electors().count, options_.ring, Stream(deployment.seed, "ring"))},
                   electors_of(options_, deployment.group.agents), MemberTimer::kElection),
-      office_(planning_of(options_),
+      office_(planning_with_chart(options_, deployment.group.agents),
               {options_.latency, options_.message_cost, bandwidth_of(options_), options_.speed,
                options_.data == DataPath::direct, options_.all_cores,
-               prediction_limits(options_, deployment, scheduler.chooses())},
+               prediction_limits(options_, deployment, scheduler.chooses() || has_batch_queue(options_))},
               options_.retries, &scheduler, options_.job_order),
       reorganiser_({options_, place_, tasks_.team(), context.send_queue, leadership_, office_}, member),
       audit_({leadership_, place_, tasks_.team(), context.clocks},
@@ -52,9 +57,7 @@ Elector::Elector(const Context& context, Scheduler& scheduler, const Deployment&
   CONCLAVE_ASSERT(leadership_.is_elector(deployment.self));
   office_.set_network({deployment.estimate, deployment.group.agents, deployment.self});
 
-  const std::string_view scheduler_name =
-      options_.scheduler ? options_.scheduler->chosen.name : default_scheduler(name(options_.structure));
-  if (scheduler_name == "adaptive") office_.allow_plan_previews();
+  if (scheduler_name(options_) == "adaptive") office_.allow_plan_previews();
   // Such a limit expects tasks that crash their workers, and a hierarchy ends with the majority of its electors.
   if (options_.worker_loss_limit) office_.hold_in_reserve(leadership_.electors());
 
@@ -74,8 +77,11 @@ void Elector::open_registration(const View& view, Outbox& out) {
 
 void Elector::start(const View& view, bool late, Outbox& out) {
   const bool is_first = view.self == leadership_.root();
+  // The first root has its term of round 1. An elector of a lower rank that never hears of it must still outrank it.
+  const std::uint32_t first_rank = leadership_.electors().rank(leadership_.root());
+  if (first_rank > 0) succession_.skip_first_round();
   if (is_first && !late) {
-    leadership_.take_over(view.self, {succession_.electors().size(), 1});  // round 1 of the elector of rank 0
+    leadership_.take_over(view.self, {succession_.electors().size() + first_rank, 1});
     lease_.begin(view, succession_.electors());
     return renew_lease(view, out);
   }
