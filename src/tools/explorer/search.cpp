@@ -475,14 +475,14 @@ class Search {
   const SearchControl& control_;
   SearchState state_;
   Corpus corpus_;
-  const std::uint64_t executed_before_;  ///< the schedules of all earlier calls
-  const std::uint64_t limit_;            ///< the most schedules of all calls together
-  std::uint64_t singles_ = 0;        ///< the length of the list of single deviations
-  std::uint64_t budget_needed_ = 1;  ///< see SearchResult::budget
+  const std::uint64_t executed_before_;    ///< the schedules of all earlier calls
+  const std::uint64_t limit_;              ///< the most schedules of all calls together
+  std::uint64_t singles_ = 0;              ///< the length of the list of single deviations
+  std::uint64_t budget_needed_ = 1;        ///< see SearchResult::budget
   std::optional<SearchState> before_cut_;  ///< see cut_short()
-  bool has_begun_ = false;       ///< the empty schedule has been executed
-  bool was_stopped_ = false;     ///< the time limit or an interrupt has ended the last generation
-  bool ran_generation_ = false;  ///< this call has run a generation
+  bool has_begun_ = false;                 ///< the empty schedule has been executed
+  bool was_stopped_ = false;               ///< the time limit or an interrupt has ended the last generation
+  bool ran_generation_ = false;            ///< this call has run a generation
   SearchResult result_;
 };
 

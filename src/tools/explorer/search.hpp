@@ -24,7 +24,7 @@ namespace conclave {
 struct SearchOptions {
   SearchMethod method = SearchMethod::all;
   std::uint64_t schedules = 1'000'000;  ///< in addition to those of `known`
-  bool has_views = false;  ///< see Survey
+  bool has_views = false;               ///< see Survey
   std::uint64_t seed = 1;
   unsigned jobs = 1;
   const SearchState* known = nullptr;  ///< a saved state to resume from, or null

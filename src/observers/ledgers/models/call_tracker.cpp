@@ -13,8 +13,8 @@ namespace conclave {
 bool is_tracked_record(const RecordType& kind) {
   return is_kind_among<CallSent, CallEnded, CallAdmitted, CallClosed, CallRefused, CallStreamed, ConversationBegan,
                        ConversationEnded, ConversationPaused, ProviderStarted, AnswerGiven, ReviewGiven, ReviewInverted,
-                       ResultWanted, ResultAccepted, ResultAbandoned, TaskCompleted, PlaceholderCounted,
-                       FaultInjected>(kind);
+                       ResultWanted, ResultAccepted, ResultAbandoned, TaskCompleted, PlaceholderCounted, FaultInjected>(
+      kind);
 }
 
 void CallTracker::observe(const Event& event) {

@@ -284,8 +284,8 @@ void print_streamed_report(const Report& report, std::istream& outcome, Output& 
   out.write("}\n");
 }
 
-RunProvenance write_inputs(const Scenario& scenario, const Value& resolved, const RunFolder& folder,
-                           bool copies_data, Advisories& advisories) {
+RunProvenance write_inputs(const Scenario& scenario, const Value& resolved, const RunFolder& folder, bool copies_data,
+                           Advisories& advisories) {
   const StoredScenario stored(scenario, resolved, folder.target(), copies_data);
   stored.write_copies(folder.path());
   write_file(folder.path() / "scenario.yaml", stored.text());

@@ -15,11 +15,11 @@ namespace conclave {
 
 /// What the trace tells of one fault.
 struct TracedEffects {
-  std::uint64_t stopped = 0;     ///< The agents that the fault took down at least once.
-  std::uint64_t lost = 0;        ///< The messages that were dropped, or that reached a crashed agent.
-  std::uint64_t delivered = 0;   ///< The copies that arrived although the fault acted on them.
-  std::uint64_t duplicates = 0;  ///< The further copies of a message among `delivered`.
-  std::uint64_t reports = 0;     ///< The records in which a behaviour reports an action.
+  std::uint64_t stopped = 0;       ///< The agents that the fault took down at least once.
+  std::uint64_t lost = 0;          ///< The messages that were dropped, or that reached a crashed agent.
+  std::uint64_t delivered = 0;     ///< The copies that arrived although the fault acted on them.
+  std::uint64_t duplicates = 0;    ///< The further copies of a message among `delivered`.
+  std::uint64_t reports = 0;       ///< The records in which a behaviour reports an action.
   std::uint64_t lost_jointly = 0;  ///< The messages that this outage or a simultaneous one has dropped.
   /// The longest transfer while a link fault was in force. The trace does not say which links it has crossed.
   std::int64_t longest_transfer_ns = 0;

@@ -566,7 +566,7 @@ ReportPage report_of_run(const RunResults& run) {
   Json about = results_json(run);
   about["of"] = "run";
   about["seed"] = json_line(about["verdict"].value("seed", Json()));  // A number in JavaScript has only 53 bits.
-  Diagnostics none;  // it has been read before
+  Diagnostics none;                                                   // it has been read before
   const Value resolved = parse_yaml(about["scenario"].get_ref<const std::string&>(), none).value_or(Value());
   const std::optional<CausalTrace> trace = trace_of(run);
   const ExplainedRun explained = explain_run(about["verdict"], about["scenario"], trace ? &*trace : nullptr);

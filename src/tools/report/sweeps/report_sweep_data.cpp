@@ -563,9 +563,9 @@ class SweepPages {
   std::size_t points_ = 0;
   SweepTable table_;
   PointStatistics statistics_;
-  std::set<std::string> step_times_;           ///< the metrics that are the starts of the steps of a time series
-  bool has_default_metrics_ = false;           ///< the named metrics are the main figures, because a sweep lists none
-  std::map<std::string, Json> latency_parts_;  ///< The declarations of the metrics that are parts of a latency.
+  std::set<std::string> step_times_;             ///< the metrics that are the starts of the steps of a time series
+  bool has_default_metrics_ = false;             ///< the named metrics are the main figures, because a sweep lists none
+  std::map<std::string, Json> latency_parts_;    ///< The declarations of the metrics that are parts of a latency.
   std::map<std::string, MetricSamples> totals_;  ///< The sum of the parts of each latency, by its name.
   ValueKeys value_keys_;
   std::map<std::pair<std::string, std::string>, std::string> spellings_;  ///< Its keys are pairs of a path and a key.
