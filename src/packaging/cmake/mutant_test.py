@@ -1,6 +1,8 @@
 """A mutant must fail the check that its card names, and the unmutated program must pass the same scenario.
 
 mutant_test.py MUTANT UNMUTATED SCENARIO CHECKER
+
+The CHECKER `expect` stands for the values that the scenario expects.
 """
 
 import json
@@ -47,7 +49,7 @@ def main(mutant, unmutated, scenario, checker):
     assert decided, "the unmutated program decides nothing here, so that its checks say nothing"
     print(f"{mutant} on {scenario}:")
     code, failed, _ = run(mutant, scenario)
-    assert code == 1 and checker in failed, f"the mutant should fail {checker}"
+    assert checker in failed and (code == 1 or checker == "expect"), f"the mutant should fail {checker}"
 
 
 main(*sys.argv[1:])

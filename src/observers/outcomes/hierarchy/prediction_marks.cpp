@@ -9,6 +9,7 @@
 #include "core/groups/group_stack.hpp"
 #include "core/units.hpp"
 #include "observers/ledgers/hierarchy/pool_ledger.hpp"
+#include "words/hierarchy/default_scheduler.hpp"
 #include "words/hierarchy/scheduler.hpp"
 #include "words/hierarchy/task_events.hpp"
 
@@ -26,7 +27,7 @@ bool misses_prediction(Duration makespan, Duration predicted) {
 std::vector<PredictionMark> known_omissions(const PredictionMarks::PredictedJob& job) {
   std::vector<PredictionMark> marks;
   const bool backfills =
-      option_in<std::string>(job.member_options, "scheduler") == SchedulerCatalog::built_in_name("backfill");
+      option_in<std::string>(job.member_options, "scheduler") == SchedulerCatalog::built_in_name(kBackfillScheduler);
   if (backfills)
     marks.push_back({"without backfilling", "tasks start in the order of the queue, and none is backfilled"});
   const bool is_elastic = pool_times_in(job.member_options).has_value();

@@ -262,7 +262,7 @@ std::string_view scheduler_name(const MemberOptions& options) {
 }
 
 bool backfills(const MemberOptions& options) {
-  return scheduler_name(options) == SchedulerCatalog::built_in_name("backfill");
+  return scheduler_name(options) == SchedulerCatalog::built_in_name(kBackfillScheduler);
 }
 
 bool has_batch_queue(const MemberOptions& options) {
