@@ -136,7 +136,8 @@ class Workflow(CliTest):
         self.assertIn("`cores` in the file are not used, because the members have `all_cores: false`", self.notes)
         self.assertEqual([2, 4, 6, 8], self.four_tasks({"coreCount": 4}, member[:-1] + "={}"))
         self.assertEqual([2, 2, 4, 4], self.four_tasks({"coreCount": 4}, member[:-1] + "={}", "platform.star.cores=2"))
-        self.assertIn("the scenario gives the hosts no `cores: 4`", self.notes)
+        self.assertIn("the hosts have fewer than 4 cores", self.notes)
+        self.assertEqual("pass", self.run_json("run/scenario.yaml", "--out", "again")["verdict"])
         self.assertEqual([2, 2, 4, 4], self.four_tasks({"memoryInBytes": 3e9}, member + "memory=8GB"))
         self.assertEqual([8, 6, 4, 2], self.four_tasks(lambda i: {"coreCount": 4, "priority": i - 2}))
         machine = {"nodeName": "fast", "cpu": {"speedInMHz": 2500}}

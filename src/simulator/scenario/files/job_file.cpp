@@ -96,13 +96,15 @@ bool has_memory_limit(const Value* members) {
   return member_option(members, "memory") || (profiles && std::ranges::any_of(profiles->items, has_memory));
 }
 
-/// The cores of the members' hosts, as far as the scenario itself states them.
-std::uint32_t stated_cores(const Value* members, const Value& document) {
+/// The cores of the members' hosts. Returns nothing for a platform file, which only the engine reads.
+std::optional<std::uint32_t> stated_cores(const Value* members, const Value& document) {
   const Value* host = member_option(members, "machine");
   const Value* platform = document.find("platform");
-  if (!host && platform && platform->is_map())
+  if (!host && platform) {
+    if (!platform->is_map() || platform->find("file")) return std::nullopt;
     for (const Value::Entry& kind : platform->entries)
       if (kind.value.is_map() && kind.value.find("cores")) host = &kind.value;
+  }
   return option_in<std::uint32_t>(host, "cores").value_or(1);
 }
 
@@ -126,14 +128,12 @@ UsedNeeds choose_needs(Workflow& workflow, const Value& job, const Value* member
   const Value* options = members ? members->find(protocol_of(*members)) : nullptr;
   const auto [lowest, highest] = std::ranges::minmax_element(tasks, {}, &WorkflowTask::priority);
   const auto widest = std::ranges::max_element(tasks, {}, &WorkflowTask::cores)->cores;
-  const std::optional<bool> all_cores = option_in<bool>(options, "all_cores");
-  const std::string lack = all_cores ? "the members have `all_cores: false`"
-                                     : fmt::format(
-                                           "the scenario gives the hosts no `cores: {}`, and the members no "
-                                           "`all_cores: true`",
-                                           widest);
+  // A run's folder states the default of `all_cores`, so a stated `true` must mean the same.
+  const bool all_cores = option_in<bool>(options, "all_cores").value_or(true);
+  const std::string lack =
+      all_cores ? fmt::format("the hosts have fewer than {} cores", widest) : "the members have `all_cores: false`";
   UsedNeeds used;
-  used.cores = is_used("cores", widest > 1, all_cores.value_or(stated_cores(members, document) >= widest),
+  used.cores = is_used("cores", widest > 1, all_cores && stated_cores(members, document).value_or(widest) >= widest,
                        lack + "; each task takes its run time on one core");
   used.memory =
       is_used("memory", std::ranges::any_of(tasks, [](const WorkflowTask& task) { return task.memory_bytes > 0; }),
