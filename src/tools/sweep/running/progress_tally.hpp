@@ -40,7 +40,7 @@ class ProgressTally {
  private:
   struct PointRuns {
     std::uint64_t count = 0;
-    std::size_t met = 0;                                    ///< the runs that meet the target of the plan's `limit`
+    std::size_t met = 0;                                      ///< the runs that meet the target of the plan's `limit`
     std::map<std::uint64_t, std::optional<RunValue>> values;  ///< the stop rule's metric, by repetition
     mutable std::optional<bool> is_settled;  ///< The stop rule's answer is kept, because it may resample the runs.
   };

@@ -31,9 +31,9 @@ class MetricSamples {
   std::string name;
   std::string label;
   std::string unit;
-  bool share = false;   ///< shown as a percentage
-  bool binary = false;  ///< by its definition, each run has 0 or 100%
-  bool median = false;  ///< summarised by the median over seeds instead of the mean
+  bool share = false;             ///< shown as a percentage
+  bool binary = false;            ///< by its definition, each run has 0 or 100%
+  bool median = false;            ///< summarised by the median over seeds instead of the mean
   bool takes_percentile = false;  ///< See takes_latency_percentile().
   MetricShape shape = MetricShape::number;
   std::string entry_of;  ///< for `NAME[3]`, the declared metric NAME
