@@ -134,11 +134,13 @@ references:
 
     def test_a_unit_is_converted_or_refused(self):
         size, time, rate = "metrics.bytes_sent", "performance.latency_ns.p50", "performance.completed_per_s"
-        flow = "metrics.bytes_sent / sim_time_s"
+        flow, share, count = "metrics.bytes_sent / sim_time_s", "performance.completed_share", "metrics.messages_sent"
         converted = [(size, "bit", 8), (size, "kbit", 8e-3), (size, "bytes", 1), (size, "kB/request", 1e-3),
                      (time, "msec", 1e-6), (flow, "MBps", 1e-6), (flow, "Mibps", 8 / 2**20), (flow, "kbit/min", 0.48),
-                     (rate, "kops/s", 1e-3), (rate, "kTPS", 1e-3), (rate, "req/s", 1), (rate, "votes/s", 1), (rate, "Hz", 1)]
-        metrics = {path: path for path in (size, time, rate, flow)}
+                     (rate, "kops/s", 1e-3), (rate, "kTPS", 1e-3), (rate, "req/s", 1), (rate, "votes/s", 1), (rate, "Hz", 1),
+                     (rate, "kHz", 1e-3), (rate, "requests per minute", 60), (rate, "IOPS", 1), (size, "bytes per request", 1),
+                     (share, "percent", 100)]
+        metrics = {path: path for path in (size, time, rate, flow, share)}
         metrics |= {f"{path} in {unit}": {"path": path, "unit": unit} for path, unit, _ in converted}
         self.assertNotIn("renames", self.study(SCENARIO + f"metrics: {json.dumps(metrics)}").stderr)
         values = {row["metric"]: row["estimate"] for row in self.status()["estimates"]}
@@ -146,7 +148,8 @@ references:
             self.assertAlmostEqual(1, values[f"{path} in {unit}"] / values[path] / factor, msg=unit)
 
         refused = [(size, "ms"), (size, "kb"), (size, "packets"), (time, "ticks"), (time, "%"), (flow, "baud"), (rate, "MBps"),
-                   ("metrics.messages_sent", "ms"), ("verdict", "kB")]
+                   (rate, "req/ms"), (rate, "requests/day"), (rate, "requests"), ("verdict", "kB"),
+                   (count, "ms"), (count, "messages/s"), (count, "Hz"), (count, "kmsg")]
         metrics = {f"{path} in {unit}": {"path": path, "unit": unit} for path, unit in refused}
         self.write("sweep.yaml", SCENARIO + f"metrics: {json.dumps(metrics)}")
         errors = self.run_sweep(code=USAGE).stderr

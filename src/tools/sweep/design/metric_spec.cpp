@@ -11,6 +11,7 @@
 #include "core/options/quantity.hpp"
 #include "core/results/result_units.hpp"
 #include "core/text/join_text.hpp"
+#include "simulator/import/tables/sheet_units.hpp"
 #include "simulator/scenario/expectations/known_results.hpp"
 #include "simulator/scenario/scenario.hpp"
 #include "tools/sweep/design/unit_conversion.hpp"
@@ -80,43 +81,61 @@ bool is_built_in_number(const MetricSpec& metric) {
   return !metric.arithmetic && look_up_result(metric.path).shape == ResultLookup::Shape::number;
 }
 
-/// The figures of a built-in summary `latency` are in nanoseconds, although their paths do not say so.
+/// The figures of a built-in summary `latency` are in nanoseconds, and `per_second` is a rate, although their paths do
+/// not end in the usual way.
 std::string unit_in_results(const MetricSpec& metric) {
+  if (metric.path.ends_with(".per_second") && is_built_in_number(metric)) return "1/s";
   const bool is_latency = metric.path.find(".latency.") != std::string::npos && !metric.path.ends_with(".count");
   return is_latency && metric.shape == MetricShape::number && is_built_in_number(metric) ? "ns" : metric.unit;
+}
+
+/// Whether the unit says more than what a plain number counts, as `ms`, `messages/s` and `kops` do.
+bool is_more_than_a_count(const std::string& unit) {
+  const std::string spelled = standard_rate_unit(unit);
+  const std::size_t slash = spelled.find('/');
+  return is_physical_unit(unit) || counting_factor(spelled.substr(0, slash)).value_or(1) != 1 ||
+         (slash != std::string::npos && is_physical_unit(spelled.substr(slash + 1)));
+}
+
+/// Whether a unit to which a rate cannot be converted would misstate it, as `requests` and `requests/day` would. Any
+/// other word, such as `IOPS`, is only a label.
+bool misstates_a_rate(const std::string& unit) {
+  return counting_factor(unit) || standard_rate_unit(unit).find('/') != std::string::npos;
 }
 
 /// Converts the values if both units are known, and refuses a unit to which they cannot be converted. The unit of a
 /// user's result without a unit in its name is not known. Neither is that of arithmetic with a plain factor, which may
 /// be a conversion by hand.
 void apply_metric_unit(MetricSpec& metric, const Value& written, Diagnostics& diagnostics) {
-  const std::string& unit = written.text;
+  const std::string unit = standard_unit(QuantityKind::probability, written.text).value_or(written.text);
   const std::string known = unit_in_results(metric);
   metric.unit = unit;
   const std::optional<double> factor = unit_factor(known, unit);
   const auto is_own = [](const std::string& path) {
     return look_up_result(path).shape == ResultLookup::Shape::unknown;
   };
+  const bool by_hand = metric.arithmetic && metric.arithmetic->has_plain_factor();
   if (known == unit) return;
 
-  if (known == "1" && is_physical_unit(unit) && is_built_in_number(metric)) {
+  if (known == "1" && is_more_than_a_count(unit) && is_built_in_number(metric)) {
     diagnostics.error(written.at,
                       fmt::format("`{}` is a plain number, which cannot be converted to `{}`", metric.name, unit),
-                      "remove `unit`, or name what it counts, as in `unit: messages`");
+                      "name what it counts, as in `unit: messages`, or divide it, as in `PATH / sim_time_s` or "
+                      "`PATH / 1000`");
     return;
   }
   if (factor == 1.0 || (known == "1" && !factor)) return;
 
   if (!factor) {
-    if (has_dimension(unit) || unit == "%" || is_physical_unit(known) || is_physical_unit(unit))
+    if (has_dimension(unit) || unit == "%" || is_physical_unit(known) || is_physical_unit(unit) ||
+        (!by_hand && misstates_a_rate(unit)))
       diagnostics.error(written.at,
                         fmt::format("`{}` is in {}, which cannot be converted to `{}`", metric.name, known, unit),
                         "expected a unit of the same kind, such as `ms` for a time, `kB` or `kbit` for a size, or "
-                        "`requests/s` for a rate");
+                        "`requests/s`, `/min` or `/h` for a rate");
     return;
   }
 
-  const bool by_hand = metric.arithmetic && metric.arithmetic->has_plain_factor();
   const bool unknown =
       known == "1" && metric.shape != MetricShape::verdict && std::ranges::any_of(metric.paths(), is_own);
   if (!by_hand && !unknown && metric.shape != MetricShape::histogram) {

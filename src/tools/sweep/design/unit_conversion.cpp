@@ -2,6 +2,7 @@
 
 #include <map>
 #include <set>
+#include <string_view>
 
 #include "simulator/import/tables/cell_text.hpp"
 #include "simulator/import/tables/sheet_units.hpp"
@@ -16,8 +17,19 @@ std::optional<Quantity> one_of_unit(const std::string& unit) {
                         (unit == "µs" ? "us" : unit.substr(unit.find('/') == std::string::npos ? 0 : unit.find('/'))));
 }
 
+/// Spells `requests per minute` as `requests/minute`, and `kHz` as `k/s`.
+std::string unit_as_fraction(std::string unit) {
+  constexpr std::string_view kPer = " per ", kHertz = "Hz";
+  if (const std::size_t per = unit.find(kPer); per != std::string::npos) return unit.replace(per, kPer.size(), "/");
+  if (!unit.ends_with(kHertz)) return unit;
+
+  const std::string prefix = unit.substr(0, unit.size() - kHertz.size());
+  return counting_factor(prefix) ? prefix + "/s" : unit;
+}
+
 /// Removes the denominator of a unit such as `kB/request`, which does not change the value.
-std::string without_counted_thing(const std::string& unit) {
+std::string without_counted_thing(const std::string& written) {
+  const std::string unit = unit_as_fraction(written);
   const std::size_t slash = unit.find('/');
   return slash != std::string::npos && counting_factor(unit.substr(slash + 1)) == 1.0 ? unit.substr(0, slash) : unit;
 }
@@ -86,7 +98,8 @@ std::optional<double> counting_factor(const std::string& word) {
   return std::nullopt;
 }
 
-std::string standard_rate_unit(const std::string& unit) {
+std::string standard_rate_unit(const std::string& written) {
+  const std::string unit = unit_as_fraction(written);
   const std::size_t slash = unit.find('/');
   if (slash == std::string::npos) {
     static const std::map<std::string, std::string> kAbbreviations{
