@@ -93,6 +93,12 @@ class Percentiles(Estimates):
             means = conclave.mean_ci(conclave.load_sweep(self.folder / "results/sweep.sqlite"), "requests", "p99")
         self.assertEqual([True, False], list(means["mean"].isna()))
 
+    def test_a_reason_says_if_it_is_the_baseline_that_has_too_few_units(self) -> None:
+        self.study("designs: { short: {}, long: { agents.a.workload.requests: 200 } }\nrepetitions: 3\n" + P99)
+        long = self.estimates("p99")[1]
+        self.assertEqual((600, "the baseline has too few units: the runs have 30, and a p99 needs 500"),
+                         (long["units"], long["reason"]))
+
     def test_the_stop_rule_uses_the_same_estimate(self) -> None:
         rule = "repetitions: 2\nuntil: { metric: p99, rel_ci: %s, max: 400 }\n" + P99
         for share in (0.15, 0.4):  # The second rule hides runs that the first has done.

@@ -129,6 +129,12 @@ double resampling_reach(std::size_t runs, std::uint64_t degrees, double confiden
   return student_quantile(degrees, confidence) * std::sqrt(count / (count - 1));
 }
 
+/// The reason stands beside the units of the compared point, so it must say whose units it counts.
+PointEstimate absence_in_baseline(PointEstimate baseline) {
+  baseline.absence.insert(0, "the baseline has ");
+  return baseline;
+}
+
 PointEstimate with_resampled_interval(ResampledPercentile resampled, double confidence) {
   PointEstimate estimate = std::move(resampled.estimate);
   if (resampled.resamples.empty()) return estimate;
@@ -163,7 +169,7 @@ PointEstimate pooled_difference(const std::vector<RunValue>& runs, const std::ve
   ResampledPercentile own = resampled_percentile(runs);
   const ResampledPercentile other = resampled_percentile(baseline);
   if (own.estimate.values == 0) return own.estimate;
-  if (other.estimate.values == 0) return other.estimate;
+  if (other.estimate.values == 0) return absence_in_baseline(other.estimate);
 
   own.estimate.mean -= other.estimate.mean;
   own.degrees = std::min(own.degrees, other.degrees);
@@ -175,7 +181,7 @@ PointEstimate pooled_change(const std::vector<RunValue>& runs, const std::vector
   CONCLAVE_ASSERT(runs.size() == baseline.size());
   const ResampledPercentile own = resampled_percentile(runs), other = resampled_percentile(baseline);
   if (own.estimate.values == 0) return own.estimate;
-  if (other.estimate.values == 0) return other.estimate;
+  if (other.estimate.values == 0) return absence_in_baseline(other.estimate);
 
   const double reach = resampling_reach(runs.size(), std::min(own.degrees, other.degrees), kIntervalConfidence);
   return fieller_change(runs.size(), {own.estimate.mean, own.resamples}, {other.estimate.mean, other.resamples}, reach);
