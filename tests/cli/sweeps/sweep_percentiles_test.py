@@ -141,6 +141,19 @@ class Percentiles(Estimates):
             self.assertAlmostEqual(first["estimate"], means["mean"][0])
 
 
+class PointsWithoutValues(Estimates):
+    def test_the_summary_has_a_row_with_the_reason(self) -> None:
+        self.study('designs: { cut: { "faults[+]": { link: loss, probability: 100% } }, whole: {}, later: { stop_at: 9s } }\n'
+                   "repetitions: 2\nmetrics: { latency: performance.latency_ns.mean }", "--where", "design != later")
+        expected = [("cut", False, "no run has the metric"), ("whole", True, "the baseline has no value for these seeds"),
+                    ("later", False, "no run is done, or none is selected")]
+        self.assertEqual(expected, [(row["design"], bool(row["estimate"]), row["reason"]) for row in self.rows("--summary")])
+        self.assertEqual([reason for *_, reason in expected], [row["reason"] for row in self.estimates("latency")])
+
+        (alone,) = self.rows("--summary", "--where", "design = cut")
+        self.assertEqual(("latency", "2", "0"), (alone["metric"], alone["runs"], alone["values"]))
+
+
 class Changes(Estimates):
     def test_the_interval_holds_the_changes_that_a_paired_t_test_accepts(self) -> None:
         said = self.study(DESIGNS + "repetitions: 6\nmetrics: { latency: performance.latency_ns.mean }")

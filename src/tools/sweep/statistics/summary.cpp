@@ -5,6 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "core/text/json.hpp"
+
 namespace conclave {
 
 namespace {
@@ -37,6 +39,32 @@ void put_references(SummaryJson& row, const SweepPlan& plan, const Point& point,
     const std::optional<double> deviation = relative_deviation(estimate.mean, *expected);
     if (estimate.values > 0 && deviation) row[deviation_key] = *deviation;
   }
+}
+
+/// The numbers that the sweep file names, but that none of the summarised runs has. Their units are not known.
+std::vector<MetricSamples> metrics_without_values(const SweepPlan& plan,
+                                                  const std::vector<const MetricSamples*>& present) {
+  std::vector<MetricSamples> absent;
+  if (plan.presentation.empty()) return absent;
+
+  const auto presentation = parse_json<SummaryJson>(plan.presentation);
+  for (const SummaryJson& each : presentation.at("metrics")) {
+    const std::string name = each.at("name");
+    const MetricShape shape = metric_shape_named(each.value("shape", ""));
+    const auto has_values = [&](const MetricSamples* metric) {
+      return metric->name == name || metric->entry_of == name;
+    };
+    const bool is_number = shape == MetricShape::number || shape == MetricShape::verdict;
+    if (is_number && !each.value("optional", false) && std::ranges::none_of(present, has_values))
+      absent.emplace_back().name = name;
+  }
+  return absent;
+}
+
+/// Why a point has no value of a metric.
+const char* reason_without_values(const PointCaveats& caveats) {
+  if (caveats.runs == 0) return "no run is done, or none is selected";
+  return caveats.with_results == 0 ? "no run has results" : "no run has the metric";
 }
 
 }  // namespace
@@ -112,18 +140,25 @@ SweepSummary::SweepSummary(const Store& store, const SweepPlan& its_plan, const 
 SummaryJson SweepSummary::estimates_json(bool all) const {
   SummaryJson rows = SummaryJson::array();
   const std::map<std::size_t, std::size_t> baselines = baseline_points(plan, points);
-  const std::vector<const MetricSamples*> metrics = statistics.metrics(all);
+  std::vector<const MetricSamples*> metrics = statistics.metrics(all);
+  const std::vector<MetricSamples> absent = metrics_without_values(plan, metrics);
+  for (const MetricSamples& metric : absent) metrics.push_back(&metric);
+
   for (const std::size_t point : points) {
     const auto baseline = baselines.find(point);
     const PointCaveats caveats = statistics.caveats(point);
+    if (plan.limit && caveats.runs == 0) continue;  // A search tries only a few of its candidates.
+
     for (const MetricSamples* metric : metrics) {
       const PointEstimate estimate = metric->at(point);
-      if (metric->runs_at(point) == 0) continue;
+      const bool has_values = metric->runs_at(point) > 0;
+      if (!has_values && !metric->entry_of.empty()) continue;  // The points' series differ in their entries.
+
       SummaryJson row{{"point", point},
                       {"parameters", parameter_values_json(plan.points[point])},
                       {"metric", metric->name},
-                      {"unit", metric->unit},
-                      {"summary", name_of(metric->summary_at(point))},
+                      {"unit", metric->unit.empty() ? SummaryJson() : SummaryJson(metric->unit)},
+                      {"summary", has_values ? SummaryJson(name_of(metric->summary_at(point))) : SummaryJson()},
                       {"runs", caveats.runs},
                       {"failed", caveats.failed},
                       {"incomplete", caveats.incomplete},
@@ -139,7 +174,9 @@ SummaryJson SweepSummary::estimates_json(bool all) const {
       const PointEstimate change = compared ? metric->change(point, baseline->second) : PointEstimate();
       put_estimate(row, "change", "change_", change);
 
-      const std::string& absence = estimate.absence.empty() ? change.absence : estimate.absence;
+      std::string absence = has_values ? estimate.absence : reason_without_values(caveats);
+      if (absence.empty()) absence = change.absence;
+      if (absence.empty() && compared && paired.values == 0) absence = "the baseline has no value for these seeds";
       row["units"] = estimate.units > 0 ? SummaryJson(estimate.units) : SummaryJson();
       row["reason"] = absence.empty() ? SummaryJson() : SummaryJson(absence);
       put_references(row, plan, plan.points[point], metric->name, estimate);
