@@ -103,7 +103,8 @@ class References(Paper):
         sweep = DELAYS + "references: { delay: { model: { small: 10 * latency, large: 20 * latency }, own: { large: 1ms } } }"
         self.assertEqual(3, len(self.drawn_formulas(sweep)[0]))
         self.assertRegex(self.run_sweep().stdout,
-                         r"small .*\n +model +10 \S+ +50 .*\n +large .*\n +difference .*\n +change .*\n +model +20 \S+ +100 .*\n +own ")
+                         r"small .*\n +model +10 \S+ +50 .*\n +large .*\n +difference .*\n +change .*\n"
+                         r" +model +20 \S+ +100 .*\n +own ")
         self.assertIn("did you mean `small`", self.study(sweep.replace("model: { small", "model: { smal"), USAGE).stderr)
 
     def test_formulas_have_powers_and_exponentials(self):
