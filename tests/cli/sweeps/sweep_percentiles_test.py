@@ -93,6 +93,12 @@ class Percentiles(Estimates):
             means = conclave.mean_ci(conclave.load_sweep(self.folder / "results/sweep.sqlite"), "requests", "p99")
         self.assertEqual([True, False], list(means["mean"].isna()))
 
+    def test_a_reason_says_if_it_is_the_baseline_that_has_too_few_units(self) -> None:
+        self.study("designs: { short: {}, long: { agents.a.workload.requests: 200 } }\nrepetitions: 3\n" + P99)
+        long = self.estimates("p99")[1]
+        self.assertEqual((600, "the baseline has too few units: the runs have 30, and a p99 needs 500"),
+                         (long["units"], long["reason"]))
+
     def test_the_stop_rule_uses_the_same_estimate(self) -> None:
         rule = "repetitions: 2\nuntil: { metric: p99, rel_ci: %s, max: 400 }\n" + P99
         for share in (0.15, 0.4):  # The second rule hides runs that the first has done.
@@ -133,6 +139,19 @@ class Percentiles(Estimates):
             with self.assertWarnsRegex(UserWarning, "mean of each run's percentile"):
                 means = conclave.mean_ci(conclave.load_sweep(self.folder / database), "point", "p99")
             self.assertAlmostEqual(first["estimate"], means["mean"][0])
+
+
+class PointsWithoutValues(Estimates):
+    def test_the_summary_has_a_row_with_the_reason(self) -> None:
+        self.study('designs: { cut: { "faults[+]": { link: loss, probability: 100% } }, whole: {}, later: { stop_at: 9s } }\n'
+                   "repetitions: 2\nmetrics: { latency: performance.latency_ns.mean }", "--where", "design != later")
+        expected = [("cut", False, "no run has the metric"), ("whole", True, "the baseline has no value for these seeds"),
+                    ("later", False, "no run is done, or none is selected")]
+        self.assertEqual(expected, [(row["design"], bool(row["estimate"]), row["reason"]) for row in self.rows("--summary")])
+        self.assertEqual([reason for *_, reason in expected], [row["reason"] for row in self.estimates("latency")])
+
+        (alone,) = self.rows("--summary", "--where", "design = cut")
+        self.assertEqual(("latency", "2", "0"), (alone["metric"], alone["runs"], alone["values"]))
 
 
 class Changes(Estimates):
