@@ -130,6 +130,12 @@ class Records(AllocationTest):
             self.assertGreaterEqual(winners(report).count("bidder[1]"), least, cost)
         self.assertTrue(report["outcome"]["auction"]["auctions"][30]["bids"][1]["assessment"]["on_trial"])
 
+    def test_each_cheat_ruins_two_tasks_of_a_new_market(self):
+        cheats = {"behaviour": "no_show", "agents": "bidder[0..1]"}
+        tight = {"tasks": [{"operations": "1Gf", "due": "1200ms"}]}
+        report = self.run_document(market(with_costs(10, 11, 21), tight, requests=20, every="2s", faults=[cheats]))
+        self.assertEqual(16, report["outcome"]["auction"]["done"])
+
     def test_a_dearer_bidder_gets_no_trial(self):
         self.assertNotIn("bidder[1]", winners(self.run_document(market(with_costs(40, 41), requests=60, faults=[self.LATE]))))
 

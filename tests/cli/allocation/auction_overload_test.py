@@ -96,7 +96,7 @@ class Overload(AllocationTest):
         self.assertGreater(self.run_document(document)["outcome"]["auction"]["done"], 0.9 * ideal)
 
     def test_a_bidder_that_breaks_rushed_contracts_loses_its_reputation(self):
-        document = auction({"tasks": [{"operations": "1Gf", "due": "1200ms", "reserve": 100}]}, [{"cost": 20}, {"cost": 21}],
+        document = auction({"tasks": [{"operations": "1Gf", "due": "1200ms"}]}, [{"cost": 20}, {"cost": 21}],
                            {"requests": 20, "every": "2s"}, faults=[{"behaviour": "no_show", "agents": "bidder[0]"}])
         document["agents"][1]["bidder"] |= {"quality_least": 0.8, "quality_most": 0.8}
         self.assertIn(self.run_document(document)["outcome"]["auction"]["done"], (18, 19))

@@ -20,7 +20,7 @@ TEST_CASE("bidder records: by task, poor work at one kind of task does not cost 
 
 TEST_CASE("bidder records: a cheat gets no fresh start with a new kind of task") {
   BidderRecords records({}, true);
-  for (std::uint64_t auction = 1; auction <= 8; auction++) {
+  for (std::uint64_t auction = 1; auction <= 2; auction++) {
     CHECK_FALSE(records.assess(agent(1), "new").distrusted);
     records.learn({.auction = auction, .bidder = agent(1), .end = ContractEnd::failed}, std::to_string(auction),
                   auction);

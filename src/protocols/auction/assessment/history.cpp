@@ -73,16 +73,21 @@ void History::schedule_trials(const ContractEnded& contract, Track& track) {
   best_recent_.reset();
 }
 
-/// The rate of accidents is measured, so that a lossy network does not discredit its honest bidders.
+/// The rate of accidents is measured, so that a lossy network does not discredit its honest bidders. A young market
+/// counts as reliable until it shows otherwise, because a cheat that wins every task leaves nothing to measure.
 bool History::distrusts(const Breaches& breaches) const {
   constexpr Millionths kImplausible = kOne / 200;
   constexpr std::uint64_t kProbationContracts = 4, kCountMost = 24;
   if (breaches.count < 2 || learning_.memory == 0) return false;
   const std::uint64_t count = std::min(breaches.count, kCountMost);
   if (breaches.has_fulfilled && fulfilled_ - breaches.fulfilled >= kProbationContracts << (2 * count)) return false;
+
+  // This is the smallest sample without an accident in which two breaches are implausible.
+  constexpr std::uint64_t kSampleLeast = 15;
+  const auto sample = static_cast<Millionths>(std::max(fulfilled_ + 2, kSampleLeast));
   Millionths probability = kOne;
   for (std::uint64_t i = 0; i < count; i++)
-    probability = scaled(probability, static_cast<Millionths>(accidents_ + 1), static_cast<Millionths>(fulfilled_ + 2));
+    probability = scaled(probability, static_cast<Millionths>(accidents_ + 1), sample);
   return probability < kImplausible;
 }
 
