@@ -136,6 +136,11 @@ class Records(AllocationTest):
         report = self.run_document(market(with_costs(10, 11, 21), tight, requests=20, every="2s", faults=[cheats]))
         self.assertEqual(16, report["outcome"]["auction"]["done"])
 
+    def test_a_cheaper_bidder_that_broke_its_first_contracts_returns(self):
+        fault = {"behaviour": "no_show", "agents": "bidder[0]", "until": "12s"}
+        report = self.run_document(market(with_costs(10, 40), {"tasks": [{"operations": "100Mf"}]}, requests=100, faults=[fault]))
+        self.assertEqual(["bidder[0]"] * 30, winners(report)[-30:])
+
     def test_a_dearer_bidder_gets_no_trial(self):
         self.assertNotIn("bidder[1]", winners(self.run_document(market(with_costs(40, 41), requests=60, faults=[self.LATE]))))
 

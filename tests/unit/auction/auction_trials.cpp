@@ -50,9 +50,13 @@ TEST_CASE("auction trials: neither a new name nor a distrusted bidder gets one")
   CHECK_FALSE(has_trial(history, agent(3)));
 
   history.learn({.auction = 2, .bidder = agent(2), .end = ContractEnd::failed}, 2);
-  fulfil_contracts(history, agent(1), 100);
+  fulfil_contracts(history, agent(1), 63);
   CHECK(has_trial(history, agent(3)));
   CHECK_FALSE(has_trial(history, agent(2)));
+
+  // The distrust after two breaches lasts for 64 contracts.
+  fulfil_contracts(history, agent(1), 1);
+  CHECK(has_trial(history, agent(2)));
 }
 
 }  // namespace conclave

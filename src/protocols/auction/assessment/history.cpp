@@ -12,6 +12,14 @@ Millionths shortfall(Millionths promised, Millionths delivered) {
   return scaled(promised - std::max<Millionths>(0, delivered), kOne, promised);
 }
 
+/// The contracts that others fulfil until a distrusted bidder is tried again. The wait grows faster for a bidder that
+/// has never shown that it can deliver.
+std::uint64_t probation_contracts(std::uint64_t breaches, bool has_fulfilled) {
+  constexpr std::uint64_t kAfterTwoBreaches = 64, kDoublingsMost = 44;
+  const std::uint64_t doublings_per_breach = has_fulfilled ? 2 : 6;
+  return kAfterTwoBreaches << std::min(doublings_per_breach * (breaches - 2), kDoublingsMost);
+}
+
 }  // namespace
 
 Assessment History::assess(AgentId bidder) const {
@@ -77,10 +85,10 @@ void History::schedule_trials(const ContractEnded& contract, Track& track) {
 /// counts as reliable until it shows otherwise, because a cheat that wins every task leaves nothing to measure.
 bool History::distrusts(const Breaches& breaches) const {
   constexpr Millionths kImplausible = kOne / 200;
-  constexpr std::uint64_t kProbationContracts = 4, kCountMost = 24;
+  constexpr std::uint64_t kCountMost = 24;
   if (breaches.count < 2 || learning_.memory == 0) return false;
   const std::uint64_t count = std::min(breaches.count, kCountMost);
-  if (breaches.has_fulfilled && fulfilled_ - breaches.fulfilled >= kProbationContracts << (2 * count)) return false;
+  if (fulfilled_ - breaches.fulfilled >= probation_contracts(count, breaches.has_fulfilled)) return false;
 
   // This is the smallest sample without an accident in which two breaches are implausible.
   constexpr std::uint64_t kSampleLeast = 15;
