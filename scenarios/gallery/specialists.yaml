@@ -19,4 +19,4 @@ agents:
       qualities: [[translate, summarise], [0.9, 0.3], [0.7, 0.9], [0.8, 0.8]]
 faults: [{ behaviour: overclaim, agents: "bidder[0]", quality: 0.9, performance: 1 }]
 expect:
-  values: { outcome.auction.done: 40, outcome.auction.phantoms: 4 }
+  values: { outcome.auction.done: 40, outcome.auction.phantoms: 2 }
