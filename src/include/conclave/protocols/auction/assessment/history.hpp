@@ -5,8 +5,8 @@
 // kept their promises, and who comes back under one new name after the other has none.
 //
 // Those estimates move slowly, so a low price would outweigh them for ever. A bidder is therefore *distrusted* once it
-// has broken more contracts in a row than accidents explain, and nothing that it promises counts. If it has ever
-// fulfilled a contract, the cause may pass, so it is tried again after a time that grows with each further failure.
+// has broken more contracts in a row than accidents explain, and nothing that it promises counts. The cause may
+// pass, so it is tried again after a time that grows with each further failure.
 //
 // Any other bidder without a recent contract gets a *trial* (trial_schedule.hpp).
 #pragma once
