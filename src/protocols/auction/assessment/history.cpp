@@ -12,6 +12,14 @@ Millionths shortfall(Millionths promised, Millionths delivered) {
   return scaled(promised - std::max<Millionths>(0, delivered), kOne, promised);
 }
 
+/// The contracts that others fulfil until a distrusted bidder is tried again. The wait grows faster for a bidder that
+/// has never shown that it can deliver.
+std::uint64_t probation_contracts(std::uint64_t breaches, bool has_fulfilled) {
+  constexpr std::uint64_t kAfterTwoBreaches = 64, kDoublingsMost = 44;
+  const std::uint64_t doublings_per_breach = has_fulfilled ? 2 : 6;
+  return kAfterTwoBreaches << std::min(doublings_per_breach * (breaches - 2), kDoublingsMost);
+}
+
 }  // namespace
 
 Assessment History::assess(AgentId bidder) const {
@@ -73,16 +81,21 @@ void History::schedule_trials(const ContractEnded& contract, Track& track) {
   best_recent_.reset();
 }
 
-/// The rate of accidents is measured, so that a lossy network does not discredit its honest bidders.
+/// The rate of accidents is measured, so that a lossy network does not discredit its honest bidders. A young market
+/// counts as reliable until it shows otherwise, because a cheat that wins every task leaves nothing to measure.
 bool History::distrusts(const Breaches& breaches) const {
   constexpr Millionths kImplausible = kOne / 200;
-  constexpr std::uint64_t kProbationContracts = 4, kCountMost = 24;
+  constexpr std::uint64_t kCountMost = 24;
   if (breaches.count < 2 || learning_.memory == 0) return false;
   const std::uint64_t count = std::min(breaches.count, kCountMost);
-  if (breaches.has_fulfilled && fulfilled_ - breaches.fulfilled >= kProbationContracts << (2 * count)) return false;
+  if (fulfilled_ - breaches.fulfilled >= probation_contracts(count, breaches.has_fulfilled)) return false;
+
+  // This is the smallest sample without an accident in which two breaches are implausible.
+  constexpr std::uint64_t kSampleLeast = 15;
+  const auto sample = static_cast<Millionths>(std::max(fulfilled_ + 2, kSampleLeast));
   Millionths probability = kOne;
   for (std::uint64_t i = 0; i < count; i++)
-    probability = scaled(probability, static_cast<Millionths>(accidents_ + 1), static_cast<Millionths>(fulfilled_ + 2));
+    probability = scaled(probability, static_cast<Millionths>(accidents_ + 1), sample);
   return probability < kImplausible;
 }
 
