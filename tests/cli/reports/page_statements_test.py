@@ -56,6 +56,15 @@ class Timeline(Traced):
         self.open(self.report("out"))
         self.assertEqual([dropped[2], dropped[3]], self.lost_by_fault())
 
+    def test_each_outage_of_an_access_link_counts_its_own_messages(self):
+        events = self.open_run(CONSENSUS.replace("count: 4", "count: 7") + """outages:
+          - { link: host-2.link, at: 1s, until: 2s }
+          - { link: host-3.link, at: 1s, until: 2s }""")
+        dropped = collections.Counter(event["agent"] if event["agent"] in (2, 3) else event["from"]
+                                      for event in events if event["event"] == "dropped")
+        self.assertEqual([f"{dropped[2]} messages lost", f"{dropped[3]} messages lost"],
+                         [line.split(" · ")[1] for line in self.timeline()])
+
     def test_outages_that_cannot_be_told_apart_say_so(self):
         events = self.open_run(CONSENSUS + "outages: [{ host: host-3, at: 1s, until: 2s }, { host: host-3, at: 1s, until: 2s }]")
         lost = sum(event["event"] == "dropped" for event in events)

@@ -6,8 +6,8 @@ namespace conclave {
 
 namespace {
 
-bool stops_agent(const OutageSources::Outage& outage, std::uint32_t number) {
-  return outage.is_of_host && std::ranges::binary_search(outage.agents, number);
+bool meets_agent(const OutageSources::Outage& outage, std::uint32_t number) {
+  return std::ranges::binary_search(outage.agents, number);
 }
 
 std::vector<std::size_t> outages_in_force(const std::vector<OutageSources::Outage>& outages, Time at,
@@ -30,7 +30,8 @@ std::vector<std::size_t> outages_ended_last(const std::vector<OutageSources::Out
 }  // namespace
 
 std::vector<std::size_t> OutageSources::of_agent(std::uint32_t number, Time at) const {
-  return outages_in_force(outages_, at, [number](const Outage& outage) { return stops_agent(outage, number); });
+  return outages_in_force(outages_, at,
+                          [number](const Outage& outage) { return outage.is_of_host && meets_agent(outage, number); });
 }
 
 std::vector<std::size_t> OutageSources::of_row(const CausalTraceRow& row) const {
@@ -40,12 +41,15 @@ std::vector<std::size_t> OutageSources::of_row(const CausalTraceRow& row) const 
   const auto reason = static_cast<DropReason>(row.reason);
   if (row.kind != EventKind::dropped || (reason != DropReason::host_off && reason != DropReason::link_off)) return {};
   const auto is_candidate = [&](const Outage& outage) {
-    if (reason == DropReason::link_off) return !outage.is_of_host;
-    return stops_agent(outage, row.agent) || stops_agent(outage, row.peer);
+    if (outage.is_of_host != (reason == DropReason::host_off)) return false;
+    const bool can_be_on_any_route = !outage.is_of_host && outage.agents.empty();
+    return can_be_on_any_route || meets_agent(outage, row.agent) || meets_agent(outage, row.peer);
+  };
+  const auto is_at_receiver = [&](const Outage& outage) {
+    return is_candidate(outage) && meets_agent(outage, row.agent);
   };
 
-  std::vector<std::size_t> found;
-  if (reason == DropReason::host_off) found = of_agent(row.agent, at);
+  std::vector<std::size_t> found = outages_in_force(outages_, at, is_at_receiver);
   if (found.empty()) found = outages_in_force(outages_, at, is_candidate);
   if (found.empty()) found = outages_ended_last(outages_, at, is_candidate);
   return found;

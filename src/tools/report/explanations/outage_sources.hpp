@@ -17,15 +17,16 @@ class OutageSources {
     std::size_t position = 0;  ///< The functions return this number for the outage.
     TimeWindow window;
     bool is_of_host = false;
-    std::vector<std::uint32_t> agents{};  ///< The agents that it can have stopped, in ascending order.
+    /// The agents that it can have stopped, or whose access link it cuts, in ascending order. Empty for another link.
+    std::vector<std::uint32_t> agents{};
   };
 
   void add(Outage outage) { outages_.push_back(std::move(outage)); }
 
   /// The outages that keep the agent's host off at this time.
   std::vector<std::size_t> of_agent(std::uint32_t number, Time at) const;
-  /// The outages that can have caused the row. A message between two stopped agents counts for its receiver's. There
-  /// are several if they overlap on one host, or if they are of links, because a trace has no routes.
+  /// The outages that can have caused the row. A message with an outage at both ends counts for its receiver's. There
+  /// are several if they overlap on one host or link, or if one is of a link without agents: a trace has no routes.
   std::vector<std::size_t> of_row(const CausalTraceRow& row) const;
 
  private:

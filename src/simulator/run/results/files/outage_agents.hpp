@@ -1,4 +1,4 @@
-// Tells a trace which agents each outage stops. Its events name neither hosts nor outages.
+// Tells a trace which agents each outage stops or cuts off. Its events name neither hosts nor outages.
 #pragma once
 
 #include <string>
