@@ -80,8 +80,21 @@ class Timeline(Traced):
 
     def test_a_limited_link_is_not_denied_its_effect(self):
         events = self.open_run(GALLERY / "slow_worker.yaml")
-        longest = max(event["duration_ns"] for event in events if event.get("activity") == "transfer")
-        self.assertIn(f"the longest transfer in this time took {longest / 1e9:.2f} s", self.timeline()[0])
+        took = [event["latency_ns"] for event in events
+                if event["event"] == "delivered" and (event["agent"] == 3) != (event["from"] == 3)]
+        self.assertIn(f"{len(took)} messages delivered from or to its agents, the slowest in {max(took) / 1e9:.2f} s",
+                      self.timeline()[0])
+
+    def test_a_limit_claims_only_the_messages_of_its_agents_and_its_period(self):
+        events = self.open_run(CONSENSUS + """faults:
+          - { link: bandwidth, agents: "replica[1]", limit: 100kbps }
+          - { link: bandwidth, agents: client, limit: 100Mbps, from: 1s, until: 2s }
+          - { link: bandwidth, agents: "replica[leader]", limit: 100Mbps, from: 3s }""")
+        own = [event for event in events if event["event"] == "delivered" and 4 in (event["agent"], event["from"])
+               and event["t"] > 1e9 and event["t"] - event["latency_ns"] < 2e9]
+        _, client, leader = self.timeline()
+        self.assertIn(f" · {len(own)} messages delivered", client)
+        self.assertIn(" · the trace does not mark what it slows", leader)
 
     def test_a_behaviour_says_what_it_did_and_where(self):
         self.open_run(CONSENSUS.replace("count: 4", "count: 7") + """faults:

@@ -6,6 +6,7 @@
 
 #include "core/faults/fault_events.hpp"
 #include "core/faults/fault_traits.hpp"
+#include "simulator/scenario/groups/selection.hpp"
 #include "simulator/trace/format/line_fields.hpp"
 
 namespace conclave {
@@ -41,18 +42,42 @@ void count_effect(const CausalTrace& trace, const CausalTraceRow& row, bool is_j
   counts.duplicates += row.kind == EventKind::delivered && row.copy > 0;
 }
 
-/// `counted` has an element for each fault.
-void find_longest_transfers(const CausalTrace& trace, const KnownFaults& faults, std::span<FaultPeriods> counted) {
-  if (faults.size() == 0 || std::ranges::count(trace.names(), "transfer") == 0) return;
+/// The agents of a `bandwidth` fault. It is empty if the fault selects hosts or a leader, which a trace does not name.
+std::vector<AgentRange> limited_agents(const Value& entry, const Roster& roster) {
+  const Value* written = entry.find("agents");
+  if (!written || written->kind == Value::Kind::null) return {AgentRange{agent(0), roster.size()}};
+  Diagnostics unknown;
+  const std::vector<AgentRange> chosen = select_agents(*written, roster, unknown);
+  return unknown.empty() ? chosen : std::vector<AgentRange>();
+}
+
+/// No event names a `bandwidth` fault, so its messages are found by their ends and their times. `counted` has an
+/// element for each fault.
+void count_limited_messages(const CausalTrace& trace, const Value& resolved, const KnownFaults& faults,
+                            std::span<FaultPeriods> counted) {
+  std::map<std::uint32_t, std::set<std::size_t>> limits_of_agent;
+  for (std::size_t i = 0; i < faults.size(); i++) {
+    if (faults[i].type != ListedFault::Type::link || faults[i].name != "bandwidth") continue;
+    for (const AgentRange range : limited_agents(resolved.find("faults")->items[i], trace.roster()))
+      for (const AgentId id : range) limits_of_agent[index(id)].insert(i);
+  }
+  if (limits_of_agent.empty()) return;
+
   for (const CausalTraceRow& row : trace.rows()) {
-    if (row.kind != EventKind::worked || trace.subject(row) != "transfer") continue;
-    const auto length_ns = static_cast<std::int64_t>(row.message);
-    const TimeWindow during{Time(Duration(row.time_ns - length_ns)), Time(Duration(row.time_ns))};
-    for (std::size_t i = 0; i < faults.size(); i++) {
-      std::int64_t& longest_ns = counted[i].effects.longest_transfer_ns;
-      if (faults[i].type == ListedFault::Type::link && faults[i].window.overlaps(during))
-        longest_ns = std::max(longest_ns, length_ns);
-    }
+    if (row.kind != EventKind::delivered || row.agent == row.peer) continue;
+    const std::int64_t sent_ns = trace.rows()[row.cause].time_ns;
+    const TimeWindow under_way{Time(Duration(sent_ns)), Time(Duration(row.time_ns))};
+    const auto count = [&](std::size_t limit) {
+      if (!faults[limit].window.overlaps(under_way)) return;
+      TracedEffects& effects = counted[limit].effects;
+      effects.limited++;
+      effects.slowest_limited_ns = std::max(effects.slowest_limited_ns, row.time_ns - sent_ns);
+    };
+
+    const std::set<std::size_t>& at_receiver = limits_of_agent[row.agent];
+    for (const std::size_t limit : at_receiver) count(limit);
+    for (const std::size_t limit : limits_of_agent[row.peer])
+      if (!at_receiver.contains(limit)) count(limit);
   }
 }
 
@@ -91,7 +116,7 @@ std::vector<std::vector<TimeWindow>> fault_effect_periods(const CausalTrace& tra
 
 }  // namespace
 
-std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFaults& faults,
+std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const Value& resolved, const KnownFaults& faults,
                                         std::span<const DownPeriod> down) {
   std::vector<FaultPeriods> found;
   for (std::size_t i = 0; i < faults.size(); i++)
@@ -110,7 +135,7 @@ std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFau
   }
 
   const std::vector<std::vector<TimeWindow>> effects = fault_effect_periods(trace, faults, found);
-  find_longest_transfers(trace, faults, found);
+  count_limited_messages(trace, resolved, faults, found);
   for (std::size_t i = 0; i < faults.size(); i++) {
     // Under TCP a link fault drops segments, of which the trace has no event.
     const bool in_force =

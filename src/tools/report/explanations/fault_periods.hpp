@@ -15,14 +15,14 @@ namespace conclave {
 
 /// What the trace tells of one fault.
 struct TracedEffects {
-  std::uint64_t stopped = 0;     ///< The agents that the fault took down at least once.
-  std::uint64_t lost = 0;        ///< The messages that were dropped, or that reached a crashed agent.
-  std::uint64_t delivered = 0;   ///< The copies that arrived although the fault acted on them.
-  std::uint64_t duplicates = 0;  ///< The further copies of a message among `delivered`.
-  std::uint64_t reports = 0;     ///< The records in which a behaviour reports an action.
+  std::uint64_t stopped = 0;       ///< The agents that the fault took down at least once.
+  std::uint64_t lost = 0;          ///< The messages that were dropped, or that reached a crashed agent.
+  std::uint64_t delivered = 0;     ///< The copies that arrived although the fault acted on them.
+  std::uint64_t duplicates = 0;    ///< The further copies of a message among `delivered`.
+  std::uint64_t reports = 0;       ///< The records in which a behaviour reports an action.
   std::uint64_t lost_jointly = 0;  ///< The messages that this outage or a simultaneous one has dropped.
-  /// The longest transfer while a link fault was in force. The trace does not say which links it has crossed.
-  std::int64_t longest_transfer_ns = 0;
+  std::uint64_t limited = 0;  ///< The messages delivered from or to agents while the fault limited their bandwidth.
+  std::int64_t slowest_limited_ns = 0;             ///< The longest time that one of those took.
   std::map<std::string, std::uint64_t> actions{};  ///< The number of reports with each of the first few texts.
   std::set<std::uint32_t> agents{};                ///< The agents that it took down, or at which it has acted.
 };
@@ -38,7 +38,7 @@ struct FaultPeriods {
 /// Returns the faults in the order of the scenario. A fault that takes agents down or stalls their disks lasts as long
 /// as that does. One with `when` has the times of its effects. Any other has its planned period, but a behaviour only
 /// if it has had an effect. A fault that was never in force has no periods.
-std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFaults& faults,
+std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const Value& resolved, const KnownFaults& faults,
                                         std::span<const DownPeriod> down);
 
 }  // namespace conclave

@@ -336,10 +336,11 @@ ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const
   ExplainedRun run;
   if (trace) {
     Diagnostics none;  // it has been read before
-    const KnownFaults faults(*trace, parse_yaml(scenario, none).value_or(Value()), verdict.value("cause_test", Json()),
+    const Value resolved = parse_yaml(scenario, none).value_or(Value());
+    const KnownFaults faults(*trace, resolved, verdict.value("cause_test", Json()),
                              check ? check->value("name", "") : "");
     run.down = down_periods(*trace, faults);
-    run.faults = fault_periods(*trace, faults, run.down);
+    run.faults = fault_periods(*trace, resolved, faults, run.down);
     const bool has_faults = !std::ranges::all_of(run.faults, [](const auto& fault) { return fault.periods.empty(); });
     run.story = check ? tell(*trace, traced_check(*check, *trace, faults))
                       : tell_of_passing_run(*trace, faults, verdict, has_faults);
@@ -409,15 +410,11 @@ Json fault_timeline_json(const std::vector<FaultPeriods>& faults, const Roster& 
     for (const TimeWindow& window : windows)
       periods.push_back({nanoseconds(window.from), window.until == kNever ? Json() : Json(nanoseconds(window.until))});
     out.push_back({{"fault", fault}, {"kind", kind}, {"entry", entry}, {"periods", std::move(periods)}});
-    out.back()["effects"] = {{"stopped", effects.stopped},
-                             {"lost", effects.lost},
-                             {"delivered", effects.delivered},
-                             {"duplicates", effects.duplicates},
-                             {"reports", effects.reports},
-                             {"lost_jointly", effects.lost_jointly},
-                             {"longest_transfer_ns", effects.longest_transfer_ns},
-                             {"actions", effects.actions},
-                             {"agents", agents_text(effects.agents, roster)}};
+    out.back()["effects"] = {{"stopped", effects.stopped},     {"lost", effects.lost},
+                             {"delivered", effects.delivered}, {"duplicates", effects.duplicates},
+                             {"reports", effects.reports},     {"lost_jointly", effects.lost_jointly},
+                             {"limited", effects.limited},     {"slowest_limited_ns", effects.slowest_limited_ns},
+                             {"actions", effects.actions},     {"agents", agents_text(effects.agents, roster)}};
   }
   return out;
 }
@@ -566,7 +563,7 @@ ReportPage report_of_run(const RunResults& run) {
   Json about = results_json(run);
   about["of"] = "run";
   about["seed"] = json_line(about["verdict"].value("seed", Json()));  // A number in JavaScript has only 53 bits.
-  Diagnostics none;  // it has been read before
+  Diagnostics none;                                                   // it has been read before
   const Value resolved = parse_yaml(about["scenario"].get_ref<const std::string&>(), none).value_or(Value());
   const std::optional<CausalTrace> trace = trace_of(run);
   const ExplainedRun explained = explain_run(about["verdict"], about["scenario"], trace ? &*trace : nullptr);

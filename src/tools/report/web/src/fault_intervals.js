@@ -60,9 +60,10 @@ function actionsText({ actions, reports }) {
 }
 
 /** A fault can act without marking an event: it can slow a link, or drop a segment of TCP. So this denies no effect. */
-function unmarkedText({ kind, effects: { longest_transfer_ns: longest } }) {
+function unmarkedText({ kind, effects: { limited, slowest_limited_ns: slowest } }) {
   if (kind !== "bandwidth") return "the trace marks no event with this fault";
-  return `the trace does not mark what it slows${longest > 0 ? `; the longest transfer in this time took ${duration(longest)}` : ""}`;
+  if (!limited) return "the trace does not mark what it slows";
+  return `${counted(limited, "message")} delivered from or to its agents, the slowest in ${duration(slowest)}`;
 }
 
 /** What a fault did. `counts` is its entry of `metrics.faults`, which older runs can lack. The fault's `effects` come from the trace. */
