@@ -164,6 +164,14 @@ class Sweeps(Copies):
         self.assertEqual({"platform.star.latency"}, {row["path"] for row in self.values(title)})
         self.assert_printed("2.5ms: 25 ms")
 
+    def test_a_failed_run_of_a_sensitivity_study_names_its_change(self):
+        scenario = self.write("a.yaml", REPLICAS + "checks: [{ progress: { within: 300ms } }]")
+        self.conclave("sweep", "sensitivity", scenario, "--path", "platform.star", "--seeds", 1)
+        self.open(self.report("results/a_sensitivity.yaml"))
+        self.save_all()
+        self.assertEqual(["change", "seed", "verdict"], self.copies["tables"]["runs"]["titles"][:3])
+        self.assertEqual({"platform.star.latency = 40ms"}, {row["change"] for row in self.values("runs")})
+
     def test_a_search_for_a_limit(self):
         self.open_sweep(CRASHES.replace("repetitions: 5", "repetitions: 2") + LATENCY + "limit: { highest: count }")
         self.save_all()

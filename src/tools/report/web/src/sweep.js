@@ -1,7 +1,7 @@
 // The report of a sweep: its figure, its problems, and a row for each point.
 import { commandColumns } from "./command.js";
 import { h, section } from "./dom.js";
-import { axesOf, exactly } from "./figure/axes.js";
+import { UNSET, axesOf, exactly } from "./figure/axes.js";
 import { firstPlot } from "./figure/lines.js";
 import { referenceColumns } from "./figure/references.js";
 import { numbersOf } from "./figure/view.js";
@@ -19,13 +19,17 @@ function sweepOf(about) {
   for (const run of runs) runsByPoint[run.point].push(run);
 
   const axes = axesOf(about);
+  // A sensitivity study has a parameter for each setting, and a point changes at most one of them.
+  const changeAt = (point) => axes.parameters.filter(({ path, texts }) => path !== "seed" && texts[point] !== UNSET)
+    .map(({ path, texts }) => `${path} = ${texts[point]}`).join(", ") || "unchanged";
+  const changeColumn = (pointOf) => ({ name: "change", isKey: true, value: (row) => changeAt(pointOf(row)) });
   return {
     ...axes,
     runs,
     runsByPoint,
     commandOf: (run) => ({ command: `${points[run.point].command} --seed ${run.seed}`, release: points[run.point].release }),
     /** Table columns for the parameters. They sort by value, and the CSV file has the text with its unit. */
-    parameterColumns: (pointOf) => axes.parameters.map(({ label, path, texts }) => ({
+    parameterColumns: (pointOf) => about.sensitivity ? [changeColumn(pointOf)] : axes.parameters.map(({ label, path, texts }) => ({
       name: label,
       path,
       isKey: true,

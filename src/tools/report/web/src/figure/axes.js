@@ -4,7 +4,7 @@ import { inSuitableUnit, parseQuantity, timeUnit } from "../units.js";
 /** The caveats of a point that a figure can mark. */
 export const MARKS = ["saturated", "failed", "incomplete", "missing"];
 
-const UNSET = "not set";
+export const UNSET = "not set";
 const LOGARITHMIC_RATIO_LEAST = 50; // of the largest value to the smallest
 
 /** The items with equal keys as lists, in the order in which the keys first appear. */
