@@ -71,7 +71,8 @@ class Runs(Copies):
         self.open(self.report(self.write("a.yaml", ROVERS)))
         self.save_all()
         self.assertIn("2 of 2 tasks done", self.words_in("Map"))
-        self.assertEqual({"rover[0]", "rover[1]"}, {row["agent"] for row in self.values("Map")})
+        self.assertEqual({"rover[0]", "rover[1]"}, {row["agent"] for row in self.values("Map") if not row["task"]})
+        self.assertEqual({("-20", "5"), ("20", "5")}, {(row["x"], row["y"]) for row in self.values("Map") if row["done_ns"]})
         self.assert_printed("2 of 2 tasks done")
 
     def test_a_window_of_a_dag_names_its_rounds(self):
@@ -161,7 +162,11 @@ class Sweeps(Copies):
         self.open(self.report("results/a_sensitivity.yaml"))
         self.save_all()
         [title] = self.copies["figures"]
-        self.assertEqual({"platform.star.latency"}, {row["path"] for row in self.values(title)})
+        unchanged, *changes = self.values(title)
+        self.assertEqual(("unchanged", {"platform.star.latency"}), (unchanged["path"], {row["path"] for row in changes}))
+        for row in changes:
+            self.assertAlmostEqual(float(row["mean latency [ns]"]) / float(unchanged["mean latency [ns]"]) - 1,
+                                   float(row["relative change on these seeds"]))
         self.assert_printed("2.5ms: 25 ms")
 
     def test_a_failed_run_of_a_sensitivity_study_names_its_change(self):

@@ -79,7 +79,9 @@ function trackMap({ agents, tasks, end_ns }) {
   const slider = h("input", { type: "range", min: 0, max: STEPS, value: STEPS, oninput: () => show(end * (slider.value / STEPS)) });
   show(end);
 
-  const rows = () => [["agent", "time_ns", "x", "y"], ...agents.flatMap(({ agent, track }) => track.map((point) => [agent, ...point]))];
+  const rows = () => [["agent", "time_ns", "x", "y", "task", "done_ns"],
+    ...agents.flatMap(({ agent, track }) => track.map((point) => [agent, ...point, null, null])),
+    ...tasks.map((task) => [null, task.marked_ns, task.x, task.y, task.name, task.done_ns])];
   const keys = [`Circles are agents, with their tracks${trail < end ? ` of the last ${duration(trail)}` : ""}.`,
     agents[0].range && "Dashed lines join agents that are in range of each other.", tasks.length > 0 && "Squares are tasks, filled when done."].filter(Boolean);
   return figure("Map", { drawing: () => savedDrawing(`Map ${status.textContent}`, drawing, sentences(keys)), rows },

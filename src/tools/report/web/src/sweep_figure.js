@@ -173,9 +173,11 @@ export function declaredFigure(sweep, declared) {
 
 export function rankingFigure(ranking) {
   const title = `Effect of each setting on ${ranking.label}`;
-  const rows = () => [["path", "value", "origin", "changed to", `${ranking.label} [${ranking.unit}]`, "effect", "marks"],
+  // A change that was not selected has other seeds than the unchanged scenario, so their figures cannot be compared.
+  const rows = () => [["path", "value", "origin", "changed to", `${ranking.label} [${ranking.unit}]`, "effect", "marks", "seeds", "relative change on these seeds"],
+    ["unchanged", null, null, null, ranking.figure, null, ranking.marks.join(", "), null, null],
     ...ranking.settings.flatMap(({ path, value, origin, changes }) =>
-      changes.map((change) => [path, value, origin, change.value, change.figure, change.effect, change.marks.join(", ")]))];
+      changes.map((change) => [path, value, origin, change.value, change.figure, change.effect, change.marks.join(", "), change.seeds, change.change]))];
   return figure(title, { drawing: () => markup(tornado(ranking, PRINT_COLOURS).tree), rows },
     h("div", { class: "picture", role: "img", "aria-label": `${title}. The CSV file has the values.` }, elementOf(tornado(ranking, PAGE_COLOURS).tree)));
 }
