@@ -167,7 +167,7 @@ export function viewOf(sweep, choices) {
     ...grouped(omitted, String).map((alike) => `Not drawn: ${counted(alike.length, "point")} ${alike[0]}.`),
     ...((colour ?? x).references ?? []).filter(({ name }) => !plots.some((plot) => plot.references.some((drawn) => drawn.name === name)))
       .map(({ name }) => `Not drawn: the reference ${name}, because ${(colour ?? x).label} is not on a y axis.`),
-    ...[x, ...ys, colour].filter((axis) => axis?.summary === "mean_of_percentiles").map(({ label }) => `${label} is the mean of each run's percentile.`),
+    ...[x, ...ys, colour].filter((axis) => axis?.summary === "mean_of_percentiles").map(({ label }) => `${label} is the mean of each run's percentile where the runs have no histograms.`),
     ...grouped(remarks, String).map(([sentence]) => sentence),
     chosen.length < lines.length && `The plot shows ${chosen.length} of ${count(lines.length)} lines.`,
     parts.length > PANEL_VALUES_MAX && `The panels show ${PANEL_VALUES_MAX} of ${count(parts.length)} values of ${panels.label}.`,
