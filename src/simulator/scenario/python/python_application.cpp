@@ -88,8 +88,7 @@ void complete_application(const Value& written, Draft& draft, Value& resolved) {
     draft.diagnostics.error(place_of(written, kPythonApplication), error.what());
   }
 
-  if (!written.find("disk"))
-    std::erase_if(resolved.entries, [](const Value::Entry& key) { return key.key == "disk"; });
+  if (!written.find("disk")) std::erase_if(resolved.entries, [](const Value::Entry& key) { return key.key == "disk"; });
 }
 
 void move_application(Value& entry, const Value& resolved, const std::filesystem::path& folder) {
