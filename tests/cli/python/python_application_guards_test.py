@@ -140,6 +140,12 @@ class WithKernelGuards(OnEverySystem, GuardTest):
             """, argument=self.orders)
         self.assertTrue(self.orders.exists())
 
+    def test_each_host_has_a_simulated_hardware_address(self):
+        self.application("import uuid; print(uuid.getnode() >> 40, uuid.getnode() - uuid.getnode(), uuid.getnode())", count=2)
+        (first,), (second,) = self.output().values()
+        self.assertEqual(("2 0 ", "2 0 "), (first[:4], second[:4]))
+        self.assertNotEqual(first, second)
+
     def test_libraries_keep_their_scratch_files(self):
         self.run_program(OK, """
             import getpass, multiprocessing, numpy, sqlite3

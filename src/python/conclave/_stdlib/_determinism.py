@@ -74,7 +74,15 @@ def _patch_numpy(module: Any) -> None:
     importlib.import_module("._numpy_randomness", __package__).patch_numpy(module)
 
 
+def _hardware_address() -> int:
+    """A locally administered address for each host. The real function asks a daemon or starts a program."""
+    socket = importlib.import_module("socket")
+    address = socket.gethostbyname(socket.gethostname())
+    return int.from_bytes(bytes([2, 0, *map(int, address.split("."))]), "big")
+
+
 def _patch_uuid(module: Any) -> None:
+    module.getnode = _hardware_address
     module.uuid1 = lambda *arguments, **options: module.UUID(bytes=_random_bytes(16), version=1)
     if hasattr(module, "uuid7"):  # since Python 3.14
         uuid7 = module.uuid7
