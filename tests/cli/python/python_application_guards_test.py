@@ -205,7 +205,8 @@ class Environment(ApplicationTest):
 
     def tokens(self, options=""):
         self.application("""
-            import ctypes, os, settings
+            import ctypes, os, posix, settings
+            assert posix.environ == dict(os.environb)
             getenv = ctypes.CDLL(None).getenv
             getenv.restype = ctypes.c_char_p
             print(os.environ.get("TOKEN"), getenv(b"TOKEN"), settings.TOKEN)

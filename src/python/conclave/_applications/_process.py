@@ -8,6 +8,7 @@ import copy
 import io
 import logging
 import os
+import posix
 import signal
 import socket
 import sys
@@ -87,7 +88,7 @@ class Process:
             (builtins, {"__import__": _dependents.recording_import}),
             (_open_files, {"application": self._access}), (_logged_errors, {"current": self.logged_errors}),
             (os, {"putenv": _ignore, "unsetenv": _ignore, "getpid": lambda: FIRST_PROCESS_ID + number, "_exit": exit_now}),
-            (os.environ, {"_data": encoded}), (os.environb, {"_data": encoded}),
+            (os.environ, {"_data": encoded}), (os.environb, {"_data": encoded}), (posix, {"environ": encoded}),
             (tempfile, {"tempdir": temporary, "_name_sequence": None}),
             (logging, {"_handlerList": [], "_handlers": weakref.WeakValueDictionary()}), (logging.root.manager, {"_disable": 0}),
             (threading, {"main_thread": lambda: main}), (asyncio.events, {"_event_loop_policy": None}),
