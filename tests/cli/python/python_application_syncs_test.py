@@ -129,6 +129,11 @@ class SyncTimes(ApplicationTest):
         self.assertEqual(["1.10", "1.20", "1.20"], self.times("disk: { sync: 100ms, bandwidth: 8Mbps },"))
         self.assertEqual(["application_files"], list(self.advice))
 
+    def test_the_figures_of_the_disk_have_the_syncs(self):
+        self.times("disk: { sync: 100ms, bandwidth: 8Mbps },")
+        disk = self.run_json("run.yaml", "--no-trace")["metrics"]["disk"]
+        self.assertEqual((2, 600_000_000, "node[0]"), (disk["syncs"], disk["sync_ns"]["mean"], disk["busiest"]))
+
     def test_a_stalled_disk_blocks_a_sync(self):
         self.assertEqual(["2.00"] * 3, self.times("", {"behaviour": "disk_stall", "agents": "node", "at": "0s", "lasts": "2s"}))
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/host/disk_section.hpp"
 #include "simulator/import/file_report.hpp"
 #include "simulator/run/causes/run_causes.hpp"
 #include "simulator/run/judge/application_warnings.hpp"
@@ -22,9 +23,11 @@ namespace conclave {
 
 namespace {
 
-/// The writes of an application are no records of its disk.
+/// An application without a stated `disk` has one that takes no time.
 bool stores_on_disk(const GroupSection& group) {
-  return group.disk && !traits_of(ProtocolKind::kName, group.protocol.name).own_files;
+  if (!group.disk) return false;
+  const bool takes_time = group.disk->sync > Duration::zero() || group.disk->jitter || group.disk->bandwidth;
+  return takes_time || !traits_of(ProtocolKind::kName, group.protocol.name).own_files;
 }
 
 /// Adds the checks of the scenario's families. Those that end in the same word as the `listed` one come first.

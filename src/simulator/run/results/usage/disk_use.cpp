@@ -76,7 +76,8 @@ nlohmann::ordered_json DiskUse::value() const {
 }
 
 std::string DiskUse::summary() const {
-  std::string line = fmt::format("{}, {}", counted(writes, "write"), counted(syncs.count(), "sync"));
+  std::string line = counted(syncs.count(), "sync");
+  if (writes > 0) line = fmt::format("{}, {}", counted(writes, "write"), line);  // an application writes no records
   if (writes_lost > 0) line += fmt::format(", {} lost", counted(writes_lost, "write"));
   if (waits.count() > 0)
     line += fmt::format(" · wait about {} median, about {} p99, {} worst", rounded(waits.percentile(50)),
