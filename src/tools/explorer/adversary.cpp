@@ -373,6 +373,8 @@ Adversary bounds_of(const Scenario& scenario, const GroupSection& group, const A
   return adversary;
 }
 
+constexpr const char* kWithoutDisks = "no group has a `disk`";
+
 /// Sets `excluded`, except for the workload.
 void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, Adversary& adversary) {
   using enum SearchedFault;
@@ -386,7 +388,7 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
   exclude({kills_at_writes}, options.leaves_out(process_kills), "--without");
 
   const bool timely = adversary.links == LinkAssumption::timely;
-  exclude({disk_faults}, agents_with_disks(scenario) == 0, "no group has a `disk`");
+  exclude({disk_faults}, agents_with_disks(scenario) == 0, kWithoutDisks);
   exclude({losses, duplicates, partitions, one_way_partitions, restarts, disk_faults, process_kills, connection_resets,
            kills_at_writes},
           adversary.links != LinkAssumption::lossy, timely ? "timely links" : "reliable links");
@@ -495,6 +497,12 @@ void Adversary::set_writers(AgentSet agents) {
   std::string& reason = excluded[index(SearchedFault::kills_at_writes)];
   if (agents == 0) reason = "no application changes a file before `heal_at`";
   if ((agents & restartable) == 0 && reason.empty()) reason = "every such agent is Byzantine";
+
+  // An application loses unsynced writes even if its group has no `disk`.
+  const AgentSet losing_writes = links == LinkAssumption::lossy ? agents & restartable : 0;
+  std::string& without_disk_faults = excluded[index(SearchedFault::disk_faults)];
+  if (losing_writes != 0 && without_disk_faults == kWithoutDisks) without_disk_faults.clear();
+  if (without_disk_faults.empty()) with_disk |= losing_writes;
 }
 
 bool Adversary::is_candidate(AgentId id) const {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "core/hosting/file_changes.hpp"
@@ -97,11 +98,22 @@ class JobRun {
     return execution;
   }
 
-  /// Continues the list of kills in the fault-free execution, which comes before any random ones.
+  /// Continues the list of kills in the fault-free execution, which comes before any random ones. Each batch of kills
+  /// is followed by the power failures after its writes, as far as the job's schedules reach.
   void try_listed_kills() {
+    constexpr std::size_t kBatch = 16;
     const std::vector<Deviation> all = single_kills_at_writes(run_parent({}), adversary_, runner_.hop());
-    for (std::uint64_t i = state_.tried[index(SearchedFault::kills_at_writes)]; i < all.size() && !done(); i++) {
-      Generated single{{all[i]}, {}};
+    for (std::size_t i = state_.tried[index(SearchedFault::kills_at_writes)]; i < all.size() && !done(); i += kBatch) {
+      const auto kills = std::span(all).subspan(i, std::min(kBatch, all.size() - i));
+      try_each(kills);
+      try_each(power_failures_after_writes(kills, adversary_, runner_.hop()));
+    }
+  }
+
+  void try_each(std::span<const Deviation> faults) {
+    for (const Deviation& fault : faults) {
+      if (done()) return;
+      Generated single{{fault}, {}};
       try_out(single);
     }
   }

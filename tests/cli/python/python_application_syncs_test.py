@@ -5,6 +5,7 @@ import textwrap
 import unittest
 
 from application_support import ApplicationTest, group
+from support import CHECK_FAILED, OK
 
 # The first life runs the body. A later one prints the files.
 PROGRAM = """\
@@ -104,6 +105,39 @@ class PowerFailures(ApplicationTest):
             time.sleep(5)
             """, more=f"faults: {json.dumps([stop(keeps=0)])}")
         self.assertEqual({"node[0]": ["1", "2"]}, self.output())
+
+
+class Searches(ApplicationTest):
+    def search(self, sync, code, *options):
+        self.write("server.py", textwrap.dedent(f"""
+            import contextlib, os, socket
+            listener = socket.create_server(("", 80))
+            while True:
+                with contextlib.suppress(OSError), listener.accept()[0] as link, open("visits", "ab", 0) as file:
+                    file.write(b"x")
+                    {sync}
+                    link.send(bytes([file.tell()]))
+            """))
+        self.write("client.py", textwrap.dedent("""
+            import contextlib, socket, time
+            counts = []
+            for _ in range(2):
+                time.sleep(1)
+                with contextlib.suppress(OSError), socket.create_connection(("server-0", 80), timeout=1) as link:
+                    counts += link.recv(1)
+            assert len(set(counts)) == len(counts), "an acknowledged visit is lost"
+            """))
+        self.scenario(group("server", "server.py"), group("client", "client.py"))
+        done = self.conclave("explore", "run.yaml", "--schedules=20", "--jobs=1", "--json", *options)
+        return json.loads(self.expect(code, done).stdout)
+
+    def test_a_search_finds_a_missing_sync(self):
+        (fault,) = self.search("", CHECK_FAILED)["found"]["faults"]
+        self.assertIn("power_failure", str(fault))
+        self.assertGreater(self.search("os.fsync(file)", OK)["tried"]["disk_faults"], 0)
+
+    def test_an_option_leaves_the_power_failures_out(self):
+        self.assertEqual("--without", self.search("", OK, "--without=disk_faults")["not_tried"]["disk_faults"])
 
 
 class SyncTimes(ApplicationTest):

@@ -121,15 +121,15 @@ print(open("a").read()) if time.monotonic() else asyncio.run(main())
     def test_each_bug_fails_and_its_twin_passes(self):
         shutil.copytree(PROJECT / "tests/campaigns/bugs/applications", self.folder, dirs_exist_ok=True)
         for name, fault, explanation in sample((
-                ("two_commits", kill(4, "server"), "shop_server.py:17 (commit shop.db) and before shop_server.py:19 (commit"),
-                ("rewritten_file", kill(3, "server"), "shop_server.py:28 (truncate names.txt) and before shop_server.py:29 (write"),
+                ("two_commits", kill(4, "server"), "shop_server.py:18 (commit shop.db) and before shop_server.py:20 (commit"),
+                ("rewritten_file", kill(3, "server"), "shop_server.py:29 (truncate names.txt) and before shop_server.py:30 (write"),
                 ("short_read", {"behaviour": "small_segments", "agents": "server"}, "a reply is incomplete")), 3):
             for suffix, code in (("_fixed", OK), ("", CHECK_FAILED)):
                 self.write("run.yaml", (self.folder / f"{name}{suffix}.yaml").read_text() + faults(fault))
                 done = self.expect(code, self.conclave("run", "run.yaml", "--strict", "--trace", "--out", name + suffix))
             self.assertIn(explanation, unwrapped(done.stdout))
         self.expect(OK, self.conclave("report", "two_commits", "-o", "why.svg"))
-        self.assertRegex((self.folder / "why.svg").read_text(), "(?s)shop_server.py:17.*shop_server.py:19")
+        self.assertRegex((self.folder / "why.svg").read_text(), "(?s)shop_server.py:18.*shop_server.py:20")
 
 
 if __name__ == "__main__":

@@ -35,7 +35,7 @@ class Applications(SearchTest):
     def test_a_server_that_retries_after_socket_errors_ends_when_it_is_killed_at_a_write(self):
         kill = "--set=faults=[{behaviour: process_kill, agents: server, after_write: 6, lasts: 3ms}]"
         result = self.conclave("run", BUGS / "public/term_and_vote_fixed.yaml", kill, "--no-trace")
-        self.assertIn("was stopped after term_and_vote.py:17", self.expect(OK, result).stdout)
+        self.assertIn("was stopped after term_and_vote.py:20", self.expect(OK, result).stdout)
 
     @in_both_sizes
     def test_streams_are_cut_also_on_reliable_links(self):

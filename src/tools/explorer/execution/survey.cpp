@@ -203,8 +203,6 @@ std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversar
     std::stable_partition(all.begin(), all.end(),
                           [first](const auto& each) { return each.first == kSearchedFaults[index(first)]; });
 
-  if (adversary.allows(SearchedFault::kills_at_writes))
-    all.emplace_back("lost_writes", "the files of applications keep unsynced writes");
   if (adversary.allows(SearchedFault::byzantine) && state.next_attack == 0)
     all.emplace_back("simple_attacks", state.attacks > 0 || state.schedules == 0
                                            ? "too few schedules"

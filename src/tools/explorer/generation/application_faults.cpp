@@ -60,6 +60,21 @@ std::vector<Deviation> single_kills_at_writes(const Execution& execution, const 
   return all;
 }
 
+std::vector<Deviation> power_failures_after_writes(std::span<const Deviation> kills, const Adversary& adversary,
+                                                   Duration hop) {
+  std::vector<Deviation> all;
+  for (const Deviation& kill : kills) {
+    Schedule alone{{.act = Deviation::Act::power_failure,
+                    .others = only(kill.agent),
+                    .nth = {0},
+                    .at = kill.at + positive_hop(hop),
+                    .by = kill.by}};
+    adversary.confine(alone, hop);
+    if (!alone.empty() && std::ranges::find(all, alone.front()) == all.end()) all.push_back(alone.front());
+  }
+  return all;
+}
+
 std::optional<Schedule> with_kill_at_write(const GeneratorInput& input) {
   const std::vector<Deviation> kills = single_kills_at_writes(input.execution, input.adversary, input.hop);
   if (kills.empty()) return std::nullopt;

@@ -1,5 +1,6 @@
 """A service with two mistakes that only a kill between two writes shows. The argument `fixed` corrects them."""
 
+import os
 import pathlib
 import socketserver
 import sqlite3
@@ -27,6 +28,7 @@ def remember(name):
     written = file.with_suffix(".new") if FIXED else file
     with written.open("w") as output:
         print(names, end="", file=output, flush=True)
+        os.fsync(output)
     if FIXED:
         written.replace(file)
     return names

@@ -1,6 +1,7 @@
 """After willemt/raft: a new term and its empty vote are stored in two steps, so a voter can forget its vote in the old term."""
 
 import json
+import os
 import pathlib
 import time
 
@@ -13,7 +14,9 @@ def voter(atomic=False):
 
     def save(**changes):
         state.update(changes)
-        draft.write_text(json.dumps(state))
+        with draft.open("wb", buffering=0) as output:
+            output.write(json.dumps(state).encode())
+            os.fsync(output)
         draft.replace(file)
 
     def request_vote(term, candidate):
