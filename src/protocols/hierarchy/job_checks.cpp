@@ -9,6 +9,7 @@
 #include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
+#include "core/user_error.hpp"
 #include "core/variants.hpp"
 
 namespace conclave {
@@ -108,7 +109,8 @@ void report_beside_members(const JobSection& job, const Value& member, bool bidd
     derivation.no_effect("job", "has tasks with `memory`, which has no effect because no member has a `memory`");
 }
 
-/// Warns about written tasks that need more cores or memory than any member has.
+/// Warns about written tasks that need more cores or memory than any member has. Throws UserError if the cores are
+/// those of a workflow file, because they count without being asked for.
 void report_oversized_tasks(const JobSection& job, const Value& member, std::uint32_t host_cores,
                             Derivation& derivation) {
   std::uint32_t cores = job.graph.empty() ? job.cores.value_or(1) : 1;
@@ -118,9 +120,15 @@ void report_oversized_tasks(const JobSection& job, const Value& member, std::uin
     memory = std::max(memory, task.memory.value_or(job.memory.value_or(ByteCount())).bytes);
   }
 
-  if (member.find("all_cores")->text == "true" && !member.find("machine") && host_cores > 0 && cores > host_cores)
+  if (member.find("all_cores")->text == "true" && !member.find("machine") && host_cores > 0 && cores > host_cores) {
+    if (job.file && !job.cores)
+      throw UserError(
+          fmt::format("{}: a task needs {} cores, but the members' hosts have at most {}; give the members larger "
+                      "`hosts`, or set `cores: 1` beside `file` to run each task on one core",
+                      *job.file, cores, host_cores));
     derivation.warn("job", fmt::format("has a task with {} `cores`, which no member can run: they have at most {}",
                                        cores, host_cores));
+  }
 
   const std::optional<ByteCount> common = option_in<ByteCount>(&member, "memory");
   if (!common) return;  // a member without a profile has no limit

@@ -126,6 +126,32 @@ class Workflow(CliTest):
         self.notes = "\n".join(json.loads((self.folder / "run/verdict.json").read_text())["notes"])
         return [round(task["finished_ns"] / 1e9) for task in job["tasks"]]
 
+    def small_and_large_hosts(self, large_cores):
+        """The setting of a platform file with two hosts of two cores, and one that is larger."""
+        file = self.write("hosts.xml", f"""<?xml version='1.0'?>
+            <!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">
+            <platform version="4.1"><zone id="all" routing="Floyd">
+              <!-- <host id="sold" speed="1Gf" core="64"/> -->
+              <host id="small-0" speed="1Gf" core="2"/><host id="small-1" speed="1Gf" core="2"/>
+              <host id="large" speed="1Gf" core="{large_cores}"/><link id="wire" bandwidth="1Gbps" latency="1ms"/>
+              <route src="small-0" dst="small-1"><link_ctn id="wire"/></route>
+              <route src="small-0" dst="large"><link_ctn id="wire"/></route>
+            </zone></platform>""")
+        return f"platform={{file: {json.dumps(str(file))}}}"
+
+    def test_a_platform_file_limits_the_cores_as_a_generated_platform_does(self):
+        member = ["agents.member.hierarchy_member={}", "agents.member.hosts=[large]"]
+        self.assertEqual([2, 4, 6, 8], self.four_tasks({"coreCount": 4}, self.small_and_large_hosts(4), *member))
+        self.assertEqual([2, 2, 2, 4], self.four_tasks({"coreCount": 4}, self.small_and_large_hosts(3), *member))
+        self.assertIn("the hosts have fewer than 4 cores", self.notes)
+
+    def test_refuses_a_task_that_fits_only_hosts_without_members(self):
+        self.press('<adag><job id="a" name="p" runtime="2"><profile namespace="pegasus" key="cores">4</profile></job></adag>')
+        small = [self.scenario, "--set", self.small_and_large_hosts(4), "--set", "agents.member.hosts=[small-*]"]
+        self.assertIn("a task needs 4 cores, but the members' hosts have at most 2",
+                      self.expect(USAGE, self.conclave("run", *small)).stderr)
+        self.assertEqual("pass", self.run_json(*small, "--set", "agents.owner.job_owner.job.cores=1")["verdict"])
+
     def test_tasks_keep_their_needs(self):
         member, job = "agents.member.hierarchy_member.", "agents.owner.job_owner.job."
         self.assertEqual([2, 2, 2, 2], self.four_tasks({"readBytes": 5}))

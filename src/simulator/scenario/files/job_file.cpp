@@ -5,15 +5,19 @@
 #include <algorithm>
 #include <charconv>
 #include <cmath>
+#include <cstdlib>
 #include <set>
+#include <variant>
 
 #include "core/groups/group_stack.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/utf8.hpp"
 #include "core/work/offered_jobs.hpp"
 #include "simulator/import/workflows/workflow.hpp"
+#include "simulator/import/xml.hpp"
 #include "simulator/scenario/files/named_file.hpp"
 #include "simulator/scenario/files/shipped.hpp"
+#include "simulator/scenario/platform_graph.hpp"
 
 namespace conclave {
 
@@ -96,21 +100,45 @@ bool has_memory_limit(const Value* members) {
   return member_option(members, "memory") || (profiles && std::ranges::any_of(profiles->items, has_memory));
 }
 
-/// The cores of the members' hosts. Returns nothing for a platform file, which only the engine reads.
-std::optional<std::uint32_t> stated_cores(const Value* members, const Value& document) {
-  const Value* host = member_option(members, "machine");
-  const Value* platform = document.find("platform");
-  if (!host && platform) {
-    if (!platform->is_map() || platform->find("file")) return std::nullopt;
-    for (const Value::Entry& kind : platform->entries)
-      if (kind.value.is_map() && kind.value.find("cores")) host = &kind.value;
+/// The largest attribute `core` in an element of a SimGrid file or below it. A host without one has one core.
+std::uint32_t most_cores_in(const XmlNode& element) {
+  auto most = static_cast<std::uint32_t>(std::max(std::strtol(attribute_of(element, "core").c_str(), nullptr, 10), 1L));
+  for (const XmlNode* child = element.first_node(); child; child = child->next_sibling())
+    most = std::max(most, most_cores_in(*child));
+  return most;
+}
+
+template <class Generated>
+std::optional<std::uint32_t> most_cores(const Generated& platform) {
+  return platform.cores;
+}
+
+/// Returns nothing for a file that is missing or malformed, which the loader or the engine reports.
+std::optional<std::uint32_t> most_cores(const PlatformFile& file) {
+  if (file.graph) return file.graph->section.cores;
+
+  std::string xml = text_of_file(file.path);
+  if (xml.empty() || find_deep_nesting(xml)) return std::nullopt;
+  rapidxml::xml_document<char> document;
+  try {
+    document.parse<rapidxml::parse_no_data_nodes>(xml.data());
+  } catch (const rapidxml::parse_error&) {
+    return std::nullopt;
   }
-  return option_in<std::uint32_t>(host, "cores").value_or(1);
+  return most_cores_in(document);
+}
+
+/// True if the machine that the members declare, or else some host of the platform, has so many cores. Only the engine
+/// places the members, so the job's owner refuses a task for which their own hosts are too small.
+bool has_cores(std::uint32_t wanted, const Value* members, const Platform& platform) {
+  if (const Value* machine = member_option(members, "machine"))
+    return option_in<std::uint32_t>(machine, "cores").value_or(1) >= wanted;
+  return std::visit([](const auto& kind) { return most_cores(kind); }, platform).value_or(wanted) >= wanted;
 }
 
 /// An option of the job replaces the file's values. Cores and memory count only if the members have them.
 /// Otherwise the tasks could never run, or their messages would change without an effect.
-UsedNeeds choose_needs(Workflow& workflow, const Value& job, const Value* members, const Value& document) {
+UsedNeeds choose_needs(Workflow& workflow, const Value& job, const Value* members, const Platform& platform) {
   const std::vector<WorkflowTask>& tasks = workflow.tasks;
   const auto is_used = [&](const std::string& need, bool in_file, bool supported, std::string_view lack) {
     const bool used = supported && !job.find(need);
@@ -133,7 +161,7 @@ UsedNeeds choose_needs(Workflow& workflow, const Value& job, const Value* member
   const std::string lack =
       all_cores ? fmt::format("the hosts have fewer than {} cores", widest) : "the members have `all_cores: false`";
   UsedNeeds used;
-  used.cores = is_used("cores", widest > 1, all_cores && stated_cores(members, document).value_or(widest) >= widest,
+  used.cores = is_used("cores", widest > 1, all_cores && (widest <= 1 || has_cores(widest, members, platform)),
                        lack + "; each task takes its run time on one core");
   used.memory =
       is_used("memory", std::ranges::any_of(tasks, [](const WorkflowTask& task) { return task.memory_bytes > 0; }),
@@ -233,8 +261,9 @@ Value with_tasks_of_file(const Value& entry, Draft& draft) {
       const Value* members = members_entry(entry.find(protocol_of(entry)), draft.document);
       match_roles(workflow, member_option(members, "roles"));
       warn_of_missing_run_times(workflow, *job);
-      tasks.set("graph",
-                graph_of(workflow.tasks, *job, choose_needs(workflow, *job, members, draft.document), file.at));
+      const UsedNeeds needs = choose_needs(workflow, *job, members, draft.scenario.platform);
+      tasks.set("file", file);  // It tells the owner that the tasks are a workflow's.
+      tasks.set("graph", graph_of(workflow.tasks, *job, needs, file.at));
       workflow.report.taken = workflow.tasks.size();
       draft.data.add_report(file.text, workflow.report);
     });
