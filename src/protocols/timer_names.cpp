@@ -67,10 +67,10 @@ void name_task_timers() {
                  timers_in_order({"thinking", "reservation", "forget", "patience", "lease", "overdue_data", "resend"}));
   declare_timers("cbba", timers_in_order({"round", "journey", "link"}));
 
-  declare_timers(
-      "hierarchy_member",
-      timers_in_order({"register_for", "join_within", "heartbeat", "timeout", "join_within", "lease", "backoff",
-                       "answer_within", "election_retry", "removal", "root_search", "start_up", "keep_alive"}));
+  declare_timers("hierarchy_member",
+                 timers_in_order({"register_for", "join_within", "heartbeat", "timeout", "join_within", "lease",
+                                  "backoff", "answer_within", "election_retry", "removal", "root_search",
+                                  "elastic.start_up", "elastic.keep_alive"}));
   declare_timers("job_owner", timers_in_order({"retry", "deadline"}));
 }
 

@@ -137,7 +137,8 @@ class ElasticWorkers(AllocationTest):
 
     def test_waits_show_a_cold_start(self):
         file = self.write("a.yaml", json.dumps(self.logged([(1, 1)], 2, elastic(0, 5, 1))))
-        self.assertRegex(self.expect(OK, self.conclave("waits", file)).printed, r"start_up +5 s")
+        self.assertRegex(self.expect(OK, self.conclave("waits", file)).printed,
+                         r"agents\.member\.hierarchy_member\.elastic\.start_up +5 s")
 
     def test_a_sweep_trades_starts_for_paid_time(self):
         self.write("a.yaml", json.dumps(self.logged([(1, 1), (10, 1)], 2, elastic(0, 2, 1))))
