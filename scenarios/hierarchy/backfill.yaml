@@ -1,4 +1,4 @@
-title: small tasks fill the cores beside tasks that need all memory, so both jobs take 40 s instead of 70 s
+title: small tasks fill the cores beside tasks that need all memory, so both jobs take 40 s, and not 70 s as in a strict queue
 platform: { star: { cores: 10 } }
 agents:
   - { group: member, count: 2, stack: [hierarchy_member], hierarchy_member: { scheduler: backfill, memory: 1GB } }
