@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <charconv>
 #include <cmath>
-#include <cstdlib>
 #include <map>
 #include <set>
 #include <variant>
@@ -108,11 +107,10 @@ bool has_memory_limit(const Value* members) {
   return member_option(members, "memory") || (profiles && std::ranges::any_of(profiles->items, has_memory));
 }
 
-/// The largest attribute `core` in an element of a SimGrid file or below it. A host without one has one core.
-std::uint32_t most_cores_in(const XmlNode& element) {
-  auto most = static_cast<std::uint32_t>(std::max(std::strtol(attribute_of(element, "core").c_str(), nullptr, 10), 1L));
-  for (const XmlNode* child = element.first_node(); child; child = child->next_sibling())
-    most = std::max(most, most_cores_in(*child));
+/// The largest attribute `core` in a SimGrid file. A host without one has one core.
+std::uint32_t most_cores_in(const XmlDocument& document) {
+  std::uint32_t most = 1;
+  for (const pugi::xml_node element : document.elements()) most = std::max(most, element.attribute("core").as_uint());
   return most;
 }
 
@@ -125,15 +123,11 @@ std::optional<std::uint32_t> most_cores(const Generated& platform) {
 std::optional<std::uint32_t> most_cores(const PlatformFile& file) {
   if (file.graph) return file.graph->section.cores;
 
-  std::string xml = text_of_file(file.path);
-  if (xml.empty() || find_deep_nesting(xml)) return std::nullopt;
-  rapidxml::xml_document<char> document;
   try {
-    document.parse<rapidxml::parse_no_data_nodes>(xml.data());
-  } catch (const rapidxml::parse_error&) {
+    return most_cores_in(XmlDocument(decode_xml(text_of_file(file.path), TextForm::verbatim)));
+  } catch (const TableError&) {
     return std::nullopt;
   }
-  return most_cores_in(document);
 }
 
 /// True if the machine that the members declare, or else some host of the platform, has so many cores. Only the engine
