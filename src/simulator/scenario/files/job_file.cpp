@@ -124,7 +124,8 @@ std::optional<std::uint32_t> most_cores(const PlatformFile& file) {
   if (file.graph) return file.graph->section.cores;
 
   try {
-    return most_cores_in(XmlDocument(decode_xml(text_of_file(file.path), TextForm::verbatim)));
+    const std::string bytes = text_of_file(file.path, InputKind::external);
+    return most_cores_in(XmlDocument(decode_xml(bytes, TextForm::verbatim)));
   } catch (const TableError&) {
     return std::nullopt;
   }
