@@ -227,6 +227,10 @@ class Tables(BoardTest):
             with self.subTest(table):
                 self.assertEqual(expected, self.reasons(table, context))
 
+    def test_a_factor_of_money_multiplies(self) -> None:
+        self.assertEqual([None, "cost is 2000, but must be < 1500"],
+                         self.reasons("name,Cost (1000 EUR)\na,1.2\nb,2\n", f"{CONTEXT}={{facts: {{cost: '< 1500'}}}}"))
+
     def test_an_accounting_zero_may_precede_its_currency(self) -> None:
         context = f"{CONTEXT}={{facts: {{cost: '> 0'}}}}"
         self.assertEqual(self.reasons("name;cost\na;1.280,00 €\nb;0,00 €\n", context),

@@ -61,6 +61,22 @@ class UnitsAndText(CliTest):
                          self.fingerprint(GRAPH, edges("delay (10ms),capacity (Gb/s)", "2,0.002")))
         self.assertIn("unknown unit `MB/S`", self.refusal(GRAPH, edges("DELAY (MS),CAPACITY (MB/S)", "20,2")))
 
+    def test_a_factor_of_money_multiplies(self):
+        auction = """agents:
+  - { group: seller, stack: [auctioneer], auctioneer: { tasks: %s }, workload: { requests: 1 } }
+  - { group: truck, count: 2, stack: [bidder], bidder: { costs: %s } }
+"""
+        self.write("costs.csv", "truck,port\nAnna,700\nCarl,900\n")
+        tasks = auction % ("data", "costs.csv")
+        expected = self.fingerprint(tasks, "name,Reserve (EUR)\nport,2000\n")
+        self.assertEqual(expected, self.fingerprint(tasks, "name,Reserve (1000 EUR)\nport,2\n"))
+        for unit in "kEUR", "$000", "in thousands", "2024 USD":
+            self.assertIn(f"unknown unit `{unit}`", self.refusal(tasks, f"name,Reserve ({unit})\nport,2\n"))
+
+        costs = auction % ("[{ name: port, reserve: 2000 }]", "data")
+        for header in "truck,port (100 EUR)", "cost (100 EUR),port":
+            self.assertEqual(expected, self.fingerprint(costs, f"{header}\nAnna,7\nCarl,9\n"), header)
+
     def test_a_job_log_does_not_take_seconds_for_another_unit(self):
         self.assertEqual(self.fingerprint(JOBS, "submit_time (s),run_time (s)\n0,3\n4,6\n"),
                          self.fingerprint(JOBS, "submit_time (s),run_time (min.)\n0,0.05\n4,0.1\n"))

@@ -101,6 +101,7 @@ void collect_matrix_labels(const SheetMatrix& matrix, bool is_declared, RowLabel
 
 /// Whether the brackets of a title hold a unit, and not a part of a task's name.
 bool is_cost_unit(const std::string& unit) {
+  if (const std::optional<WrittenNumber> factor = scan_number(unit)) return is_currency(factor->suffix);
   return is_currency(unit) || unit == "%" || standard_unit(QuantityKind::duration, unit).has_value();
 }
 
@@ -117,6 +118,7 @@ class CostRows {
     for (const SheetRow& row : matrix_.rows)
       for (const std::size_t column : columns_of(row)) numbers_.learn(row.cells[column], row.line);
     numbers_.check_totals(matrix_.rows, matrix_.columns, messages_.report.notes);
+    read_units();
 
     Value list = Value::list();
     if (matrix_.has_header()) list.items.push_back(read_titles());
@@ -135,6 +137,15 @@ class CostRows {
   std::span<const std::size_t> columns_of(const SheetRow& row) const {
     return {matrix_.columns.begin(),
             std::lower_bound(matrix_.columns.begin(), matrix_.columns.end(), row.cells.size())};
+  }
+
+  /// The top left cell gives the unit of the tasks whose titles have none.
+  void read_units() {
+    const auto unit_of = [&](std::size_t column) { return split_title(matrix_.header.cell(column)).unit; };
+    const std::string shared = matrix_.label_column ? unit_of(*matrix_.label_column) : "";
+    units_.resize(matrix_.columns.back() + 1);
+    for (const std::size_t column : matrix_.columns)
+      units_[column] = shared.empty() || is_cost_unit(unit_of(column)) ? unit_of(column) : shared;
   }
 
   /// Costs have no unit, so a unit that all titles share is dropped.
@@ -174,9 +185,7 @@ class CostRows {
 
   std::string read_cost(const SheetRow& row, std::size_t column) {
     const std::string& cell = row.cells[column];
-    const auto number = [&] {
-      return numbers_.quantity(cell, row.line, QuantityKind::number, split_title(matrix_.header.cell(column)).unit);
-    };
+    const auto number = [&] { return numbers_.quantity(cell, row.line, QuantityKind::number, units_[column]); };
     return read_cost_cell(cell, std::cref(number), messages_.place(row, column), option_, messages_);
   }
 
@@ -184,6 +193,7 @@ class CostRows {
   const TableMessages& messages_;
   const std::string option_;
   SheetNumbers numbers_;
+  std::vector<std::string> units_;  ///< The index is that of the column.
 };
 
 }  // namespace

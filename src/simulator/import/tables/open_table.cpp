@@ -158,13 +158,14 @@ class OpenCells {
     if (!amount) return Value::scalar(*cell.text, true, at);
 
     Table::Source& source = *cell.source;
-    if (amount->unit.empty())
-      source.unit_used =
-          unit_of_any_kind(source.match.unit.empty() ? split_title(source.title).unit : source.match.unit).value_or("");
+    const std::string title_unit = source.match.unit.empty() ? split_title(source.title).unit : source.match.unit;
+    if (amount->unit.empty()) source.unit_used = unit_of_any_kind(title_unit).value_or("");
     try {
-      const std::string number = is_whole_number(amount->number)
-                                     ? amount->number
-                                     : numbers_.quantity(amount->number, cell.at.line, QuantityKind::amount, "");
+      const bool is_plain = amount->unit.empty() && amount->currency.empty();
+      std::string number =
+          numbers_.quantity(amount->number, cell.at.line, QuantityKind::amount, is_plain ? title_unit : "");
+      // An identifier keeps its leading zeros.
+      if (is_whole_number(amount->number) && amount->number.ends_with(number)) number = amount->number;
       return Value::scalar(number + (amount->unit.empty() ? source.unit_used : amount->unit), false, at);
     } catch (const TableError& error) {
       throw CellError(cell.at, error.what());

@@ -38,6 +38,37 @@ DecimalNumber magnitude_of(const WrittenNumber& number, char decimal_mark, const
   return {std::move(digits), exponent + unit.exponent};
 }
 
+/// Whether a folded unit is a multiple of a currency in words or letters, such as `keur`, `$000` or `thousands`.
+bool is_named_multiple(std::string_view unit) {
+  if (is_one_of(unit, {"thousands", "millions", "cents"})) return true;
+  for (const std::string_view scale : {"k", "t", "m", "mio", "mio.", "bn", "000", "'000", "000s", "1000", "x1000",
+                                       "thousand", "thousands", "thousands of", "million", "millions", "millions of"}) {
+    if (unit.starts_with(scale) && is_currency(trimmed(unit.substr(scale.size())))) return true;
+    if (unit.ends_with(scale) && is_currency(trimmed(unit.substr(0, unit.size() - scale.size())))) return true;
+  }
+  return false;
+}
+
+/// Money has no unit in a run, so only the factor of `1000 EUR` counts. It must be a power of ten, because the number
+/// in `2024 USD` is a year. Any other text in brackets leaves the numbers as they are.
+ScaledUnit factor_of_money(const std::string& title_unit) {
+  std::string unit = folded(title_unit);
+  if (unit.starts_with("in ")) unit.erase(0, 3);
+
+  const std::optional<WrittenNumber> number = scan_number(unit);
+  if (number && is_currency(number->suffix)) {
+    const std::optional<ScaledUnit> factor = parse_scaled_unit(QuantityKind::other, unit);
+    const std::string digits = factor ? std::to_string(factor->digits) : "";
+    if (factor && digits.starts_with('1') && digits.find_last_not_of('0') == 0)
+      return {"", factor->digits, factor->exponent};
+  } else if (!is_named_multiple(unit)) {
+    return {};
+  }
+  throw TableError(fmt::format(
+      "the title has the unknown unit `{}`; write a factor as in `(1000 EUR)`, or remove the unit to keep the numbers",
+      title_unit));
+}
+
 /// The decimal mark of the programs that write this separator. It is 0 for a tab, which is common with both marks.
 char usual_decimal_mark(char separator) {
   if (separator == ';') return ',';
@@ -126,9 +157,10 @@ std::string SheetNumbers::quantity(const std::string& cell, std::size_t line, Qu
   const bool plain = kind == QuantityKind::number || kind == QuantityKind::integer;
   if (!number || (plain && !number->suffix.empty())) return cell;
 
-  const bool is_titled = !plain && number->suffix.empty() && !title_unit.empty();
-  const std::optional<ScaledUnit> written =
-      is_titled ? parse_scaled_unit(kind, title_unit) : ScaledUnit{number->suffix};
+  const bool may_be_money = plain || kind == QuantityKind::amount;
+  std::optional<ScaledUnit> written = ScaledUnit{number->suffix};
+  if (number->suffix.empty() && !title_unit.empty())
+    written = may_be_money ? factor_of_money(title_unit) : parse_scaled_unit(kind, title_unit);
   if (!written) throw TableError(fmt::format("the title has the unknown unit `{}`", title_unit));
 
   note_unusual_mark(*number, cell, line);
