@@ -172,7 +172,11 @@ class Routing(unittest.TestCase):
         self.assertEqual((300, 0), (result["tasks"]["completed"], result["refusals"]["total"]))
         self.assertGreater(outcome(document(balance="by_rank"))["tasks"]["failed"], 0)
 
-    def test_callers_take_turns_only_at_a_group_that_is_larger_than_theirs(self):
+    def test_three_callers_load_two_keys_evenly(self):
+        result = outcome(scenario(provider(count=2, limits={"requests": 60}), client(150, "1600ms", count=3)))
+        self.assertEqual((450, 0), (result["tasks"]["completed"], result["refusals"]["total"]))
+
+    def test_callers_take_turns_only_at_keys_that_they_cannot_share_evenly(self):
         def providers(*groups, **caller):
             sent = events(scenario(*groups, client(3, "10s", count=2, caller={**caller, **ONCE})), "call_sent")
             return [call["provider"] for call in sent if call["agent"] == sent[0]["agent"]]

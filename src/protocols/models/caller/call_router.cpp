@@ -20,10 +20,10 @@ std::uint32_t CallRouter::add(const FallbackOptions& choice, const Deployment& d
                                        : std::make_shared<const ProviderOptions>(
                                              provider_options(deployment.estimate, group).value_or(ProviderOptions{}));
 
-  // By rank, fewer callers than providers would leave some of those idle.
+  // By rank, callers that do not divide evenly would overload some providers while others have room.
   const AgentRange callers = deployment.group.agents;
   const bool in_turn = balance_ == ProviderBalance::round_robin ||
-                       (balance_ == ProviderBalance::automatic && callers.count < group.agents.count);
+                       (balance_ == ProviderBalance::automatic && callers.count % group.agents.count != 0);
 
   const ModelOptions* model = offer->find(choice.model.value_or(""));
   choices_.push_back({.group = group.agents,

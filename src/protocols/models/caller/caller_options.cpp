@@ -108,8 +108,8 @@ const ParamTable& CallerOptions::params() {
           .add("provider", &CallerOptions::provider, "name of a group with `model_provider`")
           .add("balance", &CallerOptions::balance,
                "among the n agents of a group of providers, such as API keys: with `by_rank` the caller with rank i "
-               "uses number i mod n, and with `round_robin` all in turn; `automatic` is `round_robin` if the caller's "
-               "group has fewer than n agents, and else `by_rank`")
+               "uses number i mod n, and with `round_robin` all in turn; `automatic` is `by_rank` if the size of the "
+               "caller's group is a multiple of n, and else `round_robin`")
           .add("model", &CallerOptions::model, "by default the provider's first model")
           .add("fallbacks", &CallerOptions::fallbacks,
                "providers and models that are tried in this order when a call has failed after its retries")
