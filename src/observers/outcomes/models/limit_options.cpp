@@ -13,7 +13,8 @@ RateLimitOptions::RateLimitOptions(const RunFacts& facts) : roster_(facts.roster
 
     for (const ProviderGroups::Entry& provider : providers_.all()) {
       const AgentRange agents = provider.group->agents;
-      const bool in_turn = balance == "round_robin" || (balance == "automatic" && group.agents.count < agents.count);
+      const bool is_uneven = group.agents.count % agents.count != 0;
+      const bool in_turn = balance == "round_robin" || (balance == "automatic" && is_uneven);
       if (in_turn && agents.count > 1) rotating_.emplace(group.agents.first, agents.first);
     }
   }
