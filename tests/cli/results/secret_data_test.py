@@ -52,6 +52,22 @@ class SecretData(ApplicationTest):
         self.assertRegex(self.advice["application_files"], "--copy-data.*shop.db")
         self.assertIn("outputs/node-0/home/shop.db", self.files_with_secret("--copy-data"))
 
+    def test_a_file_that_is_only_renamed_or_linked_is_not_kept(self):
+        for name in ("keys/server.pem", "keys/client.pem", "app.log"):
+            self.write(name, SECRET)
+        self.application("""
+            import os
+            os.link("credentials.json", "linked.json")
+            os.rename("app.log", "app.log.1")
+            os.rename("app.log.1", "keys/app.log.2")
+            os.rename("keys", "old_keys")
+            with open("old_keys/new.pem", "w") as file:
+                file.write("new")
+            """, options="folder: .")
+        self.assertEqual([], self.files_with_secret())
+        self.assertEqual("new", (self.folder / "results/out/outputs/node-0/home/old_keys/new.pem").read_text())
+        self.assertIn("outputs/node-0/home/old_keys/app.log.2", self.files_with_secret("--copy-data"))
+
     def test_a_run_is_repeated_with_its_own_code_while_its_data_is_unchanged(self):
         self.application(READER)
         first = self.run_json("run.yaml", "--no-trace", "--out=before")

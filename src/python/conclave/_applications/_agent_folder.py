@@ -71,11 +71,14 @@ class AgentFolder:
     def holds_data(self, path: str) -> bool:
         """Whether a written file still has the content of the user's own file, although the program has not written that out.
 
-        This is so if it was only opened for writing or appended to, and for a database with its logs.
+        This is so if it was only opened for writing, appended to or renamed, and for a database with its logs.
         """
-        if not path.startswith(self.mirror.top + os.sep):
+        return any(self._holds_data_of(path, copy) for copy in {path, self.mirror.first_path_of(path)})
+
+    def _holds_data_of(self, path: str, copy: str) -> bool:
+        if not copy.startswith(self.mirror.top + os.sep):
             return False
-        real = path.removeprefix(self.mirror.top)
+        real = copy.removeprefix(self.mirror.top)
         databases = [real, *(real.removesuffix(end) for end in _SQLITE_LOGS if real.endswith(end))]
         return any(map(_is_database, databases)) or _begins_with(path, real)
 

@@ -68,6 +68,8 @@ class FileAccess:
                          for each in CHANGES[event]]
                 if event == "os.rename" and not is_private(paths[1]):
                     self.mirror.copy_file(paths[0])  # a stub could replace its own real file
+                if event in ("os.rename", "os.link") and os.path.lexists(paths[0]):
+                    self.mirror.note_new_path(paths[0], paths[-1])
                 if (self.changes or self.syncs.unsynced) and all(map(_can_succeed, CHANGES[event], paths)):
                     self._count(_OPERATIONS.get(event), paths[-1])
                     self._note_unsynced(event, paths, arguments)

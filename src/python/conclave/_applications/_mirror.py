@@ -42,6 +42,7 @@ class Mirror:
         self.modules: dict[str, str] = {}  # the `__file__` of each module, by the real file that its code names
         self._sparse: dict[str, set[str]] = {top: set()}  # by folder, the names that have been looked up
         self._originals: dict[str, str] = {}  # the real path of each file that has been copied
+        self._first_paths: dict[str, str] = {}  # by the new path of each entry that has been renamed or linked
         os.mkdir(top)
 
     def add_folder(self, real: str) -> None:
@@ -139,6 +140,20 @@ class Mirror:
 
     def is_copy(self, path: str) -> bool:
         return path in self._originals
+
+    def note_new_path(self, old: str, new: str) -> None:
+        """Call it with resolved paths before an entry is renamed or linked."""
+        if os.path.isdir(old):
+            within = {path: first for path, first in self._first_paths.items() if path.startswith(old + os.sep)}
+            self._first_paths |= {new + path.removeprefix(old): first for path, first in within.items()}
+        self._first_paths[new] = self.first_path_of(old)
+
+    def first_path_of(self, path: str) -> str:
+        """The path of an entry before it, or a folder above it, was renamed or linked."""
+        above = path
+        while above and above not in self._first_paths:
+            above = above.rpartition(os.sep)[0]
+        return self._first_paths[above] + path.removeprefix(above) if above else path
 
     def prepare_read(self, path: str) -> None:
         """Records the real file as an input. A small one is copied, so that its locks are the agent's own."""
