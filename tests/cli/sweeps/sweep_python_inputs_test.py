@@ -78,6 +78,17 @@ class PythonInputs(CliTest):
         self.define('(HERE / "table.json").read_text()', APPLICATION)
         self.assert_depends_on("table.json")
 
+    def test_a_link_that_leads_an_application_to_other_data(self):
+        self.write("first/table.json", "1")
+        self.write("second/table.json", "2")
+        (link := self.folder / "current").symlink_to("first")
+        self.define('(HERE / "current/table.json").read_text()', APPLICATION)
+        self.assertEqual([2, 0], [self.runs_done(), self.runs_done()])
+
+        link.unlink()
+        link.symlink_to("second")
+        self.assertEqual(2, self.runs_done())
+
     def test_a_file_that_compiled_code_of_an_application_reads(self):
         for name, size in (("small", 1), ("large", 2 << 20)):
             with self.subTest(name):

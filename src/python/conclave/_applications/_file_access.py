@@ -89,6 +89,8 @@ class FileAccess:
             resolved = self.mirror.resolve(path)
             if not flags & (os.O_WRONLY | os.O_TRUNC):
                 self.mirror.prepare_read(resolved)
+                if resolved not in self.mirror.changed:
+                    self.mirror.note_links_in(path, resolved)
             if flags & os.O_NOFOLLOW:
                 self.mirror.copy_file(resolved)
 

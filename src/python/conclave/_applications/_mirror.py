@@ -164,6 +164,11 @@ class Mirror:
             if path.startswith(self.top + os.sep):  # also if there is no such file yet
                 _reads.note_read(real or path.removeprefix(self.top))
 
+    def note_links_in(self, path: str, resolved: str) -> None:
+        """Records the path by which a file is read too, because a link in it can later lead to another file."""
+        if path != resolved and path.startswith(self.top + os.sep):
+            _reads.note_read(os.path.normpath(path.removeprefix(self.top)))
+
     def _replace_by_folder(self, stub: str, real: str) -> None:
         with _keeping_times(os.path.dirname(stub)):
             os.remove(stub)
