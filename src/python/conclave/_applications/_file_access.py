@@ -68,6 +68,8 @@ class FileAccess:
                          for each in CHANGES[event]]
                 if event == "os.rename" and not is_private(paths[1]):
                     self.mirror.copy_file(paths[0])  # a stub could replace its own real file
+                if event in ("os.rename", "os.link") and os.path.lexists(paths[0]):
+                    self.mirror.note_new_path(paths[0], paths[-1])
                 if (self.changes or self.syncs.unsynced) and all(map(_can_succeed, CHANGES[event], paths)):
                     self._count(_OPERATIONS.get(event), paths[-1])
                     self._note_unsynced(event, paths, arguments)
@@ -87,6 +89,8 @@ class FileAccess:
             resolved = self.mirror.resolve(path)
             if not flags & (os.O_WRONLY | os.O_TRUNC):
                 self.mirror.prepare_read(resolved)
+                if resolved not in self.mirror.changed:
+                    self.mirror.note_links_in(path, resolved)
             if flags & os.O_NOFOLLOW:
                 self.mirror.copy_file(resolved)
 
