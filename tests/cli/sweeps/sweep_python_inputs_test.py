@@ -89,6 +89,13 @@ class PythonInputs(CliTest):
         link.symlink_to("second")
         self.assertEqual(2, self.runs_done())
 
+    def test_an_application_that_resolves_its_path_and_changes_its_copy(self):
+        self.write("table.json", "1")
+        self.define("""
+            with open(HERE.resolve() / "table.json", "r+") as file:
+                file.write(file.read())""", APPLICATION)
+        self.assert_depends_on("table.json")
+
     def test_a_file_that_compiled_code_of_an_application_reads(self):
         for name, size in (("small", 1), ("large", 2 << 20)):
             with self.subTest(name):

@@ -142,8 +142,8 @@ class FileAccess:
         if is_private(path):
             if not is_stamping():
                 self.mirror.changed.add(path)
-            if change.existing is not False:
-                self.mirror.fill(path)
+                if change.existing is not False:
+                    self.mirror.fill(path)
             if change.follows:
                 self.mirror.copy_file(path)
         elif not holds_no_data(path) and change.existing in (None, os.path.lexists(path)):
