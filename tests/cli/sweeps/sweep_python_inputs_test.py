@@ -96,6 +96,14 @@ class PythonInputs(CliTest):
                 file.write(file.read())""", APPLICATION)
         self.assert_depends_on("table.json")
 
+    def test_an_unread_folder_beside_that_of_an_application_is_no_input(self):
+        self.write("src/code_a.py", "")
+        self.write("other/table.json", "1")
+        self.write("sweep.yaml", f"scenario: {{ {APPLICATION.replace('code_a', 'src/code_a')}, stop_at: 1s }}\nrepetitions: 2\n")
+        self.assertEqual(2, self.runs_done())
+        self.write("other/table.json", "2")
+        self.assertEqual(0, self.runs_done())
+
     def test_a_file_that_compiled_code_of_an_application_reads(self):
         for name, size in (("small", 1), ("large", 2 << 20)):
             with self.subTest(name):

@@ -73,6 +73,8 @@ class Mirror:
                 os.symlink(target if target.startswith("/dev/") else self.top + target, path)
             elif stat.S_ISDIR(mode) or stat.S_ISREG(mode):
                 make_stub(path, real, self.is_guarded)
+                # Any other access time counts as a read by compiled code.
+                os.utime(path, (START_OF_RUN, posix.lstat(path).st_mtime), follow_symlinks=False)
 
     def fill(self, folder: str) -> None:
         """Gives a sparse folder all its entries."""
