@@ -401,8 +401,9 @@ constexpr const char* kShortestWindowHelp =
     "`thinking`";
 constexpr const char* kDataWithinHelp =
     "timeout for the transfer of a task's input, and for that of its result. By default 2s plus twice the time for "
-    "the data of all contracts at once, up to 1min, and at least twice that for a whole lot. Each further call for a "
-    "task multiplies it by 4, up to 1min. In `auctioned`, an estimate for the data of each task is added";
+    "the data of all contracts at once, plus the time to compute a result again, up to 1min, and at least twice the "
+    "time for a whole lot. Each further call for a task multiplies it by 4, up to 1min. In `auctioned`, an estimate "
+    "for the data of each task is added";
 constexpr const char* kRiskAversionHelp =
     "score that is subtracted for a certain total loss. For scores in money, by default a thousandth of `scales.cost`";
 constexpr const char* kEpsilonHelp =

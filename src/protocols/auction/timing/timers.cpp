@@ -167,8 +167,16 @@ void derive_contracts(AuctioneerOptions& options, const Deployment& deployment, 
                       2 * (results + queueing + commit_delay(deployment, ContractResult::kName)));
 }
 
+/// The longest computation that is lost if its result does not arrive.
+Duration longest_work_with_result(const AuctioneerOptions& options, const TaskLimits& limits) {
+  Duration longest{};
+  for (const TaskOptions& task : options.tasks)
+    if (task.result.bytes > 0) longest = std::max(longest, limits.slowest_promise(task.operations.flops));
+  return longest;
+}
+
 /// A transfer may share its link with those of all other contracts. Its bidder also sends a cut result again, for
-/// which the timeout leaves some time.
+/// which the timeout leaves some time. A result is worth waiting for as long as it would take to compute it again.
 void derive_transfers(AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
                       Derivation& derivation) {
   constexpr Duration kTimeForRepetitions = std::chrono::seconds(2);
@@ -178,10 +186,12 @@ void derive_transfers(AuctioneerOptions& options, const Deployment& deployment, 
 
   // The estimate does not know the rate of a connection that loses segments.
   if (!derivation.given("data_within") && path.segment_loss.lasting == 0) {
-    const std::uint64_t contracts = TaskLimits(options, deployment).capacity();
+    const TaskLimits limits(options, deployment);
+    const std::uint64_t contracts = limits.capacity();
     const Duration shared =
         std::max(path.broadcast({.bytes = bytes}, contracts), path.reversed().fan_in({.bytes = bytes}, contracts));
-    const Duration wanted = 2 * std::min(shared, kPlainDataWithin) + kTimeForRepetitions;
+    const Duration recomputation = std::min(longest_work_with_result(options, limits), kPlainDataWithin);
+    const Duration wanted = 2 * std::min(shared, kPlainDataWithin) + kTimeForRepetitions + recomputation;
     options.data_within = std::min(rounded_up(wanted), kPlainDataWithin);
   }
 
