@@ -121,7 +121,7 @@ class Options(SearchTest):
         flags = ("--schedules=9 --seed=4 --requests=1 --group=peer --reliable --crashes=peer=1 --without=pauses "
                  "--method=random --without-generator=race").split()
         self.assertEqual(self.explored("flags.yaml", *flags, "--state=s.json"), self.explored("keys.yaml"))
-        self.assertEqual(12, self.explored("keys.yaml", "--state=s.json", "--set=explore.schedules=12")["schedules"])
+        self.assertEqual(9 + 12, self.explored("keys.yaml", "--state=s.json", "--set=explore.schedules=12")["schedules"])
 
     def test_flags_override_keys(self):
         self.write("a.yaml", BROKEN.replace("lossy", "lost_state: [peer], lossy"))
