@@ -74,7 +74,7 @@ bool LineReader::next(std::string_view& line) {
     if (held > kLineBytesMax) fail("the line is too long");
     if (fill()) continue;
     if (held > 0) fail("the file ends in the middle of the line: it was cut off");
-    require_all_events(path_, --line_number_);
+    require_all_events(path_, line_number_ - 1);
     return false;
   }
 }
