@@ -185,7 +185,10 @@ void derive_window(MemberOptions& options, const PathEstimate& path, std::uint32
   // In teams, the tasks wait at the worker's own leader.
   const std::uint32_t hops = has_teams(options.structure) ? 1 : levels;
   const Duration round_trip = 2 * std::max(path.worst, repeated(path.typical, hops));
-  const double wanted = 1 + std::ceil(seconds(round_trip) / task_s);
+
+  // The root handles one result of each worker in turn. If that takes longer than a task, further orders only queue.
+  const double turn_s = seconds(path.senders.handling) * (path.senders.count - 1);
+  const double wanted = 1 + std::ceil(seconds(round_trip) / std::max(task_s, turn_s));
   options.window = static_cast<std::uint32_t>(std::clamp<double>(wanted, options.window, kWindowMax));
 }
 
