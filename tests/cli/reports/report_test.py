@@ -259,9 +259,9 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         export = self.expect(OK, self.conclave("sweep", "export", "results/sweep.sqlite")).stdout
         for point, row in enumerate(self.rows("points")):
             ns = [float(run["value"]) for run in csv.DictReader(io.StringIO(export)) if run["point"] == str(point)]
-            mean, half = map(float, row["=latency [ms]"].split(" ± "))
-            self.assertAlmostEqual(1, mean / (statistics.mean(ns) / 1e6), places=2)
-            self.assertAlmostEqual(1, half / (12.706 * abs(ns[0] - ns[1]) / 2e6), places=1)
+            mean, half = row["=latency [ms]"].split(" ± ")
+            self.assertEqual(round(statistics.mean(ns) / 1e6, len(mean.partition(".")[2])), float(mean))
+            self.assertAlmostEqual(1, float(half) / (12.706 * abs(ns[0] - ns[1]) / 2e6), places=1)
         alignments = self.browser.run("""[...document.querySelectorAll("[aria-label=points] tr")].slice(0, 2)
             .map(row => [...row.cells].map(cell => getComputedStyle(cell).textAlign))""")
         self.assertEqual([["right"] * 4 + ["left"]] * 2, alignments)
