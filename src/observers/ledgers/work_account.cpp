@@ -369,7 +369,7 @@ DurationSummary WorkAccount::summary(WorkSpan span, Time end, Time after) const 
                     (span == WorkSpan::service ? started : unit.offered));
   });
 
-  const DurationSummary figures = summary_of_packed(found);
+  DurationSummary figures = summary_of_packed(found);
   if (known_) known_->summaries.emplace(key, figures);
   return figures;
 }

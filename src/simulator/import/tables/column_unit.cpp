@@ -120,7 +120,7 @@ std::optional<ScaledUnit> parse_scaled_unit(QuantityKind kind, std::string_view 
 }
 
 std::string unit_in_brackets(QuantityKind kind, const std::string& text) {
-  const std::string plain = folded(text).starts_with("in ") ? text.substr(3) : text;
+  std::string plain = folded(text).starts_with("in ") ? text.substr(3) : text;
   if (parse_scaled_unit(kind, plain)) return plain;
 
   // Only remarks may stand next to a unit, because other words can change it: `tens of ms`, `ms per km`.

@@ -6,6 +6,12 @@ namespace conclave {
 
 namespace fs = std::filesystem;
 
+namespace {
+
+constexpr FileStamp kMissingStamp{};
+
+}  // namespace
+
 void PythonReads::note_read(const fs::path& file) {
   if (!read_.contains(file) && !written_.contains(file)) read_.emplace(file, file_stamp(file));
 }
@@ -28,7 +34,7 @@ std::map<fs::path, std::string> PythonReads::identities(const std::function<bool
 
     // A file that has appeared or vanished is a cache or a temporary file of the code.
     const FileStamp now = file_stamp(file);
-    if (now != stamp && (written_.contains(file) || now == FileStamp() || stamp == FileStamp())) continue;
+    if (now != stamp && (written_.contains(file) || now == kMissingStamp || stamp == kMissingStamp)) continue;
     try {
       const std::string identity = identity_of_file(file);
       found[file] = file_stamp(file) == stamp ? identity : "changed";

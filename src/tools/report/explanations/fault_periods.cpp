@@ -37,7 +37,8 @@ void count_action(const CausalTrace& trace, const CausalTraceRow& row, TracedEff
 /// `is_joint` says that the row's outage is one of several that can have caused it.
 void count_effect(const CausalTrace& trace, const CausalTraceRow& row, bool is_joint, TracedEffects& counts) {
   if (row.kind == EventKind::emitted) count_action(trace, row, counts);
-  if (row.kind == EventKind::dropped) (is_joint ? counts.lost_jointly : counts.lost)++;
+  auto& lost = is_joint ? counts.lost_jointly : counts.lost;
+  lost += row.kind == EventKind::dropped;
   counts.delivered += row.kind == EventKind::delivered;
   counts.duplicates += row.kind == EventKind::delivered && row.copy > 0;
 }
