@@ -64,7 +64,8 @@ class DrawnTimes(Pages):
     def test_an_auction_shows_its_welfare_and_every_award(self):
         outcome = self.opened_starter("auction")["outcome"]["auction"]
         self.assertRegex(self.text(".main-figures"), rf"welfare \d.* · payments {outcome['paid']:.4g} · messages sent")
-        self.assertEqual((2, 2), (outcome["auctions"][0]["tasks"][0]["awards"], self.text(".causes").count(" awards ")))
+        repeated = next(task["awards"] for auction in outcome["auctions"] for task in auction["tasks"] if task["awards"] > 1)
+        self.assertEqual((2, 2), (repeated, self.text(".causes").count(" awards ")))
 
     def test_no_picture_file_gets_html(self):
         self.assertIn("rsvg-convert", self.expect(USAGE, self.conclave("report", self.write("s.yaml"), "-o", "a.pdf")).stderr)
