@@ -101,18 +101,18 @@ class Sweeps(Copies):
         self.save_all()
         title = "latency [ms]"
         summary = {(row["design"], row["faults[0].count"]): row for row in self.summary()}
-        self.assertEqual((5, 8, 4), (len(summary), len(self.values("points")), len(self.values("differences"))))
+        self.assertEqual((8, 8, 4), (len(summary), len(self.values("points")), len(self.values("differences"))))
         for point in self.values("points"):
-            exported = summary.get((point["design"], point["crashed replicas"]), {"values": "0"})
+            exported = summary[point["design"], point["crashed replicas"]]
             self.assertEqual(exported["values"], point[f"{title}, number of values"])
-            if "high" in exported:
+            if exported["high"]:
                 half = float(point[f"{title}, half-width of the 95% confidence interval"])
                 self.assertAlmostEqual(float(exported["high"]) / 1e6, float(point[title]) + half)
 
         for difference in self.values("differences"):
-            exported = summary.get(("Raft", difference["crashed replicas"]), {})
+            exported = summary["Raft", difference["crashed replicas"]]
             self.assertEqual("PBFT", difference["baseline"])
-            self.assertEqual(exported.get("pairs", "0"), difference[f"{title}, number of pairs"] or "0")
+            self.assertEqual(exported["pairs"] or "0", difference[f"{title}, number of pairs"] or "0")
             for end in ("low", "high"):
                 self.assertAlmostEqual(float(exported.get(f"difference_{end}") or 0) / 1e6,
                                        float(difference[f"{title}, {end}"] or 0))
