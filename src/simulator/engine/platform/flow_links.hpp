@@ -19,6 +19,7 @@
 #include <vector>
 
 #include "simulator/engine/simulation.hpp"
+#include "simulator/engine/world_request.hpp"
 
 namespace simgrid::s4u {
 class Link;
