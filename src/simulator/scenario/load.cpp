@@ -4,6 +4,7 @@
 
 #include "core/text/utf8.hpp"
 #include "core/work/derived_end.hpp"
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/scenario/document/include.hpp"
 #include "simulator/scenario/document/override.hpp"
 #include "simulator/scenario/document/replaced_stack.hpp"
@@ -161,6 +162,7 @@ Loaded ScenarioText::load(const Overrides& overrides) const {
 
 Loaded ScenarioText::load(const Overrides& overrides, std::vector<FileReading>& readings) const {
   const InputRecord read_once;
+  const CachedLoad parsed_once;
   Diagnostics diagnostics = diagnostics_;
   std::optional<Diagnostics> with_examples;  // Only the text for people has them.
   Loaded loaded;

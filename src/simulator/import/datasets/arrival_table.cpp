@@ -8,6 +8,7 @@
 #include <numeric>
 #include <utility>
 
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/import/recordings/call_selection.hpp"
 #include "simulator/import/tables/sheet_cell.hpp"
 
@@ -294,17 +295,46 @@ class ArrivalReader {
   ArrivalTable out_;
 };
 
+ParseKey key_of_arrivals(std::string_view reader, std::string_view text, const ArrivalColumns& columns,
+                         ArrivalContent content) {
+  const auto& [time, time_unit, payload, payload_unit, input, cached, output, model, count, where] = columns;
+  const auto& [sizes, tokens, jobs, beginning] = content;
+  ParseKey key(reader, text, time, time_unit, payload, payload_unit, input, cached, output, model, count, where, sizes,
+               tokens, beginning);
+  if (jobs) {
+    const auto& [run_time, estimate, cores, tasks, start, end, job, core_speed] = *jobs;
+    key.add(run_time, estimate, cores, tasks, start, end, job, core_speed);
+  }
+  return key;
+}
+
+/// The times of all rows of a file, in ascending order.
+struct UnfilteredTimes {
+  UnfilteredTimes(std::string_view text, const ArrivalColumns& columns, ArrivalContent content) {
+    FileReport repeated;
+    times = ArrivalReader(text, columns, content, repeated).sorted_times();
+  }
+
+  std::vector<WideCount> times;
+};
+
+ArrivalTable parse_arrivals(std::string_view text, const ArrivalColumns& columns, ArrivalContent content,
+                            FileReport& report) {
+  if (columns.where.empty()) return ArrivalReader(text, columns, content, report).read({});
+
+  ArrivalColumns all = columns;
+  all.where.clear();
+  const auto unfiltered =
+      share_parsed<UnfilteredTimes>(key_of_arrivals("times of arrivals", text, all, content), text, all, content);
+  return ArrivalReader(text, columns, content, report).read(unfiltered->times);
+}
+
 }  // namespace
 
 ArrivalTable read_arrivals(std::string_view text, const ArrivalColumns& columns, ArrivalContent content,
                            const TableMessages& messages) {
-  return reporting_position(messages, [&] {
-    ArrivalColumns all = columns;
-    all.where.clear();
-    FileReport repeated;
-    const auto unfiltered =
-        columns.where.empty() ? std::vector<WideCount>() : ArrivalReader(text, all, content, repeated).sorted_times();
-    return ArrivalReader(text, columns, content, messages.report).read(unfiltered);
+  return parse_once(key_of_arrivals("arrivals", text, columns, content), messages, [&](const TableMessages& own) {
+    return reporting_position(own, [&] { return parse_arrivals(text, columns, content, own.report); });
   });
 }
 

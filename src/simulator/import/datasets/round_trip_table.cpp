@@ -13,6 +13,7 @@
 #include "core/text/utf8.hpp"
 #include "core/units.hpp"
 #include "simulator/import/graphs/edge_table.hpp"
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/import/tables/column_unit.hpp"
 #include "simulator/import/tables/sheet_caption.hpp"
 #include "simulator/import/tables/sheet_matrix.hpp"
@@ -327,7 +328,9 @@ void complete_round_trips(const MeasuredRoundTrips& measured, RoundTripTable& ta
   }
 }
 
-RoundTripTable read_round_trips(std::string_view text, const RoundTripChoice& choice) {
+namespace {
+
+RoundTripTable parse_round_trips(std::string_view text, const RoundTripChoice& choice) {
   if (holds_json(decoded_text(text)))
     throw TableError(
         "the file is in the format JSON; expected a table with a row of round-trip times for each region or each pair");
@@ -338,6 +341,15 @@ RoundTripTable read_round_trips(std::string_view text, const RoundTripChoice& ch
   if (choice.columns.latency || !choice.where.empty())
     throw TableError("`columns` and `where` need the columns `from` and `to`; in a matrix, `names` selects regions");
   return RoundTripReader(std::move(sheet)).read(choice.names);
+}
+
+}  // namespace
+
+RoundTripTable read_round_trips(std::string_view text, const RoundTripChoice& choice) {
+  const auto& [columns, where, names] = choice;
+  const auto& [from, to, latency, bandwidth, loss] = columns;
+  return parse_once(ParseKey("round trips", text, from, to, latency, bandwidth, loss, where, names),
+                    [&] { return parse_round_trips(text, choice); });
 }
 
 }  // namespace conclave

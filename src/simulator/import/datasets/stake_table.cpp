@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/import/tables/sheet_matrix.hpp"
 #include "simulator/import/tables/table.hpp"
 
@@ -209,7 +210,9 @@ std::vector<StakeAmount> read_stake_list(const Value& list, Diagnostics& diagnos
 std::vector<StakeRow> read_stake_table(std::string_view text, const std::optional<std::string>& column,
                                        const std::optional<std::string>& place_column, const TableMessages& messages,
                                        const RowFilter& where) {
-  return reporting_position(messages, [&] { return read_stake_rows(text, column, place_column, messages, where); });
+  return parse_once(ParseKey("stake", text, column, place_column, where), messages, [&](const TableMessages& own) {
+    return reporting_position(own, [&] { return read_stake_rows(text, column, place_column, own, where); });
+  });
 }
 
 ScaledStake scaled_stake(const std::vector<StakeAmount>& amounts) {

@@ -9,6 +9,7 @@
 
 #include "core/text/natural_order.hpp"
 #include "core/text/wording.hpp"
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/import/tables/table.hpp"
 
 namespace conclave {
@@ -153,19 +154,40 @@ std::optional<double> parse_coordinate(std::string_view text) {
   return valid ? std::optional(number) : std::nullopt;
 }
 
-std::vector<AgentTrack> read_track_table(std::string_view text, const Group& group, FileReport& report,
-                                         const TrackChoice& choice) {
+namespace {
+
+ParseKey key_of_tracks(std::string_view reader, std::string_view text, const TrackChoice& choice) {
+  const auto& [titles, where, time_unit] = choice;
+  const auto& [label, time, x, y] = titles;
+  return {reader, text, label, time, x, y, where, time_unit};
+}
+
+/// Returns the origin of the times of all rows, so that all selections from a file share one time axis.
+WideCount origin_of_all_tracks(std::string_view plain, TrackChoice choice, bool has_waypoints) {
+  choice.where.clear();
+  ParseKey key = key_of_tracks("origin of tracks", plain, choice);
+  key.add(has_waypoints);
+
+  return parse_once(key, [&] {
+    const std::vector<Column> columns = track_columns(choice, has_waypoints);
+    FileReport ignored;
+    return track_origin(Table(read_rows(plain, columns, ignored), columns, ignored).instants(kTrackTime));
+  });
+}
+
+std::vector<AgentTrack> parse_track_table(std::string_view text, const Group& group, FileReport& report,
+                                          const TrackChoice& choice) {
   const std::string plain = decoded_text(text);
   const TableRows rows = read_rows(plain, track_columns(choice, true), report, choice.where);
   if (rows.rows.empty()) throw TableError("there are no rows below the header");
 
-  const std::vector<Column> columns = track_columns(choice, rows.rows.size() > group.agents.count);
+  const bool has_waypoints = rows.rows.size() > group.agents.count;
+  const std::vector<Column> columns = track_columns(choice, has_waypoints);
   Table table(rows, columns, report);
   check_track_columns(table, group, report);
 
   std::optional<WideCount> origin;
-  if (FileReport ignored; !choice.where.empty())
-    origin = track_origin(Table(read_rows(plain, columns, ignored), columns, ignored).instants(kTrackTime));
+  if (!choice.where.empty()) origin = origin_of_all_tracks(plain, choice, has_waypoints);
   PlacesByLabel places = read_track_rows(table, origin, report);
   if (places.size() != group.agents.count)
     throw TableError(
@@ -197,6 +219,18 @@ std::vector<AgentTrack> read_track_table(std::string_view text, const Group& gro
                     labels.front(), labels.back(), labels.size() - 1));
   table.report_columns();
   return tracks;
+}
+
+}  // namespace
+
+std::vector<AgentTrack> read_track_table(std::string_view text, const Group& group, FileReport& report,
+                                         const TrackChoice& choice) {
+  ParseKey key = key_of_tracks("tracks", text, choice);
+  key.add(group.name, group.agents.count);
+
+  Diagnostics none;  // This reader throws its errors.
+  return parse_once(key, {none, report},
+                    [&](const TableMessages& own) { return parse_track_table(text, group, own.report, choice); });
 }
 
 }  // namespace conclave

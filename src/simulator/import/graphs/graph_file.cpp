@@ -8,6 +8,7 @@
 
 #include "core/text/natural_order.hpp"
 #include "simulator/import/gzip.hpp"
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/import/tables/sheet_cell.hpp"
 #include "simulator/import/xml.hpp"
 
@@ -144,7 +145,17 @@ GraphFile graph_of_edges(EdgeTable table, const RowFilter& where) {
 }
 
 GraphFile read_graph(std::string_view text, const GraphColumns& columns, const RowFilter& where) {
-  return graph_of_edges(read_edge_table(text, columns), where);
+  const auto key_of = [&](std::string_view reader) {
+    const auto& [from, to, latency, bandwidth, loss] = columns;
+    return ParseKey(reader, text, from, to, latency, bandwidth, loss);
+  };
+  const auto parse_edges = [&] { return read_edge_table(text, columns); };
+
+  ParseKey key = key_of("graph");
+  key.add(where);
+  return parse_once(key, [&] {
+    return graph_of_edges(where.empty() ? parse_edges() : parse_once(key_of("edges"), parse_edges), where);
+  });
 }
 
 }  // namespace conclave

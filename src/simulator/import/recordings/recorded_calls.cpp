@@ -7,6 +7,7 @@
 
 #include "core/estimates/duration_fit.hpp"
 #include "core/text/utf8.hpp"
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/import/recordings/call_selection.hpp"
 
 namespace conclave {
@@ -128,10 +129,8 @@ RecordedCalls replies_of(CallSelection& selection, Table& table) {
   return rows;
 }
 
-}  // namespace
-
-RecordedCalls read_recorded_calls(std::string_view text, const CallRecording& option, RecordingUse use,
-                                  const TableMessages& messages) {
+RecordedCalls parse_recorded_calls(std::string_view text, const CallRecording& option, RecordingUse use,
+                                   const TableMessages& messages) {
   const CallRequest request{.titles = option.columns,
                             .where = option.where,
                             .time_unit = option.time_unit,
@@ -152,6 +151,15 @@ RecordedCalls read_recorded_calls(std::string_view text, const CallRecording& op
     table.report_columns();
     return rows;
   });
+}
+
+}  // namespace
+
+RecordedCalls read_recorded_calls(std::string_view text, const CallRecording& option, RecordingUse use,
+                                  const TableMessages& messages) {
+  const ParseKey key("calls", text, use, write_recording_option(option, use));
+  return parse_once(key, messages,
+                    [&](const TableMessages& own) { return parse_recorded_calls(text, option, use, own); });
 }
 
 }  // namespace conclave

@@ -34,15 +34,14 @@ class RecordReceiver final : public JsonRecordReceiver {
  public:
   explicit RecordReceiver(std::span<const Column> columns) : rows_(columns, TableRows::Format::records) {}
 
-  TableRows read(std::string_view text, FileReport& report, const std::function<void(TableRows&)>& select) {
+  ParsedRows read(std::string_view text) {
     read_json_records(text, *this);
     if (rows_.size() == 0) throw TableError("the file has no records");
 
-    const std::string choice = lists_.size() > 1 ? rows_.list_choice(*lists_.begin()) : "";
-    TableRows rows = rows_.take();
-    select(rows);
-    if (lists_.size() > 1) report_lists(rows, choice, report);
-    return rows;
+    if (lists_.size() <= 1) return {rows_.take()};
+
+    const std::string choice = rows_.list_choice(*lists_.begin());
+    return {rows_.take(), std::bind_front(report_lists, std::move(lists_), std::move(overlap_), choice)};
   }
 
   void take_record(const Value& record) override {
@@ -120,10 +119,11 @@ class RecordReceiver final : public JsonRecordReceiver {
     return !lists.empty();
   }
 
-  void report_lists(const TableRows& rows, const std::string& choice, FileReport& report) const {
+  static void report_lists(const std::set<std::string>& lists, const ListOverlap& overlap, const std::string& choice,
+                           const TableRows& rows, FileReport& report) {
     const std::string advice = choice.empty() ? "" : fmt::format("; to read only one list, write `{}`", choice);
-    const std::string names = listed_names({lists_.begin(), lists_.end()});
-    const std::optional<ListOverlap::Repetition> repeated = overlap_.find(rows.row_places);
+    const std::string names = listed_names({lists.begin(), lists.end()});
+    const std::optional<ListOverlap::Repetition> repeated = overlap.find(rows.row_places);
     if (!repeated)
       return report.notes.push_back(fmt::format("the records of several lists are read: {}{}", names, advice));
 
@@ -241,9 +241,8 @@ std::string RecordRows::list_choice(const std::string& list) {
   return {};
 }
 
-TableRows read_record_rows(std::string_view text, std::span<const Column> columns, FileReport& report,
-                           const std::function<void(TableRows&)>& select) {
-  return RecordReceiver(columns).read(text, report, select);
+ParsedRows read_record_rows(std::string_view text, std::span<const Column> columns) {
+  return RecordReceiver(columns).read(text);
 }
 
 }  // namespace conclave

@@ -51,10 +51,15 @@ class RecordRows {
   TableRows out_;
 };
 
+struct ParsedRows {
+  TableRows rows;
+  /// Reports that several lists of records were joined, given the rows that are kept. It is empty for other files.
+  std::function<void(const TableRows& kept, FileReport& report)> report_lists{};
+};
+
 /// The records are the documents of the text, or the elements of one that is a list. A document that only wraps lists
 /// of records, as the reply of a web service does, stands for their elements. A chosen title of the form `LIST.TITLE`
-/// selects one of these lists. `select` may remove rows, before several lists are reported. Throws TableError.
-TableRows read_record_rows(std::string_view text, std::span<const Column> columns, FileReport& report,
-                           const std::function<void(TableRows&)>& select);
+/// selects one of these lists. Throws TableError.
+ParsedRows read_record_rows(std::string_view text, std::span<const Column> columns);
 
 }  // namespace conclave

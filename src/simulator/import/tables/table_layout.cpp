@@ -3,13 +3,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdint>
 #include <iterator>
 #include <set>
 #include <utility>
 
 #include "simulator/import/datasets/job_log.hpp"
 #include "simulator/import/json_records.hpp"
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/import/tables/record_rows.hpp"
+#include "simulator/import/tables/row_selector.hpp"
 #include "simulator/import/tables/sheet_cell.hpp"
 #include "simulator/import/tables/table.hpp"
 #include "simulator/import/tables/timestamp.hpp"
@@ -154,46 +157,48 @@ TableRows find_layout(Sheet sheet, std::span<const Column> columns, FileReport& 
   return table;
 }
 
-void add_filter_columns(std::vector<Column>& columns, const RowFilter& where) {
-  for (const RowCondition& condition : where) columns.push_back({.name = "filter", .chosen = condition.title});
+/// Reads and groups all rows. The last columns are those of the `filters` conditions.
+ParsedRows parse_all_rows(std::string_view text, std::span<const Column> columns, std::size_t filters,
+                          RowGrouping group, FileReport& report) {
+  const auto sheet = [&] {
+    const bool arrivals = columns.front().identifies_header;
+    if (arrivals && !chosen_position(columns.front().chosen.value_or("")) && is_swf(text))
+      return read_swf(text, report);
+    if (std::optional<Sheet> slurm = arrivals ? read_sacct(text, report) : std::nullopt) return *std::move(slurm);
+    return read_sheet(text, [&](const SheetRow& row) { return header_candidate(row, columns).score; });
+  };
+  ParsedRows parsed =
+      holds_json(text) ? read_record_rows(text, columns) : ParsedRows{find_layout(sheet(), columns, report)};
+
+  TableRows& rows = parsed.rows;
+  report.count_rows(rows.rows, rows.captions, rows.separator);
+  if (rows.rows.empty() && !rows.captions.empty() && rows.captions.back().line > rows.header.line && !rows.log)
+    throw CellError(cell_place(rows.captions.back(), 0), "there are no rows below the header, only comments",
+                    "remove the `#` from rows of data, or put another column first");
+  if (group && !rows.rows.empty()) group(rows, columns.first(columns.size() - filters), report);
+  return parsed;
+}
+
+/// What all selections from one file share, if their conditions have the same titles.
+struct SelectableRows {
+  SelectableRows(std::string_view text, std::span<const Column> columns, const RowFilter& where, RowGrouping group)
+      : parsed(parse_all_rows(text, columns, where.size(), group, report)), selector(parsed.rows, where, report) {}
+
+  FileReport report;
+  ParsedRows parsed;
+  RowSelector selector;
+};
+
+ParseKey key_of_rows(std::string_view text, std::span<const Column> columns, std::size_t filters, RowGrouping group) {
+  ParseKey key("rows", text, filters, reinterpret_cast<std::uintptr_t>(group));
+  for (const auto& [name, kind, titles, words, words_with_unit, fallbacks, chosen, option, unit_option, option_unit,
+                    default_unit, option_unit_first, identifies_header, ordered, nested, instants, count] : columns)
+    key.add(name, kind, titles, words, words_with_unit, fallbacks, chosen, option, unit_option, option_unit,
+            default_unit, option_unit_first, identifies_header, ordered, nested, instants, count);
+  return key;
 }
 
 }  // namespace
-
-void keep_matching(TableRows& rows, const RowFilter& where, FileReport& report) {
-  if (where.empty() || rows.rows.empty()) return;
-  std::vector<Column> columns;
-  add_filter_columns(columns, where);
-  Table table(rows, columns, report);
-
-  std::vector<bool> removed(table.size());
-  for (std::size_t i = 0; i < where.size(); i++) {
-    table.require(i);
-    std::set<std::string> others, unseen(where[i].values.begin(), where[i].values.end());
-    for (std::size_t row = 0; row < table.size(); row++) {
-      const std::string* cell = table.cell(row, i).text;
-      const auto is_cell = [&](const std::string& value) {
-        return folded(value) == (cell ? folded(trimmed(*cell)) : "");
-      };
-      std::erase_if(unseen, is_cell);
-      if (removed[row] || std::ranges::any_of(where[i].values, is_cell)) continue;
-      removed[row] = true;
-      others.insert(cell ? *cell : "");
-      report.drop(1, "excluded by `where`");
-    }
-
-    if (report.taken == 0)
-      throw CellError(
-          table.find(i)->at,
-          fmt::format("`where` leaves no row: none has {} as `{}`", listed_names(where[i].values), where[i].title),
-          "found " + listed_names({others.begin(), others.end()}));
-    for (const std::string& value : unseen)
-      report.notes.push_back(fmt::format("`where`: no row has `{}` as `{}`", value, where[i].title));
-    report.columns.push_back({table.find(i)->title, "filter", ""});
-  }
-
-  rows.remove(removed);
-}
 
 bool TableRows::has(const Column& column) const {
   for (std::size_t i = 0; i < header.cells.size(); i++)
@@ -219,28 +224,19 @@ bool holds_json(std::string_view text) {
 
 TableRows read_rows(std::string_view text, std::vector<Column> columns, FileReport& report, const RowFilter& where,
                     RowGrouping group) {
+  if (where.empty()) {
+    ParsedRows parsed = parse_all_rows(text, columns, 0, group, report);
+    if (parsed.report_lists) parsed.report_lists(parsed.rows, report);
+    return std::move(parsed.rows);
+  }
+
   add_filter_columns(columns, where);
+  const auto all =
+      share_parsed<SelectableRows>(key_of_rows(text, columns, where.size(), group), text, columns, where, group);
+  append_report(report, all->report);
 
-  const auto sheet = [&] {
-    const bool arrivals = columns.front().identifies_header;
-    if (arrivals && !chosen_position(columns.front().chosen.value_or("")) && is_swf(text))
-      return read_swf(text, report);
-    if (std::optional<Sheet> slurm = arrivals ? read_sacct(text, report) : std::nullopt) return *std::move(slurm);
-    return read_sheet(text, [&](const SheetRow& row) { return header_candidate(row, columns).score; });
-  };
-
-  const auto select = [&](TableRows& rows) {
-    report.count_rows(rows.rows, rows.captions, rows.separator);
-    if (rows.rows.empty() && !rows.captions.empty() && rows.captions.back().line > rows.header.line && !rows.log)
-      throw CellError(cell_place(rows.captions.back(), 0), "there are no rows below the header, only comments",
-                      "remove the `#` from rows of data, or put another column first");
-    if (group && !rows.rows.empty()) group(rows, std::span(columns).first(columns.size() - where.size()), report);
-    keep_matching(rows, where, report);
-  };
-
-  if (holds_json(text)) return read_record_rows(text, columns, report, select);
-  TableRows rows = find_layout(sheet(), columns, report);
-  select(rows);
+  TableRows rows = with_rows_at(all->parsed.rows, all->selector.select(where, report));
+  if (all->parsed.report_lists) all->parsed.report_lists(rows, report);
   return rows;
 }
 

@@ -1,12 +1,15 @@
 #include "simulator/import/workflows/workflow.hpp"
 
 #include "simulator/import/gzip.hpp"
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/import/workflows/workflow_graph.hpp"
 #include "simulator/import/xml.hpp"
 
 namespace conclave {
 
-Workflow read_workflow(std::string_view bytes, std::optional<ComputeSpeed> speed) try {
+namespace {
+
+Workflow parse_workflow(std::string_view bytes, std::optional<ComputeSpeed> speed) try {
   const std::string content = unpacked(bytes);
   const std::string text = is_xml(content) ? decode_xml(content) : decode_text(content);
   const std::size_t first = text.find_first_not_of(" \t\n");
@@ -23,6 +26,12 @@ Workflow read_workflow(std::string_view bytes, std::optional<ComputeSpeed> speed
   return graph.finish();
 } catch (const TableError& error) {
   throw WorkflowError(error.what());
+}
+
+}  // namespace
+
+Workflow read_workflow(std::string_view bytes, std::optional<ComputeSpeed> speed) {
+  return parse_once(ParseKey("workflow", bytes, speed), [&] { return parse_workflow(bytes, speed); });
 }
 
 }  // namespace conclave

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/scenario/document/replaced_stack.hpp"
 #include "simulator/scenario/document/yaml.hpp"
 #include "simulator/scenario/files/named_file.hpp"
@@ -106,8 +107,11 @@ class Includer {
     if (!lines_before) return nothing;
     const std::string text = text_of_file(path, InputKind::yaml);
 
-    Diagnostics found;
-    std::optional<Value> document = parse_yaml(text, found);
+    auto [document, found] = parse_once(ParseKey("included scenario", text), [&] {
+      Diagnostics errors;
+      std::optional<Value> parsed = parse_yaml(text, errors);
+      return std::pair(std::move(parsed), std::move(errors));
+    });
     if (document && !document->is_map()) found.error(document->at, "this is no scenario", "expected a map of sections");
     for (const Diagnostic& each : found.all())
       diagnostics_.error({each.at.line + *lines_before, each.at.column}, each.message, each.hint);

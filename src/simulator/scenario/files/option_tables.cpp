@@ -3,11 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 
 #include "core/component.hpp"
 #include "core/options/other_columns.hpp"
 #include "core/options/table_of.hpp"
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/import/recordings/recorded_calls.hpp"
 #include "simulator/import/tables/open_table.hpp"
 #include "simulator/import/tables/table_options.hpp"
@@ -100,6 +102,27 @@ Value read_number_rows(std::string_view text, const Value& option, const std::st
   return Value::list();
 }
 
+/// The rows of an option, whose places have the offset that their file had when it was parsed.
+struct OptionRows {
+  Value rows;
+  RowLabels labels;
+  std::uint32_t lines_before = 0;
+};
+
+/// Gives the places in one file another offset (other_files.hpp).
+void move_to_offset(Value& value, std::uint32_t from, std::uint32_t to) {
+  const auto shift = [&](Location& at) {
+    if (at.line - from < OtherFiles::kLinesMax) at.line = at.line - from + to;
+  };
+
+  shift(value.at);
+  for (Value& item : value.items) move_to_offset(item, from, to);
+  for (Value::Entry& entry : value.entries) {
+    shift(entry.at);
+    move_to_offset(entry.value, from, to);
+  }
+}
+
 }  // namespace
 
 Value OptionTables::in_place(const Value& options, const ParamTable& declared, Agents agents,
@@ -173,8 +196,20 @@ Value OptionTables::read_table(const Value& option, const ParamTable::Param& dec
   const Value& name = option.is_map() ? *option.find("file") : option;
   Value rows = Value::list({}, name.at);
   files_.read(name.text, name.at, [&](std::string_view text, const TableMessages& messages) {
-    rows = keys ? read_section_rows(text, option, *keys, messages, labels)
-                : read_number_rows(text, option, declared.name, agents, messages, *labels);
+    // The table that declares an option lives as long as the process, so an address identifies the option.
+    const ParseKey key("option", text, reinterpret_cast<std::uintptr_t>(&declared), option, keys ? 0 : agents,
+                       labels != nullptr);
+    OptionRows table = parse_once(key, messages, [&](const TableMessages& own) {
+      OptionRows parsed{.rows = {}, .labels = {}, .lines_before = own.lines_before};
+      parsed.rows = keys ? read_section_rows(text, option, *keys, own, labels ? &parsed.labels : nullptr)
+                         : read_number_rows(text, option, declared.name, agents, own, parsed.labels);
+      return parsed;
+    });
+
+    if (table.lines_before != messages.lines_before)
+      move_to_offset(table.rows, table.lines_before, messages.lines_before);
+    if (labels) *labels = std::move(table.labels);
+    rows = std::move(table.rows);
     rows.at = name.at;
   });
   return rows;

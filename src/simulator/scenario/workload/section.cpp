@@ -10,6 +10,7 @@
 #include "core/groups/group_stack.hpp"
 #include "core/options/quantity.hpp"
 #include "core/text/decimal.hpp"
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/workload/rate_profile.hpp"
 #include "simulator/scenario/workload/replayed_requests.hpp"
@@ -229,7 +230,8 @@ const JobColumns* job_columns_of(ReplaySection& replay, std::string_view text, c
     if (replay.jobs) report.notes.emplace_back("`jobs` has no effect, because the group submits no jobs");
     return nullptr;
   }
-  if (!replay.jobs && !replay.time && is_swf(decoded_text(text))) replay.jobs = std::make_shared<JobLogSection>();
+  if (!replay.jobs && !replay.time && parse_once(ParseKey("is SWF", text), [&] { return is_swf(decoded_text(text)); }))
+    replay.jobs = std::make_shared<JobLogSection>();
   return replay.jobs && replay.jobs->enabled ? replay.jobs.get() : nullptr;
 }
 
