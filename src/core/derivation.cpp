@@ -138,6 +138,7 @@ void Derivation::apply_in(std::string_view key, typename Catalog::Chosen& chosen
         fmt::format("`{}.{}` is set, but the `derive` function of `{}` changed it", own.path_, name, chosen.name));
 
   // The component is built from the text, exactly as when the recorded scenario is run again.
+  chosen.options = Value();  // The options can hold a large table, whose memory the new ones then reuse.
   Diagnostics diagnostics;
   typename Catalog::Chosen derived = Catalog::configure(chosen.name, options, diagnostics);
   if (diagnostics.empty()) derived.check(*deployment_, diagnostics);

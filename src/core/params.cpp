@@ -120,12 +120,13 @@ void ParamTable::read(const Value& map, void* options, Diagnostics& diagnostics)
 
 Value ParamTable::write(const void* options) const {
   Value map = Value::map();
-  map.entries.reserve(params_.size());  // a workflow has one such map for each of its tasks
+  map.entries.reserve(params_.size());
   for (const Param& param : params_) {
     if (!param.same_as.empty()) continue;
     Value value = param.write(options);
     if (value.kind != Value::Kind::null) map.set(param.name, std::move(value));
   }
+  map.entries.shrink_to_fit();  // a table has one such map for each of its rows
   return map;
 }
 

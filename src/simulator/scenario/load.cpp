@@ -66,7 +66,10 @@ void fill_in(Draft& draft, const std::filesystem::path& file) {
   if (section.python)
     std::copy_n(scenario.python.begin(), std::min(section.python->size(), scenario.python.size()),
                 section.python->begin());
+  // The groups can hold large tables, so they are moved and not copied.
+  Value groups = std::exchange(section.agents.written, Value::list());
   scenario.resolved = ScenarioSection::params().write(&section);
+  scenario.resolved.set("agents", std::move(groups));
   if (!draft.document.find("stop_at"))
     std::erase_if(scenario.resolved.entries, [](const Value::Entry& entry) { return entry.key == "stop_at"; });
   // An empty list of `sizes` is no part of the resolved scenario, because it would count as stated.

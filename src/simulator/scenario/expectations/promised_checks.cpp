@@ -50,11 +50,11 @@ std::string_view name_of_promised_checker(const ComponentInfo& component, std::s
 class PromiseTable {
  public:
   explicit PromiseTable(Draft& draft) : draft_(draft) {
-    const Value resolved = ScenarioSection::params().write(&draft.section);
+    Value resolved = ScenarioSection::params().write(&draft.section);
     const SettingScope root(resolved, &ScenarioSection::params());
     for (std::size_t group = 0; group < draft.scenario.groups.size(); group++) {
       // A promise can also depend on whether the group has a Byzantine agent.
-      Value settings = resolved.find("agents")->items.at(group);
+      Value& settings = resolved.find("agents")->items.at(group);
       const Roster& roster = draft.scenario.roster;
       const AgentRange agents = roster.groups()[group].agents;
       if (std::any_of(agents.begin(), agents.end(), [&roster](AgentId id) { return !roster.truthful(id); }))

@@ -166,11 +166,14 @@ void add_scenario_defaults(Value& entry, const Draft& draft) {
   for (const auto& [option, value, applies] : scenario_defaults()) {
     if (!protocol || !contains(protocol->params->names(), option)) continue;
     const Value* given = entry.find(name.text);
-    Value options = given && given->kind != Value::Kind::null ? *given : Value::map(name.at);
+    const Value none = Value::map(name.at);
+    const Value& options = given && given->kind != Value::Kind::null ? *given : none;
     if (!options.is_map() || options.find(option)) continue;
     if (!applies(*protocol, options, *draft.document.find("agents"))) continue;
-    options.set(std::string(option), Value::scalar(std::string(value), false, options.at));
-    entry.set(name.text, std::move(options));
+
+    if (&options == &none) entry.set(name.text, none);
+    Value& own = *entry.find(name.text);
+    own.set(std::string(option), Value::scalar(std::string(value), false, own.at));
   }
 }
 
