@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <stdexcept>
 #include <string_view>
+#include <utility>
 
 #include "core/faults/fault_traits.hpp"
+#include "core/faults/window_shortcut.hpp"
 
 namespace conclave {
 
@@ -19,8 +21,7 @@ std::unique_ptr<Protocol> make_part(const std::shared_ptr<const StackPlan>& plan
     if (instance > 0) inner.instance = mix(inner.instance + instance);
     return make_part(plan, inner, height - 1);
   };
-  layer->wrap(make_inner, height);
-  return layer;
+  return wrap_with_shortcut(std::move(layer), make_inner, height);
 }
 
 std::string_view family_of(std::string_view name, bool behaviour) {

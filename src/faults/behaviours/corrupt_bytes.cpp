@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "core/behaviour.hpp"
 #include "core/faults/raw_bytes.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 
 namespace conclave {
 namespace {
@@ -13,7 +13,7 @@ namespace {
 /// Bits that can be flipped in one message.
 constexpr std::uint32_t kFlipsMax = 1'024;
 
-class CorruptBytes final : public Behaviour {
+class CorruptBytes final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     std::uint32_t bits = 1;
@@ -25,7 +25,7 @@ class CorruptBytes final : public Behaviour {
     }
   };
   CorruptBytes(const Options& options, const Deployment& deployment)
-      : Behaviour("corrupt_bytes", deployment, options), bits_(options.bits) {}
+      : WindowBoundBehaviour("corrupt_bytes", deployment, options), bits_(options.bits) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

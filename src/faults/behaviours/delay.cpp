@@ -1,15 +1,15 @@
 // Delay: holds its own messages back, each by a fixed time and a drawn one, so that they leave late and in another
 // order. What it takes in it handles in time: it is not slow, it procrastinates.
 
-#include "core/behaviour.hpp"
 #include "core/faults/delay_effects.hpp"
 #include "core/faults/fault_options.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "faults/behaviours/put_off.hpp"
 
 namespace conclave {
 namespace {
 
-class Delay final : public Behaviour {
+class Delay final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     Duration by{};
@@ -24,7 +24,7 @@ class Delay final : public Behaviour {
     }
   };
   Delay(const Options& options, const Deployment& deployment)
-      : Behaviour("delay", deployment, options), by_(options.by), spread_(options.spread) {}
+      : WindowBoundBehaviour("delay", deployment, options), by_(options.by), spread_(options.spread) {}
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {

@@ -2,13 +2,13 @@
 // instead, and its signature claims to be the victim's. It has no key but its own, so that is what the signature was
 // made with: whoever verifies must find out. A proposal that travels in another message is forged there.
 
-#include "core/behaviour.hpp"
 #include "core/faults/message_parts.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 
 namespace conclave {
 namespace {
 
-class ForgeSignature final : public Behaviour {
+class ForgeSignature final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     static const ParamTable& params() {
@@ -17,7 +17,7 @@ class ForgeSignature final : public Behaviour {
     }
   };
   ForgeSignature(const Options& options, const Deployment& deployment)
-      : Behaviour("forge_signature", deployment, options) {}
+      : WindowBoundBehaviour("forge_signature", deployment, options) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

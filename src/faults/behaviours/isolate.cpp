@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "core/behaviour.hpp"
 #include "core/estimate.hpp"
 #include "core/faults/fault_events.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 
 namespace conclave {
 namespace {
@@ -26,7 +26,7 @@ struct Choices<IsolatedDirection> {
 
 namespace {
 
-class Isolate final : public Behaviour {
+class Isolate final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     std::vector<std::string> peers;
@@ -41,7 +41,7 @@ class Isolate final : public Behaviour {
   };
 
   Isolate(const Options& options, const Deployment& deployment)
-      : Behaviour("isolate", deployment, options),
+      : WindowBoundBehaviour("isolate", deployment, options),
         direction_(options.direction),
         failure_delay_(std::max<Duration>(
             deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst, kLeastFailureDelay)) {

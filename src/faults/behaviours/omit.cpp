@@ -1,13 +1,13 @@
 // Omit: the omission fault. It forgets to send some of what it should send, or to take in some of what arrives, each
 // copy by chance and for itself, and is honest otherwise.
 
-#include "core/behaviour.hpp"
 #include "core/faults/fault_options.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 
 namespace conclave {
 namespace {
 
-class Omit final : public Behaviour {
+class Omit final : public WindowBoundBehaviour {
  public:
   struct Options : WindowOptions {
     MessageKinds kinds;
@@ -25,7 +25,7 @@ class Omit final : public Behaviour {
     }
   };
   Omit(const Options& options, const Deployment& deployment)
-      : Behaviour("omit", deployment, {options, options.kinds, Probability::of(1), options.when}),
+      : WindowBoundBehaviour("omit", deployment, {options, options.kinds, Probability::of(1), options.when}),
         sends_(options.sends),
         receives_(options.receives) {}
 

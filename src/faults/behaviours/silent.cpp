@@ -1,12 +1,12 @@
 // Silent: takes everything in and never says a word. What a crashed replica looks like from outside, but its timers run
 // and its state goes on, so it costs the others exactly its votes.
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 
 namespace conclave {
 namespace {
 
-class Silent final : public Behaviour {
+class Silent final : public WindowBoundBehaviour {
  public:
   struct Options : WindowOptions {
     static const ParamTable& params() {
@@ -14,7 +14,8 @@ class Silent final : public Behaviour {
       return table;
     }
   };
-  Silent(const Options& options, const Deployment& deployment) : Behaviour("silent", deployment, options.window()) {}
+  Silent(const Options& options, const Deployment& deployment)
+      : WindowBoundBehaviour("silent", deployment, options.window()) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

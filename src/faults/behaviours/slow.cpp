@@ -1,13 +1,13 @@
 // Slow: takes longer over what it does: an overloaded machine, a pause of the garbage collector, a disk that hangs.
 // What comes meanwhile waits, so a little too slow becomes very late under load.
 
-#include "core/behaviour.hpp"
 #include "core/faults/fault_options.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 
 namespace conclave {
 namespace {
 
-class Slow final : public Behaviour {
+class Slow final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     Duration by{};
@@ -18,7 +18,7 @@ class Slow final : public Behaviour {
     }
   };
   Slow(const Options& options, const Deployment& deployment)
-      : Behaviour("slow", deployment, options), by_(options.by) {}
+      : WindowBoundBehaviour("slow", deployment, options), by_(options.by) {}
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {

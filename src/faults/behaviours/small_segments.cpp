@@ -1,13 +1,13 @@
 // Small segments: the bytes that an agent writes to a stream arrive in several parts. TCP keeps no boundaries between
 // writes, so a receiver must find the end of each message itself.
 
-#include "core/behaviour.hpp"
 #include "core/faults/stream_segmenter.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 
 namespace conclave {
 namespace {
 
-class SmallSegments final : public Behaviour {
+class SmallSegments final : public WindowBoundBehaviour {
  public:
   struct Options : WindowOptions {
     std::optional<std::uint64_t> bytes;
@@ -19,7 +19,7 @@ class SmallSegments final : public Behaviour {
     }
   };
   SmallSegments(const Options& options, const Deployment& deployment)
-      : Behaviour("small_segments", deployment, options.window()), segment_bytes_(options.bytes) {}
+      : WindowBoundBehaviour("small_segments", deployment, options.window()), segment_bytes_(options.bytes) {}
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {

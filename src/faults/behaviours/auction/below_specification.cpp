@@ -1,13 +1,14 @@
 // Below specification: delivers less quality than it promised. The auctioneer examines every result: one that is below
 // what was promised is not paid, and the task goes to the next.
 
+#include "core/faults/window_bound_behaviour.hpp"
 #include "core/units.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
 namespace {
 
-class BelowSpecification final : public Behaviour {
+class BelowSpecification final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     Factor factor = Factor::of(0.5);
@@ -18,7 +19,7 @@ class BelowSpecification final : public Behaviour {
     }
   };
   BelowSpecification(const Options& options, const Deployment& deployment)
-      : Behaviour("below_specification", deployment, options),
+      : WindowBoundBehaviour("below_specification", deployment, options),
         factor_(static_cast<Millionths>(options.factor.millionths)) {}
 
  protected:

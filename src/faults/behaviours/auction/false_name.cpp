@@ -1,13 +1,14 @@
 // False name: bids in the name of another agent as well, at a price of its choice. It cannot sign for the other, so
 // such a bid must not count, neither against the other nor in its place.
 
+#include "core/faults/window_bound_behaviour.hpp"
 #include "core/units.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
 namespace {
 
-class FalseName final : public Behaviour {
+class FalseName final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     Factor price = Factor::of(0);
@@ -17,7 +18,8 @@ class FalseName final : public Behaviour {
     }
   };
   FalseName(const Options& options, const Deployment& deployment)
-      : Behaviour("false_name", deployment, options), price_(static_cast<Millionths>(options.price.millionths)) {}
+      : WindowBoundBehaviour("false_name", deployment, options),
+        price_(static_cast<Millionths>(options.price.millionths)) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

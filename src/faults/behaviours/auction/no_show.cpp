@@ -1,6 +1,7 @@
 // No-show: bids and wins, and is not there when it should begin. Either it never answers the award, or it accepts and
 // then does nothing. Both must be noticed in bounded time and the task awarded to the next.
 
+#include "core/faults/window_bound_behaviour.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
@@ -14,7 +15,7 @@ struct Choices<Stage> {
 
 namespace {
 
-class NoShow final : public Behaviour {
+class NoShow final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     Stage stage = Stage::start;
@@ -25,7 +26,7 @@ class NoShow final : public Behaviour {
     }
   };
   NoShow(const Options& options, const Deployment& deployment)
-      : Behaviour("no_show", deployment, options), stage_(options.stage) {}
+      : WindowBoundBehaviour("no_show", deployment, options), stage_(options.stage) {}
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {

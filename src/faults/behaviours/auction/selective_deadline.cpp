@@ -3,12 +3,13 @@
 
 #include <algorithm>
 
+#include "core/faults/window_bound_behaviour.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
 namespace {
 
-class SelectiveDeadline final : public Behaviour {
+class SelectiveDeadline final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     std::vector<std::string> victims;
@@ -19,7 +20,8 @@ class SelectiveDeadline final : public Behaviour {
     }
   };
   SelectiveDeadline(const Options& options, const Deployment& deployment)
-      : Behaviour("selective_deadline", deployment, options), victims_(agents_called(options.victims, deployment)) {}
+      : WindowBoundBehaviour("selective_deadline", deployment, options),
+        victims_(agents_called(options.victims, deployment)) {}
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics) {
     check_names(options.victims, deployment, written, diagnostics);

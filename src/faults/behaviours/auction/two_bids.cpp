@@ -1,13 +1,14 @@
 // Two bids: says one thing and then another in the same auction, each properly signed: its true bid, and a cheaper one.
 // One of them counts, the first; which that is the network may decide, but never both.
 
+#include "core/faults/window_bound_behaviour.hpp"
 #include "core/units.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
 namespace {
 
-class TwoBids final : public Behaviour {
+class TwoBids final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     Factor factor = Factor::of(0.5);
@@ -22,7 +23,7 @@ class TwoBids final : public Behaviour {
     }
   };
   TwoBids(const Options& options, const Deployment& deployment)
-      : Behaviour("two_bids", deployment, options),
+      : WindowBoundBehaviour("two_bids", deployment, options),
         factor_(static_cast<Millionths>(options.factor.millionths)),
         copies_(options.copies) {}
 

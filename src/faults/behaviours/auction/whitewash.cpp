@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "core/faults/window_bound_behaviour.hpp"
 #include "core/units.hpp"
 #include "faults/behaviours/auction/accomplices.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
@@ -16,7 +17,7 @@ namespace {
 
 constexpr AccompliceOption kWhitewashNames{.behaviour = "whitewash", .key = "names"};
 
-class Whitewash final : public Behaviour {
+class Whitewash final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     std::optional<AccompliceNames> names;
@@ -35,7 +36,7 @@ class Whitewash final : public Behaviour {
     }
   };
   Whitewash(const Options& options, const Deployment& deployment)
-      : Behaviour("whitewash", deployment, options),
+      : WindowBoundBehaviour("whitewash", deployment, options),
         turn_(options.turn),
         quality_(static_cast<Millionths>(options.quality.millionths)),
         delivers_(static_cast<Millionths>(options.delivers.millionths)),

@@ -9,7 +9,7 @@
 #include <set>
 #include <string>
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "core/field_editor.hpp"
 
 namespace conclave {
@@ -24,7 +24,7 @@ struct Choices<ViewForgery> {
 
 namespace {
 
-class ForgeViewChange final : public Behaviour {
+class ForgeViewChange final : public WindowBoundBehaviour {
  public:
   struct Options : WindowOptions {
     ViewForgery forgery = ViewForgery::ahead;
@@ -40,7 +40,7 @@ class ForgeViewChange final : public Behaviour {
     }
   };
   ForgeViewChange(const Options& options, const Deployment& deployment)
-      : Behaviour("forge_view_change", deployment, options.window()),
+      : WindowBoundBehaviour("forge_view_change", deployment, options.window()),
         forgery_(options.forgery),
         views_(options.views) {}
 

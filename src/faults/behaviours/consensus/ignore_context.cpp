@@ -6,13 +6,13 @@
 #include <optional>
 #include <utility>
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "words/consensus/context_override.hpp"
 
 namespace conclave {
 namespace {
 
-class IgnoreContext final : public Behaviour {
+class IgnoreContext final : public WindowBoundBehaviour {
  public:
   struct Options : WindowOptions {
     std::optional<bool> refuse_valid;
@@ -23,7 +23,8 @@ class IgnoreContext final : public Behaviour {
     }
   };
   IgnoreContext(const Options& options, const Deployment& deployment)
-      : Behaviour("ignore_context", deployment, options.window()), refuses_valid_(options.refuse_valid == true) {}
+      : WindowBoundBehaviour("ignore_context", deployment, options.window()),
+        refuses_valid_(options.refuse_valid == true) {}
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "core/field_editor.hpp"
 #include "core/units.hpp"
 #include "faults/behaviours/field_names.hpp"
@@ -12,7 +12,7 @@
 namespace conclave {
 namespace {
 
-class Renege final : public Behaviour {
+class Renege final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     std::vector<std::string> fields;
@@ -23,7 +23,7 @@ class Renege final : public Behaviour {
     }
   };
   Renege(const Options& options, const Deployment& deployment)
-      : Behaviour("renege", deployment, options), fields_(options.fields) {}
+      : WindowBoundBehaviour("renege", deployment, options), fields_(options.fields) {}
 
   static void check(const Options& options, const Deployment& deployment, const Value&, Diagnostics& diagnostics) {
     check_field_names(options.fields, "renege", deployment.roster, diagnostics);

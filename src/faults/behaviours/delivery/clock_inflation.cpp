@@ -3,13 +3,13 @@
 // is why no deterministic protocol gives causal order and liveness to unicasts with a single liar (Misra, Kshemkalyani,
 // 2022).
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "faults/behaviours/delivery/causal_counts.hpp"
 
 namespace conclave {
 namespace {
 
-class ClockInflation final : public Behaviour {
+class ClockInflation final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     std::uint64_t by = 1'000'000;
@@ -20,7 +20,7 @@ class ClockInflation final : public Behaviour {
     }
   };
   ClockInflation(const Options& options, const Deployment& deployment)
-      : Behaviour("clock_inflation", deployment, options), by_(options.by) {}
+      : WindowBoundBehaviour("clock_inflation", deployment, options), by_(options.by) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

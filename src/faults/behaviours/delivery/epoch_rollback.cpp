@@ -3,15 +3,15 @@
 
 #include <algorithm>
 
-#include "core/behaviour.hpp"
 #include "core/faults/fault_options.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "core/field_editor.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class EpochRollback final : public Behaviour {
+class EpochRollback final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     Duration by = std::chrono::seconds(1);
@@ -23,7 +23,8 @@ class EpochRollback final : public Behaviour {
     }
   };
   EpochRollback(const Options& options, const Deployment& deployment)
-      : Behaviour("epoch_rollback", deployment, options), by_(static_cast<std::uint64_t>(options.by.count())) {}
+      : WindowBoundBehaviour("epoch_rollback", deployment, options),
+        by_(static_cast<std::uint64_t>(options.by.count())) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

@@ -1,12 +1,12 @@
 // False acknowledgement: says that it has what it throws away. Its senders believe that they were heard.
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class FalseAck final : public Behaviour {
+class FalseAck final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     static const ParamTable& params() {
@@ -14,7 +14,8 @@ class FalseAck final : public Behaviour {
       return table;
     }
   };
-  FalseAck(const Options& options, const Deployment& deployment) : Behaviour("false_ack", deployment, options) {}
+  FalseAck(const Options& options, const Deployment& deployment)
+      : WindowBoundBehaviour("false_ack", deployment, options) {}
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {

@@ -1,13 +1,13 @@
 // Forged dependency: says that its message depends on messages that were never sent. Its receiver waits for them for
 // ever.
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "faults/behaviours/delivery/causal_counts.hpp"
 
 namespace conclave {
 namespace {
 
-class ForgedDependency final : public Behaviour {
+class ForgedDependency final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     std::uint64_t by = 1;
@@ -18,7 +18,7 @@ class ForgedDependency final : public Behaviour {
     }
   };
   ForgedDependency(const Options& options, const Deployment& deployment)
-      : Behaviour("forged_dependency", deployment, options), by_(options.by) {}
+      : WindowBoundBehaviour("forged_dependency", deployment, options), by_(options.by) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

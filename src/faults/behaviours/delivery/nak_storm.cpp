@@ -1,13 +1,13 @@
 // NAK storm: asks again and again for messages that it has, so that its senders send them again. Every answer is longer
 // than the question: an amplifier, if senders do not limit what they repeat.
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class NakStorm final : public Behaviour {
+class NakStorm final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     std::uint32_t naks = 10;
@@ -18,7 +18,7 @@ class NakStorm final : public Behaviour {
     }
   };
   NakStorm(const Options& options, const Deployment& deployment)
-      : Behaviour("nak_storm", deployment, options), naks_(options.naks) {}
+      : WindowBoundBehaviour("nak_storm", deployment, options), naks_(options.naks) {}
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {

@@ -1,14 +1,14 @@
 // Sequence jump: leaves out numbers that it never fills. A receiver that waits for all of them waits for ever, and one
 // that remembers whatever it is shown runs out of memory.
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "core/field_editor.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class SequenceJump final : public Behaviour {
+class SequenceJump final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     std::uint64_t by = 1000;
@@ -20,7 +20,7 @@ class SequenceJump final : public Behaviour {
     }
   };
   SequenceJump(const Options& options, const Deployment& deployment)
-      : Behaviour("sequence_jump", deployment, options), by_(options.by) {}
+      : WindowBoundBehaviour("sequence_jump", deployment, options), by_(options.by) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

@@ -1,13 +1,13 @@
 // Window starvation: grants its senders no credit, so that they have to send it one message at a time, and may run out
 // of buffers with what waits.
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class StarveWindow final : public Behaviour {
+class StarveWindow final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     static const ParamTable& params() {
@@ -16,7 +16,7 @@ class StarveWindow final : public Behaviour {
     }
   };
   StarveWindow(const Options& options, const Deployment& deployment)
-      : Behaviour("starve_window", deployment, options) {}
+      : WindowBoundBehaviour("starve_window", deployment, options) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

@@ -1,12 +1,12 @@
 // Withheld acknowledgements: takes messages and says nothing. Its senders repeat themselves until they give up.
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class WithholdAcks final : public Behaviour {
+class WithholdAcks final : public WindowBoundBehaviour {
  public:
   struct Options : MessageOptions {
     static const ParamTable& params() {
@@ -15,7 +15,7 @@ class WithholdAcks final : public Behaviour {
     }
   };
   WithholdAcks(const Options& options, const Deployment& deployment)
-      : Behaviour("withhold_acks", deployment, options) {}
+      : WindowBoundBehaviour("withhold_acks", deployment, options) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

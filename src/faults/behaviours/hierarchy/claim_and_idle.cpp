@@ -1,12 +1,12 @@
 // Claim and idle: a worker that takes tasks, says that it has them, and never computes or calls its model.
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class ClaimAndIdle final : public Behaviour {
+class ClaimAndIdle final : public WindowBoundBehaviour {
  public:
   struct Options : WindowOptions {
     static const ParamTable& params() {
@@ -15,7 +15,7 @@ class ClaimAndIdle final : public Behaviour {
     }
   };
   ClaimAndIdle(const Options& options, const Deployment& deployment)
-      : Behaviour("claim_and_idle", deployment, options.window()) {}
+      : WindowBoundBehaviour("claim_and_idle", deployment, options.window()) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

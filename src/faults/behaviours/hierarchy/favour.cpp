@@ -1,13 +1,13 @@
 // Favour: a manager that gives all tasks to one of its reports. The favourite gets more than it can do, the others
 // idle; everything is done, later.
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class Favour final : public Behaviour {
+class Favour final : public WindowBoundBehaviour {
  public:
   struct Options : WindowOptions {
     static const ParamTable& params() {
@@ -15,7 +15,8 @@ class Favour final : public Behaviour {
       return table;
     }
   };
-  Favour(const Options& options, const Deployment& deployment) : Behaviour("favour", deployment, options.window()) {}
+  Favour(const Options& options, const Deployment& deployment)
+      : WindowBoundBehaviour("favour", deployment, options.window()) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

@@ -3,13 +3,13 @@
 
 #include <set>
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class FlipFlop final : public Behaviour {
+class FlipFlop final : public WindowBoundBehaviour {
  public:
   struct Options : WindowOptions {
     Duration every = std::chrono::milliseconds(600);
@@ -21,7 +21,7 @@ class FlipFlop final : public Behaviour {
     }
   };
   FlipFlop(const Options& options, const Deployment& deployment)
-      : Behaviour("flip_flop", deployment, options.window()), every_(options.every) {}
+      : WindowBoundBehaviour("flip_flop", deployment, options.window()), every_(options.every) {}
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {

@@ -3,15 +3,15 @@
 
 #include <optional>
 
-#include "core/behaviour.hpp"
 #include "core/faults/fault_options.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "core/field_editor.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class Hoard final : public Behaviour {
+class Hoard final : public WindowBoundBehaviour {
  public:
   struct Options : WindowOptions {
     Probability share = Probability::of(1);
@@ -22,7 +22,7 @@ class Hoard final : public Behaviour {
     }
   };
   Hoard(const Options& options, const Deployment& deployment)
-      : Behaviour("hoard", deployment, options.window()),
+      : WindowBoundBehaviour("hoard", deployment, options.window()),
         share_(options.share),
         task_draws_(Stream(deployment.seed, "hoard").child(deployment.roster.random_key(deployment.self))) {}
 

@@ -1,15 +1,15 @@
 // Misreport: changes the results that it reports or passes on. Those of others are signed by them, so that whoever
 // verifies sees it; its own it signs again.
 
-#include "core/behaviour.hpp"
 #include "core/faults/fault_options.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "core/field_editor.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class Misreport final : public Behaviour {
+class Misreport final : public WindowBoundBehaviour {
  public:
   struct Options : WindowOptions {
     Probability share = Probability::of(1);
@@ -20,7 +20,7 @@ class Misreport final : public Behaviour {
     }
   };
   Misreport(const Options& options, const Deployment& deployment)
-      : Behaviour("misreport", deployment, options.window()), share_(options.share) {}
+      : WindowBoundBehaviour("misreport", deployment, options.window()), share_(options.share) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

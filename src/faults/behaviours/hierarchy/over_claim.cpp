@@ -1,13 +1,13 @@
 // Over-claim: says that it can do everything perfectly. What it is given takes as long as its true abilities need.
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "core/field_editor.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class OverClaim final : public Behaviour {
+class OverClaim final : public WindowBoundBehaviour {
  public:
   struct Options : WindowOptions {
     std::uint32_t ability = 100;
@@ -18,7 +18,7 @@ class OverClaim final : public Behaviour {
     }
   };
   OverClaim(const Options& options, const Deployment& deployment)
-      : Behaviour("over_claim", deployment, options.window()), ability_(options.ability) {}
+      : WindowBoundBehaviour("over_claim", deployment, options.window()), ability_(options.ability) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

@@ -1,12 +1,12 @@
 // Report twice: every result leaves twice, as if two tasks had been done.
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class ReportTwice final : public Behaviour {
+class ReportTwice final : public WindowBoundBehaviour {
  public:
   struct Options : WindowOptions {
     static const ParamTable& params() {
@@ -15,7 +15,7 @@ class ReportTwice final : public Behaviour {
     }
   };
   ReportTwice(const Options& options, const Deployment& deployment)
-      : Behaviour("report_twice", deployment, options.window()) {}
+      : WindowBoundBehaviour("report_twice", deployment, options.window()) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

@@ -1,13 +1,13 @@
 // Stall: work neither goes down nor comes up through it, but it beats as if all were well. What it had handed on before
 // is done, and nobody hears of it.
 
-#include "core/behaviour.hpp"
+#include "core/faults/window_bound_behaviour.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
 namespace {
 
-class Stall final : public Behaviour {
+class Stall final : public WindowBoundBehaviour {
  public:
   struct Options : WindowOptions {
     static const ParamTable& params() {
@@ -15,7 +15,8 @@ class Stall final : public Behaviour {
       return table;
     }
   };
-  Stall(const Options& options, const Deployment& deployment) : Behaviour("stall", deployment, options.window()) {}
+  Stall(const Options& options, const Deployment& deployment)
+      : WindowBoundBehaviour("stall", deployment, options.window()) {}
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
