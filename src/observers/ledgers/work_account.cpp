@@ -8,6 +8,7 @@
 #include <tuple>
 #include <vector>
 
+#include "core/assert.hpp"
 #include "core/containers/packed_table.hpp"
 #include "core/faults/agent_excuses.hpp"
 #include "core/statistics/sample_histogram.hpp"
@@ -134,6 +135,24 @@ bool has_excused_party(const WorkUnit& unit, WorkParties parties, const AgentExc
          (parties == WorkParties::owner_and_peer && excuses.for_work(unit.peer, period, unit.owner));
 }
 
+/// Says for each unit of a listing whether it is selected. A closed source always lists the same units in one order.
+using UnitSelection = std::vector<bool>;
+
+/// Returns a visitor for one listing, which passes the selected units on. It borrows both arguments.
+WorkAccount::Visit only_selected(const UnitSelection& selection, const WorkAccount::Visit& visit) {
+  return [next = selection.begin(), last = selection.end(), &visit](const WorkUnit& unit) mutable {
+    CONCLAVE_ASSERT(next != last);
+    if (*next++) visit(unit);
+  };
+}
+
+/// Divides the units that count by their excuses.
+struct OwedUnits {
+  UnitSelection without_excuse;
+  UnitSelection despite_excuse;  ///< It is empty if there are none.
+  bool has_unit_without_attacker = false;
+};
+
 }  // namespace
 
 std::optional<Time> lost_by_owner(const WorkUnit& unit, const FaultTimeline& faults, Time end) {
@@ -212,6 +231,9 @@ struct WorkAccount::KnownFigures {
   std::optional<Time> all_ended_at;  ///< The source lists no open unit for this end, so none needs to be classified.
   std::map<Time, Totals> totals;
   std::map<std::tuple<WorkSpan, Time, Time>, DurationSummary> summaries;
+  std::map<std::tuple<Time, Time, Time>, std::uint64_t> completions;
+  std::map<Time, UnitSelection> counted;
+  std::map<Time, OwedUnits> owed;
 };
 
 void WorkAccount::close() const {
@@ -231,12 +253,29 @@ bool WorkAccount::is_counted(const WorkUnit& unit, Time end) const {
 
 void WorkAccount::list_counted(Time end, const Visit& visit) const {
   if (!depends_on_standings()) return source_(end, visit);
+  if (known_ && known_->counted.contains(end)) return source_(end, only_selected(known_->counted.at(end), visit));
+
+  UnitSelection counted;
   source_(end, [&](const WorkUnit& unit) {
-    if (is_counted(unit, end)) visit(unit);
+    counted.push_back(is_counted(unit, end));
+    if (counted.back()) visit(unit);
   });
+  if (known_) known_->counted.emplace(end, std::move(counted));
 }
 
 void WorkAccount::list_owed(Time end, const Visit& visit) const {
+  const auto visit_despite_excuse = [&visit](WorkUnit unit, const OwedUnits& owed) {
+    unit.stalled_before_excuse = owed.has_unit_without_attacker;
+    visit(unit);
+  };
+  if (known_ && known_->owed.contains(end)) {
+    const OwedUnits& owed = known_->owed.at(end);
+    list_counted(end, only_selected(owed.without_excuse, visit));
+    if (owed.despite_excuse.empty()) return;
+    const Visit visit_excused = [&](const WorkUnit& unit) { visit_despite_excuse(unit, owed); };
+    return list_counted(end, only_selected(owed.despite_excuse, visit_excused));
+  }
+
   const AgentExcuses withholding(faults_->roster(), Standing::withholding);
   const auto is_excused = [&](const WorkUnit& unit) {
     if (unit.state == WorkState::failed)
@@ -247,32 +286,31 @@ void WorkAccount::list_owed(Time end, const Visit& visit) const {
     return explains(unit.owner) || (kind_.parties == WorkParties::owner_and_peer && explains(unit.peer));
   };
 
-  bool has_unit_without_attacker = false, has_excused = false;
-  Duration exchange = kFirstExchange;
-  list_counted(end, [&](const WorkUnit& unit) {
-    has_unit_without_attacker =
-        has_unit_without_attacker || !has_excused_party(unit, kind_.parties, withholding, {kStartOfRun, end});
-    if (unit.state == WorkState::completed) exchange = std::max(exchange, 2 * (unit.ended - unit.offered));
-
-    if (is_excused(unit))
-      has_excused = true;
-    else
-      visit(unit);
-  });
-  if (!has_excused) return;
-
   // A behaviour does not explain a unit that had already been open for far longer than any other one has needed.
+  Duration exchange = kFirstExchange;
   const auto had_stalled = [&](const WorkUnit& unit) {
     return unit.state == WorkState::open && !unit.deferred &&
            !has_excused_party(unit, kind_.parties, withholding, exchange_period(unit, exchange, end));
   };
-  list_counted(end, [&](const WorkUnit& unit) {
-    if (!is_excused(unit) || (has_unit_without_attacker && !had_stalled(unit))) return;
 
-    WorkUnit owed_unit = unit;
-    owed_unit.stalled_before_excuse = has_unit_without_attacker;
-    visit(owed_unit);
+  OwedUnits owed;
+  list_counted(end, [&](const WorkUnit& unit) {
+    owed.has_unit_without_attacker =
+        owed.has_unit_without_attacker || !has_excused_party(unit, kind_.parties, withholding, {kStartOfRun, end});
+    if (unit.state == WorkState::completed) exchange = std::max(exchange, 2 * (unit.ended - unit.offered));
+
+    owed.without_excuse.push_back(!is_excused(unit));
+    if (owed.without_excuse.back()) visit(unit);
   });
+
+  if (std::count(owed.without_excuse.begin(), owed.without_excuse.end(), false) > 0)
+    list_counted(end, [&](const WorkUnit& unit) {
+      owed.despite_excuse.push_back(is_excused(unit) && (!owed.has_unit_without_attacker || had_stalled(unit)));
+      if (owed.despite_excuse.back()) visit_despite_excuse(unit, owed);
+    });
+
+  if (std::count(owed.despite_excuse.begin(), owed.despite_excuse.end(), true) == 0) owed.despite_excuse.clear();
+  if (known_) known_->owed.emplace(end, std::move(owed));
 }
 
 const WorkAccount& WorkAccount::owed() const {
@@ -410,11 +448,15 @@ TimeWindow WorkAccount::period_from_offers(Time end, Time after) const {
 }
 
 std::uint64_t WorkAccount::completed_in(TimeWindow period, Time end) const {
+  const std::tuple key(period.from, period.until, end);
+  if (known_ && known_->completions.contains(key)) return known_->completions.at(key);
+
   std::uint64_t count = 0;
   list_counted(end, [&](const WorkUnit& unit) {
     if (unit.state == WorkState::completed && unit.ended >= period.from && unit.ended <= period.until)
       count += unit.count;
   });
+  if (known_) known_->completions.emplace(key, count);
   return count;
 }
 
