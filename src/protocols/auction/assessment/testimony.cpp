@@ -6,11 +6,6 @@
 
 namespace conclave {
 
-namespace {
-/// For each bidder. The manual states this number.
-constexpr std::size_t kRememberedBidsMax = 4;
-}  // namespace
-
 std::shared_ptr<const BidShown> testimony_of(const BidPtr& bid) {
   BidShown shown;
   shown.bid = bid;
@@ -34,19 +29,12 @@ void Testimony::compare(AgentId bidder, const BidPtr& first, const BidPtr& secon
 }
 
 void Testimony::remember(AgentId bidder, const BidPtr& bid) {
-  if (BidPtr* known = find_remembered(bidder, *bid)) {
-    *known = bid;
-    return;
-  }
-
-  std::vector<BidPtr>& bids = remembered_[bidder];
-  if (bids.size() == kRememberedBidsMax) bids.erase(bids.begin());
-  bids.push_back(bid);
+  remembered_[bidder].put(bid);
 }
 
 void Testimony::compare_late(AgentId bidder, const BidPtr& bid, Crypto& crypto, Outbox& out) {
   if (accused_.contains(bidder)) return;
-  const BidPtr* first = find_remembered(bidder, *bid);
+  const BidPtr* first = remembered_[bidder].find(*bid);
   if (!first) return remember(bidder, bid);
   if ((*first)->pledge().content == bid->pledge().content || !crypto.verify(*bid, bidder)) return;
 
@@ -55,11 +43,21 @@ void Testimony::compare_late(AgentId bidder, const BidPtr& bid, Crypto& crypto, 
   judge(bidder, *first, bid, out);
 }
 
-BidPtr* Testimony::find_remembered(AgentId bidder, const Bid& bid) {
-  std::vector<BidPtr>& bids = remembered_[bidder];
-  const auto found = std::ranges::find_if(
-      bids, [&](const BidPtr& other) { return other->auction == bid.auction && other->round == bid.round; });
-  return found == bids.end() ? nullptr : &*found;
+BidPtr* Testimony::RecentBids::find(const Bid& bid) {
+  const auto found = std::ranges::find_if(entries_, [&](const Entry& entry) {
+    return entry.auction == bid.auction && entry.round == bid.round && entry.bid;
+  });
+  return found == entries_.end() ? nullptr : &found->bid;
+}
+
+void Testimony::RecentBids::put(const BidPtr& bid) {
+  if (BidPtr* known = find(*bid)) {
+    *known = bid;
+    return;
+  }
+
+  entries_[oldest_] = {bid->auction, bid->round, bid};
+  oldest_ = (oldest_ + 1) % kBidsMax;
 }
 
 template <class Statement>

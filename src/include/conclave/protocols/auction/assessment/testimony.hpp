@@ -3,6 +3,8 @@
 // evidence: whoever has the public keys can verify it (words/consensus/evidence.hpp).
 #pragma once
 
+#include <array>
+#include <cstdint>
 #include <map>
 #include <set>
 #include <vector>
@@ -31,13 +33,31 @@ class Testimony {
   void compare_late(AgentId bidder, const BidPtr& bid, Crypto& crypto, Outbox& out);
 
  private:
-  /// Returns null if no bid for the same auction and round is remembered.
-  BidPtr* find_remembered(AgentId bidder, const Bid& bid);
+  /// The latest bids of one bidder. Each has a copy of its auction and round, because its record has left the cache.
+  class RecentBids {
+   public:
+    /// Returns null if there is no bid for the same auction and round.
+    BidPtr* find(const Bid& bid);
+    /// Replaces that bid if there is one, and otherwise the oldest.
+    void put(const BidPtr& bid);
+
+   private:
+    static constexpr std::uint32_t kBidsMax = 4;  // The manual states this number.
+    struct Entry {
+      std::uint64_t auction = 0;
+      std::uint32_t round = 0;
+      BidPtr bid;
+    };
+
+    std::uint32_t oldest_ = 0;
+    std::array<Entry, kBidsMax> entries_;
+  };
+
   template <class Statement>
   void judge(AgentId bidder, const Statement& first, const Statement& second, Outbox& out);
 
   std::map<AgentId, BidPtr> heard_;
-  std::map<AgentId, std::vector<BidPtr>> remembered_;  ///< The oldest comes first.
+  std::map<AgentId, RecentBids> remembered_;
   std::set<AgentId> accused_;
 };
 
