@@ -123,18 +123,25 @@ class Run(_TrueIfPassed):
 
     def trace(self) -> Iterator[dict[str, Any]]:
         """Every line of the trace after its header."""
+        return self._trace_lines_with(b"")
+
+    def _trace_lines_with(self, text: bytes) -> Iterator[dict[str, Any]]:
+        """Parsing takes nearly all the time, so a line without the text is skipped before that."""
         file = self.folder / "trace.jsonl"
         if not file.exists():
             raise ConclaveError("this run has no trace: run it with trace=True")
-        with file.open(encoding="utf-8", newline="\n") as lines:
+        with file.open("rb", buffering=1 << 20) as lines:
             next(lines)
-            yield from map(json.loads, lines)
+            yield from (json.loads(line.decode()) for line in lines if text in line)
 
     def events(self, kind: str | type | None = None) -> list[dict[str, Any]]:
         """The emitted events of one kind, or of all. Each has its fields, `name`, `time_s` and `emitter`."""
         if isinstance(kind, type):
             kind = getattr(kind, "_kind")
-        return [{"time_s": line["t"] / 1e9, "emitter": line["agent"], **line["record"]} for line in self.trace()
+        # JSON may escape the characters of any other name.
+        is_plain = isinstance(kind, str) and kind.isascii() and kind.isidentifier()
+        lines = self._trace_lines_with(f'"{kind}"'.encode() if is_plain else b'"emitted"')
+        return [{"time_s": line["t"] / 1e9, "emitter": line["agent"], **line["record"]} for line in lines
                 if line.get("event") == "emitted" and kind in (None, line["record"]["name"])]
 
     def frame(self, kind: str | None = None) -> "pandas.DataFrame":

@@ -33,6 +33,13 @@ class Commands(PythonTest):
         del run
         self.assertFalse(folder.exists())
 
+    def test_events_of_a_kind_are_those_among_all_events(self):
+        run = conclave.run(PBFT_4)
+        everything = run.events()
+        self.assertEqual(sum(line["event"] == "emitted" for line in run.trace() if "event" in line), len(everything))
+        for kind in {event["name"] for event in everything} | {"prepare", "emitted", "ünknown"}:
+            self.assertEqual([event for event in everything if event["name"] == kind], run.events(kind))
+
     def test_tables_need_no_trace(self):
         run = conclave.run(PBFT_4, trace=False, tables=True, set={"agents.client.workload.requests": 6})
         self.assertEqual(run.json["work_timing"]["requests"]["latency_ns"]["max"], run.work("requests")["latency_ns"].max())
