@@ -3,18 +3,23 @@
 #include <fmt/format.h>
 
 #include <chrono>
+#include <cstdint>
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "core/diagnostics.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/text/join_text.hpp"
 #include "simulator/process/interrupt.hpp"
 #include "simulator/process/scratch.hpp"
 #include "simulator/run/results/files/output_guard.hpp"
 #include "simulator/run/results/report.hpp"
 #include "simulator/run/trials/recorded_runs.hpp"
+#include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/files/input_files.hpp"
 #include "simulator/trace/export/exporters.hpp"
 #include "simulator/trace/format/trace_reader.hpp"
 #include "simulator/trace/results/own_files.hpp"
@@ -54,6 +59,22 @@ void record_export(const TraceExport& options, const fs::path& target) {
   write_file(export_index(options), index_line(target));
 }
 
+/// Reads the folder's scenario as data, so none of its code runs. Returns 0 for a file that cannot be read, which the
+/// repetition of the run then reports.
+std::uint64_t agents_in_stored_scenario(const fs::path& folder) try {
+  Diagnostics ignored;
+  const std::optional<Value> document =
+      parse_yaml(*read_input(folder / "scenario.yaml", InputKind::yaml).text, ignored);
+  const Value* groups = document ? document->find("agents") : nullptr;
+  if (!groups) return 0;
+
+  std::uint64_t agents = 0;
+  for (const Value& group : groups->items) agents += option_in<std::uint32_t>(&group, "count").value_or(1);
+  return agents;
+} catch (const InputError&) {
+  return 0;
+}
+
 int export_trace(const TraceExport& options) {
   const Exporter* exporter = find_exporter(options.format);
   if (!exporter)
@@ -61,6 +82,8 @@ int export_trace(const TraceExport& options) {
                                 suggestion(options.format, export_formats())));
   RunSource source{options.folder, {}};
   source.code = options.folder_code.policy(source.is_folder());
+  if (exporter->check_agents && source.is_folder() && !has_trace_file(source.path))
+    exporter->check_agents(source.path, agents_in_stored_scenario(source.path));
   hear_interrupts();
   const Scratch scratch;
   std::vector<RecordedRun> runs{RecordedRun{source.path}};

@@ -132,6 +132,13 @@ class Viewing(CliTest):
         self.assertIn(f"{export.stem}_2{export.suffix}", self.expect(OK, self.conclave(*EXPORT[:-2])).stdout)
         self.assertEqual("", self.file.read_text())
 
+    def test_shiviz_refuses_a_large_run_without_repeating_it(self):
+        self.record("agents:\n  - { group: r, count: 50, stack: [raft] }\n"
+                    "  - { group: c, stack: [consensus_client], workload: { requests: 1 } }\n")
+        refusal = self.expect(USAGE, self.conclave(*EXPORT)).stderr
+        self.assertIn("out: the run has 51 agents", refusal)
+        self.assertNotIn("repeated", refusal)
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -83,14 +83,18 @@ class ShivizWriter {
 
 }  // namespace
 
+void check_agents_for_shiviz(const std::filesystem::path& run, std::uint64_t agents) {
+  if (agents <= kShivizAgentsMax) return;
+  throw TraceError(
+      fmt::format("{}: the run has {} agents, and ShiViz copes with {} at most; the format `perfetto` has "
+                  "no such limit",
+                  run.native(), agents, kShivizAgentsMax));
+}
+
 std::uint64_t export_shiviz(const std::filesystem::path& trace, Output& out) {
   CausalReader reader(trace);
   const Roster& roster = reader.trace().roster();
-  if (roster.size() > kShivizAgentsMax)
-    throw TraceError(
-        fmt::format("{}: the run has {} agents, and ShiViz copes with {} at most; the format `perfetto` has "
-                    "no such limit",
-                    trace.native(), roster.size(), kShivizAgentsMax));
+  check_agents_for_shiviz(trace, roster.size());
   ShivizWriter writer(roster, out);
   out.write(kHeader);
   std::uint64_t events = 0;

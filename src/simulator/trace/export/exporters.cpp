@@ -4,7 +4,7 @@ namespace conclave {
 
 std::span<const Exporter> exporters() {
   static constexpr Exporter kExporters[] = {{"perfetto", "trace.perfetto-trace", &export_perfetto},
-                                            {"shiviz", "trace.shiviz.log", &export_shiviz}};
+                                            {"shiviz", "trace.shiviz.log", &export_shiviz, &check_agents_for_shiviz}};
   return kExporters;
 }
 

@@ -27,11 +27,15 @@ Export export_shiviz;
 
 /// ShiViz draws a column for each agent, and its work grows with the square of their number.
 inline constexpr std::uint32_t kShivizAgentsMax = 50;
+/// Throws TraceError if there are more agents. The message begins with `run`, which is a folder or a trace.
+void check_agents_for_shiviz(const std::filesystem::path& run, std::uint64_t agents);
 
 struct Exporter {
   std::string_view format;
   std::string_view file_name;  ///< in the folder of the run, unless the user names another
   Export* write;
+  /// Refuses a run as `write` would, so that it need not be repeated first. It is null if the format has no limit.
+  void (*check_agents)(const std::filesystem::path& run, std::uint64_t agents) = nullptr;
 };
 
 std::span<const Exporter> exporters();
