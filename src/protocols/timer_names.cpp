@@ -63,8 +63,7 @@ void name_task_timers() {
   declare_timers("auctioneer", auctioneer);
   auctioneer.push_back({100, "backoff"});
   declare_timers("auctioned", std::move(auctioneer));
-  declare_timers("bidder",
-                 timers_in_order({"thinking", "reservation", "forget", "patience", "lease", "overdue_data", "resend"}));
+  declare_timers("bidder", {{0, "thinking"}, {3, "patience"}, {4, "lease"}, {5, "overdue_data"}, {6, "resend"}});
   declare_timers("cbba", timers_in_order({"round", "journey", "link"}));
 
   declare_timers("hierarchy_member",

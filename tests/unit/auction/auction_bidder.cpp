@@ -13,6 +13,7 @@ namespace conclave {
 namespace {
 
 constexpr AgentId kAuctioneer{0}, kBidder{1};
+constexpr Duration kOfferStands = std::chrono::seconds(60);
 
 /// One bidder, and the bids that it has signed.
 class Desk {
@@ -35,7 +36,8 @@ class Desk {
       call.tasks.back().reserve = 100 * kOne;
       call.tasks.back().within = std::chrono::seconds(10);
     }
-    call.deadline = call.answer_by = call.valid_until = Time(std::chrono::seconds(10));
+    call.deadline = call.answer_by = now_ + std::chrono::seconds(9);
+    call.valid_until = now_ + kOfferStands;
     receive(share(std::move(call)));
   }
   void quote(std::uint32_t round, const std::vector<Millionths>& prices) {
@@ -58,24 +60,22 @@ class Desk {
     award.task = task;
     award.attempt = attempt;
     award.acknowledged = false;
-    award.until = Time(std::chrono::seconds(5));
+    award.until = now_ + std::chrono::seconds(4);
     receive(share(std::move(award)));
   }
-  /// Until all timers have fired: the auction is over.
-  void wait() {
-    for (const TimerKey key : std::exchange(timers_, {})) step(TimerFired{key});
-  }
+  void wait(Duration length) { now_ += length; }
   const std::vector<BidPtr>& bids() const { return bids_; }
+  int timers_set() const { return timers_set_; }
   int tasks_held() const { return tasks_held_; }
 
  private:
   void receive(const RecordPtr& body) { step(Message{kAuctioneer, body}); }
   void step(const Input& input) {
     Outbox out;
-    bidder_->step({kBidder, Time(std::chrono::seconds(1)), roster_.groups()[1].agents, roster_, random_, crypto_},
+    bidder_->step({kBidder, now_, roster_.groups()[1].agents, roster_, random_, crypto_},
                   input, out);
     for (const Effect& effect : out.effects()) {
-      if (const auto* set = std::get_if<SetTimer>(&effect)) timers_.push_back(set->key);
+      if (std::holds_alternative<SetTimer>(effect)) timers_set_++;
       if (const auto* emit = std::get_if<Emit>(&effect); emit && emit->event->as<TaskHeld>()) tasks_held_++;
       if (const auto* send = std::get_if<Send>(&effect); send && send->body->as<Bid>())
         bids_.push_back(std::static_pointer_cast<const Bid>(send->body));
@@ -87,7 +87,8 @@ class Desk {
   Random random_{Stream(1, "agent")};
   Crypto crypto_{keys_, kBidder, {}};
   std::unique_ptr<Protocol> bidder_;
-  std::vector<TimerKey> timers_;
+  Time now_{std::chrono::seconds(1)};
+  int timers_set_ = 0;
   std::vector<BidPtr> bids_;
   int tasks_held_ = 0;
 };
@@ -118,7 +119,7 @@ TEST_CASE("bidder: a number that an auctioneer uses again gets no second bid, wh
   desk.call({7});
   desk.quote(1, {100 * kOne});
   REQUIRE(desk.bids().size() == 1);
-  desk.wait();
+  desk.wait(2 * kOfferStands);
   desk.call({7});
   desk.quote(1, {90 * kOne});
   CHECK(desk.bids().size() == 1);
@@ -138,6 +139,29 @@ TEST_CASE("bidder: it declines the duplicate of a declined award, because anothe
 
   desk.award(1, 7, 4);
   CHECK(desk.tasks_held() == 1);
+}
+
+TEST_CASE("bidder: its room is free again without a timer, if the rejection of its bid is lost") {
+  Desk desk;
+  desk.call({7}, 1, "first_price");
+  desk.wait(std::chrono::seconds(9));
+  desk.call({8}, 2, "first_price");
+  CHECK(desk.bids().size() == 1);
+
+  desk.wait(kOfferStands / 2);
+  desk.call({9}, 3, "first_price");
+  CHECK(desk.bids().size() == 2);
+  CHECK(desk.timers_set() == 0);
+}
+
+TEST_CASE("bidder: an offer stands up to the last instant of its call") {
+  for (const Duration late : {Duration(0), Duration(1)}) {
+    Desk desk;
+    desk.call({7}, 1, "first_price");
+    desk.wait(kOfferStands + late);
+    desk.award(1, 7, 1);
+    CHECK(desk.tasks_held() == (late == Duration(0) ? 1 : 0));
+  }
 }
 
 }  // namespace conclave

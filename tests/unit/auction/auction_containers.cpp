@@ -8,6 +8,7 @@
 
 #include "protocols/auction/bidding/commitments.hpp"
 #include "protocols/auction/bidding/open_bids.hpp"
+#include "protocols/auction/bidding/reservation_ends.hpp"
 #include "protocols/auction/bidding/signed_auctions.hpp"
 #include "protocols/auction/selling/session.hpp"
 
@@ -57,6 +58,42 @@ TEST_CASE("auction containers: an offer is found by name and by number until it 
       REQUIRE((!bid->in_rounds || bids.is_indexed(name.first, name.second)));
     }
   }
+}
+
+TEST_CASE("auction containers: lapsed offers are found before they outnumber those that stand") {
+  constexpr std::uint64_t kStanding = 100;
+  OpenBids bids;
+  std::uint64_t erased = 0;
+  for (std::uint64_t number = 1; number < 1000; number++) {
+    for (const std::uint64_t lapsed : bids.search_lapsed(Time(Duration(number)))) {
+      REQUIRE(lapsed + kStanding < number);
+      bids.erase(lapsed);
+      erased++;
+    }
+    REQUIRE(number - erased <= 2 * kStanding);
+
+    CallForBids call;
+    call.auction = number;
+    call.valid_until = Time(Duration(number + kStanding));
+    call.tasks.emplace_back();
+    OpenBid bid;
+    bid.number = number;
+    bid.call = share(std::move(call));
+    bid.offers.resize(number % 2);
+    bids.add(std::move(bid));
+  }
+}
+
+TEST_CASE("auction containers: reservations end in the order of their times") {
+  ReservationEnds ends;
+  for (const std::uint64_t number : {3U, 1U, 2U}) ends.add(number, Time(Duration(10 * number)));
+  CHECK(!ends.take_ended(Time(Duration(10))));
+  CHECK(ends.take_ended(Time(Duration(25))) == 1U);
+  CHECK(ends.take_ended(Time(Duration(25))) == 2U);
+  CHECK(!ends.take_ended(Time(Duration(25))));
+
+  ends.clear();
+  CHECK(!ends.take_ended(Time(Duration(99))));
 }
 
 TEST_CASE("auction containers: exactly the signed auctions are remembered, in any order") {

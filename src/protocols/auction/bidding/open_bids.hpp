@@ -22,7 +22,7 @@ struct OpenBid {
   AgentId auctioneer = kNobody;
   /// The last round in which the bidder has bid. Signing two bids for one round would be equivocation.
   std::uint32_t round = 0;
-  /// The bidder's own number for the auction, which identifies its timers.
+  /// The bidder's own number for the auction, which identifies its timer.
   std::uint64_t number = 0;
   std::shared_ptr<const CallForBids> call;
   bool in_rounds = false;
@@ -44,6 +44,8 @@ class OpenBids {
     CONCLAVE_ASSERT(bid.number > newest_number_);
     newest_name_ = {bid.auctioneer, bid.call->auction};
     newest_number_ = bid.number;
+    earliest_lapse_ = std::min(earliest_lapse_, bid.call->valid_until);
+    if (additions_until_search_ > 0) additions_until_search_--;
     Entry& entry = entries_.emplace_back(Entry{.number = bid.number, .name = newest_name_});
 
     if (!bid.in_rounds && bid.offers.size() == 1 && bid.call->tasks.size() == 1) {
@@ -85,6 +87,27 @@ class OpenBids {
 
     const auto found = numbers_.find(name);
     return found == numbers_.end() ? 0 : found->second;
+  }
+
+  /// Returns the numbers of the offers that have lapsed, for the caller to erase. A search reads all entries, so the
+  /// result is empty until their number has grown by half since the last one.
+  std::vector<std::uint64_t> search_lapsed(Time now) {
+    std::vector<std::uint64_t> lapsed;
+    if (now <= earliest_lapse_ || additions_until_search_ > 0) return lapsed;
+
+    earliest_lapse_ = kNever;
+    for (const Entry& entry : entries_) {
+      if (entry.is_erased()) continue;
+      const Time lapse = (entry.call ? entry.call : entry.unpacked->call)->valid_until;
+      if (lapse < now) {
+        lapsed.push_back(entry.number);
+      } else {
+        earliest_lapse_ = std::min(earliest_lapse_, lapse);
+      }
+    }
+
+    additions_until_search_ = (entries_.size() - erased_ - lapsed.size()) / 2;
+    return lapsed;
   }
 
   /// Has no effect if there is no such entry.
@@ -138,6 +161,8 @@ class OpenBids {
 
   Name newest_name_{kNobody, 0};
   std::uint64_t newest_number_ = 0;
+  Time earliest_lapse_ = kNever;  ///< No offer lapses before this time.
+  std::size_t additions_until_search_ = 0;
   std::vector<Entry> entries_;  ///< The numbers ascend, and at most half of the entries are erased.
   std::map<Name, std::uint64_t> numbers_;
   std::uint64_t indexed_until_ = 0;  ///< All entries up to this number are in `numbers_`.
