@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "core/assert.hpp"
+#include "core/containers/prefetch.hpp"
 #include "words/auction/messages.hpp"
 
 namespace conclave {
@@ -58,6 +59,11 @@ class OpenBids {
     const bool is_new = numbers_.emplace(entry.name, entry.number).second;
     CONCLAVE_ASSERT(is_new);
     entry.unpacked = std::make_unique<OpenBid>(std::move(bid));
+  }
+
+  /// Begins to load the memory that add() will write.
+  [[gnu::always_inline]] void prefetch_addition() const {
+    prefetch_bytes(entries_.data() + entries_.size(), sizeof(Entry));
   }
 
   /// True for every open auction in which the bidder has signed no bid, and for some of the others.
