@@ -120,7 +120,9 @@ std::vector<Row> peer_rows() {
   for (const auto& [ours, aim] : {std::pair{built_in, 5.0}, std::pair{in_python, 3.0}})
     for (std::size_t peer = first_peer; peer < row.cases.size(); peer++)
       row.targets.push_back(case_times_faster(ours, peer, aim));
-  return {row, quorum_writes_row(), family_row("contract_net", 2), family_row("reliable_fifo", 2.5),
+  Row auction = family_row("contract_net", 2.2);
+  auction.targets.push_back(as_guard(within_mebibytes(100)));
+  return {row, quorum_writes_row(), auction, family_row("reliable_fifo", 2.5),
           same_work_row("three_phases", ThreePhases::kMessageBytes, {"simpy_three_phases.py"}, 11),
           // Each bidder has a call, a bid and mostly a rejection, and each message of FIFO has an acknowledgement.
           same_work_row("contract_net", (150 + 150 + 50) / 3.0, {"simpy_families.py", "contract_net"}, 6.2),
