@@ -159,7 +159,7 @@ std::pair<std::uint64_t, Object> PendingAsks::begin(EventLoop& loop, Py receiver
   if (timeout == api.none) {
     untimed_asks[{loop.agent(), to, number}] = {};
   } else {
-    timer = loop.resolve_later(timeout, future, loop.current_task());
+    timer = loop.resolve_later(timeout, future);
   }
   pending_.emplace_hint(pending_.end(), number, Pending{to, future, timer});
   return {number, future};

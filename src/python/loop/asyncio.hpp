@@ -43,7 +43,6 @@ class Asyncio {
   const Object helpers = Object::own(api.PyImport_ImportModule("conclave._loop._futures"));
   const Object module = helpers["asyncio"];
   const Object future_class = module["Future"];
-  const Object current_task = helpers["current_task"];
   RunningLoop running_loop{module};
 
  private:

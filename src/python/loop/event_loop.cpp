@@ -64,10 +64,6 @@ void EventLoop::run_next() {
   asyncio_.recycle(std::move(handle));
 }
 
-void EventLoop::iterate() {
-  for (std::size_t left = ready_.size(); left > 0 && !ready_.empty() && !error_; left--) run_next();
-}
-
 void EventLoop::fail(Object error) {
   if (!error_ && !closed_) error_ = std::move(error);
 }
@@ -118,11 +114,6 @@ Object EventLoop::withdraw_step(const Object& task) {
     return handle;
   }
   return {};
-}
-
-Object EventLoop::current_task() const {
-  const Object task = asyncio_.current_task(self_);
-  return task.is_none() ? LazyTask::enter_running(self_) : task;
 }
 
 const Object& EventLoop::done_callback(TaskRole role) {

@@ -39,8 +39,6 @@ class EventLoop {
   static constexpr std::uint32_t kCallbacksPerStepMax = 1u << 22;
   /// The most rounds of timers that can follow each other without a delay. Later ones take 1 ns, so that time advances.
   static constexpr std::uint32_t kInstantRoundsMax = 32;
-  /// The most iterations before other due timers catch up. A task that keeps yielding may wait for their effects.
-  static constexpr std::uint32_t kPrivateIterationsMax = 64;
 
   /// `self` is the Python object that contains it. With `may_block`, that object's `_run_or_hold` runs the handles.
   EventLoop(Py self, Asyncio& asyncio, AgentId agent, bool may_block)
@@ -69,8 +67,8 @@ class EventLoop {
   double time() const;
   static Object deadline_after(Py delay);
   Object call_at(const Object& when, Py callback, std::span<const Py> arguments, Py context);
-  /// Gives the future the result None after the delay, and returns the timer's number. See LoopTimer for `owner`.
-  std::uint64_t resolve_later(Py delay, Object future, Object owner);
+  /// Gives the future the result None after the delay, and returns the timer's number.
+  std::uint64_t resolve_later(Py delay, Object future);
   void cancel_timer(std::uint64_t number);
   void fire_timer(std::uint64_t number);
   /// Sets all timers again after a crash, which has dropped the engine's timers.
@@ -88,8 +86,6 @@ class EventLoop {
   void task_done(const Object& task, TaskRole role);
   /// The tasks that have not ended, oldest first.
   std::vector<Object> tasks() const;
-  /// Returns a task or None.
-  Object current_task() const;
 
   // For a task that is made after its coroutine has begun (lazy_task.hpp).
   TaskNumbers reserve_task() { return {++objects_, ++adopted_}; }
@@ -127,14 +123,10 @@ class EventLoop {
   void start_handler(Py coroutine);
   void finish_step(const Object& result);
   void run_next();
-  /// Runs the handles that are ready now, like one iteration of asyncio's loop.
-  void iterate();
 
   void arm(LoopTimer timer);
   void count_instant_round(const LoopTimer& fired);
   void make_ready(const LoopTimer& timer);
-  void run_before_due_timers(Py owner);
-  void catch_up(std::vector<LoopTimer> timers, std::uint32_t iterations);
 
   Py self_;
   Asyncio& asyncio_;

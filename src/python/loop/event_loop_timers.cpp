@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include "python/context.hpp"
-#include "python/library.hpp"
 #include "python/loop/event_loop.hpp"
 #include "python/natives/native_effects.hpp"
 #include "python/natives/timer_labelling.hpp"
@@ -41,17 +40,17 @@ Object EventLoop::call_at(const Object& when, Py callback, std::span<const Py> a
   const std::uint64_t number = new_number();
   Object handle = asyncio_.new_timer_handle(self_, callback, arguments, context, when, number);
   if (in_step_ || can_act()) {
-    arm({.number = number, .deadline_seconds = when.as<double>(), .handle = handle, .owner = current_task()});
+    arm({.number = number, .deadline_seconds = when.as<double>(), .handle = handle});
     label_timer_by_place(loop_timer_key(number));
   }
   return handle;
 }
 
-std::uint64_t EventLoop::resolve_later(Py delay, Object future, Object owner) {
+std::uint64_t EventLoop::resolve_later(Py delay, Object future) {
   const auto deadline = deadline_after(delay).as<double>();
   const std::uint64_t number = new_number();
   if (in_step_ || can_act()) {
-    arm({.number = number, .deadline_seconds = deadline, .future = std::move(future), .owner = std::move(owner)});
+    arm({.number = number, .deadline_seconds = deadline, .future = std::move(future)});
     label_timer_by_place(loop_timer_key(number));
   }
   return number;
@@ -86,11 +85,15 @@ void EventLoop::fire_timer(std::uint64_t number) {
 
   count_instant_round(*fired);
   latest_deadline_seconds_ = std::max(latest_deadline_seconds_, fired->deadline_seconds);
-  timers_.advance(std::max(fired->due_ns, nanoseconds(current_step().view->now)));
+  const std::vector<LoopTimer> due = timers_.take_due(std::max(fired->due_ns, nanoseconds(current_step().view->now)));
+  if (fired->future && due.empty()) return resolve_future(fired->future, api.none);
 
-  if (fired->future && !timers_.any_due()) return resolve_future(fired->future, api.none);
+  // As in asyncio, all due timers run in one iteration, so the tasks that they wake take turns.
   make_ready(*fired);
-  if (timers_.any_due()) run_before_due_timers(fired->find_owner());
+  for (const LoopTimer& timer : due) {
+    latest_deadline_seconds_ = std::max(latest_deadline_seconds_, timer.deadline_seconds);
+    make_ready(timer);
+  }
 }
 
 void EventLoop::count_instant_round(const LoopTimer& fired) {
@@ -104,53 +107,6 @@ void EventLoop::count_instant_round(const LoopTimer& fired) {
 void EventLoop::make_ready(const LoopTimer& timer) {
   if (timer.handle) return ready_.push_back(timer.handle);
   call_soon(asyncio_.helpers.attribute<"resolve">().get(), std::array{timer.future.get(), api.none}, api.none);
-}
-
-/// Each timer has its own step while it concerns only the task that has set it. Before any task can see the effects of
-/// only some timers, the others catch up: asyncio would have run them in the same iterations. That still differs from
-/// asyncio if the task waits and continues within its step, which a note says. `joint_timers` lets all catch up at
-/// once. It is not the default, because one step for all timers holds back the first task's messages until the last
-/// task has spent its processing time.
-void EventLoop::run_before_due_timers(Py owner) {
-  if (current_step().component->has_flag("joint_timers")) return catch_up(timers_.take_due(), 0);
-
-  bool has_owner_run = false, cancels = false;
-  for (std::uint32_t iterations = 0; !ready_.empty() && !error_;) {
-    bool wakes_owner = false, wakes_other = false, runs_owner = false;
-    for (const Object& handle : std::vector(ready_.begin(), ready_.end())) {
-      runs_owner |= asyncio_.helpers.call<"continued_task">(handle).get() == owner && owner != api.none;
-      const Object task = asyncio_.helpers.call<"woken_task">(handle);
-      if (task.is_none()) continue;
-      wakes_owner |= task.get() == owner;
-      const bool is_cancelled = asyncio_.helpers.call<"is_being_cancelled">(task).as<bool>();
-      cancels |= is_cancelled;
-      wakes_other |= task.get() != owner && !is_cancelled;
-    }
-
-    if (wakes_other || iterations == kPrivateIterationsMax) return catch_up(timers_.take_due(), iterations);
-    if (auto own = wakes_owner ? timers_.take_due_of(owner) : std::vector<LoopTimer>(); !own.empty()) {
-      catch_up(std::move(own), iterations);
-    } else {
-      if (runs_owner && std::exchange(has_owner_run, true) && !cancels && timers_.any_due())
-        asyncio_.helpers.call<"overtakes_due_timers">(owner);
-      iterate();
-      iterations++;
-    }
-  }
-}
-
-void EventLoop::catch_up(std::vector<LoopTimer> timers, std::uint32_t iterations) {
-  const std::vector<Object> ahead(ready_.begin(), ready_.end());
-  ready_.clear();
-
-  for (const LoopTimer& timer : timers) {
-    latest_deadline_seconds_ = std::max(latest_deadline_seconds_, timer.deadline_seconds);
-    make_ready(timer);
-  }
-  timers.clear();
-
-  for (std::uint32_t i = 0; i < iterations; i++) iterate();
-  run_first(ahead);
 }
 
 }  // namespace conclave::python

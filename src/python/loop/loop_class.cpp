@@ -90,7 +90,7 @@ std::vector<PyMethodDef> private_loop_methods() {
   };
   const auto begin_sleep = [](EventLoop& loop, Arguments given) {
     const Object future = loop.create_private_future();
-    return std::pair(loop.resolve_later(given[0], future, {}), future);
+    return std::pair(loop.resolve_later(given[0], future), future);
   };
 
   return {

@@ -1,4 +1,4 @@
-// The timers of one event loop. The engine fires each in a step of its own; this queue knows which others are due then.
+// The timers of one event loop. The engine fires one at a time; this queue knows which others are due then.
 #pragma once
 
 #include <cstdint>
@@ -17,11 +17,7 @@ struct LoopTimer {
   double deadline_seconds = 0;
   Object handle{};  ///< the handle to run; if null, `future` gets the result None
   Object future{};
-  Object owner{};  ///< the task that has set it, or None; if null, the task that awaits `future`
   std::int64_t due_ns = 0;
-
-  /// Fills in `owner` if it is null.
-  Py find_owner();
 };
 
 /// Timers leave it by value: dropping a Python object can run code that uses the queue.
@@ -32,27 +28,15 @@ class TimerQueue {
   std::optional<LoopTimer> take(std::uint64_t number);
   /// Returns the timers in the order of their numbers.
   std::vector<LoopTimer> take_all();
-
-  /// Marks the timers up to this time as due.
-  void advance(std::int64_t now_ns);
-  bool any_due() const { return !due_.empty(); }
-  /// Both return the timers in the order in which they became due.
-  std::vector<LoopTimer> take_due();
-  std::vector<LoopTimer> take_due_of(Py owner);
+  /// Returns the timers that are due at this time, the earliest first.
+  std::vector<LoopTimer> take_due(std::int64_t now_ns);
 
  private:
-  struct Listed {
-    LoopTimer timer;
-    std::uint64_t due_rank = 0;  ///< 0 until it is due
-  };
   /// Requires that the timer is listed.
   LoopTimer remove(std::uint64_t number);
 
-  std::map<std::uint64_t, Listed> timers_;
-  std::set<std::pair<std::int64_t, std::uint64_t>> pending_;  ///< due time and number
-  std::map<std::uint64_t, std::uint64_t> due_;                ///< numbers by rank
-  std::set<std::pair<Py, std::uint64_t>> due_by_owner_;       ///< owner and rank
-  std::uint64_t last_rank_ = 0;
+  std::map<std::uint64_t, LoopTimer> timers_;
+  std::set<std::pair<std::int64_t, std::uint64_t>> by_due_time_;  ///< due time and number
 };
 
 }  // namespace conclave::python

@@ -53,7 +53,7 @@ class Timers(PythonTest):
             """), scenario=ALONE)
         self.assertEqual(["3 1.0", "1 2.1"], self.notes())
 
-    def test_independent_timers_keep_their_own_steps(self):
+    def test_overdue_timers_share_a_step_that_takes_the_time_of_all(self):
         self.define(in_main("""
             async def work(delay):
                 try:
@@ -63,8 +63,10 @@ class Timers(PythonTest):
                 self.note(self.now)
                 self.spend(5 * (delay == 0.5) + 0.25)
             await asyncio.gather(*map(work, (0.5, 1, 1, 2, 2)))
+            await asyncio.sleep(0.001)
+            self.note(self.now)
             """), scenario=ALONE)
-        self.assertEqual(["0.5", "5.75", "6.0", "6.25", "6.5"], self.notes())
+        self.assertEqual(["0.5", "5.75", "5.75", "5.75", "5.75", "6.751"], self.notes())
 
     def test_tasks_see_due_timers_in_the_order_of_asyncio(self):
         self.define(in_main("""

@@ -13,7 +13,7 @@ from python_support import PythonTest
 from support import PROGRAM, TIME_LIMIT_S
 
 # By seed. They are the same for Python 3.10 to 3.14.
-RECORDED = {1: "3aec12c621a3428daae192b52cd964f8", 2: "2b087aec7830d50bf137a364320da9a8"}
+RECORDED = {1: "08759f275e091ce1a200ba6e548ad6d7", 2: "bd91a9eb95d40f2ec3883183201d5ebf"}
 
 
 def scenario(seed, **options):

@@ -69,7 +69,7 @@ class Mistakes(PythonTest):
                             ("self.spend(1); self.busy = True", "")):
             self.assertEqual(level, self.advice(PING + HANDLER + body + checker, "unseen_state").partition(":")[0])
 
-    def test_tasks_with_one_deadline(self):
+    def test_tasks_with_one_deadline_take_turns(self):
         code = in_main("""
             async def deposit():
                 await asyncio.sleep(0.1)
@@ -80,9 +80,7 @@ class Mistakes(PythonTest):
             await asyncio.gather(deposit(), deposit())
             assert self.balance == 2, "an update is lost"
             """)
-        self.assertRegex(self.advice(code, "same_deadline"), r"^note: .*deposit\(\) passed an `await`")
-        self.assertEqual("", self.advice(code.replace("await asyncio.sleep(0)", "pass"), "same_deadline"))
-        self.define(code.replace("class Mine(Base)", "@conclave.protocol('mine', joint_timers=True)\nclass Joint(Base)"))
+        self.define(code)
         self.assertIn("an update is lost", self.failure())
 
 

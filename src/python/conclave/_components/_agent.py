@@ -38,7 +38,7 @@ class InvalidSignature(Exception):
 
 
 def protocol(name: str, *, family: str = "any", uses_host: bool = False, crash_faults_only: bool = False, persists: bool = False,
-             blocking: bool = False, joint_timers: bool = False, traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
+             blocking: bool = False, traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
     """Registers a subclass of Agent for use in `stack`. Its docstring is what `conclave explain` prints.
 
     family: enables that family's results and checks.
@@ -46,11 +46,10 @@ def protocol(name: str, *, family: str = "any", uses_host: bool = False, crash_f
     crash_faults_only: a consensus protocol that assumes no Byzantine replica.
     persists: it stores its state in `self.disk`, and recovers from there.
     blocking: its handlers may wait in time.sleep(), sockets and locks. A main() without `async` or a gateway implies it.
-    joint_timers: timers of coroutines that are due at one instant share a step, so that their tasks take turns as in asyncio.
     traits: its quorum, its leader timeout and the settings that it reads.
     """
     return _registry.component("protocol", Agent, name, family, traits, uses_host=uses_host, crash_faults_only=crash_faults_only,
-                               persists=persists, blocking=blocking, joint_timers=joint_timers)
+                               persists=persists, blocking=blocking)
 
 
 class Agent(Participant):

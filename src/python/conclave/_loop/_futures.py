@@ -15,8 +15,6 @@ _HAS_CALL_GRAPH = sys.version_info >= (3, 14)
 _GatheringFuture = getattr(asyncio.tasks, "_GatheringFuture")
 _standard_gather = asyncio.tasks.gather
 _standard_current_task, _standard_all_tasks = asyncio.current_task, asyncio.all_tasks
-# It takes the loop. The public function is compiled only since Python 3.12.
-current_task = asyncio.current_task if sys.version_info >= (3, 12) else getattr(asyncio.tasks, "_current_tasks").get
 
 
 class _Task(asyncio.Task[Any]):
@@ -101,35 +99,10 @@ def resolve(future: "asyncio.Future[Any] | None", result: object) -> None:
         future.set_result(result)
 
 
-# Which task a timer or a handle concerns.
-
-def awaiting_task(future: Any) -> Any:
-    return getattr(future._callbacks[0][0], "__self__", None) if future._callbacks else None
-
-
-def woken_task(handle: Any) -> Any:
-    """The task that a handle continues after a wait, or None."""
-    task = getattr(handle._callback, "__self__", None)
-    if isinstance(task, asyncio.Task) and handle._args and isinstance(handle._args[0], asyncio.Future):
-        return task
-    return None
-
-
 def continued_task(handle: Any) -> Any:
     """The task that a handle continues, also after asyncio.sleep(0), or None."""
     task = getattr(handle._callback, "__self__", None)
     return task if isinstance(task, asyncio.Task) else None
-
-
-def overtakes_due_timers(task: Any) -> None:
-    name = getattr(task.get_coro(), "__qualname__", "a task")
-    remark("same_deadline", f"{name}() passed an `await` while the timers of other tasks were due, which asyncio would have run "
-           "in between: declare the protocol with `joint_timers=True` to get that order")
-
-
-def is_being_cancelled(task: Any) -> bool:
-    """True if the task is being cancelled, for example by wait_for() on behalf of the owner of its timer."""
-    return bool(getattr(task, "cancel_requested", False) and task._fut_waiter and task._fut_waiter.cancelled())
 
 
 # Exceptions.

@@ -209,7 +209,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"retry_storm", AdvisoryLevels::note,
      "The [retries of clients](consensus-rules.md#retries-under-load) filled the bottleneck.",
      "`retries`, `share`, `utilisation`, `options`"},
-    {"same_deadline", AdvisoryLevels::note, "A task passed an `await` at which asyncio would have run other tasks."},
     {"saturated", AdvisoryLevels::note, "The backlog kept growing while work was offered.",
      "`work`, `backlog_growth_per_s`, `bottleneck`, `bottleneck_host`, `utilisation`, `first_half_per_s`, "
      "`second_half_per_s`; `options`, `needed_window`"},
