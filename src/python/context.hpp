@@ -46,6 +46,7 @@ struct Context {
   const Roster* roster = nullptr;
   AgentId self = kNobody;
   std::optional<Time> now{};
+  Object* seeded_generators = nullptr;  ///< those of the running instance; see Instance
 
   // In a step of a protocol or a layer.
   const View* view = nullptr;

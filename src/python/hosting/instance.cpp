@@ -14,6 +14,7 @@ ContextVariables::Scope::~Scope() {
 
 void Instance::reset() {
   failure_.reset();
+  seeded_generators_ = {};
   const std::string& kind = configuration_->component.kind;
   if (!object_ || (kind != ProtocolKind::kName && kind != LayerKind::kName)) return;
 

@@ -83,6 +83,7 @@ class Instance {
   bool run(Context& context, const Work& work) {
     if (failure_) return false;
     context.component = &configuration_->component;
+    context.seeded_generators = &seeded_generators_;
     const ContextScope scope(context);
     try {
       const ContextVariables::Scope own_variables(variables_);
@@ -104,6 +105,8 @@ class Instance {
   AgentRange peers_;
   std::shared_ptr<const Entry> entry_;
   ContextVariables variables_;
+  /// A dict of the generators that replace the global ones of `random` and NumPy. It is null until the code seeds one.
+  Object seeded_generators_;
   Object object_;
   std::unique_ptr<DescribedException> failure_;
 };

@@ -96,10 +96,22 @@ std::uint64_t draw_word() {
   return context ? context->random->next() : 0;
 }
 
-/// The running component's stream; null while a module is imported.
+/// Returns None unless the running instance has seeded a generator.
+Object seeded_generators() {
+  const Context* context = ContextScope::current();
+  return context && context->seeded_generators && *context->seeded_generators ? *context->seeded_generators : none();
+}
+
+void keep_seeded_generators(Py generators) {
+  const Context* context = ContextScope::current();
+  if (context && context->seeded_generators) *context->seeded_generators = Object::borrow(generators);
+}
+
+/// The running component's stream. It is null while a module is imported, and if a seeded generator may replace it.
 Random* component_random() {
   const Context* context = ContextScope::current();
-  return context && context->component ? context->random : nullptr;
+  if (!context || !context->component) return nullptr;
+  return context->seeded_generators && *context->seeded_generators ? nullptr : context->random;
 }
 
 Object general_stream() {
@@ -186,6 +198,8 @@ const bool registered =
     add_native<0>("draw", [](Arguments) { return draw_word(); }) &&
     add_native<0>("random_float", [](Arguments) { return random_float(); }) &&
     add_native<1>("random_below", [](Arguments given) { return random_below(given[0]); }) &&
+    add_native<0>("seeded_generators", [](Arguments) { return seeded_generators(); }) &&
+    add_native<1>("keep_seeded_generators", [](Arguments given) { keep_seeded_generators(given[0]); }) &&
     add_native<1>("detached", [](Arguments given) { return call_detached(given[0]); }) &&
     add_native<0>("in_run", [](Arguments) { return ContextScope::current() && ContextScope::current()->component; }) &&
     add_native<1>("group", [](Arguments given) { return group_named(as<std::string>(given[0])); }) &&

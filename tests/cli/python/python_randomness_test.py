@@ -164,23 +164,44 @@ class ExplicitSeeds(WithPackages):
         self.assertEqual([" ".join(map(str, expected))] * 2, [first[0], other[0]])
         self.assertEqual(4, len({*first[1:], *other[1:]}))
 
-    def test_a_seed_that_is_given_once_is_a_note(self):
-        self.define("import random\nclass Mine(Base):\n    def on_start(self): random.seed(self.id)")
-        self.assertIn("random.seed() has no effect", str(self.simulate("--strict")["notes"]))
-
-    def test_a_seed_during_the_run_is_a_warning(self):
+    def test_a_seed_during_the_run_fixes_the_numbers_of_that_agent(self):
         self.define("""
             import numpy, random
 
             class Mine(Base):
                 def on_start(self):
+                    if self.id == 0:
+                        random.seed("alice")
+                        numpy.random.seed(7)
+                    self.set_timer(1, 0.1)
+
+                def on_timer(self, key):
+                    self.note(random.random(), random.randrange(1000), random.gauss(0, 1), numpy.random.rand())
                     random.seed()
-                    random.seed(7)
-                    numpy.random.seed(7)
+                    self.note(random.random())
             """)
-        plain, of_numpy = self.simulate()["warnings"]
-        self.assertRegex(plain, r"mine.py:\d+: random.seed\(\) has no effect")
-        self.assertRegex(of_numpy, r"mine.py:\d+: numpy.random.seed\(\) has no effect")
+        plain = random.Random("alice")
+        expected = (plain.random(), plain.randrange(1000), plain.gauss(0, 1), numpy.random.RandomState(7).rand())
+        first, other = (self.notes("--seed", seed, "--strict", agent=0) for seed in (1, 2))
+        self.assertEqual([" ".join(map(str, expected))] * 2, [first[0], other[0]])
+        self.assertNotEqual(first[1], other[1])
+        self.assertNotEqual(*(self.notes("--seed", seed, agent=1)[0] for seed in (1, 2)))
+
+    def test_a_saved_state_repeats_its_numbers(self):
+        self.define("""
+            import numpy, random
+
+            class Mine(Base):
+                def on_start(self):
+                    states = random.getstate(), numpy.random.get_state()
+                    for _ in range(2):
+                        self.note(random.random(), numpy.random.rand(), numpy.random.rand())
+                        random.setstate(states[0])
+                        numpy.random.set_state(states[1])
+            """)
+        first, again = self.notes(agent=0)
+        self.assertEqual(first, again)
+        self.assertNotEqual(first, self.notes(agent=1)[0])
 
 
 class Packages(WithPackages):

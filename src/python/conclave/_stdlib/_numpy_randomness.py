@@ -5,7 +5,7 @@ import gc
 from typing import Any, Callable
 
 from .._native import native
-from ._seeding import ImportScope, Reseed, fixed_generator, note_draw, seed_global_generator
+from ._seeding import ImportScope, Reseed, fix_generator, fixed_generator, note_draw
 
 _LIBRARY = "numpy.random"
 
@@ -45,19 +45,25 @@ def _stream_class(module: Any) -> Any:
         return lambda self, *arguments, **options: getattr(prepared(), name)(*arguments, **options)
 
     def seed(self: Any, seed: Any = None) -> None:
-        seed_global_generator(_LIBRARY, "seed", None if seed is None else lambda: base(seed), seed)
+        fix_generator(_LIBRARY, None if seed is None else base(seed))
+
+    def get_state(self: Any, legacy: bool = True) -> Any:
+        """The stream has no state that could be restored, so a generator takes its place from now on."""
+        state = prepared().get_state(legacy)
+        if not ImportScope.current:
+            set_state(self, state)
+        return state
 
     def set_state(self: Any, state: Any) -> None:
-        def make() -> Any:
-            generator = base(0)
-            generator.set_state(state)
-            return generator
-        seed_global_generator(_LIBRARY, "set_state", make)
+        generator = base(0)
+        generator.set_state(state)
+        fix_generator(_LIBRARY, generator)
 
     methods = {name: forwarding(name) for name in (*dir(base), "__reduce_ex__")
                if name == "__reduce_ex__" or not name.startswith("_")}
     compiled_access = property(lambda self: prepared()._bit_generator)  # compiled samplers of SciPy draw from it
-    return type("RandomState", (base,), {**methods, "seed": seed, "set_state": set_state, "_bit_generator": compiled_access})
+    own: dict[str, Any] = {"seed": seed, "get_state": get_state, "set_state": set_state, "_bit_generator": compiled_access}
+    return type("RandomState", (base,), {**methods, **own})
 
 
 def _generators_with(module: Any, entropy: int) -> list[Reseed]:

@@ -4,24 +4,23 @@ import random
 from typing import Any
 
 from .._native import native
-from ._seeding import ImportScope, Reseed, fixed_generator, note_draw, seed_global_generator
+from ._seeding import ImportScope, Reseed, fix_generator, fixed_generator, note_draw
 
 _original_seed = random.Random.seed
 _original_state = random.Random.getstate
-_NO_STATE = "the state of an agent's random stream cannot be copied: use a random.Random(seed) of your own"
 
 
 class _Stream(random.Random):
     """It has no state of its own, so one instance serves all agents."""
 
     def random(self) -> float:
-        if ImportScope.current and (fixed := fixed_generator("random")):
+        if fixed := fixed_generator("random"):
             return float(fixed.random())
         note_draw()
         return float((native.draw() >> 11) * 2.0**-53)
 
     def getrandbits(self, k: int) -> int:
-        if ImportScope.current and (fixed := fixed_generator("random")):
+        if fixed := fixed_generator("random"):
             return int(fixed.getrandbits(k))
         if k < 0:
             raise ValueError("number of bits must be non-negative")
@@ -39,26 +38,27 @@ class _Stream(random.Random):
         return self.normalvariate(mu, sigma)
 
     def seed(self, a: Any = None, version: int = 2) -> None:
-        def make() -> random.Random:
+        generator = None
+        if a is not None:
             generator = random.Random(0)
             generator.seed(a, version)
-            return generator
-        seed_global_generator("random", "seed", None if a is None else make, a)
+        fix_generator("random", generator)
 
     def getstate(self) -> Any:
+        """The stream has no state that could be restored, so a generator takes its place from now on."""
+        generator = fixed_generator("random") or random.Random(native.draw())
         if not ImportScope.current:
-            raise RuntimeError(_NO_STATE)
-        return (fixed_generator("random") or random.Random(native.draw())).getstate()
+            fix_generator("random", generator)
+        return generator.getstate()
 
     def setstate(self, state: Any) -> None:
-        if not ImportScope.current:
-            raise RuntimeError(_NO_STATE)
-        self.seed(0)
-        fixed_generator("random").setstate(state)
+        generator = random.Random(0)
+        generator.setstate(state)
+        fix_generator("random", generator)
 
 
 class _FastStream(_Stream):
-    """The same numbers without a call of Python. Outside a run, the simulator passes the calls on to `general_stream`."""
+    """The same numbers without a call of Python. Outside a run and after seed(), `general_stream` gets the calls."""
     random = staticmethod(native.random_float)
     _randbelow = staticmethod(native.random_below)
 

@@ -1,4 +1,4 @@
-"""Random generators that modules create or seed while they are imported. It does not import `random`, which most runs lack."""
+"""Random generators that code seeds, or creates while it is imported. It does not import `random`, which most runs lack."""
 
 import sys
 from typing import Any, Callable
@@ -11,7 +11,6 @@ Reseed = Callable[[str], None]
 # The unseeded generators of installed modules, by module and position. These modules are executed only once in a process.
 _installed: dict[str, Reseed] = {}
 _execution_seed = 0
-_seeds_given: dict[str, str] = {}  # the seeds that global generators got in this execution, with the text about the first call
 
 
 class ImportScope:
@@ -38,9 +37,11 @@ class ImportScope:
 
 
 def fixed_generator(library: str) -> Any:
-    """None unless the current import has seeded the library's global generator."""
-    scope = ImportScope.current
-    return scope and scope.fixed.get(library)
+    """None unless the current import, or else the running component, has seeded the library's global generator."""
+    if scope := ImportScope.current:
+        return scope.fixed.get(library)
+    generators = native.seeded_generators()
+    return generators and generators.get(library)
 
 
 def note_draw() -> None:
@@ -50,27 +51,18 @@ def note_draw() -> None:
         _warnings.drawing_modules.add(module)
 
 
-def seed_global_generator(library: str, call: str, make: Callable[[], object] | None, seed: object = None) -> None:
-    """`make` returns the generator that the call asks for; None asks for an unseeded one. A state is restored without `seed`."""
+def fix_generator(library: str, generator: object) -> None:
+    """Replaces the library's global generator for the current import, or else the running component. None restores the stream."""
     if scope := ImportScope.current:
-        scope.fixed[library] = make and make()
-    elif make and native.in_run():
-        caller, given = sys._getframe(2), f"{library} {seed!r}"
-        text = (f"{caller.f_code.co_filename}:{caller.f_lineno}: {library}.{call}() has no effect during a run, because "
-                "each agent draws from its own stream: for fixed or shared numbers, create a generator with that seed")
-        if seed is None or given in _seeds_given:  # the code expects the same numbers twice, so its result is wrong
-            _warnings.note("ignored_seed", text)
-            _warnings.note("ignored_seed", _seeds_given.get(given, text))
-        else:
-            _seeds_given[given] = text
-            _warnings.remark("ignored_seed", text)
+        scope.fixed[library] = generator
+    elif generator or fixed_generator(library):
+        native.keep_seeded_generators({**(native.seeded_generators() or {}), library: generator})
 
 
 def begin_execution(seed: int) -> bool:
     """Seeds the generators of installed modules. Returns whether there are any."""
     global _execution_seed
     _execution_seed = seed
-    _seeds_given.clear()
     for key, reseed in _installed.items():
         reseed(f"{seed} {key}")
     return bool(_installed)

@@ -103,7 +103,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "`declarations`"},
     {"ignored_check", AdvisoryLevels::either, "A condition in Python code cannot fail a check."},
     {"ignored_edition", AdvisoryLevels::note, "The scenario asks for the defaults of an earlier release.", "`edition`"},
-    {"ignored_seed", AdvisoryLevels::either, "A seed that Python code sets does not act as in a real process."},
     {"incomplete_work", AdvisoryLevels::warning,
      "Work failed or is still open, or its system [has stopped serving](checks.md#stopped-service).",
      "`work`, `offered`, `completed`, `failed`, `open`, `stopped_ns`"},
