@@ -10,6 +10,7 @@
 #include "core/units.hpp"
 #include "simulator/process/scratch.hpp"
 #include "simulator/run/judge/strict_check.hpp"
+#include "simulator/run/trials/pooled_runs.hpp"
 #include "simulator/run/trials/trial.hpp"
 #include "simulator/scenario/files/input_files.hpp"
 #include "simulator/scenario/python/python_application.hpp"
@@ -29,7 +30,7 @@ std::string run_once(const fs::path& scenario, bool strict, std::uint64_t seed_o
                      std::optional<Recording> recording) {
   Overrides overrides;
   if (strict) overrides.set.emplace_back("strict=true");
-  Loaded loaded = load_scenario(scenario, overrides);
+  Loaded loaded = admit_to_process(load_scenario(scenario, overrides));
   if (loaded.scenario && seed_offset > 0) {
     overrides.seed = loaded.scenario->seed + seed_offset;
     loaded = load_scenario(scenario, overrides);
@@ -125,12 +126,13 @@ bool run_trials(const std::vector<fs::path>& scenarios, const TrialPlan& plan,
   };
   std::vector<std::map<std::size_t, JobResult>> ended(scenarios.size());
   std::size_t reported = 0;
-  return run_jobs(runs_each * scenarios.size(), {plan.jobs, plan.time_limit}, job, [&](JobResult&& result) {
+  run_in_pool(runs_each * scenarios.size(), plan.jobs, pooled_runs(job, plan.time_limit), [&](JobResult&& result) {
     const std::size_t number = result.tag;
     ended[number / runs_each][number % runs_each] = std::move(result);
     for (; reported < scenarios.size() && ended[reported].size() == runs_each; reported++)
       report(scenarios[reported], trial_of(std::exchange(ended[reported], {}), plan.time_limit));
   });
+  return reported == scenarios.size();
 }
 
 }  // namespace conclave
