@@ -9,3 +9,6 @@ faults:
   - { link: loss, probability: 50% }
 stop_at: 10s
 checks: [cbba_bundles]
+expect:
+  because: agents stop before they agree
+  checks: { cbba_bundles: fail }

@@ -9,3 +9,6 @@ faults:
   - { behaviour: stale_stamp, agents: "robot[3]" }
 stop_at: 10s
 checks: [cbba_bundles]
+expect:
+  because: agents believe outdated bids
+  checks: { cbba_bundles: fail }

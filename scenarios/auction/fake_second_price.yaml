@@ -14,3 +14,6 @@ faults:
   - { behaviour: fake_second_price, agents: auctioneer }
 stop_at: 60s
 checks: [auction_trust]
+expect:
+  because: the auctioneer misreports the second price
+  checks: { auction_trust: fail }

@@ -12,3 +12,6 @@ agents:
   - { group: bidder, count: 7, stack: [bidder] }
 stop_at: 60s
 checks: [{ auction_dominance: { all: true } }]
+expect:
+  because: a higher price would have earned a bidder more
+  checks: { auction_dominance: fail }

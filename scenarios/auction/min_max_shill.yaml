@@ -14,3 +14,6 @@ faults:
   - { behaviour: shill, agents: "bidder[6]" }
 stop_at: 60s
 checks: [{ auction_deletion: { all: true } }]
+expect:
+  because: a losing bid changes the winner
+  checks: { auction_deletion: fail }

@@ -14,3 +14,6 @@ faults:
   - { behaviour: selective_deadline, agents: auctioneer, victims: ["bidder[0]", "bidder[1]"] }
 stop_at: 60s
 checks: [auction_trust]
+expect:
+  because: the auctioneer rejects bids that were in time
+  checks: { auction_trust: fail }

@@ -14,4 +14,7 @@ faults:
   - { link: loss, probability: 90%, kinds: [delivery_ack] }
 stop_at: 10s
 checks: [delivery_integrity, { no_duplication: { faulty: true } }]
-expect: { warnings: [incomplete_work] }
+expect:
+  because: a receiver without a disk forgets what it has delivered
+  checks: { no_duplication: fail }
+  warnings: [incomplete_work]

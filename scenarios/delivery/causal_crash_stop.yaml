@@ -15,4 +15,7 @@ faults:
   - { link: loss, probability: 100%, senders: "peer[0]", receivers: "peer[2]", from: 50ms }
 stop_at: 30s
 checks: [delivery_integrity, no_duplication, causal_order, bounded_buffers, { conservation: { within: 10s } }]
-expect: { warnings: [incomplete_work] }
+expect:
+  because: messages wait for one that was lost with its sender
+  checks: { conservation: fail }
+  warnings: [incomplete_work]

@@ -15,4 +15,7 @@ faults:
   - { behaviour: clock_inflation, agents: "peer[4]", from: 500ms }
 stop_at: 30s
 checks: [delivery_integrity, no_duplication, causal_order, bounded_buffers, { conservation: { within: 10s } }]
-expect: { warnings: [incomplete_work] }
+expect:
+  because: messages wait for others that were never sent
+  checks: { conservation: fail }
+  warnings: [incomplete_work]

@@ -15,3 +15,6 @@ outages:
   - { host: host-2, at: 500ms, until: 700ms }
 stop_at: 10s
 checks: [no_duplication, { sender_belief: { faulty: true } }]
+expect:
+  because: an acknowledged message is lost
+  checks: { sender_belief: fail }

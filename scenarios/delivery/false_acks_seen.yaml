@@ -13,3 +13,6 @@ faults:
   - { behaviour: false_ack, agents: "peer[4]", probability: 50% }
 stop_at: 10s
 checks: [no_duplication, { sender_belief: { faulty: true } }]
+expect:
+  because: senders believe false acknowledgements
+  checks: { sender_belief: fail }

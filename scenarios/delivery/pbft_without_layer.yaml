@@ -17,4 +17,7 @@ faults:
   - { link: loss, probability: 20% }
 stop_at: 20s
 checks: [agreement, validity, integrity, total_order, { progress: { within: 500ms } }]
-expect: { warnings: [incomplete_work] }
+expect:
+  because: PBFT repairs a loss only after two seconds
+  checks: { progress: fail }
+  warnings: [incomplete_work]

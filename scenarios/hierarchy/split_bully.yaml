@@ -20,3 +20,6 @@ faults:
 heal_at: 3s
 stop_at: 30s
 checks: [{ tree: { orphaned: 3s } }, { completion: { within: 12s, failed_most: 0 } }, { role_holder: { exclusive: true } }]
+expect:
+  because: two roots act at once while the network is divided
+  checks: { role_holder: fail }

@@ -10,3 +10,6 @@ faults:
   - { behaviour: equivocate, agents: "n[0]", fields: [element] }
 stop_at: 10s
 checks: [programs, operations, set_full]
+expect:
+  because: nodes return elements that no client has added
+  checks: { set_full: fail }

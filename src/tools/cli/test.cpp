@@ -250,7 +250,7 @@ void add_test(const Command& app) {
               "scenarios, or folders of scenarios (default: scenarios, or else the current folder)")
       .shipped();
   test.flag("--update", command->update,
-            "record the current results in expected.txt, except checks that begin to fail");
+            "record the current results in expected.txt, except failures that `expect` does not state");
   test.flag("--decisions", command->decisions, "compare only verdicts and decisions, not their timing");
   test.option("--tolerance", command->written_tolerance,
               "accept a new fingerprint if the checks hold and no main figure is worse by more than this, as in 10%, "

@@ -129,17 +129,17 @@ class TrialJudge {
                           warning_advice_line(trial_.verdict) + suite_line("reproduce", "test")};
 
     const bool same_verdicts = !wanted_ || (change_.text().empty() && !change_.is_unknown());
-    if (same_verdicts && excess().empty()) judged.record = new_record();
+    if (same_verdicts && !has_unstated_failure() && excess().empty()) judged.record = new_record();
     return judged;
   }
 
   TrialJudgement updated() const {
     if (wanted_ && change_.is_regression()) return refused("not recorded: " + change_.text());
+    if (has_unstated_failure()) return refused("not recorded: a check fails, and `expect` does not say so");
     if (!excess().empty()) return {"not recorded: " + excess() + record_lines() + update_line() + run_line()};
 
-    std::string what = change_.text();
-    if (!found_.failed.empty() && (!wanted_ || change_.is_unknown()))
-      what = wanted_ ? "its failed checks are recorded for the first time" : "new, and recorded as failing";
+    std::string what = wanted_ ? change_.text() : "";
+    if (change_.is_unknown() && !found_.failed.empty()) what = "its failed checks are recorded for the first time";
     return {.change = what.empty() ? accepted_change() : what + finding_lines(), .record = new_record()};
   }
 
@@ -149,8 +149,7 @@ class TrialJudge {
       if (change_.is_regression()) return refused("a check fails, and `expect` does not say so");
     } else if (!wanted_) {
       return {fmt::format("{} does not mention it{}{}{}", (scenario_.parent_path() / kExpectedFile).string(),
-                          finding_lines(), trial_.verdict.violation_of(kStrictCheck) ? advice_line() : update_line(),
-                          run_line())};
+                          finding_lines(), acceptance_line(), run_line())};
     } else if (!meets(*wanted_)) {
       return {mismatch(*wanted_)};
     }
@@ -159,6 +158,13 @@ class TrialJudge {
 
   TrialJudgement refused(const std::string& reason) const {
     return {reason + finding_lines() + advice_line() + run_line()};
+  }
+
+  /// Whether the run fails in a way that `expect` does not state, whatever the record says.
+  bool has_unstated_failure() const {
+    // A recorded failure shows that a bare `verdict: fail` was not written for a warning.
+    const bool may_stand_for_warning = options_.strict && !(wanted_ && wanted_->verdict == "fail");
+    return VerdictChange(nullptr, found_, expect_, may_stand_for_warning).is_regression();
   }
 
   bool meets(const Expectation& wanted) const {
@@ -178,7 +184,7 @@ class TrialJudge {
         is_same_run() ? "" : first_difference(scenario_, wanted.fingerprint, options_.against, options_.time_limit);
     return fmt::format("the result is not the expected one{}\n  expected  {}\n  found     {}{}{}{}{}",
                        what.empty() ? "" : ": " + what, wanted.text(), found_.text(), finding_lines(), difference,
-                       change_.is_regression() ? advice_line() : update_line(), run_line());
+                       acceptance_line(), run_line());
   }
 
   /// Fingerprints are recorded for one seed. Each other seed must have a result, meet `expect`, and fail no check that
@@ -205,8 +211,11 @@ class TrialJudge {
   /// Says where a passing test has shown less than it seems to.
   std::vector<std::string> warnings() const {
     std::vector<std::string> all;
-    if (has_failure_for_warnings())
+    if (has_unstated_failure()) {
+      all.push_back("only the record accepts this failure, and --update will not; " + advice_line().substr(1));
+    } else if (trial_.verdict.violation_of(kStrictCheck)) {
       all.push_back("an expected failure covers the warnings of this run; " + advice_line().substr(1));
+    }
     if (options_.tolerance && !lacks_baseline())
       for (std::string& noisy : noise_warnings(figures_, *options_.tolerance, options_.seeds))
         all.push_back(std::move(noisy));
@@ -238,12 +247,6 @@ class TrialJudge {
   std::string missing_baseline() const {
     return fmt::format("--tolerance has no figures{} to compare",
                        options_.seeds > 1 ? " of " + counted(options_.seeds, "seed") : "");
-  }
-
-  /// Requires a passing test. True if a failure that is expected or recorded stands in for the run's warnings.
-  bool has_failure_for_warnings() const {
-    const bool stands_for_stated = trial_.verdict.status == RunStatus::passed && expect_ && expect_->passes == false;
-    return stands_for_stated || trial_.verdict.violation_of(kStrictCheck);
   }
 
   /// Names the figures that are worse than the tolerance allows; empty if there are none.
@@ -329,6 +332,9 @@ class TrialJudge {
     return command_line(label, name, scenario_, options_.strict) + seeds_option();
   }
   std::string update_line() const { return suite_line("if this is intended", "test --update"); }
+  std::string acceptance_line() const {
+    return change_.is_regression() || has_unstated_failure() ? advice_line() : update_line();
+  }
   std::string run_line() const { return command_line("reproduce", "run", scenario_, options_.strict); }
 
   const std::filesystem::path& scenario_;

@@ -22,7 +22,7 @@ class Regression(CliTest):
     def setUp(self):
         super().setUp()
         self.write("scenarios/a.yaml", TINY)
-        self.write("scenarios/deep/b.yaml", FAILING)
+        self.write("scenarios/deep/b.yaml", FAILING + "expect: { verdict: fail, because: the bound is short }\n")
         self.write("scenarios/deep/c.yaml", SMALL)
         (self.folder / "tmp").mkdir()
         self.expected_a = self.folder / "scenarios/expected.txt"
@@ -85,7 +85,7 @@ class Expectation(Regression):
 
     def test_missing(self):
         result = self.expect(CHECK_FAILED, self.run_tests())
-        self.assertIn("0 passed, 3 failed", result.stdout)
+        self.assertIn("1 passed, 2 failed", result.stdout)  # b.yaml has `expect`
         self.assertIn("scenarios/expected.txt does not mention it", result.stdout)
         self.assertIn("if this is intended: conclave test --update scenarios/a.yaml", result.stdout)
         self.assertFalse(self.expected_a.exists())

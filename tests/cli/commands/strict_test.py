@@ -51,11 +51,14 @@ class Strict(CliTest):
             self.assertIn("agreement: slot", self.said(CHECK_FAILED, LATE + faults(FORK) + line, command))
 
     def test_an_expected_failure_with_warnings_passes_and_gets_a_better_line(self):
-        for text, more in ((SOUND + faults(IDLE), ""), (SOUND + faults(IDLE), ", warnings: [idle_link_fault]"),
-                           (LATE + faults(IDLE, FORK), ", checks: { agreement: fail }")):
+        for text, more in ((SOUND + faults(IDLE), ""), (LATE + faults(IDLE, FORK), ", checks: { agreement: fail }")):
             said = self.said(OK, text + f"expect: {{ verdict: fail, because: x{more} }}")
             self.assertNotIn("warning", self.said(OK, text + re.search(r"the scenario: (expect: .*)", said)[1]))
-        self.said(CHECK_FAILED, SOUND + "expect: { verdict: fail, because: x }")
+
+    def test_only_a_failing_run_meets_an_expected_failure(self):
+        for text, more in ((SOUND, ""), (SOUND + faults(IDLE), ", warnings: [idle_link_fault]")):
+            said = self.said(CHECK_FAILED, text + f"expect: {{ verdict: fail, because: x{more} }}")
+            self.assertIn("expected fail, found pass", said)
 
     def test_a_failure_without_a_name_accepts_no_violation(self):
         text = LATE + "expect: { verdict: fail, because: a warning }"
@@ -69,11 +72,10 @@ class Strict(CliTest):
         self.said(OK, text + line, command)
 
     def test_an_earlier_record_of_a_strict_failure_holds(self):
-        self.said(OK, SOUND + faults(IDLE), "test --update")
+        self.said(OK, SOUND + faults(IDLE) + "expect: { warnings: [idle_link_fault] }", "test --update")
         entry = (self.folder / "expected.txt").read_text().splitlines()[-1]
         self.write("expected.txt", "# s.yaml fails: strict\n" + entry.replace(" pass ", " fail "))
-        for stated in ("", "expect: { verdict: fail, because: x }", "expect: { warnings: [idle_link_fault] }",
-                       "expect: { verdict: fail, because: x, warnings: [idle_link_fault] }"):
+        for stated in ("", "expect: { verdict: fail, because: x }", "expect: { warnings: [idle_link_fault] }"):
             self.said(OK, SOUND + faults(IDLE) + stated)
 
     def test_a_swarm_reports_lost_work(self):

@@ -14,6 +14,7 @@ from support import CHECK_FAILED, OK, PROGRAM, SMALL, TIME_LIMIT_S, USAGE, CliTe
 SOUND = SMALL.replace("client, count: 1", "client, count: 2").split("checks:")[0] + "checks: [agreement, progress]\n"
 FORK = 'faults: [{ behaviour: two_faced, agents: "replica[0..1]" }]\n'
 LATE = SOUND.replace("progress", "{ progress: { within: 1ms } }")
+STATED = "expect: { because: the bound is short, checks: { progress: fail } }\n"
 
 
 class Updating(CliTest):
@@ -100,10 +101,23 @@ class Updating(CliTest):
         self.update(SOUND + FORK + "expect: { verdict: pass }", code=CHECK_FAILED)
         self.assertIn("s.yaml pass", self.recorded())
 
-    def test_a_new_failing_scenario_is_recorded_and_named(self):
-        change = json.loads(self.update(LATE, "--json"))["scenarios"][0]["change"]
-        self.assertRegex(change, r"new, and recorded as failing\s+progress: ")
+    def test_a_new_or_renamed_scenario_is_not_recorded_until_it_expects_its_failure(self):
+        self.write("old.yaml", SOUND)
+        self.expect(OK, self.conclave("test", "--update", "."))
+        (self.folder / "old.yaml").unlink()
+        self.write("s.yaml", SOUND + FORK)
+        self.assertNotIn("--update", self.expect(CHECK_FAILED, self.conclave("test", "s.yaml")).stdout)
+        self.update(SOUND + FORK + "expect: { values: { seed: 1 } }", code=CHECK_FAILED)
+        refusal = self.update(SOUND + FORK, code=CHECK_FAILED)
+        self.assertNotIn("s.yaml", self.recorded())
+        self.update(SOUND + FORK + refusal.split("add to the scenario: ")[1].splitlines()[0])
         self.assertIn("s.yaml fail", self.recorded())
+
+    def test_an_old_record_of_an_unstated_failure_holds_until_an_update(self):
+        self.update(LATE + STATED)
+        self.write("s.yaml", LATE)
+        self.assertIn("warning: only the record accepts this failure", self.expect(OK, self.conclave("test", ".")).stdout)
+        self.assertIn("`expect` does not say so", self.update(LATE, code=CHECK_FAILED))
 
     def test_an_expected_failure_hides_no_other_one(self):
         expected = LATE + "expect: { verdict: fail, because: the bound is short }\n"
@@ -124,10 +138,10 @@ class Updating(CliTest):
         self.assertIn("agreement, durability, total_order changed to fail (before: passed or not checked)", refusal)
 
     def test_a_record_without_its_failed_checks_still_holds(self):
-        self.update(LATE)
+        self.update(LATE + STATED)
         self.write("expected.txt", self.recorded().replace("# s.yaml fails: progress\n", ""))
         self.expect(OK, self.conclave("test", "."))
-        self.assertRegex(self.update(LATE), r"for the first time\s+progress: ")
+        self.assertRegex(self.update(LATE + STATED), r"for the first time\s+progress: ")
         self.assertIn("# s.yaml fails: progress\n", self.recorded())
 
 

@@ -133,9 +133,7 @@ std::vector<ExpectationResult> judge_expectations(const Report& report, const nl
   const Expect& expect = report.expect;
   if (expect.passes) {
     std::vector<std::string>& problems = problems_of("verdict");
-    // Earlier releases failed `strict` even on stated warnings, and advised `verdict: fail` for them.
-    const bool stands_for_warnings = !*expect.passes && report.scenario.strict && !report.all_warnings().empty();
-    if (report.passed() != *expect.passes && !stands_for_warnings)
+    if (report.passed() != *expect.passes)
       problems.push_back(
           fmt::format("verdict: expected {}, found {}", *expect.passes ? "pass" : "fail", report.verdict()));
   }
