@@ -262,31 +262,43 @@ std::vector<FigureChange> changed_figures(const TestFigures& before, const TestF
   return changes;
 }
 
-std::vector<std::string> noise_warnings(const std::vector<FigureChange>& changes, double tolerance,
-                                        std::uint64_t seeds) {
-  std::vector<std::string> warnings, noisy;
+std::string possible_regressions(const std::vector<FigureChange>& changes, double tolerance, std::uint64_t seeds,
+                                 bool strict) {
+  std::vector<std::string> described;
+  std::uint64_t needed = seeds + 1;
+  for (const FigureChange& change : changes) {
+    if (!change.is_within_noise() || !change.is_worse_by_more_than(tolerance)) continue;
+    const double worsening = change.figure.worsening(*change.before, *change.after);
+    if (!strict && worsening < std::min(std::abs(*change.before), std::abs(*change.after))) continue;
+
+    const auto [from, to] = change.shown_values();
+    described.push_back(fmt::format("{} went from {} to {}", change.label(), from, to));
+    needed = std::max(needed, change.noise.seeds_for(worsening).value_or(FigureNoise::kSeedsMax));
+  }
+
+  if (described.empty()) return {};
+  return fmt::format(
+      "possible regression: {}, but {} seeds cannot rule out chance; record {} {} seeds before the change, and compare "
+      "those",
+      join_text(described, ", "), seeds, needed >= FigureNoise::kSeedsMax ? "at least" : "about", needed);
+}
+
+std::string noise_warning(const std::vector<FigureChange>& changes, double tolerance, std::uint64_t seeds) {
+  std::vector<std::string> noisy;
   for (const FigureChange& change : changes) {
     if (!change.before || !change.after || !change.is_too_noisy(tolerance)) continue;
     const double before = std::abs(*change.before), worsening = change.figure.worsening(*change.before, *change.after);
     // No number of seeds lowers the noise to 0, so the change itself is then what they must resolve.
     const double wanted = tolerance * before > 0 ? tolerance * before : worsening;
-    if (change.is_worse_by_more_than(tolerance) && worsening >= std::min(before, std::abs(*change.after))) {
-      const auto [from, to] = change.shown_values();
-      warnings.push_back(
-          fmt::format("possible regression: {} went from {} to {}, but {} seeds cannot rule out chance; "
-                      "record and compare more seeds",
-                      change.label(), from, to, seeds));
-    } else if (const std::optional<std::uint64_t> needed = change.noise.seeds_for(wanted)) {
+    if (const std::optional<std::uint64_t> needed = change.noise.seeds_for(wanted)) {
       noisy.push_back(fmt::format("{} (about {} seeds would do)", change.label(), *needed));
     } else {
       noisy.push_back(fmt::format("{} (even with {} seeds)", change.label(), FigureNoise::kSeedsMax));
     }
   }
 
-  if (!noisy.empty())
-    warnings.push_back(
-        fmt::format("too noisy to judge at {:g}% with {} seeds: {}", 100 * tolerance, seeds, join_text(noisy, ", ")));
-  return warnings;
+  if (noisy.empty()) return {};
+  return fmt::format("too noisy to judge at {:g}% with {} seeds: {}", 100 * tolerance, seeds, join_text(noisy, ", "));
 }
 
 }  // namespace conclave

@@ -78,8 +78,12 @@ struct FigureChange {
 /// The figures that differ, the largest relative change first.
 std::vector<FigureChange> changed_figures(const TestFigures& before, const TestFigures& after);
 
-/// Warnings about the changes that are too noisy to judge. One that is at least twice as bad has its own.
-std::vector<std::string> noise_warnings(const std::vector<FigureChange>& changes, double tolerance,
-                                        std::uint64_t seeds);
+/// Describes the means that are beyond the tolerance although the seeds are too few to judge them, and says how many
+/// would do. Unless `strict`, only those count that are at least twice as bad. The text is empty if there are none.
+std::string possible_regressions(const std::vector<FigureChange>& changes, double tolerance, std::uint64_t seeds,
+                                 bool strict);
+
+/// Names the changes that are too noisy to judge. The text is empty if there are none.
+std::string noise_warning(const std::vector<FigureChange>& changes, double tolerance, std::uint64_t seeds);
 
 }  // namespace conclave

@@ -66,17 +66,15 @@ std::string missing_result_text(const RunVerdict& verdict, std::string_view whic
 Trial trial_of(const std::map<std::size_t, JobResult>& runs, Duration limit) {
   Trial trial{read_trial<RunFigures>(runs.at(0)).verdict, {}};
   RunVerdict untraced;
-  std::vector<RunFigures> figures;
   for (const auto& [position, ended] : runs) {
     trial.wall_time_s += ended.wall_time_s;
     if (position == 0) continue;
     TrialResult<RunFigures> result = read_trial<RunFigures>(ended);
+    if (result.verdict.has_result() && trial.figures.size() + 1 == position)
+      trial.figures.push_back(std::move(result.figures));
     (position == 1 ? untraced : trial.further_seeds.emplace_back()) = std::move(result.verdict);
-    figures.push_back(std::move(result.figures));
   }
-  trial.figures[1] = summarise_test_figures({figures.front()});
-  if (std::ranges::all_of(trial.further_seeds, &RunVerdict::has_result))
-    trial.figures[figures.size()] = summarise_test_figures(figures, trial.verdict.seed);
+
   if (!trial.verdict.has_result()) {
     trial.failure = missing_result_text(trial.verdict, "with a trace", limit);
   } else if (!untraced.has_result()) {

@@ -19,7 +19,7 @@ struct Trial {
   std::string failure;  ///< why that gave nothing to compare: a sentence, perhaps with lines of detail
   std::vector<RunVerdict> further_seeds{};  ///< of the following seeds, in order
   double wall_time_s = 0;
-  FiguresBySeeds figures{};  ///< of its own seed, and of all seeds if each has a result
+  std::vector<std::vector<FigureValue>> figures{};  ///< of each seed, up to the first that has no result
 };
 
 struct TrialPlan {

@@ -84,6 +84,21 @@ bool is_unrecorded(const FigureChange& change) {
   return change.figure.is_of_outcome() && !change.before;
 }
 
+/// Summarises the first seed, all seeds, and as many as each set of the record has. `record` may be null.
+FiguresBySeeds measured_figures(const Trial& trial, const Expectation* record) {
+  std::vector<std::uint64_t> counts{1, trial.further_seeds.size() + 1};
+  if (record)
+    for (const auto& [seeds, figures] : record->figures) counts.push_back(seeds);
+
+  FiguresBySeeds measured;
+  for (const std::uint64_t seeds : counts) {
+    if (seeds > trial.figures.size() || measured.contains(seeds)) continue;
+    const auto end = trial.figures.begin() + static_cast<std::ptrdiff_t>(seeds);
+    measured[seeds] = summarise_test_figures({trial.figures.begin(), end}, trial.verdict.seed);
+  }
+  return measured;
+}
+
 class TrialJudge {
  public:
   /// Requires a trial with a result. Borrows the arguments.
@@ -98,8 +113,9 @@ class TrialJudge {
         record_(record_for(recorded, scenario.filename(), trial.verdict)),
         wanted_(record_ ? &*record_ : nullptr),
         found_(recorded_form(trial.verdict)),
-        change_(wanted_, found_, expect_, options.strict) {
-    for (const auto& [seeds, figures] : trial.figures) {
+        change_(wanted_, found_, expect_, options.strict),
+        measured_(measured_figures(trial, wanted_)) {
+    for (const auto& [seeds, figures] : measured_) {
       if (!wanted_ || !wanted_->figures.contains(seeds)) continue;
       compared_seeds_ = seeds;
       figures_ = changed_figures(wanted_->figures.at(seeds), figures);
@@ -169,13 +185,14 @@ class TrialJudge {
 
   bool meets(const Expectation& wanted) const {
     if (!change_.text().empty() || !excess().empty()) return false;
-    if (!options_.tolerance) return wanted.is_met_by(found_, options_.decisions);
-    if (compared_seeds_ != options_.seeds) return wanted.is_met_by(found_, false);
+    if (!options_.tolerance && options_.decisions) return wanted.is_met_by(found_, true);
+    if (!options_.tolerance || lacks_baseline()) return wanted.is_met_by(found_, false) && !has_other_figures();
     return options_.decisions ? wanted.is_met_by(found_, true) : wanted.verdict == found_.verdict;
   }
 
   std::string mismatch(const Expectation& wanted) const {
     std::string what = change_.text().empty() ? excess() : change_.text();
+    if (what.empty() && is_same_run() && has_other_figures()) what = "the figures changed";
     if (what.empty() && lacks_baseline()) what = "the fingerprint changed, and " + missing_baseline();
     if (what.empty() && !wanted.decisions.empty() && wanted.is_met_by(found_, true))
       what = "the fingerprint changed, but the decisions did not";
@@ -217,13 +234,13 @@ class TrialJudge {
       all.push_back("an expected failure covers the warnings of this run; " + advice_line().substr(1));
     }
     if (options_.tolerance && !lacks_baseline())
-      for (std::string& noisy : noise_warnings(figures_, *options_.tolerance, options_.seeds))
+      if (std::string noisy = noise_warning(figures_, *options_.tolerance, options_.seeds); !noisy.empty())
         all.push_back(std::move(noisy));
 
     if (options_.update) {
       if (!wanted_ || is_same_run()) return all;
       for (const auto& [seeds, figures] : wanted_->figures)
-        if (!trial_.figures.contains(seeds))
+        if (!measured_.contains(seeds))
           all.push_back(fmt::format(
               "the figures of {0} seeds were outdated and are removed; record them with --update --seeds {0}", seeds));
       return all;
@@ -239,6 +256,12 @@ class TrialJudge {
   }
 
   bool is_same_run() const { return wanted_ && wanted_->fingerprint == found_.fingerprint; }
+  /// Whether a figure that the record has is now different. The fingerprint covers neither outcomes nor further seeds.
+  bool has_other_figures() const {
+    return std::ranges::any_of(figures_, [&](const FigureChange& change) {
+      return wanted_->figures.at(compared_seeds_).samples.contains(change.name);
+    });
+  }
   bool has_partial_record() const {
     return compared_seeds_ > 0 &&
            (wanted_->figures.at(compared_seeds_).partial || std::ranges::any_of(figures_, is_unrecorded));
@@ -249,7 +272,7 @@ class TrialJudge {
                        options_.seeds > 1 ? " of " + counted(options_.seeds, "seed") : "");
   }
 
-  /// Names the figures that are worse than the tolerance allows; empty if there are none.
+  /// Names the figures that the tolerance does not accept; empty if there are none.
   std::string excess() const {
     if (!options_.tolerance || lacks_baseline()) return {};
     const double tolerance = *options_.tolerance;
@@ -261,7 +284,7 @@ class TrialJudge {
       is_rare = is_rare && figure.noise.rests_on_few_pairs();
     }
 
-    if (labels.empty()) return {};
+    if (labels.empty()) return possible_regressions(figures_, tolerance, options_.seeds, options_.strict);
     return fmt::format(
         "{} got more than {:g}% worse{}", join_text(labels, ", "), 100 * tolerance,
         is_rare
@@ -272,7 +295,7 @@ class TrialJudge {
   Expectation new_record() const {
     Expectation record = found_;
     record.release = CONCLAVE_VERSION;
-    record.figures = trial_.figures;
+    record.figures = measured_;
     if (is_same_run()) record.figures.insert(wanted_->figures.begin(), wanted_->figures.end());
     return record;
   }
@@ -347,6 +370,7 @@ class TrialJudge {
   const Expectation* const wanted_;  ///< `record_`, or null
   const Expectation found_;
   const VerdictChange change_;
+  const FiguresBySeeds measured_;
   /// the largest number of seeds for which both the record and the trial have figures
   std::uint64_t compared_seeds_ = 0;
   std::vector<FigureChange> figures_;

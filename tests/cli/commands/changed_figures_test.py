@@ -89,6 +89,23 @@ class Recorded(CliTest):
         self.check(SMALL, "--update")
         self.assertEqual(whole, self.record())
 
+    def test_the_exact_test_compares_the_figures_of_further_seeds(self):
+        self.check(SMALL + JITTER, "--update", "--seeds", 3)
+        self.write("expected.txt", self.record().replace("[87, 0, 3]", "[86, 0, 3]"))
+        for seeds in (3, 4):
+            self.assertRegex(self.check(SMALL + JITTER, "--seeds", seeds, code=CHECK_FAILED), r"(?s)figures changed.*86 → 87")
+        self.check(SMALL + JITTER, "--seeds", 3, "--decisions")
+        self.check(SMALL + JITTER, "--seeds", 4, "--update")
+        self.check(SMALL + JITTER, "--seeds", 3)
+
+    def test_strict_accepts_no_mean_beyond_the_tolerance(self):
+        self.check(SMALL, "--update", "--seeds", 3)
+        self.write("expected.txt", self.record().replace("[87, 0, 3]", "[70, 40, 3]"))
+        self.assertIn("too noisy", self.check(SMALL, "--seeds", 3, "--tolerance", "10%"))
+        self.assertRegex(self.check(SMALL, "--seeds", 3, "--tolerance", "10%", "--strict", code=CHECK_FAILED),
+                         r"messages sent went from 70 to 87, .* record about \d+ seeds")
+        self.check(SMALL, "--seeds", 3, "--tolerance", "30%", "--strict")
+
     def test_several_seeds_compare_their_means(self):
         self.check(SMALL + JITTER, "--update", "--seeds", 3)
         medians = [self.run_json("s.yaml", "--seed", seed)["performance"]["latency_ns"]["p50"] for seed in (7, 8, 9)]
@@ -184,7 +201,7 @@ expect: { warnings: [incomplete_work] }
         record = (self.folder / "expected.txt").read_text()
         self.write("expected.txt", re.sub(r', "outcome.gossip.latency_ns.\w+": (\[.*?]|\d+)', "", record))
         self.assertNotIn("figures", self.check(OK, self.GOSSIP, 3))
-        self.assertIn("only some of the main figures", self.check(OK, self.GOSSIP.replace("10ms", "100ms"), 3))
+        self.assertIn("only some of the main figures", self.check(OK, self.GOSSIP.replace("10ms", "20ms"), 3))
 
     def test_missed_peers_point_to_the_layer_and_the_receipts_rank_its_settings(self):
         self.assertRegex(self.run_json(self.write("s.yaml", self.GOSSIP))["causes"][0], r"missing.* \(`fanout`\)$")
@@ -220,12 +237,12 @@ faults: [{ behaviour: crash, agents: replica, count: 1, at: 1s }]
         self.edit_record("# s.yaml values of.*\n", "")
         self.assertRegex(self.check(CHECK_FAILED, "2s", 20).stdout, "mean latency.* got more than 10% worse")
 
-    def test_few_seeds_fail_as_pairs_and_otherwise_warn(self):
+    def test_few_seeds_fail_as_pairs_and_otherwise_ask_for_more(self):
         self.check(OK, "200ms", 6, "--update")
         self.assertRegex(self.check(CHECK_FAILED, "5s", 6).stdout, "mean latency.* got more than 10% worse")
         self.edit_record("# s.yaml values of.*\n", "")
-        said = self.check(OK, "5s", 6).stdout
-        self.assertIn("possible regression: mean latency of requests went from", said)
+        said = self.check(CHECK_FAILED, "5s", 6).stdout
+        self.assertRegex(said, r"possible regression: .*mean latency of requests went from .* record about \d+ seeds")
         self.assertNotRegex(said, r"\d{5} seeds")
 
     def test_a_slight_shift_of_all_seeds_does_not_make_a_rare_event_a_regression(self):
@@ -241,7 +258,7 @@ faults: [{faults}]
         loss = "{ link: loss, probability: 1%, kinds: [request] }"
         check(OK, loss, "--update")
         # As the second fault, the loss has other draws, and now hits one seed.
-        self.assertIn("possible regression", check(OK, "{ link: slow, by: 1us, kinds: [reply] }, " + loss))
+        self.assertIn("possible regression", check(CHECK_FAILED, "{ link: slow, by: 1us, kinds: [reply] }, " + loss))
         # Without that shift, the other seeds are equal, just as after a regression.
         self.assertIn("through only a few seeds", check(CHECK_FAILED, "{ link: slow, by: 1us, kinds: [new_view] }, " + loss))
         self.assertRegex(check(CHECK_FAILED, "{ link: slow, by: 1ms, kinds: [reply] }, " + loss), "mean latency.* got more")

@@ -75,6 +75,7 @@ class MainFigures(CliTest):
         for profit, code in sample((("-20", OK), ("-43", OK), ("-50", CHECK_FAILED)), 2):
             self.write("shop.py", OUTCOME.replace("-40", profit))
             self.assertIn(f"net profit: -40 → {profit}", self.said("test", "s.yaml", "--tolerance", "10%", code=code))
+        self.assertIn("the figures changed", self.said("test", "s.yaml", code=CHECK_FAILED))
         self.write("shop.py", OUTCOME.replace("net_profit", "net_proft", 1))
         self.assertIn("did you mean `outcome.shop.net_profit`", self.said("run", "s.yaml", "--strict", code=CHECK_FAILED))
         self.write("shop.py", OUTCOME.replace("higher", "more"))

@@ -109,7 +109,7 @@ TEST_CASE("regression noise: pairs lower the noise only if their differences are
   SimulatedTest test{{0.5, 0}, 1};
   const TestFigures record = test.figures();
   test.added_ns = 1e5;
-  CHECK(noise_warnings(changed_figures(record, test.figures()), kSimulatedTolerance, test.seeds).empty());
+  CHECK(noise_warning(changed_figures(record, test.figures()), kSimulatedTolerance, test.seeds).empty());
   for (test.salt = 1; test.salt <= 50; test.salt++)
     for (const FigureChange& change : changed_figures(record, test.figures()))
       if (change.is_within_noise()) CHECK(change.noise.bound() > kSimulatedTolerance * change.before.value_or(0));
@@ -124,13 +124,13 @@ TEST_CASE("regression noise: other seeds or random draws rarely fail") {
   }
 }
 
-TEST_CASE("regression noise: a tenfold mean of few seeds fails or has its own warning") {
+TEST_CASE("regression noise: a tenfold mean of few seeds fails, at least as a possible regression") {
   for (const SimulatedLatency latency : kSimulatedLatencies)
     for (const std::uint64_t seeds : {2, 3, 5, 10}) {
       const auto changes = changed_figures(SimulatedTest{latency, 1, seeds}.figures(),
                                            SimulatedTest{latency, 50, seeds, 0, 1, 3000}.figures());
       REQUIRE(changes.front().relative() >= 9);
       if (!has_simulated_failure(changes))
-        CHECK(noise_warnings(changes, kSimulatedTolerance, seeds).at(0).starts_with("possible regression"));
+        CHECK(possible_regressions(changes, kSimulatedTolerance, seeds, false).starts_with("possible regression"));
     }
 }
