@@ -282,7 +282,7 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
   fmt::print("{}", command.json ? json_line(report_value(report)) + "\n"
                                 : report_text(report, run.placement(), colour_allowed(stdout), true));
   if (report.result.end.interrupted) return kExitInterrupted;
-  if (second) print_determinism(report, *second, command.json);
+  if (second) print_determinism(report, command.json);
   return report.passed() ? kExitOk : kExitCheckFailed;
 }
 

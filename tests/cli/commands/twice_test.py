@@ -17,6 +17,19 @@ for line in sys.stdin:
         body["id"] = [stack, message["body"]["msg_id"]]
     print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
 """
+# Real addresses are too often alike for a test, so this stands for them. A fork has the same mappings.
+STACK = """\
+import ctypes
+import conclave
+
+ADDRESS = ctypes.c_void_p.in_dll(ctypes.CDLL(None), "__libc_stack_end").value
+"""
+OUTCOME = """
+@conclave.outcome("shop", figures={"profit": "higher"})
+class Shop(conclave.Outcome):
+    def results(self):
+        return {"profit": ADDRESS, "shares": [0.1, 1.0]}
+"""
 SAME = "a second run had the same fingerprint"
 
 
@@ -33,6 +46,13 @@ class Twice(CliTest):
     def test_platform_error_is_a_usage_error(self):
         self.write("small.yaml", SMALL.replace("stack: [pbft]", "stack: [pbft], hosts: [nowhere]"))
         self.assertIn("nowhere", self.expect(USAGE, self.conclave("run", "small.yaml", "--twice")).stderr)
+
+    def test_outcomes_are_compared(self):
+        self.write("s.yaml", SMALL + "python: [shop.py]\n")
+        self.write("shop.py", STACK + OUTCOME.replace("ADDRESS", "3"))
+        self.assertEqual(3, self.run_json("s.yaml", "--twice")["outcome"]["shop"]["profit"])
+        self.write("shop.py", STACK + OUTCOME)
+        self.assertIn("outcomes gave other results", self.expect(CHECK_FAILED, self.conclave("run", "s.yaml", "--twice")).stderr)
 
     def test_dependence_on_addresses_is_found(self):
         node = self.write("node", ADDRESS_NODE)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <iosfwd>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,9 +14,9 @@
 
 namespace conclave {
 
-/// Runs this process's command line again, which must lead to SecondRun::perform(), and returns the fingerprint.
-/// `input` is what this process has read from standard input. Returns nothing after an interrupt. Throws
-/// std::runtime_error.
+/// Runs this process's command line again, which must lead to SecondRun::perform(), and returns the fingerprint of
+/// its events and of users' outcomes. `input` is what this process has read from standard input. Returns nothing after
+/// an interrupt. Throws std::runtime_error.
 std::optional<std::string> second_fingerprint(std::uint64_t seed, std::string_view input = {});
 
 /// The task of the process that second_fingerprint() has started.
@@ -24,17 +25,18 @@ class SecondRun {
   /// Returns nothing in any other process.
   static std::optional<SecondRun> requested();
   std::uint64_t seed() const { return std::stoull(process_.request); }
-  /// Runs the scenario without writing results, and reports its fingerprint.
-  void perform(const Scenario& scenario) const;
+  /// Runs the scenario without writing results, and reports its fingerprint. `detail` is that of the first run.
+  void perform(const Scenario& scenario, const ResultDetail& detail = {}) const;
 
  private:
   Reexecution process_;
 };
 
-/// Adds the failed check `deterministic` to the report of a finished run whose fingerprint is not `second`.
-void check_determinism(Report& report, const std::string& second);
+/// Adds the failed check `deterministic` to the report of a finished run that differs from `second`. A run that has
+/// streamed its outcomes passes their file, which is rewound afterwards.
+void check_determinism(Report& report, const std::string& second, std::istream* streamed_outcomes = nullptr);
 
-/// Prints an error if the fingerprints differ, and otherwise a confirmation unless `quiet`.
-void print_determinism(const Report& report, const std::string& second, bool quiet);
+/// Prints an error if check_determinism() has found a difference, and otherwise a confirmation unless `quiet`.
+void print_determinism(const Report& report, bool quiet);
 
 }  // namespace conclave

@@ -188,7 +188,7 @@ Report record_with_progress(const RunCommand& command, const Scenario& scenario,
   recording.outcome = &parts.outcome;
   recording.causes = &parts.causes;
   recording.amend = [&](Report& report) {
-    if (parts.second) check_determinism(report, *parts.second);
+    if (parts.second) check_determinism(report, *parts.second, &parts.outcome);
     progress.finish(report.result.end.at);
     if (parts.causes.will_repeat(report, run)) preview.show(report);
   };
@@ -236,7 +236,7 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
 
   print_report(command, report, run, parts.outcome);
   if (report.result.end.interrupted) return kExitInterrupted;
-  if (parts.second) print_determinism(report, *parts.second, command.json);
+  if (parts.second) print_determinism(report, command.json);
   is_about_to_exit = true;
   return report.passed() ? kExitOk : kExitCheckFailed;
 }
@@ -290,7 +290,10 @@ int execute(const RunCommand& command) {
     fmt::print(stderr, "{}", loaded.errors);
     return kExitUsage;
   }
-  if (second) return second->perform(*loaded.scenario), kExitOk;
+  if (second) {
+    second->perform(*loaded.scenario, request_of(command, {}).detail);
+    return kExitOk;
+  }
   if (!fits_memory(command, *loaded.scenario)) return kExitUsage;
   if (const auto warning =
           flow_warning(given, {.set = command.set, .seed = command.seed, .swarm = command.swarm}, *loaded.scenario))
@@ -343,7 +346,7 @@ void add_run(const Command& app) {
   run.flag("--compress", command->compress, "write the trace, compressed with zstd");
   run.option("--threads", command->threads, "threads for the windowed executor; the result does not depend on it")
       .between(1, kThreadsMax);
-  run.flag("--twice", command->twice, "run again in a new process, and fail if the fingerprints differ");
+  run.flag("--twice", command->twice, "run again in a new process, and fail if the events or outcomes differ");
   run.flag("--any-memory", command->any_memory, "run even if the memory estimate exceeds the free memory");
   command->cause_runs.declare(run);
   const Option seeds =
