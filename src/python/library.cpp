@@ -21,6 +21,7 @@
 #include "python/guards/code_checks.hpp"
 #include "python/guards/failures.hpp"
 #include "python/hosting/application_states.hpp"
+#include "simulator/process/reexecuted.hpp"
 #include "simulator/scenario/files/shipped.hpp"
 #include "simulator/scenario/python/python_confinement.hpp"
 #include "simulator/scenario/python/python_files.hpp"
@@ -76,6 +77,7 @@ std::string start_runtime() {
   const bool collects = api.PyGC_Disable() != 0;  // nearly all that the package's imports create stays
   try {
     runtime("start")();
+    if (is_reexecuted) runtime("shift_addresses")();
   } catch (const Raised&) {
     throw UserError(fmt::format("cannot import {}: {}", package.string(),
                                 Object::own(api.PyObject_Str(take_exception().get())).as<std::string>()));

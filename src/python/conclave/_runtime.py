@@ -31,6 +31,7 @@ from ._stdlib import _blocking, _determinism, _http_clients
 __all__ = ["JsonArray", "Library", "ReadOnlyDict", "Record", "after_inspected_step", "before_inspected_step", "begin_cleanup",
            "call_durably", "confine_to", "examine_clock_reading", "reached_code", "set_run_length", "wrap_built_in"]
 _frozen_imports = -1
+_padding: list[bytes] = []
 
 
 def start() -> None:
@@ -51,6 +52,14 @@ def start() -> None:
 
     _guards.start_watchdog()
     gc.freeze()  # a collection in a forked run would copy every page that holds these objects
+
+
+def shift_addresses() -> None:
+    """Occupies some blocks of each small size, for the second of two runs that must be equal.
+
+    The order of a small set follows from the low bits of its objects' addresses, which a new process often leaves as they are.
+    """
+    _padding.extend(bytes(size) for size in range(1, 480, 16) for _ in range(5))
 
 
 def begin_execution() -> None:

@@ -15,6 +15,7 @@
 
 #include "simulator/process/interrupt.hpp"
 #include "simulator/process/jobs.hpp"
+#include "simulator/process/reexecuted.hpp"
 #include "simulator/process/scratch.hpp"
 #include "simulator/trace/output.hpp"
 
@@ -68,6 +69,7 @@ std::optional<Reexecution> Reexecution::take() {
   ::unsetenv(kReexecutionVariable);
 
   if (std::error_code failed; !std::filesystem::exists(folder / "request", failed)) return std::nullopt;
+  is_reexecuted = true;
   return Reexecution{content_of(folder / "request"), folder.native()};
 }
 

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
@@ -156,9 +157,14 @@ int compare_stored_results(const DiffCommand& command, const RecordedRun& a, con
 }
 
 int compare(const DiffCommand& command) {
+  std::vector<RunSource> sources = command.runs.sources();
+  if (record_requested_source(sources.back())) return kExitOk;
+  // Two forks share their addresses, and would hide an order that depends on them.
+  sources.back().in_new_process = std::ranges::none_of(sources, &RunSource::is_folder);
+
   hear_interrupts();
   const Scratch scratch;
-  const std::vector<RecordedRun> runs = recorded_runs(command.runs.sources(), scratch.path(), command.runs.time_limit);
+  const std::vector<RecordedRun> runs = recorded_runs(sources, scratch.path(), command.runs.time_limit);
   const RecordedRun &a = runs.front(), &b = runs.back();
   return a.unrepeatable || b.unrepeatable ? compare_stored_results(command, a, b) : compare_events(command, a, b);
 }

@@ -171,8 +171,12 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
     add(std::move(each));
   };
 
+  const auto is_mismatch = [&](const fs::path& scenario, const Trial& trial) {
+    return misses_record(scenario, trial, folders.at(scenario.parent_path()).expected, options);
+  };
+
   for (const std::vector<fs::path>& batch : batches_of(selection.scenarios))
-    if (!run_trials(batch, options, compare) || interrupt_asked) return std::nullopt;
+    if (!run_trials(batch, options, {is_mismatch, compare}) || interrupt_asked) return std::nullopt;
 
   if (options.update) {
     std::optional<std::vector<fs::path>> written = write_folders(folders, selection);

@@ -18,7 +18,6 @@
 namespace conclave {
 
 struct SuiteOptions : TrialPlan {
-  bool update = false;                ///< record the results in expected.txt instead of comparing
   bool decisions = false;             ///< compare decisions instead of all events
   std::optional<double> tolerance;    ///< accept other events if no figure is worse by more than this share
   std::string against;                ///< another build of Conclave, used to find the first event that differs

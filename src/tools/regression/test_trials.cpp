@@ -3,11 +3,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
+#include <deque>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <utility>
 
 #include "core/units.hpp"
+#include "simulator/process/interrupt.hpp"
+#include "simulator/process/reexec.hpp"
 #include "simulator/process/scratch.hpp"
 #include "simulator/run/judge/strict_check.hpp"
 #include "simulator/run/trials/pooled_runs.hpp"
@@ -48,13 +53,6 @@ std::string run_once(const fs::path& scenario, bool strict, std::uint64_t seed_o
   return trial_output(std::move(verdict), std::move(figures));
 }
 
-bool needs_python(const fs::path& scenario) try {
-  const Value document = overridden_document(scenario, {});
-  return document.find("python") != nullptr || has_application(document);
-} catch (const InputError&) {  // its run reports that
-  return false;
-}
-
 std::string missing_result_text(const RunVerdict& verdict, std::string_view which, Duration limit) {
   if (verdict.status == RunStatus::invalid) return "the scenario is invalid: " + indented(verdict.reason, 2);
   if (verdict.status == RunStatus::timed_out)
@@ -62,32 +60,162 @@ std::string missing_result_text(const RunVerdict& verdict, std::string_view whic
   return fmt::format("the run {} failed: {}", which, indented(verdict.reason, 2));
 }
 
-/// Takes the runs of one scenario by their position: with a trace, without, and then the further seeds.
-Trial trial_of(const std::map<std::size_t, JobResult>& runs, Duration limit) {
-  Trial trial{read_trial<RunFigures>(runs.at(0)).verdict, {}};
+/// The runs of a scenario have these positions, and its further seeds the following ones.
+constexpr std::size_t kTracedRun = 0, kUntracedRun = 1;
+constexpr std::string_view kWithTrace = "with a trace", kWithoutTrace = "without a trace";
+constexpr std::string_view kInNewProcess = "in a new process";
+
+void fail_as_different(Trial& trial, std::string_view which, const std::string& first, const std::string& second) {
+  trial.runs_differ = true;
+  trial.failure = fmt::format("two runs differ\n  {:<16}  {}\n  {:<16}  {}",
+                              which == kInNewProcess ? "in this process" : kWithTrace, first, which, second);
+  if (which == kInNewProcess) trial.failure += "\n  an order may depend on addresses, as that of a set of objects does";
+}
+
+/// Fails the trial unless a second run of its own seed has the same result. `which` describes that run.
+void require_same_run(Trial& trial, const RunVerdict& second, std::string_view which, Duration limit) {
+  if (!second.has_result()) {
+    trial.failure = missing_result_text(second, which, limit);
+    trial.verdict = second;
+  } else if (recorded_form(trial.verdict) != recorded_form(second)) {
+    fail_as_different(trial, which, recorded_form(trial.verdict).text(), recorded_form(second).text());
+  }
+}
+
+/// Takes the runs of one scenario by their position.
+Trial trial_of(const std::map<std::size_t, JobResult>& runs, const TrialPlan& plan) {
+  Trial trial;
   RunVerdict untraced;
   for (const auto& [position, ended] : runs) {
     trial.wall_time_s += ended.wall_time_s;
-    if (position == 0) continue;
     TrialResult<RunFigures> result = read_trial<RunFigures>(ended);
-    if (result.verdict.has_result() && trial.figures.size() + 1 == position)
+    if (result.verdict.has_result() && trial.figures.size() + kUntracedRun == position)
       trial.figures.push_back(std::move(result.figures));
-    (position == 1 ? untraced : trial.further_seeds.emplace_back()) = std::move(result.verdict);
+
+    if (position == kTracedRun) {
+      trial.verdict = std::move(result.verdict);
+    } else if (position == kUntracedRun) {
+      untraced = std::move(result.verdict);
+    } else {
+      trial.further_seeds.push_back(std::move(result.verdict));
+    }
   }
 
   if (!trial.verdict.has_result()) {
-    trial.failure = missing_result_text(trial.verdict, "with a trace", limit);
-  } else if (!untraced.has_result()) {
-    trial.failure = missing_result_text(untraced, "without a trace", limit);
-    trial.verdict = std::move(untraced);
-  } else if (recorded_form(trial.verdict) != recorded_form(untraced)) {
-    trial.failure = fmt::format("two runs differ\n  with a trace     {}\n  without a trace  {}",
-                                recorded_form(trial.verdict).text(), recorded_form(untraced).text());
-  } else {
-    trial.verdict.advisories = std::move(untraced.advisories);  // without the notes about a folder that is gone
+    trial.failure = missing_result_text(trial.verdict, kWithTrace, plan.time_limit);
+    return trial;
   }
+  require_same_run(trial, untraced, plan.update ? kInNewProcess : kWithoutTrace, plan.time_limit);
+  // The traced run also has notes about its folder, which is gone.
+  if (trial.failure.empty()) trial.verdict.advisories = std::move(untraced.advisories);
   return trial;
 }
+
+/// Takes the run in a new process that has followed a mismatch.
+void add_repetition(Trial& trial, const JobResult& ended, Duration limit) {
+  const TrialResult<RunFigures> repeated = read_trial<RunFigures>(ended);
+  trial.wall_time_s += ended.wall_time_s;
+  require_same_run(trial, repeated.verdict, kInNewProcess, limit);
+  if (!trial.failure.empty()) return;
+
+  const std::vector<FigureChange> changes =
+      changed_figures(summarise_test_figures({trial.figures.front()}), summarise_test_figures({repeated.figures}));
+  if (changes.empty()) return;
+  const auto [first, second] = changes.front().shown_values();
+  const std::string label = changes.front().label() + ": ";
+  fail_as_different(trial, kInNewProcess, label + first, label + second);
+}
+
+/// Gives the runs of all scenarios to a pool, and makes trials of their results. A job's number combines the index of
+/// its scenario and its position.
+class TrialRunner {
+ public:
+  /// Borrows the arguments.
+  TrialRunner(const std::vector<fs::path>& scenarios, const TrialPlan& plan, const TrialHandlers& handlers)
+      : scenarios_(scenarios),
+        plan_(plan),
+        handlers_(handlers),
+        repetition_(kUntracedRun + plan.seeds),
+        positions_(repetition_ + 1),
+        states_(scenarios.size()) {}
+
+  bool run() {
+    if (start_python_early && std::ranges::any_of(scenarios_, needs_python)) start_python_early();
+    const auto job = [this](std::size_t number) { return perform(number); };
+    ForkServerPool pool(std::min<std::size_t>(plan_.jobs, repetition_ * scenarios_.size()),
+                        pooled_runs(job, plan_.time_limit));
+
+    for (std::size_t reported = 0; reported < scenarios_.size();) {
+      if (interrupt_asked) return false;
+      fill(pool);
+      for (JobResult& ended : pool.wait()) collect(std::move(ended));
+      for (; reported < scenarios_.size() && states_[reported].is_complete; reported++)
+        handlers_.report(scenarios_[reported], std::exchange(states_[reported].trial, {}));
+    }
+    return true;
+  }
+
+ private:
+  struct State {
+    std::map<std::size_t, JobResult> runs;  ///< by position, until they have all ended
+    Trial trial;
+    bool is_complete = false;
+  };
+
+  /// Repetitions come first, because the reports of all later scenarios wait for them.
+  void fill(ForkServerPool& pool) {
+    for (; !repetitions_.empty() && !pool.full(); repetitions_.pop_front()) pool.add(repetitions_.front());
+    for (; next_job_ < positions_ * scenarios_.size() && !pool.full(); next_job_++)
+      if (next_job_ % positions_ != repetition_) pool.add(next_job_);
+  }
+
+  /// Runs in the child process, and returns its output.
+  std::string perform(std::size_t number) const {
+    const std::size_t position = number % positions_;
+    const fs::path& scenario = scenarios_[number / positions_];
+    ::setenv("TMPDIR", scratch_.path().c_str(), 1);  // a job that is killed cannot remove its own files
+    if (position == repetition_ || (position == kUntracedRun && plan_.update))
+      return reexecute(scenario.native(), {}).value_or("");
+
+    if (position != kTracedRun) return run_once(scenario, plan_, position - kUntracedRun, std::nullopt);
+
+    // Compressed, because the trace of a large scenario is hundreds of megabytes.
+    const Recording recording{scratch_.path() / fmt::format("{}", number), Recording::Trace::compressed};
+    std::string output = run_once(scenario, plan_.strict, 0, recording);
+    fs::remove_all(recording.folder);
+    return output;
+  }
+
+  void collect(JobResult&& ended) {
+    const std::size_t index = ended.tag / positions_, position = ended.tag % positions_;
+    State& state = states_[index];
+    if (position == repetition_) {
+      add_repetition(state.trial, ended, plan_.time_limit);
+      state.is_complete = true;
+      return;
+    }
+
+    state.runs[position] = std::move(ended);
+    if (state.runs.size() < repetition_) return;
+    state.trial = trial_of(std::exchange(state.runs, {}), plan_);
+
+    if (!plan_.update && state.trial.failure.empty() && handlers_.is_mismatch(scenarios_[index], state.trial)) {
+      repetitions_.push_back(index * positions_ + repetition_);
+    } else {
+      state.is_complete = true;
+    }
+  }
+
+  const std::vector<fs::path>& scenarios_;
+  const TrialPlan& plan_;
+  const TrialHandlers& handlers_;
+  const std::size_t repetition_;  ///< the position of the run that follows a mismatch, which is the last
+  const std::size_t positions_;
+  const Scratch scratch_;
+  std::vector<State> states_;
+  std::size_t next_job_ = 0;
+  std::deque<std::size_t> repetitions_;  ///< the jobs that wait for room in the pool
+};
 
 }  // namespace
 
@@ -107,30 +235,21 @@ std::string indented(std::string_view text, std::size_t columns) {
   return out;
 }
 
-bool run_trials(const std::vector<fs::path>& scenarios, const TrialPlan& plan,
-                const std::function<void(const fs::path&, const Trial&)>& report) {
-  if (start_python_early && std::ranges::any_of(scenarios, needs_python)) start_python_early();
-  const Scratch scratch;
-  const std::size_t runs_each = plan.seeds + 1;
-  const auto job = [&](std::size_t number) {
-    const fs::path& scenario = scenarios[number / runs_each];
-    if (const std::size_t position = number % runs_each; position > 0)
-      return run_once(scenario, plan.strict, position - 1, std::nullopt);
-    // Compressed, because the trace of a large scenario is hundreds of megabytes.
-    const Recording recording{scratch.path() / fmt::format("{}", number), Recording::Trace::compressed};
-    std::string output = run_once(scenario, plan.strict, 0, recording);
-    fs::remove_all(recording.folder);
-    return output;
-  };
-  std::vector<std::map<std::size_t, JobResult>> ended(scenarios.size());
-  std::size_t reported = 0;
-  run_in_pool(runs_each * scenarios.size(), plan.jobs, pooled_runs(job, plan.time_limit), [&](JobResult&& result) {
-    const std::size_t number = result.tag;
-    ended[number / runs_each][number % runs_each] = std::move(result);
-    for (; reported < scenarios.size() && ended[reported].size() == runs_each; reported++)
-      report(scenarios[reported], trial_of(std::exchange(ended[reported], {}), plan.time_limit));
-  });
-  return reported == scenarios.size();
+bool needs_python(const fs::path& scenario) try {
+  const Value document = overridden_document(scenario, {});
+  return document.find("python") != nullptr || has_application(document);
+} catch (const InputError&) {  // its run reports that
+  return false;
+}
+
+bool run_trials(const std::vector<fs::path>& scenarios, const TrialPlan& plan, const TrialHandlers& handlers) {
+  return TrialRunner(scenarios, plan, handlers).run();
+}
+
+bool perform_requested_run(const TrialPlan& plan) {
+  const std::optional<Reexecution> process = Reexecution::take();
+  if (process) process->reply(run_once(process->request, plan.strict, 0, std::nullopt));
+  return process.has_value();
 }
 
 }  // namespace conclave

@@ -20,12 +20,14 @@ struct Trial {
   std::vector<RunVerdict> further_seeds{};  ///< of the following seeds, in order
   double wall_time_s = 0;
   std::vector<std::vector<FigureValue>> figures{};  ///< of each seed, up to the first that has no result
+  bool runs_differ = false;                         ///< the failure is that two runs of its own seed differ
 };
 
 struct TrialPlan {
   bool strict = false;      ///< warnings fail a run
   std::uint64_t seeds = 1;  ///< the scenario's own, and the following ones, each of which runs once
   unsigned jobs = 1;
+  bool update = false;  ///< the results will be recorded, so the second run takes place in a newly loaded process
   Duration time_limit = std::chrono::minutes(5);  ///< of each run
 };
 
@@ -35,8 +37,23 @@ Expectation recorded_form(const RunVerdict& verdict);
 /// Every line after the first begins so many columns in.
 std::string indented(std::string_view text, std::size_t columns);
 
-/// Reports the trials in the order of the scenarios. Returns false if it was interrupted. Throws OutputError.
+/// Whether the scenario has Python files or an application. False if it cannot be read.
+bool needs_python(const std::filesystem::path& scenario);
+
+struct TrialHandlers {
+  /// Whether a trial with a result differs from its record. Its run is then repeated in a newly loaded process, because
+  /// forks share their addresses and would hide an order that depends on them.
+  std::function<bool(const std::filesystem::path&, const Trial&)> is_mismatch;
+  /// It is called in the order of the scenarios.
+  std::function<void(const std::filesystem::path&, const Trial&)> report;
+};
+
+/// Returns false if it was interrupted. It can start this process's command line again, which must lead to
+/// perform_requested_run(). Throws OutputError.
 bool run_trials(const std::vector<std::filesystem::path>& scenarios, const TrialPlan& plan,
-                const std::function<void(const std::filesystem::path&, const Trial&)>& report);
+                const TrialHandlers& handlers);
+
+/// In a process that run_trials() has started, it does the run and returns true.
+bool perform_requested_run(const TrialPlan& plan);
 
 }  // namespace conclave

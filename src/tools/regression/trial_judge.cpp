@@ -137,6 +137,8 @@ class TrialJudge {
     return judged;
   }
 
+  bool misses_record() const { return wanted_ && !meets(*wanted_); }
+
  private:
   TrialJudgement missed() const {
     std::string lines = missed_expectation_lines(trial_.verdict);
@@ -380,8 +382,14 @@ class TrialJudge {
 
 TrialJudgement judge_trial(const std::filesystem::path& scenario, const Trial& trial, const Expectations& recorded,
                            const SuiteOptions& options) {
-  if (!trial.failure.empty()) return {trial.failure + command_line("reproduce", "run", scenario, options.strict)};
-  return TrialJudge(scenario, trial, recorded, options).judge();
+  if (trial.failure.empty()) return TrialJudge(scenario, trial, recorded, options).judge();
+  return {trial.failure + command_line("reproduce", "run", scenario, options.strict) +
+          (trial.runs_differ ? " --twice" : "")};
+}
+
+bool misses_record(const std::filesystem::path& scenario, const Trial& trial, const Expectations& recorded,
+                   const SuiteOptions& options) {
+  return TrialJudge(scenario, trial, recorded, options).misses_record();
 }
 
 }  // namespace conclave

@@ -22,4 +22,8 @@ struct TrialJudgement {
 TrialJudgement judge_trial(const std::filesystem::path& scenario, const Trial& trial, const Expectations& recorded,
                            const SuiteOptions& options);
 
+/// Whether the trial fails because it differs from its record. Requires a trial with a result.
+bool misses_record(const std::filesystem::path& scenario, const Trial& trial, const Expectations& recorded,
+                   const SuiteOptions& options);
+
 }  // namespace conclave

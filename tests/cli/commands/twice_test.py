@@ -1,4 +1,4 @@
-"""`--twice` compares a run with one in a newly loaded process."""
+"""`--twice`, `test` and `diff` compare a run with one in a newly loaded process."""
 
 import json
 import unittest
@@ -29,6 +29,15 @@ OUTCOME = """
 class Shop(conclave.Outcome):
     def results(self):
         return {"profit": ADDRESS, "shares": [0.1, 1.0]}
+"""
+AGENT = """
+@conclave.protocol("node")
+class Node(conclave.Agent):
+    def on_start(self):
+        self.set_timer(1, ADDRESS % 999983 / 1e6)
+
+    def on_timer(self, key):
+        pass
 """
 SAME = "a second run had the same fingerprint"
 
@@ -66,6 +75,27 @@ class Twice(CliTest):
                 self.assertEqual("fail", report["verdict"])
                 self.assertEqual(["deterministic"], [check["name"] for check in report["checks"] if check["verdict"] == "fail"])
         self.expect(OK, self.conclave("report", "out"))
+
+
+class OtherCommands(CliTest):
+    def test_test_and_diff_find_a_dependence_on_addresses(self):
+        self.write("s.yaml", "python: [node.py]\nagents: [{ group: node, stack: [node] }]\nstop_at: 2s\n")
+        self.write("node.py", STACK + AGENT.replace("ADDRESS", "3"))
+        self.expect(OK, self.conclave("test", "--update", "."))
+        self.expect(OK, self.conclave("diff", "s.yaml", "s.yaml"))
+
+        self.write("node.py", STACK + AGENT)
+        for options in ([], ["--update"]):
+            said = self.expect(CHECK_FAILED, self.conclave("test", ".", *options)).stdout
+            self.assertRegex(said, r"(?s)two runs differ.*reproduce: conclave run ./s.yaml --twice")
+        self.assertIn("the runs diverge", self.expect(CHECK_FAILED, self.conclave("diff", "s.yaml", "s.yaml")).stdout)
+
+    def test_a_figure_that_depends_on_addresses_is_no_reason_to_update(self):
+        self.write("s.yaml", SMALL + "python: [shop.py]\n")
+        self.write("shop.py", STACK + OUTCOME.replace("ADDRESS", "3"))
+        self.expect(OK, self.conclave("test", "--update", "."))
+        self.write("shop.py", STACK + OUTCOME.replace("ADDRESS", "ADDRESS % 999983"))
+        self.assertRegex(self.expect(CHECK_FAILED, self.conclave("test", ".")).stdout, r"two runs differ\s+in this process +profit")
 
 
 if __name__ == "__main__":

@@ -15,6 +15,7 @@
 #include "simulator/process/guard/confinement.hpp"
 #include "simulator/process/interrupt.hpp"
 #include "simulator/process/jobs.hpp"
+#include "simulator/process/reexec.hpp"
 #include "simulator/run/judge/judged_run.hpp"
 #include "simulator/run/results/files/outage_agents.hpp"
 #include "simulator/run/results/files/stored_scenario.hpp"
@@ -78,6 +79,12 @@ void record_source(const RunSource& source, const fs::path& folder, const std::o
   std::optional<CauseTester> tester;
   if (causes) tester.emplace(scenario, *causes);
   record_events(scenario, folder, tester ? &*tester : nullptr, substitute);
+}
+
+/// Throws std::runtime_error.
+void record_in_new_process(const fs::path& folder) {
+  const std::string problem = reexecute(folder.native(), {}).value_or("it was interrupted");
+  if (!problem.empty()) throw std::runtime_error(problem);
 }
 
 enum class RepeatedWith : std::uint8_t { copies, originals };
@@ -270,7 +277,11 @@ std::vector<RecordedRun> recorded_runs(const std::vector<RunSource>& sources, co
     ::setenv("TMPDIR", scratch.c_str(), 1);  // an interrupt kills the job, which then cannot remove its own files
     if (source.is_folder())
       return repeat_run(source.path, folder, RepeatedWith::copies, with_code[to_run[number]], substitute);
-    record_source(source, folder, causes, substitute);
+    if (source.in_new_process) {
+      record_in_new_process(folder);
+    } else {
+      record_source(source, folder, causes, substitute);
+    }
     return std::string();
   };
 
@@ -298,6 +309,20 @@ std::vector<RecordedRun> recorded_runs(const std::vector<RunSource>& sources, co
     if (!obstacle.empty()) run = left_as_stored(source, obstacle);
   }
   return runs;
+}
+
+bool record_requested_source(const RunSource& source) {
+  const std::optional<Reexecution> process = Reexecution::take();
+  if (!process) return false;
+
+  std::string problem;
+  try {
+    record_source(source, process->request, std::nullopt, nullptr);
+  } catch (const std::exception& error) {
+    problem = error.what();
+  }
+  process->reply(problem);
+  return true;
 }
 
 void require_events(const std::vector<RecordedRun>& runs) {

@@ -23,6 +23,8 @@ struct RunSource {
   Overrides overrides;
   FolderCode code = FolderCode::ask;
   bool always_repeated = false;  ///< The run of a folder is repeated even if the folder has a trace.
+  /// The scenario runs in a new process with this command line, which must lead to record_requested_source().
+  bool in_new_process = false;
 
   bool is_folder() const;
 };
@@ -51,6 +53,9 @@ class TraceSubstitute : public Observer, public PathReader {
 std::vector<RecordedRun> recorded_runs(const std::vector<RunSource>& sources, const std::filesystem::path& scratch,
                                        Duration time_limit, const std::optional<CauseBudget>& causes = std::nullopt,
                                        const TraceSubstitute::Make& substitute = nullptr);
+
+/// In a process that recorded_runs() has started for this source, it does the run and returns true.
+bool record_requested_source(const RunSource& source);
 
 /// For an output that cannot do without the events. Throws UserError with the message of each unrepeatable run.
 void require_events(const std::vector<RecordedRun>& runs);
