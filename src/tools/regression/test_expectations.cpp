@@ -1,6 +1,7 @@
 #include "tools/regression/test_expectations.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
@@ -33,6 +34,17 @@ void read_failed_checks(const std::string& comment, Expectations& expectations) 
   for (std::string name; names >> name;)
     entry->second.failed[name.substr(0, name.find('?'))] =
         name.ends_with('?') ? CheckState::vacuous : CheckState::violated;
+}
+
+/// As in `# NAME.yaml passes: agreement validity`, which is a comment for the same reason.
+constexpr std::string_view kPassesMark = " passes: ";
+
+void read_passed_checks(const std::string& comment, Expectations& expectations) {
+  const std::size_t mark = comment.rfind(kPassesMark);
+  const auto entry = mark == std::string::npos ? expectations.end() : expectations.find(comment.substr(0, mark));
+  if (entry == expectations.end()) return;
+  std::istringstream names(comment.substr(mark + kPassesMark.size()));
+  for (std::string name; names >> name;) entry->second.passed.insert(name);
 }
 
 /// As in `# NAME.yaml recorded by 0.15.0`, which is a comment for the same reason.
@@ -138,6 +150,7 @@ Expectations read_expectations(const std::filesystem::path& folder, std::vector<
   for (const auto& [line, comment] : comments) {
     read_release(comment, expectations);
     read_failed_checks(comment, expectations);
+    read_passed_checks(comment, expectations);
     if (!read_figures(comment, figures_mark(false), expectations) ||
         !read_figures(comment, figures_mark(true), expectations))
       problems.push_back(
@@ -159,6 +172,8 @@ bool write_expectations(const std::filesystem::path& folder, const Expectations&
   std::string text(kHeader);
   for (const auto& [name, expectation] : expectations) {
     if (!expectation.release.empty()) text += fmt::format("# {}{}{}\n", name, kReleaseMark, expectation.release);
+    if (!expectation.passed.empty())
+      text += fmt::format("# {}{}{}\n", name, kPassesMark, fmt::join(expectation.passed, " "));
     std::vector<std::string> names;
     for (const auto& [check, state] : expectation.failed)
       names.push_back(check + (state == CheckState::vacuous ? "?" : ""));

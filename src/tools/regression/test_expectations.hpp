@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,7 @@ struct Expectation {
   std::map<std::string, CheckState> failed{};  ///< by name; empty in files that did not hold them
   FiguresBySeeds figures{};                    ///< likewise
   std::string release{};                       ///< the version that recorded it; empty before 0.15.0
+  std::set<std::string> passed{};              ///< the checks that hold, except `strict`; empty before 0.15.0
   bool operator==(const Expectation&) const = default;
   std::string text() const { return verdict + " " + fingerprint + (decisions.empty() ? "" : " " + decisions); }
 

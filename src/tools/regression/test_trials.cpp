@@ -223,6 +223,8 @@ Expectation recorded_form(const RunVerdict& verdict) {
   Expectation form{verdict.status == RunStatus::passed ? "pass" : "fail", verdict.fingerprint,
                    verdict.decisions_fingerprint};
   for (const CheckVerdict& check : verdict.failures()) form.failed.try_emplace(check.name, check.state);
+  for (const CheckVerdict& check : verdict.checks)
+    if (check.name != kStrictCheck && !form.failed.contains(check.name)) form.passed.insert(check.name);
   return form;
 }
 

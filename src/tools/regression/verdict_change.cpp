@@ -11,6 +11,10 @@ namespace conclave {
 
 VerdictChange::VerdictChange(const Expectation* recorded, const Expectation& found, const std::optional<Expect>& expect,
                              bool strict) {
+  if (recorded)
+    for (const std::string& name : recorded->passed)
+      if (!found.passed.contains(name) && !found.failed.contains(name)) lost_.push_back(name);
+
   const bool failed_before = recorded && recorded->verdict == "fail";
   unknown_ = failed_before && recorded->failed.empty();
   if (unknown_) {
@@ -48,12 +52,13 @@ std::string VerdictChange::text() const {
   parts.reserve(changed_.size());
   for (const auto& [change, names] : changed_) {
     const auto [now, before] = change;
-    // A record names only the checks that did not pass, so it does not say whether another one ran.
+    // A record before 0.15.0 names only the checks that did not pass, so it does not say whether another one ran.
     parts.push_back(
         before == CheckState::holds
             ? fmt::format("{} changed to {} (before: passed or not checked)", join_text(names, ", "), word(now))
             : fmt::format("{} changed from {} to {}", join_text(names, ", "), word(before), word(now)));
   }
+  if (!lost_.empty()) parts.push_back("no longer checked: " + join_text(lost_, ", "));
   return join_text(parts, "; ");
 }
 

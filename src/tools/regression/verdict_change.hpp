@@ -29,6 +29,7 @@ class VerdictChange {
  private:
   /// The names of the changed checks, by their new and old state.
   std::map<std::pair<CheckState, CheckState>, std::vector<std::string>, std::greater<>> changed_;
+  std::vector<std::string> lost_;  ///< the checks that passed in the record, and that the run lacks
   bool regression_ = false;
   bool unknown_ = false;
 };

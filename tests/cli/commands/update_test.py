@@ -96,6 +96,14 @@ class Updating(CliTest):
             self.assertIn("must not contain a line break", self.expect(USAGE, self.conclave(*arguments)).stderr)
         self.assertEqual(["a\nb.yaml"], self.files())
 
+    def test_a_lost_check_fails_until_an_update(self):
+        self.update(LATE.replace("1ms } }", "1s } }, forensics"))
+        self.write("s.yaml", LATE.replace("1ms", "1s"))
+        for options in ([], ["--tolerance", "10%"], ["--decisions"]):
+            self.assertIn("no longer checked: forensics", self.expect(CHECK_FAILED, self.conclave("test", ".", *options)).stdout)
+        self.assertIn("no longer checked: forensics", self.update(LATE.replace("1ms", "1s"), "--strict"))
+        self.expect(OK, self.conclave("test", "."))
+
     def test_an_unmet_expectation_records_no_failure(self):
         self.update(SOUND)
         self.update(SOUND + FORK + "expect: { verdict: pass }", code=CHECK_FAILED)
