@@ -27,8 +27,8 @@ bool may_hold_tests(const fs::path& folder) {
   return role_in_folder(folder) == EntryRole::input;
 }
 
-bool is_scenario(const fs::path& file) {
-  return (file.extension() == ".yaml" || file.extension() == ".yml") && file_kind(file) != FileKind::sweep;
+bool has_yaml_extension(const fs::path& file) {
+  return file.extension() == ".yaml" || file.extension() == ".yml";
 }
 
 /// Whether a test has saved the file in a folder for counterexamples that lies below `root`.
@@ -40,14 +40,15 @@ bool is_saved_finding(const fs::path& file, const fs::path& root, const fs::path
   return false;
 }
 
-void select_folder(const fs::path& folder, std::set<fs::path>& scenarios, std::set<fs::path>& searched) {
+void select_folder(const fs::path& folder, std::set<fs::path>& scenarios, std::set<fs::path>& sweeps,
+                   std::set<fs::path>& searched) {
   searched.insert(folder);
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
     if (entry.path().filename().native().starts_with('.')) continue;
     if (entry.is_directory()) {
-      if (may_hold_tests(entry.path())) select_folder(entry.path(), scenarios, searched);
-    } else if (is_scenario(entry.path())) {
-      scenarios.insert(entry.path());
+      if (may_hold_tests(entry.path())) select_folder(entry.path(), scenarios, sweeps, searched);
+    } else if (has_yaml_extension(entry.path())) {
+      (file_kind(entry.path()) == FileKind::sweep ? sweeps : scenarios).insert(entry.path());
     }
   }
 }
@@ -66,6 +67,27 @@ std::vector<fs::path> included_by(const fs::path& file) {
   return included;
 }
 
+void add_yaml_names(const Value& value, std::set<fs::path>& names) {
+  if (value.is_scalar() && has_yaml_extension(value.text)) names.insert(value.text);
+  for (const Value& item : value.items) add_yaml_names(item, names);
+  for (const Value::Entry& entry : value.entries) add_yaml_names(entry.value, names);
+}
+
+/// The YAML files that a sweep names anywhere. A scenario is relative to the sweep, and an `include` to that scenario.
+std::vector<fs::path> named_by_sweep(const fs::path& sweep) {
+  Diagnostics ignored;
+  std::set<fs::path> names;
+  if (const std::optional<Value> document = parse_yaml(text_of_file(sweep), ignored)) add_yaml_names(*document, names);
+
+  std::set<fs::path> folders{sweep.parent_path()};
+  for (const fs::path& name : names) folders.insert((sweep.parent_path() / name).parent_path());
+
+  std::vector<fs::path> files;
+  for (const fs::path& folder : folders)
+    for (const fs::path& name : names) files.push_back((folder / name).lexically_normal());
+  return files;
+}
+
 bool is_complete(const fs::path& file) {
   Diagnostics problems;
   const std::optional<Value> document = read_document(text_of_file(file), file, problems);
@@ -73,8 +95,10 @@ bool is_complete(const fs::path& file) {
 }
 
 /// Leaves out what is only there for others to include: it lacks what a scenario must say.
-void leave_out_parts(std::set<fs::path>& scenarios) {
+void leave_out_parts(std::set<fs::path>& scenarios, const std::set<fs::path>& sweeps) {
   std::set<fs::path> included;
+  for (const fs::path& sweep : sweeps)
+    for (fs::path& file : named_by_sweep(sweep)) included.insert(std::move(file));
   for (const fs::path& scenario : scenarios)
     for (fs::path& file : included_by(scenario)) included.insert(std::move(file));
   std::erase_if(scenarios,
@@ -90,10 +114,10 @@ bool belongs_to_other_tool(const fs::path& file) {
 
 std::set<fs::path> scenarios_below(const fs::path& folder, const fs::path& found_folder, std::set<fs::path>& searched,
                                    std::set<fs::path>& skipped) {
-  std::set<fs::path> found;
-  select_folder(folder, found, searched);
+  std::set<fs::path> found, sweeps;
+  select_folder(folder, found, sweeps, searched);
   std::erase_if(found, [&](const fs::path& file) { return is_saved_finding(file, folder, found_folder); });
-  leave_out_parts(found);
+  leave_out_parts(found, sweeps);
   for (const fs::path& file : found)
     if (belongs_to_other_tool(file)) skipped.insert(file);
   for (const fs::path& file : skipped) found.erase(file);

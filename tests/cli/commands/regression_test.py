@@ -77,6 +77,12 @@ class Expectation(Regression):
         self.assertNotIn("base.yaml", self.expected_a.read_text())
         self.expect(OK, self.run_tests(".", cwd=self.folder / "scenarios"))
 
+    def test_not_of_a_part_that_only_a_sweep_includes(self):
+        self.write("scenarios/deep/wan.yaml", "platform: { star: { latency: 40ms } }\n")
+        self.expect(CHECK_FAILED, self.run_tests("--update"))
+        self.write("scenarios/study.yaml", "scenario: deep/c.yaml\nparameters: [{ grid: { include: [wan.yaml] } }]\n")
+        self.assertIn("3 passed, 0 failed", self.expect(OK, self.run_tests()).stdout)
+
     def test_second_update_changes_nothing(self):
         self.update()
         before = self.expected_a.stat().st_mtime_ns
