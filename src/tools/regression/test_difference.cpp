@@ -16,6 +16,7 @@
 #include "simulator/run/trials/trial.hpp"
 #include "simulator/trace/parting.hpp"
 #include "simulator/trace/results/run_folder.hpp"
+#include "tools/regression/test_trials.hpp"
 
 namespace conclave {
 
@@ -40,11 +41,21 @@ std::string side(const char* when, const PartingSide& side) {
   return fmt::format("\n  {}  {}", when, side.event ? describe(*side.event, side.roster) : "the run has ended");
 }
 
+/// Another build runs the present files, so it cannot show what an edit of them has changed.
+std::string work_tree_advice(const fs::path& scenario) {
+  return fmt::format(
+      "\nthe first event that differs: {} diff EARLIER {}, where EARLIER is this file in a work tree of the commit "
+      "that "
+      "recorded expected.txt",
+      program_name(), shell_word(scenario.native()));
+}
+
 }  // namespace
 
 std::string first_difference(const fs::path& scenario, const std::string& expected_fingerprint,
                              const std::string& program, Duration limit) {
   fs::path then = program.empty() ? recorded_run(scenario, expected_fingerprint) : fs::path();
+  if (program.empty() && then.empty() && needs_python(scenario)) return work_tree_advice(scenario);
   if (program.empty() && then.empty())
     return fmt::format(
         "\nthe first event that differs: {} test --against PROGRAM {}, where PROGRAM is the build that "
@@ -75,7 +86,8 @@ std::string first_difference(const fs::path& scenario, const std::string& expect
 
   try {
     const std::optional<Parting> parting = compare_runs(then, now).parting;
-    if (!parting) return fmt::format("\n{} gives the same events", program.empty() ? then.string() : program);
+    if (!parting && program.empty()) return fmt::format("\n{} gives the same events", then.string());
+    if (!parting) return fmt::format("\n{} gives the same events{}", program, work_tree_advice(scenario));
     return fmt::format("\nthe first event that differs is number {}{}{}", parting->number, side("then", parting->a),
                        side("now ", parting->b));
   } catch (const std::exception& error) {

@@ -69,6 +69,13 @@ class Expectation(Regression):
         nothing = self.expect(CHECK_FAILED, self.run_tests("scenarios/a.yaml", "--against", "./nothing"))
         self.assertIn("the runs cannot be compared: No such file", nothing.stdout)
 
+    def test_with_python_code_points_to_a_second_work_tree(self):
+        self.write("scenarios/own.py", "")
+        self.update()
+        self.write("scenarios/a.yaml", TINY.replace("500us", "510us") + "python: [own.py]\n")
+        result = self.expect(CHECK_FAILED, self.run_tests("scenarios/a.yaml"))
+        self.assertIn("conclave diff EARLIER scenarios/a.yaml", result.stdout)
+
     def test_of_what_others_include_only_if_it_has_agents(self):
         self.write("scenarios/base.yaml", "platform: { star: { latency: 1ms } }\n")
         self.write("scenarios/d.yaml", "include: base.yaml\n" + TINY)
