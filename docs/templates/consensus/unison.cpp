@@ -10,7 +10,8 @@
 // one value per slot gets a quorum, even if the leader equivocates.
 //
 // Liveness needs an honest leader and reliable links, because there is no view change and no retransmission. To
-// tolerate message loss, add a layer: `stack: [at_least_once, unison]`.
+// tolerate message loss, add a layer to the replicas and to the clients: `[at_least_once, unison]` and
+// `[at_least_once, consensus_client]`.
 //
 // Without faults a slot takes n - 1 proposals, n (n - 1) votes and two message delays.
 

@@ -110,6 +110,12 @@ class Options(DeliveryTest):
         result = self.expect(USAGE, self.conclave("run", self.write("scenario.yaml", json.dumps(scenario))))
         self.assertIn("cannot read messages sent through [exactly_once]", result.stderr)
 
+    def test_clients_need_the_layers_of_their_replicas(self):
+        self.write("s.yaml", "agents:\n  - { group: replica, count: 4, stack: [at_least_once, pbft] }\n"
+                             "  - { group: client, stack: [consensus_client], workload: { requests: 1 } }\n")
+        self.assertRegex(self.expect(USAGE, self.conclave("validate", "s.yaml")).stderr,
+                         r"s.yaml:3:\d+: error: `replica` has the layers \[at_least_once\]")
+
     def test_a_fan_in_of_flows_causes_no_retransmission(self):
         scenario = pair(ONCE, 2, "2s", "100Mbps", "100kB", traffic={"burst": 10})
         scenario["agents"][0]["count"] = 20

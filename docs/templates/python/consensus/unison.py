@@ -10,7 +10,7 @@ Safety. A replica votes once per slot, and two quorums of floor((n + f) / 2) + 1
 per slot gets a quorum, even if the leader equivocates.
 
 Liveness needs an honest leader and reliable links, because there is no view change and no retransmission. To tolerate message
-loss, add a layer: `stack: [at_least_once, unison]`.
+loss, add a layer to the replicas and to the clients: `[at_least_once, unison]` and `[at_least_once, consensus_client]`.
 """
 
 from collections import defaultdict

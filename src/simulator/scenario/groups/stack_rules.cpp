@@ -86,15 +86,17 @@ void check_stack_order(const Value& entry, const Value& stack, Diagnostics& diag
 
 void check_receiver_stacks(std::span<const GroupSection> groups, Diagnostics& diagnostics) {
   for (const GroupSection& sender : groups) {
-    const Value* to = written_option(sender.protocol.written.get(),
-                                     traits_of(ProtocolKind::kName, sender.protocol.name).stack.receivers);
+    const Traits& traits = traits_of(ProtocolKind::kName, sender.protocol.name);
+    const std::string_view option = traits.client ? "replicas" : traits.stack.receivers;
+    const Value* written = written_option(sender.protocol.written.get(), option);
+    const Value* to = traits.client ? written_option(&sender.protocol.options, option) : written;
     if (!to || !sender.workload) continue;
     const auto receiver = std::ranges::find(groups, to->text, &GroupSection::name);
-    if (receiver == groups.end() || receiver->protocol.name != sender.protocol.name) continue;
+    if (receiver == groups.end() || (!traits.client && receiver->protocol.name != sender.protocol.name)) continue;
 
     const DeliveryLayers sent = delivery_layers(sender), expected = delivery_layers(*receiver);
     if (!sent.known || !expected.known || sent.envelopes == expected.envelopes) continue;
-    diagnostics.error(to->at,
+    diagnostics.error(written ? written->at : sender.protocol.written->at,
                       fmt::format("`{}` has the layers [{}], so it cannot read messages sent through [{}]",
                                   receiver->name, join_text(expected.names, ", "), join_text(sent.names, ", ")),
                       "expected the same delivery layers in both stacks");

@@ -15,7 +15,8 @@ namespace conclave {
 /// Reports elements of a group's `stack` that are known, but cannot work together in their order or with its options.
 void check_stack_order(const Value& entry, const Value& stack, Diagnostics& diagnostics);
 
-/// Reports each group that has a workload and sends to a group of the same protocol with other delivery layers.
+/// Reports each group with a workload whose replicas, or whose receivers of the same protocol, have other delivery
+/// layers.
 void check_receiver_stacks(std::span<const GroupSection> groups, Diagnostics& diagnostics);
 
 /// The names of all layers whose traits satisfy the predicate.
