@@ -106,6 +106,16 @@ Json test_search_json(const TestSearch& search) {
   return json;
 }
 
+Json failed_seeds_json(const std::vector<FailedSeed>& failed, const SeededScenario& scenario) {
+  Json list = Json::array();
+  for (const auto& [seed, verdict] : failed)
+    list.push_back({{"seed", seed},
+                    {"status", name_of(verdict.status)},
+                    {"failed_checks", checks_json(verdict.failures())},
+                    {"repeat", scenario.command(seed)}});
+  return list;
+}
+
 /// Throws UserError unless the text is a percentage, which may exceed 100%.
 double read_tolerance(const std::string& written) {
   Factor percent;
@@ -124,7 +134,7 @@ std::uint64_t runs_without_result(const std::vector<SuiteCase>& cases) {
 void print_json(const std::vector<SuiteCase>& cases, const ScenarioSelection& selection, bool strict) {
   Json list = Json::array();
   std::size_t failed = 0;
-  for (const auto& [test, found, change, verdict, seeds, remarks, search] : cases) {
+  for (const auto& [test, found, change, verdict, seeds, remarks, search, failed_seeds] : cases) {
     SeededScenario scenario{(fs::path(test.folder) / test.name).string()};
     if (strict) scenario.set.emplace_back("strict=true");
     Json entry{{"file", scenario.file}, {"passed", test.failure.empty()}};
@@ -138,6 +148,7 @@ void print_json(const std::vector<SuiteCase>& cases, const ScenarioSelection& se
       entry["failed_checks"] = checks_json(verdict->failures());
       add_counts_json(seeds, scenario, entry);
     }
+    entry["failed_seeds"] = failed_seeds_json(failed_seeds, scenario);
     if (!change.empty()) entry["change"] = change;
     entry["changed_figures"] = figure_changes_json(test.figures);
     if (search) entry["search"] = test_search_json(*search);
@@ -207,10 +218,10 @@ int run_tests(const TestCommand& command) {
     return kExitInterrupted;
   }
   // After all lines, so that no change is lost among many scenarios.
-  for (const auto& [test, found, change, verdict, seeds, remarks, search] : result->cases)
-    if (!change.empty())
-      fmt::print(command.by_lines() ? stdout : stderr, "! {}: {}\n", (fs::path(test.folder) / test.name).string(),
-                 indented(change, 2));
+  for (const SuiteCase& each : result->cases)
+    if (!each.change.empty())
+      fmt::print(command.by_lines() ? stdout : stderr, "! {}: {}\n",
+                 (fs::path(each.test.folder) / each.test.name).string(), indented(each.change, 2));
   for (const fs::path& file : result->updated) fmt::print(command.json ? stderr : stdout, "wrote {}\n", file.string());
   std::vector<TestCase> cases;
   for (const SuiteCase& each : result->cases) cases.push_back(each.test);

@@ -157,6 +157,7 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
       each.seeds.add(verdict, {.seed = trial.verdict.seed + each.seeds.runs});
     add_variations(scenario, options, each);
 
+    each.failed_seeds = judged.failed_seeds;
     each.remarks = judged.warnings;
     each.test.warnings = unstated_warnings(scenario, each.seeds);
     each.test.warnings.insert(each.test.warnings.end(), judged.warnings.begin(), judged.warnings.end());

@@ -25,14 +25,20 @@ struct SuiteOptions : TrialPlan {
   std::function<double()> elapsed_s;  ///< the wall clock, by which a search notices a step that does not end
 };
 
+struct FailedSeed {
+  std::uint64_t seed = 0;
+  RunVerdict verdict;
+};
+
 struct SuiteCase {
   TestCase test;
-  std::optional<Expectation> found;     ///< nothing if the scenario gave no result
-  std::string change{};                 ///< a difference from the record that was accepted, or recorded
-  std::optional<RunVerdict> verdict{};  ///< the verdict of its own seed; nothing if there is no such scenario
-  VerdictTally seeds{};                 ///< the verdicts of all its seeds
-  std::vector<std::string> remarks{};   ///< the test's warnings that no run has given
-  std::optional<TestSearch> search{};   ///< the result of its search, if it was searched
+  std::optional<Expectation> found;        ///< nothing if the scenario gave no result
+  std::string change{};                    ///< a difference from the record that was accepted, or recorded
+  std::optional<RunVerdict> verdict{};     ///< the verdict of its own seed; nothing if there is no such scenario
+  VerdictTally seeds{};                    ///< the verdicts of all its seeds
+  std::vector<std::string> remarks{};      ///< the test's warnings that no run has given
+  std::optional<TestSearch> search{};      ///< the result of its search, if it was searched
+  std::vector<FailedSeed> failed_seeds{};  ///< in order, without the seed of its record
 };
 
 struct SuiteResult {

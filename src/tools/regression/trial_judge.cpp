@@ -129,8 +129,11 @@ class TrialJudge {
     TrialJudgement judged = !trial_.verdict.missed_expectations().empty() ? missed()
                             : options_.update                             ? updated()
                                                                           : compared();
-    if (const std::string further = further_seeds_failure(); !further.empty())
-      judged.failure += (judged.failure.empty() ? "" : "\n") + further;
+    judged.failed_seeds = failed_seeds();
+    if (!judged.failed_seeds.empty())
+      judged.failure += fmt::format("{}{} of {} further seeds fail, {}", judged.failure.empty() ? "" : "\n",
+                                    judged.failed_seeds.size(), trial_.further_seeds.size(),
+                                    first_failure(judged.failed_seeds.front()));
 
     judged.figures = figures_;
     if (judged.failure.empty()) judged.warnings = warnings();
@@ -208,23 +211,29 @@ class TrialJudge {
 
   /// Fingerprints are recorded for one seed. Each other seed must have a result, meet `expect`, and fail no check that
   /// the scenario's own seed passes, unless `expect` allows it.
-  std::string further_seeds_failure() const {
-    std::uint64_t failed = 0, seed = trial_.verdict.seed;
-    std::string first;
+  std::vector<FailedSeed> failed_seeds() const {
+    std::vector<FailedSeed> failed;
+    std::uint64_t seed = trial_.verdict.seed;
     for (const RunVerdict& run : trial_.further_seeds) {
       seed++;
-      const std::string problems = run.has_result()
-                                       ? missed_expectation_lines(run)
-                                       : fmt::format("\n  {}: {}", name_of(run.status), indented(run.reason, 2));
-      const VerdictChange change(&found_, recorded_form(run), expect_, options_.strict);
-      if (problems.empty() && !change.is_regression()) continue;
-      if (failed++ == 0)
-        first = fmt::format("first with seed {}{}{}{}{} --seed {}", seed, problems, failed_check_lines(run),
-                            warning_advice_line(run), run_line(), seed);
+      if (fails_as_seed(run, &found_)) failed.push_back({seed, run});
     }
+    return failed;
+  }
 
-    if (failed == 0) return {};
-    return fmt::format("{} of {} further seeds fail, {}", failed, trial_.further_seeds.size(), first);
+  /// `accepted` has the checks that may fail, and may be null.
+  bool fails_as_seed(const RunVerdict& run, const Expectation* accepted) const {
+    return !run.has_result() || !run.missed_expectations().empty() ||
+           VerdictChange(accepted, recorded_form(run), expect_, options_.strict).is_regression();
+  }
+
+  std::string first_failure(const FailedSeed& failed) const {
+    const RunVerdict& run = failed.verdict;
+    const std::string problems = run.has_result()
+                                     ? missed_expectation_lines(run)
+                                     : fmt::format("\n  {}: {}", name_of(run.status), indented(run.reason, 2));
+    return fmt::format("first with seed {}{}{}{}{} --seed {}", failed.seed, problems, failed_check_lines(run),
+                       warning_advice_line(run), run_line(), failed.seed);
   }
 
   /// Says where a passing test has shown less than it seems to.

@@ -16,6 +16,7 @@ struct TrialJudgement {
   std::optional<Expectation> record{};  ///< the record for `--update`; nothing if the old one must stay
   std::vector<FigureChange> figures{};
   std::vector<std::string> warnings{};  ///< warnings about the test, not about its runs
+  std::vector<FailedSeed> failed_seeds{};
 };
 
 /// `recorded` is the content of expected.txt in the scenario's folder.

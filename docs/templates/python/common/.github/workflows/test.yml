@@ -47,8 +47,16 @@ jobs:
       - name: Reports of failed scenarios and counterexamples
         if: failure()
         run: |
-          { jq -r '.scenarios[]? | select(.passed | not) | .search.counterexample // .file' results/scenarios.json; find results -maxdepth 1 -name '*.yaml'; } |
-            while read -r file; do conclave report "$file" -o "results/$(echo "${file#./}" | tr / _).html" || true; done
+          # Each line has an option for the failing seed, or `--`, and then a file.
+          {
+            jq -r '.scenarios[]? | select(.passed | not) |
+              if .search.counterexample then "-- \(.search.counterexample)"
+              elif .failed_seeds[0] then "--seed=\(.failed_seeds[0].seed) \(.file)"
+              else "-- \(.file)" end' results/scenarios.json
+            find results -maxdepth 1 -name '*.yaml' -printf '-- %p\n'
+          } | while read -r option file; do
+            conclave report -o "results/$(echo "${file#./}" | tr / _).html" "$option" "$file" || true
+          done
       - uses: actions/upload-artifact@v7
         if: always()
         with: { name: results, path: results }
