@@ -34,6 +34,7 @@ using Json = nlohmann::ordered_json;
 
 struct TestCommand : SuiteOptions {
   std::vector<std::string> paths;
+  std::vector<std::string> filters;
   bool tap = false;
   bool json = false;
   bool github = false;
@@ -131,7 +132,8 @@ std::uint64_t runs_without_result(const std::vector<SuiteCase>& cases) {
   return runs;
 }
 
-void print_json(const std::vector<SuiteCase>& cases, const ScenarioSelection& selection, bool strict) {
+void print_json(const SuiteResult& result, const ScenarioSelection& selection, bool strict) {
+  const std::vector<SuiteCase>& cases = result.cases;
   Json list = Json::array();
   std::size_t failed = 0;
   for (const auto& [test, found, change, verdict, seeds, remarks, search, failed_seeds] : cases) {
@@ -160,6 +162,7 @@ void print_json(const std::vector<SuiteCase>& cases, const ScenarioSelection& se
   const Json all{{"passed", cases.size() - failed},
                  {"failed", failed},
                  {"without_result", runs_without_result(cases)},
+                 {"not_run", result.not_run},
                  {"skipped", std::vector<std::string>(selection.skipped.begin(), selection.skipped.end())},
                  {"scenarios", std::move(list)}};
   fmt::print("{}\n", json_line(all));
@@ -183,10 +186,25 @@ std::vector<std::string> tested_paths(const TestCommand& command) {
   return {examples.string()};
 }
 
+ScenarioSelection selection_of(const TestCommand& command) {
+  ScenarioSelection selection = select_scenarios(tested_paths(command), command.found);
+  if (!command.filters.empty()) filter_scenarios(selection, command.filters);
+  return selection;
+}
+
+/// Returns what the last line says after the numbers of passed and failed tests.
+std::string further_counts(const SuiteResult& result) {
+  std::string text;
+  if (const std::uint64_t missing = runs_without_result(result.cases); missing > 0)
+    text += fmt::format("; {} without a result", counted(missing, "run"));
+  if (result.not_run > 0) text += fmt::format("; {} not run after the first failure", result.not_run);
+  return text;
+}
+
 /// Runs everything. Throws UserError for the user's mistakes, and OutputError.
 int run_tests(const TestCommand& command) {
   const Style style(colour_allowed(stdout));
-  const ScenarioSelection selection = select_scenarios(tested_paths(command), command.found);
+  const ScenarioSelection selection = selection_of(command);
   check_output_of(selection.scenarios, {}, command.junit, "--junit");
   for (const fs::path& folder : selection.folders())
     check_output(command.junit, OutputKind::other, {folder / kExpectedFile, command.against}, "--junit");
@@ -227,14 +245,13 @@ int run_tests(const TestCommand& command) {
   for (const SuiteCase& each : result->cases) cases.push_back(each.test);
   if (junit) junit->write(junit_xml("conclave test", cases)), junit->close();
   const auto failed = std::count_if(cases.begin(), cases.end(), [](const auto& test) { return !test.failure.empty(); });
-  const std::uint64_t missing = runs_without_result(result->cases);
   if (command.json)
-    print_json(result->cases, selection, command.strict);
+    print_json(*result, selection, command.strict);
   else if (command.tap)
     fmt::print("{}", tap(cases));
   else
     fmt::print("{} passed, {} failed{}\n", cases.size() - static_cast<std::size_t>(failed), failed,
-               missing == 0 ? "" : fmt::format("; {} without a result", counted(missing, "run")));
+               further_counts(*result));
   if (command.github) tell_github(cases);
   return failed == 0 ? kExitOk : kExitCheckFailed;
 }
@@ -262,6 +279,9 @@ void add_test(const Command& app) {
   test.option("PATH", command->paths,
               "scenarios, or folders of scenarios (default: scenarios, or else the current folder)")
       .shipped();
+  test.changes("-k,--filter", command->filters, "test only scenarios whose path contains this text; can be repeated")
+      .of("TEXT");
+  test.flag("-x,--fail-fast", command->fail_fast, "stop after the first scenario that fails");
   test.flag("--update", command->update,
             "record the current results in expected.txt, except failures that `expect` does not state");
   test.flag("--decisions", command->decisions, "compare only verdicts and decisions, not their timing");

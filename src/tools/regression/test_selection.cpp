@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/text/join_text.hpp"
 #include "core/user_error.hpp"
 #include "simulator/run/trials/given_scenario.hpp"
 #include "simulator/scenario/document/include.hpp"
@@ -154,6 +155,17 @@ ScenarioSelection select_scenarios(const std::vector<std::string>& paths, const 
     }
   }
   return {{scenarios.begin(), scenarios.end()}, std::move(searched), std::move(skipped)};
+}
+
+void filter_scenarios(ScenarioSelection& selection, const std::vector<std::string>& texts) {
+  std::erase_if(selection.scenarios, [&](const fs::path& scenario) {
+    const auto is_in_path = [&](const std::string& text) { return scenario.native().find(text) != std::string::npos; };
+    return std::ranges::none_of(texts, is_in_path);
+  });
+  selection.searched.clear();  // so that the records of the other scenarios are not taken for stale ones
+
+  if (selection.scenarios.empty())
+    throw UserError(fmt::format("--filter: no scenario has `{}` in its path", join_text(texts, "` or `")));
 }
 
 bool holds_scenarios(const fs::path& folder, const fs::path& found_folder) {

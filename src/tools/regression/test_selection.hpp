@@ -25,6 +25,10 @@ struct ScenarioSelection {
 /// a path that does not exist or leads to no scenario. The counterexamples of earlier tests are passed over too, in
 /// `found_folder` and in the default folder.
 ScenarioSelection select_scenarios(const std::vector<std::string>& paths, const std::filesystem::path& found_folder);
+
+/// Keeps the scenarios whose path contains one of the texts. Throws UserError if there is none.
+void filter_scenarios(ScenarioSelection& selection, const std::vector<std::string>& texts);
+
 /// Whether select_scenarios() finds any in this folder. Throws UserError if the folder cannot be searched.
 bool holds_scenarios(const std::filesystem::path& folder, const std::filesystem::path& found_folder);
 

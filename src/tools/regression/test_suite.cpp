@@ -139,7 +139,11 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
                                      const std::function<void(const SuiteCase&)>& report) {
   std::map<fs::path, Folder> folders = read_folders(selection, options.update);
   SuiteResult result;
-  const auto add = [&](SuiteCase each) { report(result.cases.emplace_back(std::move(each))); };
+  bool goes_on = true;
+  const auto add = [&](SuiteCase each) {
+    goes_on = each.test.failure.empty() || !options.fail_fast;
+    report(result.cases.emplace_back(std::move(each)));
+  };
   const auto compare = [&](const fs::path& scenario, const Trial& trial) {
     Folder& folder = folders.at(scenario.parent_path());
     const TrialJudgement judged = judge_trial(scenario, trial, folder.expected, options);
@@ -165,11 +169,12 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
     const bool may_be_accepted =
         each.test.failure.empty() || judged.record || trial.verdict.status == RunStatus::passed;
     if (each.found && may_be_accepted && asks_for_search(scenario)) add_search(scenario, options, each);
-    if (each.search && interrupt_asked) return;
+    if (each.search && interrupt_asked) return false;
 
     if (judged.record && (!each.search || each.search->failure.empty()))
       folder.found[scenario.filename()] = *judged.record;
     add(std::move(each));
+    return goes_on;
   };
 
   const auto is_mismatch = [&](const fs::path& scenario, const Trial& trial) {
@@ -177,14 +182,16 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
   };
 
   for (const std::vector<fs::path>& batch : batches_of(selection.scenarios))
-    if (!run_trials(batch, options, {is_mismatch, compare}) || interrupt_asked) return std::nullopt;
+    if (goes_on && (!run_trials(batch, options, {is_mismatch, compare}) || interrupt_asked)) return std::nullopt;
+  result.not_run = selection.scenarios.size() - result.cases.size();
 
   if (options.update) {
     std::optional<std::vector<fs::path>> written = write_folders(folders, selection);
     if (!written) return std::nullopt;
     result.updated = std::move(*written);
   } else {
-    for (TestCase& test : stale(folders, selection)) add({std::move(test), std::nullopt});
+    for (TestCase& test : stale(folders, selection))
+      if (goes_on) add({std::move(test), std::nullopt});
   }
   return result;
 }

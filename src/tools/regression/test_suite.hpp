@@ -18,6 +18,7 @@
 namespace conclave {
 
 struct SuiteOptions : TrialPlan {
+  bool fail_fast = false;             ///< stop after the first scenario that fails
   bool decisions = false;             ///< compare decisions instead of all events
   std::optional<double> tolerance;    ///< accept other events if no figure is worse by more than this share
   std::string against;                ///< another build of Conclave, used to find the first event that differs
@@ -44,6 +45,7 @@ struct SuiteCase {
 struct SuiteResult {
   std::vector<SuiteCase> cases;
   std::vector<std::filesystem::path> updated;  ///< expected.txt files that were rewritten
+  std::size_t not_run = 0;                     ///< the scenarios that `fail_fast` has given up
 };
 
 /// Calls `report` for each case, in order. Returns nothing if it was interrupted. Throws UserError.

@@ -150,7 +150,7 @@ class TrialRunner {
       fill(pool);
       for (JobResult& ended : pool.wait()) collect(std::move(ended));
       for (; reported < scenarios_.size() && states_[reported].is_complete; reported++)
-        handlers_.report(scenarios_[reported], std::exchange(states_[reported].trial, {}));
+        if (!handlers_.report(scenarios_[reported], std::exchange(states_[reported].trial, {}))) return true;
     }
     return true;
   }

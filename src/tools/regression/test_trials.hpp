@@ -44,8 +44,8 @@ struct TrialHandlers {
   /// Whether a trial with a result differs from its record. Its run is then repeated in a newly loaded process, because
   /// forks share their addresses and would hide an order that depends on them.
   std::function<bool(const std::filesystem::path&, const Trial&)> is_mismatch;
-  /// It is called in the order of the scenarios.
-  std::function<void(const std::filesystem::path&, const Trial&)> report;
+  /// It is called in the order of the scenarios. If it returns false, the remaining runs are given up.
+  std::function<bool(const std::filesystem::path&, const Trial&)> report;
 };
 
 /// Returns false if it was interrupted. It can start this process's command line again, which must lead to

@@ -276,6 +276,22 @@ class Selection(Regression):
         self.assertIn("1 passed, 0 failed", self.expect(OK, self.run_tests("scenarios/deep/c.yaml")).stdout)
         self.assertIn("1 failed", self.expect(CHECK_FAILED, self.run_tests("scenarios/deep")).stdout)
 
+    def test_by_a_filter_leaves_the_other_records(self):
+        self.update()
+        whole = self.expected_bc.read_text()
+        self.assertIn("1 passed, 0 failed", self.expect(OK, self.run_tests("-k", "deep/c", "scenarios")).stdout)
+        self.assertIn("2 passed, 0 failed", self.expect(OK, self.run_tests("--update", "-k", "a.y", "--filter", "c.y")).stdout)
+        self.assertEqual(whole, self.expected_bc.read_text())
+        self.assertIn("no scenario has `raft` in its path", self.expect(USAGE, self.run_tests("-k", "raft")).stderr)
+
+    def test_ends_at_the_first_failure_on_request(self):
+        self.update()
+        self.assertIn("3 passed, 0 failed\n", self.expect(OK, self.run_tests("-x")).stdout)
+        self.write("scenarios/deep/b.yaml", "broken")
+        self.write("scenarios/deep/c.yaml", ENDLESS)
+        result = self.expect(CHECK_FAILED, self.run_tests("-x"))
+        self.assertIn("1 passed, 1 failed; 1 run without a result; 1 not run", result.stdout)
+
     def test_named_twice_runs_once(self):
         self.update()
         result = self.expect(OK, self.run_tests("scenarios/deep/", "./scenarios/deep", "scenarios/deep/../deep/c.yaml"))
