@@ -1,7 +1,11 @@
 # Tests the scenarios of a project, and searches one for bugs. Copy this file to .github/workflows/scenarios.yml.
 # It fits the folder of the first tutorial; name your own files in the steps "Scenarios" and "Search".
 name: scenarios
-on: [push, pull_request]
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: "17 3 * * *"
 env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
@@ -45,6 +49,12 @@ jobs:
           conclave test . --strict --junit results/scenarios.xml --github --json >results/scenarios.json
       - name: Search
         run: conclave explore pbft.yaml --strict --schedules 500 --out results/found.yaml
+      # Every night has other seeds, and a repeated job has the same ones. Some seeds warn by chance, so it is not strict.
+      - name: Fresh seeds
+        if: github.event_name == 'schedule'
+        run: |
+          conclave test . --seed "$((GITHUB_RUN_NUMBER * 1000))" --seeds 100 \
+            --junit results/fresh_seeds.xml --github --json >results/fresh_seeds.json
       - name: Reports of failed scenarios and counterexamples
         if: failure()
         run: |
@@ -53,7 +63,7 @@ jobs:
             jq -r '.scenarios[]? | select(.passed | not) |
               if .search.counterexample then "-- \(.search.counterexample)"
               elif .failed_seeds[0] then "--seed=\(.failed_seeds[0].seed) \(.file)"
-              else "-- \(.file)" end' results/scenarios.json
+              else "-- \(.file)" end' results/*.json
             find results -maxdepth 1 -name '*.yaml' -printf '-- %p\n'
           } | while read -r option file; do
             conclave report -o "results/$(echo "${file#./}" | tr / _).html" "$option" "$file" || true

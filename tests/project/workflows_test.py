@@ -1,5 +1,6 @@
 """The shipped GitHub workflows, from the step at which Conclave is installed."""
 
+import filecmp
 import os
 import pathlib
 import re
@@ -29,7 +30,7 @@ class Workflows(CliTest):
         script = next(step["run"] for step in workflow["jobs"]["test"]["steps"] if step.get("name", "").startswith(name))
         path = f"{pathlib.Path(PROGRAM).parent}:{pathlib.Path(sys.executable).parent}:{os.environ['PATH']}"
         return subprocess.run(["sh", "-e", "-c", script], cwd=self.folder / folder, capture_output=True, text=True,
-                              env=clean_environment({"CI": "true", "GITHUB_ACTIONS": "true", "PATH": path,
+                              env=clean_environment({"CI": "true", "GITHUB_ACTIONS": "true", "GITHUB_RUN_NUMBER": "7", "PATH": path,
                                                      "PYTHONPATH": str(PROJECT / "src/python")}))
 
     def fetched(self, workflow):
@@ -107,6 +108,16 @@ class Workflows(CliTest):
         self.assertRegex(self.expect(CHECK_FAILED, self.step("Scenarios")).stderr, "::error file=.*my scenarios/a.yaml")
         self.expect(OK, self.step("Reports"))
         self.assertTrue((self.folder / "results/my scenarios_a.yaml.html").exists())
+
+    def test_the_nightly_step_reports_the_seed_that_fails(self):
+        for workflow in WORKFLOWS:
+            self.assertIn("schedule", workflow[True])  # YAML 1.1 reads the key `on` as a boolean
+        self.write("s.yaml", SMALL + "expect: { values: { seed: ..7041 } }\n")
+        self.expect(OK, self.step("Scenarios"))
+        self.assertIn("first with seed 7042", self.expect(CHECK_FAILED, self.step("Fresh seeds")).stderr)
+        self.expect(OK, self.step("Reports"))
+        self.expect(OK, self.conclave("report", "./s.yaml", "--seed", 7042, "-o", "wanted.html"))
+        self.assertTrue(filecmp.cmp(self.folder / "wanted.html", self.folder / "results/s.yaml.html", shallow=False))
 
     def test_a_failed_search_of_a_test_draws_its_counterexample(self):
         self.write("s.yaml", SMALL + "explore: { schedules: 40, crashes: { replica: 4 }, method: crashes }\n")

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <limits>
 #include <nlohmann/json.hpp>
 
 #include "core/text/json.hpp"
@@ -58,12 +59,17 @@ std::string case_verdict(const SuiteCase& each, const Expectation& found) {
   return has_no_reference ? "failed (no recorded result)" : "failed (see below)";
 }
 
+std::string case_result(const SuiteCase& each, const TestCommand& command) {
+  if (const std::optional<std::uint64_t> first = command.first_seed)
+    return command.seeds == 1 ? fmt::format("seed {}", *first)
+                              : fmt::format("seeds {} to {}", *first, *first + command.seeds - 1);
+  if (!each.found) return fmt::format("{:<38}", "no result");
+  return fmt::format("{:<4}  {}", case_verdict(each, *each.found), each.found->fingerprint);
+}
+
 /// A line for a test, and what went wrong below it.
-void print_case(const SuiteCase& each, std::size_t width, const Style& style) {
+void print_case(const SuiteCase& each, const std::string& result, std::size_t width, const Style& style) {
   const TestCase& test = each.test;
-  const std::string result = each.found
-                                 ? fmt::format("{:<4}  {}", case_verdict(each, *each.found), each.found->fingerprint)
-                                 : fmt::format("{:<38}", "no result");
   fmt::print("{} {:<{}}  {}  {:6.2f} s\n", test.failure.empty() ? style.green("✔") : style.red("✘"),
              (fs::path(test.folder) / test.name).string(), width, result, test.wall_time_s);
   if (!test.failure.empty()) fmt::print("    {}\n", indented(test.failure, 4));
@@ -163,6 +169,7 @@ void print_json(const SuiteResult& result, const ScenarioSelection& selection, b
                  {"failed", failed},
                  {"without_result", runs_without_result(cases)},
                  {"not_run", result.not_run},
+                 {"left_out", std::vector<std::string>(selection.left_out.begin(), selection.left_out.end())},
                  {"skipped", std::vector<std::string>(selection.skipped.begin(), selection.skipped.end())},
                  {"scenarios", std::move(list)}};
   fmt::print("{}\n", json_line(all));
@@ -189,15 +196,18 @@ std::vector<std::string> tested_paths(const TestCommand& command) {
 ScenarioSelection selection_of(const TestCommand& command) {
   ScenarioSelection selection = select_scenarios(tested_paths(command), command.found);
   if (!command.filters.empty()) filter_scenarios(selection, command.filters);
+  if (command.first_seed) leave_out_expected_failures(selection);
   return selection;
 }
 
 /// Returns what the last line says after the numbers of passed and failed tests.
-std::string further_counts(const SuiteResult& result) {
+std::string further_counts(const SuiteResult& result, const ScenarioSelection& selection) {
   std::string text;
   if (const std::uint64_t missing = runs_without_result(result.cases); missing > 0)
     text += fmt::format("; {} without a result", counted(missing, "run"));
   if (result.not_run > 0) text += fmt::format("; {} not run after the first failure", result.not_run);
+  if (!selection.left_out.empty())
+    text += fmt::format("; {} with an expected failure left out", selection.left_out.size());
   return text;
 }
 
@@ -220,8 +230,8 @@ int run_tests(const TestCommand& command) {
   const std::optional<SuiteResult> result = run_suite(selection, command, [&](const SuiteCase& each) {
     done++;
     if (!command.by_lines()) return;
-    print_case(each, width, style);
-    if (each.seeds.runs > 1) fmt::print("    ran with {} seeds\n", each.seeds.runs);
+    print_case(each, case_result(each, command), width, style);
+    if (each.seeds.runs > 1 && !command.first_seed) fmt::print("    ran with {} seeds\n", each.seeds.runs);
     if (each.search && each.search->failure.empty())
       fmt::print("    the search found nothing in {}\n", counted(each.search->schedules, "schedule"));
     print_case_advisories(each);
@@ -251,14 +261,25 @@ int run_tests(const TestCommand& command) {
     fmt::print("{}", tap(cases));
   else
     fmt::print("{} passed, {} failed{}\n", cases.size() - static_cast<std::size_t>(failed), failed,
-               further_counts(*result));
+               further_counts(*result, selection));
+  if (command.tap && !command.json && (result->not_run > 0 || !selection.left_out.empty()))
+    fmt::print("# {} tested{}\n", cases.size(), further_counts(*result, selection));
   if (command.github) tell_github(cases);
   return failed == 0 ? kExitOk : kExitCheckFailed;
+}
+
+/// Requires `--seed`. Throws UserError.
+void check_fresh_seeds(const TestCommand& command) {
+  if (command.update || command.tolerance || command.decisions || !command.against.empty())
+    throw UserError("--seed uses no records: omit --update, --tolerance, --decisions and --against");
+  if (command.seeds - 1 > std::numeric_limits<std::uint64_t>::max() - *command.first_seed)
+    throw UserError(fmt::format("there are no {} seeds from {} on", command.seeds, *command.first_seed));
 }
 
 int execute(const TestCommand& command) {
   if (perform_requested_run(command)) return kExitOk;
 
+  if (command.first_seed) check_fresh_seeds(command);
   const char* ci = std::getenv("CI");
   if (command.update && ci && std::string_view(ci) == "true")
     throw UserError("--update is refused where CI=true: expectations are changed by people, and committed");
@@ -292,6 +313,8 @@ void add_test(const Command& app) {
   test.flag("--strict", command->strict, "fail on any warning that `expect` does not state");
   test.option("--seeds", command->seeds, "require the verdict and `expect` on N consecutive seeds (default: 1)")
       .between(1, 100'000);
+  test.seed(command->first_seed,
+            "run the seeds from N instead, without records, searches or scenarios that expect a failure");
   test.option("--against", command->against, "another build of conclave, run to find the first event that differs")
       .of("PROGRAM");
   test.flag("--json", command->json, "print one JSON object");
@@ -305,7 +328,8 @@ void add_test(const Command& app) {
   test.time_limit(command->time_limit);
   test.examples(R"(conclave test --update tests/               record the expected results
 conclave test tests/ --junit junit.xml      compare with them, for example in CI
-conclave test --strict --tolerance 10%      accept changes that make nothing much worse)");
+conclave test --strict --tolerance 10%      accept changes that make nothing much worse
+conclave test --seed 1000 --seeds 100       try fresh seeds, for example every night)");
   test.runs([command] {
     const char* actions = std::getenv("GITHUB_ACTIONS");
     if (actions && std::string_view(actions) == "true") command->github = true;

@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 #include "core/text/join_text.hpp"
 #include "core/user_error.hpp"
 #include "simulator/run/trials/given_scenario.hpp"
 #include "simulator/scenario/document/include.hpp"
 #include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/expectations/expect.hpp"
 #include "simulator/scenario/files/file_kind.hpp"
 #include "simulator/scenario/files/folder_entries.hpp"
 #include "simulator/scenario/files/named_file.hpp"
@@ -125,6 +127,15 @@ std::set<fs::path> scenarios_below(const fs::path& folder, const fs::path& found
   return found;
 }
 
+bool expects_to_fail(const fs::path& scenario, const Expectations& recorded) {
+  const Expect expect = load_expect(scenario).value_or(Expect());
+  if (expect.passes) return !*expect.passes;
+
+  const auto record = recorded.find(scenario.filename());
+  return !std::ranges::all_of(expect.checks, &ExpectedCheck::holds) ||
+         (record != recorded.end() && record->second.verdict == "fail");
+}
+
 }  // namespace
 
 std::set<fs::path> ScenarioSelection::folders() const {
@@ -166,6 +177,21 @@ void filter_scenarios(ScenarioSelection& selection, const std::vector<std::strin
 
   if (selection.scenarios.empty())
     throw UserError(fmt::format("--filter: no scenario has `{}` in its path", join_text(texts, "` or `")));
+}
+
+void leave_out_expected_failures(ScenarioSelection& selection) {
+  std::map<fs::path, Expectations> records;
+  std::vector<std::string> reported_later;
+  for (const fs::path& folder : selection.folders()) records[folder] = read_expectations(folder, reported_later);
+
+  std::vector<fs::path> kept;
+  for (const fs::path& scenario : selection.scenarios)
+    (expects_to_fail(scenario, records.at(scenario.parent_path())) ? selection.left_out : kept).push_back(scenario);
+  selection.scenarios = std::move(kept);
+  selection.searched.clear();
+
+  if (selection.scenarios.empty())
+    throw UserError("--seed leaves out the scenarios that expect a failure, and there is no other");
 }
 
 bool holds_scenarios(const fs::path& folder, const fs::path& found_folder) {

@@ -13,6 +13,7 @@ struct ScenarioSelection {
   std::vector<std::filesystem::path> scenarios;  ///< in order
   std::set<std::filesystem::path> searched;      ///< folders all of whose scenarios are selected
   std::set<std::filesystem::path> skipped;       ///< YAML files of other tools in those folders
+  std::vector<std::filesystem::path> left_out{};  ///< see leave_out_expected_failures()
 
   bool has(const std::filesystem::path& scenario) const {
     return std::binary_search(scenarios.begin(), scenarios.end(), scenario);
@@ -28,6 +29,10 @@ ScenarioSelection select_scenarios(const std::vector<std::string>& paths, const 
 
 /// Keeps the scenarios whose path contains one of the texts. Throws UserError if there is none.
 void filter_scenarios(ScenarioSelection& selection, const std::vector<std::string>& texts);
+
+/// Leaves out the scenarios whose `expect` or record says that they fail, because they often need their own seed.
+/// Throws UserError if no other remains.
+void leave_out_expected_failures(ScenarioSelection& selection);
 
 /// Whether select_scenarios() finds any in this folder. Throws UserError if the folder cannot be searched.
 bool holds_scenarios(const std::filesystem::path& folder, const std::filesystem::path& found_folder);

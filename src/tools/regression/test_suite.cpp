@@ -147,19 +147,20 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
   const auto compare = [&](const fs::path& scenario, const Trial& trial) {
     Folder& folder = folders.at(scenario.parent_path());
     const TrialJudgement judged = judge_trial(scenario, trial, folder.expected, options);
-    SuiteCase each{{.folder = scenario.parent_path().string(),
-                    .name = scenario.filename().string(),
-                    .wall_time_s = trial.wall_time_s,
-                    .failure = judged.failure,
-                    .figures = judged.figures},
-                   trial.failure.empty() ? std::optional(recorded_form(trial.verdict)) : std::nullopt,
-                   judged.change,
-                   trial.verdict};
+    SuiteCase each{
+        {.folder = scenario.parent_path().string(),
+         .name = scenario.filename().string(),
+         .wall_time_s = trial.wall_time_s,
+         .failure = judged.failure,
+         .figures = judged.figures},
+        trial.failure.empty() && !options.first_seed ? std::optional(recorded_form(trial.verdict)) : std::nullopt,
+        judged.change,
+        trial.verdict};
 
     each.seeds.add(trial.verdict, {.seed = trial.verdict.seed});
     for (const RunVerdict& verdict : trial.further_seeds)
       each.seeds.add(verdict, {.seed = trial.verdict.seed + each.seeds.runs});
-    add_variations(scenario, options, each);
+    if (!options.first_seed) add_variations(scenario, options, each);
 
     each.failed_seeds = judged.failed_seeds;
     each.remarks = judged.warnings;

@@ -33,7 +33,7 @@ struct FailedSeed {
 
 struct SuiteCase {
   TestCase test;
-  std::optional<Expectation> found;        ///< nothing if the scenario gave no result
+  std::optional<Expectation> found;        ///< nothing if the scenario gave no result, and on fresh seeds
   std::string change{};                    ///< a difference from the record that was accepted, or recorded
   std::optional<RunVerdict> verdict{};     ///< the verdict of its own seed; nothing if there is no such scenario
   VerdictTally seeds{};                    ///< the verdicts of all its seeds

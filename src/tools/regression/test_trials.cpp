@@ -31,12 +31,13 @@ namespace {
 using RunFigures = std::vector<FigureValue>;
 
 /// Runs in the child process, and returns its output. Only a run without a folder gives figures.
-std::string run_once(const fs::path& scenario, bool strict, std::uint64_t seed_offset,
+std::string run_once(const fs::path& scenario, const TrialPlan& plan, std::uint64_t seed_offset,
                      std::optional<Recording> recording) {
   Overrides overrides;
-  if (strict) overrides.set.emplace_back("strict=true");
+  if (plan.strict) overrides.set.emplace_back("strict=true");
+  if (plan.first_seed) overrides.seed = *plan.first_seed + seed_offset;
   Loaded loaded = admit_to_process(load_scenario(scenario, overrides));
-  if (loaded.scenario && seed_offset > 0) {
+  if (loaded.scenario && !plan.first_seed && seed_offset > 0) {
     overrides.seed = loaded.scenario->seed + seed_offset;
     loaded = load_scenario(scenario, overrides);
   }
@@ -101,6 +102,12 @@ Trial trial_of(const std::map<std::size_t, JobResult>& runs, const TrialPlan& pl
     }
   }
 
+  if (plan.first_seed) {
+    trial.verdict = std::move(untraced);
+    trial.verdict.seed = *plan.first_seed;  // a run without a result lacks it
+    return trial;
+  }
+
   if (!trial.verdict.has_result()) {
     trial.failure = missing_result_text(trial.verdict, kWithTrace, plan.time_limit);
     return trial;
@@ -135,6 +142,7 @@ class TrialRunner {
       : scenarios_(scenarios),
         plan_(plan),
         handlers_(handlers),
+        first_position_(plan.first_seed ? kUntracedRun : kTracedRun),
         repetition_(kUntracedRun + plan.seeds),
         positions_(repetition_ + 1),
         states_(scenarios.size()) {}
@@ -165,8 +173,10 @@ class TrialRunner {
   /// Repetitions come first, because the reports of all later scenarios wait for them.
   void fill(ForkServerPool& pool) {
     for (; !repetitions_.empty() && !pool.full(); repetitions_.pop_front()) pool.add(repetitions_.front());
-    for (; next_job_ < positions_ * scenarios_.size() && !pool.full(); next_job_++)
-      if (next_job_ % positions_ != repetition_) pool.add(next_job_);
+    for (; next_job_ < positions_ * scenarios_.size() && !pool.full(); next_job_++) {
+      const std::size_t position = next_job_ % positions_;
+      if (position >= first_position_ && position < repetition_) pool.add(next_job_);
+    }
   }
 
   /// Runs in the child process, and returns its output.
@@ -181,7 +191,7 @@ class TrialRunner {
 
     // Compressed, because the trace of a large scenario is hundreds of megabytes.
     const Recording recording{scratch_.path() / fmt::format("{}", number), Recording::Trace::compressed};
-    std::string output = run_once(scenario, plan_.strict, 0, recording);
+    std::string output = run_once(scenario, plan_, 0, recording);
     fs::remove_all(recording.folder);
     return output;
   }
@@ -196,7 +206,7 @@ class TrialRunner {
     }
 
     state.runs[position] = std::move(ended);
-    if (state.runs.size() < repetition_) return;
+    if (state.runs.size() < repetition_ - first_position_) return;
     state.trial = trial_of(std::exchange(state.runs, {}), plan_);
 
     if (!plan_.update && state.trial.failure.empty() && handlers_.is_mismatch(scenarios_[index], state.trial)) {
@@ -209,6 +219,7 @@ class TrialRunner {
   const std::vector<fs::path>& scenarios_;
   const TrialPlan& plan_;
   const TrialHandlers& handlers_;
+  const std::size_t first_position_;
   const std::size_t repetition_;  ///< the position of the run that follows a mismatch, which is the last
   const std::size_t positions_;
   const Scratch scratch_;
@@ -250,7 +261,7 @@ bool run_trials(const std::vector<fs::path>& scenarios, const TrialPlan& plan, c
 
 bool perform_requested_run(const TrialPlan& plan) {
   const std::optional<Reexecution> process = Reexecution::take();
-  if (process) process->reply(run_once(process->request, plan.strict, 0, std::nullopt));
+  if (process) process->reply(run_once(process->request, plan, 0, std::nullopt));
   return process.has_value();
 }
 

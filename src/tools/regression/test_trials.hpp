@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,8 @@ struct Trial {
 struct TrialPlan {
   bool strict = false;      ///< warnings fail a run
   std::uint64_t seeds = 1;  ///< the scenario's own, and the following ones, each of which runs once
+  /// It replaces the own seed of each scenario. All seeds then run once, and a trial has no `failure`.
+  std::optional<std::uint64_t> first_seed;
   unsigned jobs = 1;
   bool update = false;  ///< the results will be recorded, so the second run takes place in a newly loaded process
   Duration time_limit = std::chrono::minutes(5);  ///< of each run

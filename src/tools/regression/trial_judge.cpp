@@ -101,7 +101,7 @@ FiguresBySeeds measured_figures(const Trial& trial, const Expectation* record) {
 
 class TrialJudge {
  public:
-  /// Requires a trial with a result. Borrows the arguments.
+  /// Requires a trial without a `failure`. Borrows the arguments, except the records.
   TrialJudge(const std::filesystem::path& scenario, const Trial& trial, const Expectations& recorded,
              const SuiteOptions& options)
       : scenario_(scenario),
@@ -138,6 +138,25 @@ class TrialJudge {
     judged.figures = figures_;
     if (judged.failure.empty()) judged.warnings = warnings();
     return judged;
+  }
+
+  /// Judges all seeds as further ones. No record is compared, and no run needs a result.
+  TrialJudgement judge_fresh_seeds() const {
+    std::vector<FailedSeed> failed;
+    std::uint64_t seed = trial_.verdict.seed;
+    if (fails_as_seed(trial_.verdict, nullptr)) failed.push_back({seed, trial_.verdict});
+    for (const RunVerdict& run : trial_.further_seeds) {
+      seed++;
+      if (fails_as_seed(run, nullptr)) failed.push_back({seed, run});
+    }
+    if (failed.empty()) return {};
+
+    std::string failure = fmt::format("{} of {} failed, {}", failed.size(), counted(options_.seeds, "seed"),
+                                      first_failure(failed.front()));
+    for (std::size_t i = 1; i < failed.size(); i++)
+      failure +=
+          command_line("also fails", "run", scenario_, options_.strict) + fmt::format(" --seed {}", failed[i].seed);
+    return {.failure = std::move(failure), .failed_seeds = std::move(failed)};
   }
 
   bool misses_record() const { return wanted_ && !meets(*wanted_); }
@@ -391,6 +410,7 @@ class TrialJudge {
 
 TrialJudgement judge_trial(const std::filesystem::path& scenario, const Trial& trial, const Expectations& recorded,
                            const SuiteOptions& options) {
+  if (options.first_seed) return TrialJudge(scenario, trial, {}, options).judge_fresh_seeds();
   if (trial.failure.empty()) return TrialJudge(scenario, trial, recorded, options).judge();
   return {trial.failure + command_line("reproduce", "run", scenario, options.strict) +
           (trial.runs_differ ? " --twice" : "")};
@@ -398,7 +418,7 @@ TrialJudgement judge_trial(const std::filesystem::path& scenario, const Trial& t
 
 bool misses_record(const std::filesystem::path& scenario, const Trial& trial, const Expectations& recorded,
                    const SuiteOptions& options) {
-  return TrialJudge(scenario, trial, recorded, options).misses_record();
+  return !options.first_seed && TrialJudge(scenario, trial, recorded, options).misses_record();
 }
 
 }  // namespace conclave

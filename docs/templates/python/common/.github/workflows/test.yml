@@ -1,5 +1,9 @@
 name: test
-on: [push, pull_request]
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: "17 3 * * *"
 env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
@@ -44,6 +48,12 @@ jobs:
       # A search in a test writes its counterexample to results/.
       - name: Tests
         run: python3 -m pytest -k 'not test_searches_find_no_violation'
+      # Every night has other seeds, and a repeated job has the same ones. Some seeds warn by chance, so it is not strict.
+      - name: Fresh seeds
+        if: github.event_name == 'schedule'
+        run: |
+          conclave test scenarios --seed "$((GITHUB_RUN_NUMBER * 1000))" --seeds 100 \
+            --junit results/fresh_seeds.xml --github --json >results/fresh_seeds.json
       - name: Reports of failed scenarios and counterexamples
         if: failure()
         run: |
@@ -52,7 +62,7 @@ jobs:
             jq -r '.scenarios[]? | select(.passed | not) |
               if .search.counterexample then "-- \(.search.counterexample)"
               elif .failed_seeds[0] then "--seed=\(.failed_seeds[0].seed) \(.file)"
-              else "-- \(.file)" end' results/scenarios.json
+              else "-- \(.file)" end' results/*.json
             find results -maxdepth 1 -name '*.yaml' -printf '-- %p\n'
           } | while read -r option file; do
             conclave report -o "results/$(echo "${file#./}" | tr / _).html" "$option" "$file" || true
