@@ -122,6 +122,26 @@ std::optional<std::pair<std::string, Expectation>> parse_line(std::string line) 
   return std::pair(line, std::move(expectation));
 }
 
+std::string record_text(const std::string& name, const Expectation& expectation) {
+  std::string text;
+    if (!expectation.release.empty()) text += fmt::format("# {}{}{}\n", name, kReleaseMark, expectation.release);
+    if (!expectation.passed.empty())
+      text += fmt::format("# {}{}{}\n", name, kPassesMark, fmt::join(expectation.passed, " "));
+
+    std::vector<std::string> names;
+    for (const auto& [check, state] : expectation.failed)
+      names.push_back(check + (state == CheckState::vacuous ? "?" : ""));
+    if (!names.empty()) text += fmt::format("# {}{}{}\n", name, kFailsMark, join_text(names, " "));
+
+    for (const auto& [seeds, figures] : expectation.figures) {
+      text += fmt::format("# {}{}{}: {}\n", name, figures_mark(figures.partial), counted(seeds, "seed"),
+                          stored_test_figures(figures));
+      if (figures.seeds > 0)
+        text += fmt::format("# {}{}{} seeds: {}\n", name, kSeedValuesMark, seeds, stored_seed_values(figures));
+    }
+  return text + fmt::format("{} {}\n", name, expectation.text());
+}
+
 }  // namespace
 
 Expectations read_expectations(const std::filesystem::path& folder, std::vector<std::string>& problems) {
@@ -170,22 +190,9 @@ Expectations read_expectations(const std::filesystem::path& folder, std::vector<
 bool write_expectations(const std::filesystem::path& folder, const Expectations& expectations) {
   const std::filesystem::path file = folder / kExpectedFile;
   std::string text(kHeader);
-  for (const auto& [name, expectation] : expectations) {
-    if (!expectation.release.empty()) text += fmt::format("# {}{}{}\n", name, kReleaseMark, expectation.release);
-    if (!expectation.passed.empty())
-      text += fmt::format("# {}{}{}\n", name, kPassesMark, fmt::join(expectation.passed, " "));
-    std::vector<std::string> names;
-    for (const auto& [check, state] : expectation.failed)
-      names.push_back(check + (state == CheckState::vacuous ? "?" : ""));
-    if (!names.empty()) text += fmt::format("# {}{}{}\n", name, kFailsMark, join_text(names, " "));
-    for (const auto& [seeds, figures] : expectation.figures) {
-      text += fmt::format("# {}{}{}: {}\n", name, figures_mark(figures.partial), counted(seeds, "seed"),
-                          stored_test_figures(figures));
-      if (figures.seeds > 0)
-        text += fmt::format("# {}{}{} seeds: {}\n", name, kSeedValuesMark, seeds, stored_seed_values(figures));
-    }
-  }
-  for (const auto& [name, expectation] : expectations) text += fmt::format("{} {}\n", name, expectation.text());
+  // Git merges changes of two records only if an unchanged line is between them.
+  for (const auto& [name, expectation] : expectations) text += "\n" + record_text(name, expectation);
+
   std::string present = read_all(file);
   std::erase(present, '\r');
   if (text == present) return false;

@@ -102,7 +102,13 @@ std::vector<TestCase> stale(const std::map<fs::path, Folder>& folders, const Sce
 std::map<fs::path, Folder> read_folders(const ScenarioSelection& selection, bool update) {
   std::map<fs::path, Folder> folders;
   std::vector<std::string> problems;
-  for (const fs::path& folder : selection.folders()) folders[folder].expected = read_expectations(folder, problems);
+  for (const fs::path& folder : selection.folders()) {
+    const std::size_t known = problems.size();
+    folders[folder].expected = read_expectations(folder, problems);
+    if (problems.size() > known)
+      problems.push_back(fmt::format("      = `{} test --update {}` repairs the file, also after a conflict in git",
+                                     program_name(), shell_word(folder.empty() ? "." : folder.native())));
+  }
   if (!problems.empty() && !update) throw UserError(join_text(problems, "\n"));
   return folders;
 }

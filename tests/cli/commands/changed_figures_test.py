@@ -85,7 +85,7 @@ class Recorded(CliTest):
         whole = self.record()
         for old, new in (("}", ""), (": 87", ": -87"), ("p50_ns", "p5_ns"), ("1 seed", "a seed")):
             self.write("expected.txt", whole.replace(old, new))
-            self.assertIn("expected.txt:5: error", self.expect(USAGE, self.conclave("test", ".")).stderr)
+            self.assertIn("expected.txt:6: error", self.expect(USAGE, self.conclave("test", ".")).stderr)
         self.check(SMALL, "--update")
         self.assertEqual(whole, self.record())
 
@@ -266,7 +266,7 @@ faults: [{faults}]
     def test_damaged_values_are_an_error(self):
         self.check(OK, "200ms", 2, "--update")
         self.edit_record('"first_seed": 1', '"first_seed": 1, "requests.completed": [1]')
-        self.assertIn("expected.txt:7: error", self.check(USAGE, "200ms", 2).stderr)
+        self.assertIn("expected.txt:8: error", self.check(USAGE, "200ms", 2).stderr)
 
 
 class Formats(CliTest):

@@ -43,9 +43,9 @@ class Expectation(Regression):
         result = self.expect(OK, self.run_tests("--update"))
         self.assertIn("wrote scenarios/expected.txt\nwrote scenarios/deep/expected.txt\n3 passed, 0 failed\n",
                       result.stdout)
-        self.assertRegex(self.expected_a.read_text(), r"\A(#.*\n)+a\.yaml pass [0-9a-f]{32} [0-9a-f]{32}\n\Z")
+        self.assertRegex(self.expected_a.read_text(), r"\A(#.*\n)+\n(# a.*\n)+a\.yaml pass [0-9a-f]{32} [0-9a-f]{32}\n\Z")
         self.assertRegex(self.expected_bc.read_text(),
-                         r"\A(#.*\n)+b\.yaml fail( [0-9a-f]{32}){2}\nc\.yaml pass( [0-9a-f]{32}){2}\n\Z")
+                         r"\A(#.*\n)+\n(# b.*\n)+b\.yaml fail( [0-9a-f]{32}){2}\n\n(# c.*\n)+c\.yaml pass( [0-9a-f]{32}){2}\n\Z")
         result = self.expect(OK, self.run_tests())
         lines = result.stdout.splitlines()
         for line, name, verdict in zip(lines, ["a.yaml", "deep/b.yaml", "deep/c.yaml"], ["pass", "fail", "pass"]):
@@ -171,6 +171,7 @@ class Expectation(Regression):
             result = self.expect(USAGE, self.run_tests())
             self.assertIn(f"scenarios/deep/expected.txt:{lines + 1}: error: ", result.stderr)
             self.assertIn(message, result.stderr)
+            self.assertIn("`conclave test --update scenarios/deep` repairs", result.stderr)
             self.assertEqual("", result.stdout)
             self.update()
             self.assertEqual(whole, self.expected_bc.read_text())
@@ -196,7 +197,21 @@ class Update(Regression):
         self.update()
         self.expected_bc.write_text(re.sub("[0-9a-f]{32}", ZERO, self.expected_bc.read_text()))
         self.expect(OK, self.run_tests("--update", "scenarios/deep/c.yaml"))
-        self.assertRegex(self.expected_bc.read_text(), f"b.yaml fail {ZERO} {ZERO}\nc.yaml pass (?!{ZERO})")
+        self.assertRegex(self.expected_bc.read_text(), f"(?s)b.yaml fail {ZERO} {ZERO}\n.*\nc.yaml pass (?!{ZERO})")
+
+    def test_of_neighbours_merges_in_git(self):
+        self.update()
+        base = self.expected_bc.read_text()
+        self.write("base", base)
+        for name in ("b", "c"):
+            scenario = self.folder / f"scenarios/deep/{name}.yaml"
+            scenario.write_text(scenario.read_text().replace("500us", "600us"))
+            self.expect(OK, self.run_tests("--update", scenario))
+            self.expected_bc.rename(self.folder / name)
+            self.expected_bc.write_text(base)
+        self.expect(0, subprocess.run(["git", "merge-file", "b", "base", "c"], cwd=self.folder, capture_output=True, text=True))
+        (self.folder / "b").rename(self.expected_bc)
+        self.expect(OK, self.run_tests())
 
     def test_keeps_what_was_known_of_a_scenario_without_result(self):
         self.update()
@@ -318,7 +333,7 @@ class Selection(Regression):
         result = self.expect(CHECK_FAILED, self.run_tests("--update"))
         self.assertIn("4 passed, 1 failed", result.stdout)
         self.assertIn("✘ scenarios/broken.yaml", result.stdout)
-        self.assertRegex(self.expected_a.read_text(), r"\A(#.*\n)+a\.yaml pass .*\nd\.yml pass .*\n\Z")
+        self.assertRegex(self.expected_a.read_text(), r"\A(#.*\n|\n)+a\.yaml pass .*\n(#.*\n|\n)+d\.yml pass .*\n\Z")
 
     def test_skips_the_files_of_other_tools_but_no_broken_scenario(self):
         foreign = ["services: { web: { image: x } }\nnetworks: {}\n", "x-base: &base { a: 1 }\r\nservices:\r\n  web: *base\r\n",
