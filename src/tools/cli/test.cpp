@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <limits>
 #include <nlohmann/json.hpp>
 
 #include "core/text/json.hpp"
@@ -34,6 +35,7 @@ using Json = nlohmann::ordered_json;
 
 struct TestCommand : SuiteOptions {
   std::vector<std::string> paths;
+  std::vector<std::string> filters;
   bool tap = false;
   bool json = false;
   bool github = false;
@@ -57,12 +59,17 @@ std::string case_verdict(const SuiteCase& each, const Expectation& found) {
   return has_no_reference ? "failed (no recorded result)" : "failed (see below)";
 }
 
+std::string case_result(const SuiteCase& each, const TestCommand& command) {
+  if (const std::optional<std::uint64_t> first = command.first_seed)
+    return command.seeds == 1 ? fmt::format("seed {}", *first)
+                              : fmt::format("seeds {} to {}", *first, *first + command.seeds - 1);
+  if (!each.found) return fmt::format("{:<38}", "no result");
+  return fmt::format("{:<4}  {}", case_verdict(each, *each.found), each.found->fingerprint);
+}
+
 /// A line for a test, and what went wrong below it.
-void print_case(const SuiteCase& each, std::size_t width, const Style& style) {
+void print_case(const SuiteCase& each, const std::string& result, std::size_t width, const Style& style) {
   const TestCase& test = each.test;
-  const std::string result = each.found
-                                 ? fmt::format("{:<4}  {}", case_verdict(each, *each.found), each.found->fingerprint)
-                                 : fmt::format("{:<38}", "no result");
   fmt::print("{} {:<{}}  {}  {:6.2f} s\n", test.failure.empty() ? style.green("✔") : style.red("✘"),
              (fs::path(test.folder) / test.name).string(), width, result, test.wall_time_s);
   if (!test.failure.empty()) fmt::print("    {}\n", indented(test.failure, 4));
@@ -106,6 +113,16 @@ Json test_search_json(const TestSearch& search) {
   return json;
 }
 
+Json failed_seeds_json(const std::vector<FailedSeed>& failed, const SeededScenario& scenario) {
+  Json list = Json::array();
+  for (const auto& [seed, verdict] : failed)
+    list.push_back({{"seed", seed},
+                    {"status", name_of(verdict.status)},
+                    {"failed_checks", checks_json(verdict.failures())},
+                    {"repeat", scenario.command(seed)}});
+  return list;
+}
+
 /// Throws UserError unless the text is a percentage, which may exceed 100%.
 double read_tolerance(const std::string& written) {
   Factor percent;
@@ -121,10 +138,11 @@ std::uint64_t runs_without_result(const std::vector<SuiteCase>& cases) {
   return runs;
 }
 
-void print_json(const std::vector<SuiteCase>& cases, const ScenarioSelection& selection, bool strict) {
+void print_json(const SuiteResult& result, const ScenarioSelection& selection, bool strict) {
+  const std::vector<SuiteCase>& cases = result.cases;
   Json list = Json::array();
   std::size_t failed = 0;
-  for (const auto& [test, found, change, verdict, seeds, remarks, search] : cases) {
+  for (const auto& [test, found, change, verdict, seeds, remarks, search, failed_seeds] : cases) {
     SeededScenario scenario{(fs::path(test.folder) / test.name).string()};
     if (strict) scenario.set.emplace_back("strict=true");
     Json entry{{"file", scenario.file}, {"passed", test.failure.empty()}};
@@ -138,6 +156,7 @@ void print_json(const std::vector<SuiteCase>& cases, const ScenarioSelection& se
       entry["failed_checks"] = checks_json(verdict->failures());
       add_counts_json(seeds, scenario, entry);
     }
+    entry["failed_seeds"] = failed_seeds_json(failed_seeds, scenario);
     if (!change.empty()) entry["change"] = change;
     entry["changed_figures"] = figure_changes_json(test.figures);
     if (search) entry["search"] = test_search_json(*search);
@@ -149,6 +168,8 @@ void print_json(const std::vector<SuiteCase>& cases, const ScenarioSelection& se
   const Json all{{"passed", cases.size() - failed},
                  {"failed", failed},
                  {"without_result", runs_without_result(cases)},
+                 {"not_run", result.not_run},
+                 {"left_out", std::vector<std::string>(selection.left_out.begin(), selection.left_out.end())},
                  {"skipped", std::vector<std::string>(selection.skipped.begin(), selection.skipped.end())},
                  {"scenarios", std::move(list)}};
   fmt::print("{}\n", json_line(all));
@@ -172,10 +193,28 @@ std::vector<std::string> tested_paths(const TestCommand& command) {
   return {examples.string()};
 }
 
+ScenarioSelection selection_of(const TestCommand& command) {
+  ScenarioSelection selection = select_scenarios(tested_paths(command), command.found);
+  if (!command.filters.empty()) filter_scenarios(selection, command.filters);
+  if (command.first_seed) leave_out_expected_failures(selection);
+  return selection;
+}
+
+/// Returns what the last line says after the numbers of passed and failed tests.
+std::string further_counts(const SuiteResult& result, const ScenarioSelection& selection) {
+  std::string text;
+  if (const std::uint64_t missing = runs_without_result(result.cases); missing > 0)
+    text += fmt::format("; {} without a result", counted(missing, "run"));
+  if (result.not_run > 0) text += fmt::format("; {} not run after the first failure", result.not_run);
+  if (!selection.left_out.empty())
+    text += fmt::format("; {} with an expected failure left out", selection.left_out.size());
+  return text;
+}
+
 /// Runs everything. Throws UserError for the user's mistakes, and OutputError.
 int run_tests(const TestCommand& command) {
   const Style style(colour_allowed(stdout));
-  const ScenarioSelection selection = select_scenarios(tested_paths(command), command.found);
+  const ScenarioSelection selection = selection_of(command);
   check_output_of(selection.scenarios, {}, command.junit, "--junit");
   for (const fs::path& folder : selection.folders())
     check_output(command.junit, OutputKind::other, {folder / kExpectedFile, command.against}, "--junit");
@@ -191,8 +230,8 @@ int run_tests(const TestCommand& command) {
   const std::optional<SuiteResult> result = run_suite(selection, command, [&](const SuiteCase& each) {
     done++;
     if (!command.by_lines()) return;
-    print_case(each, width, style);
-    if (each.seeds.runs > 1) fmt::print("    ran with {} seeds\n", each.seeds.runs);
+    print_case(each, case_result(each, command), width, style);
+    if (each.seeds.runs > 1 && !command.first_seed) fmt::print("    ran with {} seeds\n", each.seeds.runs);
     if (each.search && each.search->failure.empty())
       fmt::print("    the search found nothing in {}\n", counted(each.search->schedules, "schedule"));
     print_case_advisories(each);
@@ -207,28 +246,40 @@ int run_tests(const TestCommand& command) {
     return kExitInterrupted;
   }
   // After all lines, so that no change is lost among many scenarios.
-  for (const auto& [test, found, change, verdict, seeds, remarks, search] : result->cases)
-    if (!change.empty())
-      fmt::print(command.by_lines() ? stdout : stderr, "! {}: {}\n", (fs::path(test.folder) / test.name).string(),
-                 indented(change, 2));
+  for (const SuiteCase& each : result->cases)
+    if (!each.change.empty())
+      fmt::print(command.by_lines() ? stdout : stderr, "! {}: {}\n",
+                 (fs::path(each.test.folder) / each.test.name).string(), indented(each.change, 2));
   for (const fs::path& file : result->updated) fmt::print(command.json ? stderr : stdout, "wrote {}\n", file.string());
   std::vector<TestCase> cases;
   for (const SuiteCase& each : result->cases) cases.push_back(each.test);
   if (junit) junit->write(junit_xml("conclave test", cases)), junit->close();
   const auto failed = std::count_if(cases.begin(), cases.end(), [](const auto& test) { return !test.failure.empty(); });
-  const std::uint64_t missing = runs_without_result(result->cases);
   if (command.json)
-    print_json(result->cases, selection, command.strict);
+    print_json(*result, selection, command.strict);
   else if (command.tap)
     fmt::print("{}", tap(cases));
   else
     fmt::print("{} passed, {} failed{}\n", cases.size() - static_cast<std::size_t>(failed), failed,
-               missing == 0 ? "" : fmt::format("; {} without a result", counted(missing, "run")));
+               further_counts(*result, selection));
+  if (command.tap && !command.json && (result->not_run > 0 || !selection.left_out.empty()))
+    fmt::print("# {} tested{}\n", cases.size(), further_counts(*result, selection));
   if (command.github) tell_github(cases);
   return failed == 0 ? kExitOk : kExitCheckFailed;
 }
 
+/// Requires `--seed`. Throws UserError.
+void check_fresh_seeds(const TestCommand& command) {
+  if (command.update || command.tolerance || command.decisions || !command.against.empty())
+    throw UserError("--seed uses no records: omit --update, --tolerance, --decisions and --against");
+  if (command.seeds - 1 > std::numeric_limits<std::uint64_t>::max() - *command.first_seed)
+    throw UserError(fmt::format("there are no {} seeds from {} on", command.seeds, *command.first_seed));
+}
+
 int execute(const TestCommand& command) {
+  if (perform_requested_run(command)) return kExitOk;
+
+  if (command.first_seed) check_fresh_seeds(command);
   const char* ci = std::getenv("CI");
   if (command.update && ci && std::string_view(ci) == "true")
     throw UserError("--update is refused where CI=true: expectations are changed by people, and committed");
@@ -249,8 +300,11 @@ void add_test(const Command& app) {
   test.option("PATH", command->paths,
               "scenarios, or folders of scenarios (default: scenarios, or else the current folder)")
       .shipped();
+  test.changes("-k,--filter", command->filters, "test only scenarios whose path contains this text; can be repeated")
+      .of("TEXT");
+  test.flag("-x,--fail-fast", command->fail_fast, "stop after the first scenario that fails");
   test.flag("--update", command->update,
-            "record the current results in expected.txt, except checks that begin to fail");
+            "record the current results in expected.txt, except failures that `expect` does not state");
   test.flag("--decisions", command->decisions, "compare only verdicts and decisions, not their timing");
   test.option("--tolerance", command->written_tolerance,
               "accept a new fingerprint if the checks hold and no main figure is worse by more than this, as in 10%, "
@@ -259,6 +313,8 @@ void add_test(const Command& app) {
   test.flag("--strict", command->strict, "fail on any warning that `expect` does not state");
   test.option("--seeds", command->seeds, "require the verdict and `expect` on N consecutive seeds (default: 1)")
       .between(1, 100'000);
+  test.seed(command->first_seed,
+            "run the seeds from N instead, without records, searches or scenarios that expect a failure");
   test.option("--against", command->against, "another build of conclave, run to find the first event that differs")
       .of("PROGRAM");
   test.flag("--json", command->json, "print one JSON object");
@@ -272,7 +328,8 @@ void add_test(const Command& app) {
   test.time_limit(command->time_limit);
   test.examples(R"(conclave test --update tests/               record the expected results
 conclave test tests/ --junit junit.xml      compare with them, for example in CI
-conclave test --strict --tolerance 10%      accept changes that make nothing much worse)");
+conclave test --strict --tolerance 10%      accept changes that make nothing much worse
+conclave test --seed 1000 --seeds 100       try fresh seeds, for example every night)");
   test.runs([command] {
     const char* actions = std::getenv("GITHUB_ACTIONS");
     if (actions && std::string_view(actions) == "true") command->github = true;

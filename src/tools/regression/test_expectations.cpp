@@ -1,6 +1,7 @@
 #include "tools/regression/test_expectations.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
@@ -33,6 +34,17 @@ void read_failed_checks(const std::string& comment, Expectations& expectations) 
   for (std::string name; names >> name;)
     entry->second.failed[name.substr(0, name.find('?'))] =
         name.ends_with('?') ? CheckState::vacuous : CheckState::violated;
+}
+
+/// As in `# NAME.yaml passes: agreement validity`, which is a comment for the same reason.
+constexpr std::string_view kPassesMark = " passes: ";
+
+void read_passed_checks(const std::string& comment, Expectations& expectations) {
+  const std::size_t mark = comment.rfind(kPassesMark);
+  const auto entry = mark == std::string::npos ? expectations.end() : expectations.find(comment.substr(0, mark));
+  if (entry == expectations.end()) return;
+  std::istringstream names(comment.substr(mark + kPassesMark.size()));
+  for (std::string name; names >> name;) entry->second.passed.insert(name);
 }
 
 /// As in `# NAME.yaml recorded by 0.15.0`, which is a comment for the same reason.
@@ -110,6 +122,26 @@ std::optional<std::pair<std::string, Expectation>> parse_line(std::string line) 
   return std::pair(line, std::move(expectation));
 }
 
+std::string record_text(const std::string& name, const Expectation& expectation) {
+  std::string text;
+    if (!expectation.release.empty()) text += fmt::format("# {}{}{}\n", name, kReleaseMark, expectation.release);
+    if (!expectation.passed.empty())
+      text += fmt::format("# {}{}{}\n", name, kPassesMark, fmt::join(expectation.passed, " "));
+
+    std::vector<std::string> names;
+    for (const auto& [check, state] : expectation.failed)
+      names.push_back(check + (state == CheckState::vacuous ? "?" : ""));
+    if (!names.empty()) text += fmt::format("# {}{}{}\n", name, kFailsMark, join_text(names, " "));
+
+    for (const auto& [seeds, figures] : expectation.figures) {
+      text += fmt::format("# {}{}{}: {}\n", name, figures_mark(figures.partial), counted(seeds, "seed"),
+                          stored_test_figures(figures));
+      if (figures.seeds > 0)
+        text += fmt::format("# {}{}{} seeds: {}\n", name, kSeedValuesMark, seeds, stored_seed_values(figures));
+    }
+  return text + fmt::format("{} {}\n", name, expectation.text());
+}
+
 }  // namespace
 
 Expectations read_expectations(const std::filesystem::path& folder, std::vector<std::string>& problems) {
@@ -138,6 +170,7 @@ Expectations read_expectations(const std::filesystem::path& folder, std::vector<
   for (const auto& [line, comment] : comments) {
     read_release(comment, expectations);
     read_failed_checks(comment, expectations);
+    read_passed_checks(comment, expectations);
     if (!read_figures(comment, figures_mark(false), expectations) ||
         !read_figures(comment, figures_mark(true), expectations))
       problems.push_back(
@@ -157,20 +190,9 @@ Expectations read_expectations(const std::filesystem::path& folder, std::vector<
 bool write_expectations(const std::filesystem::path& folder, const Expectations& expectations) {
   const std::filesystem::path file = folder / kExpectedFile;
   std::string text(kHeader);
-  for (const auto& [name, expectation] : expectations) {
-    if (!expectation.release.empty()) text += fmt::format("# {}{}{}\n", name, kReleaseMark, expectation.release);
-    std::vector<std::string> names;
-    for (const auto& [check, state] : expectation.failed)
-      names.push_back(check + (state == CheckState::vacuous ? "?" : ""));
-    if (!names.empty()) text += fmt::format("# {}{}{}\n", name, kFailsMark, join_text(names, " "));
-    for (const auto& [seeds, figures] : expectation.figures) {
-      text += fmt::format("# {}{}{}: {}\n", name, figures_mark(figures.partial), counted(seeds, "seed"),
-                          stored_test_figures(figures));
-      if (figures.seeds > 0)
-        text += fmt::format("# {}{}{} seeds: {}\n", name, kSeedValuesMark, seeds, stored_seed_values(figures));
-    }
-  }
-  for (const auto& [name, expectation] : expectations) text += fmt::format("{} {}\n", name, expectation.text());
+  // Git merges changes of two records only if an unchanged line is between them.
+  for (const auto& [name, expectation] : expectations) text += "\n" + record_text(name, expectation);
+
   std::string present = read_all(file);
   std::erase(present, '\r');
   if (text == present) return false;

@@ -102,7 +102,13 @@ std::vector<TestCase> stale(const std::map<fs::path, Folder>& folders, const Sce
 std::map<fs::path, Folder> read_folders(const ScenarioSelection& selection, bool update) {
   std::map<fs::path, Folder> folders;
   std::vector<std::string> problems;
-  for (const fs::path& folder : selection.folders()) folders[folder].expected = read_expectations(folder, problems);
+  for (const fs::path& folder : selection.folders()) {
+    const std::size_t known = problems.size();
+    folders[folder].expected = read_expectations(folder, problems);
+    if (problems.size() > known)
+      problems.push_back(fmt::format("      = `{} test --update {}` repairs the file, also after a conflict in git",
+                                     program_name(), shell_word(folder.empty() ? "." : folder.native())));
+  }
   if (!problems.empty() && !update) throw UserError(join_text(problems, "\n"));
   return folders;
 }
@@ -139,24 +145,30 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
                                      const std::function<void(const SuiteCase&)>& report) {
   std::map<fs::path, Folder> folders = read_folders(selection, options.update);
   SuiteResult result;
-  const auto add = [&](SuiteCase each) { report(result.cases.emplace_back(std::move(each))); };
+  bool goes_on = true;
+  const auto add = [&](SuiteCase each) {
+    goes_on = each.test.failure.empty() || !options.fail_fast;
+    report(result.cases.emplace_back(std::move(each)));
+  };
   const auto compare = [&](const fs::path& scenario, const Trial& trial) {
     Folder& folder = folders.at(scenario.parent_path());
     const TrialJudgement judged = judge_trial(scenario, trial, folder.expected, options);
-    SuiteCase each{{.folder = scenario.parent_path().string(),
-                    .name = scenario.filename().string(),
-                    .wall_time_s = trial.wall_time_s,
-                    .failure = judged.failure,
-                    .figures = judged.figures},
-                   trial.failure.empty() ? std::optional(recorded_form(trial.verdict)) : std::nullopt,
-                   judged.change,
-                   trial.verdict};
+    SuiteCase each{
+        {.folder = scenario.parent_path().string(),
+         .name = scenario.filename().string(),
+         .wall_time_s = trial.wall_time_s,
+         .failure = judged.failure,
+         .figures = judged.figures},
+        trial.failure.empty() && !options.first_seed ? std::optional(recorded_form(trial.verdict)) : std::nullopt,
+        judged.change,
+        trial.verdict};
 
     each.seeds.add(trial.verdict, {.seed = trial.verdict.seed});
     for (const RunVerdict& verdict : trial.further_seeds)
       each.seeds.add(verdict, {.seed = trial.verdict.seed + each.seeds.runs});
-    add_variations(scenario, options, each);
+    if (!options.first_seed) add_variations(scenario, options, each);
 
+    each.failed_seeds = judged.failed_seeds;
     each.remarks = judged.warnings;
     each.test.warnings = unstated_warnings(scenario, each.seeds);
     each.test.warnings.insert(each.test.warnings.end(), judged.warnings.begin(), judged.warnings.end());
@@ -164,22 +176,29 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
     const bool may_be_accepted =
         each.test.failure.empty() || judged.record || trial.verdict.status == RunStatus::passed;
     if (each.found && may_be_accepted && asks_for_search(scenario)) add_search(scenario, options, each);
-    if (each.search && interrupt_asked) return;
+    if (each.search && interrupt_asked) return false;
 
     if (judged.record && (!each.search || each.search->failure.empty()))
       folder.found[scenario.filename()] = *judged.record;
     add(std::move(each));
+    return goes_on;
+  };
+
+  const auto is_mismatch = [&](const fs::path& scenario, const Trial& trial) {
+    return misses_record(scenario, trial, folders.at(scenario.parent_path()).expected, options);
   };
 
   for (const std::vector<fs::path>& batch : batches_of(selection.scenarios))
-    if (!run_trials(batch, options, compare) || interrupt_asked) return std::nullopt;
+    if (goes_on && (!run_trials(batch, options, {is_mismatch, compare}) || interrupt_asked)) return std::nullopt;
+  result.not_run = selection.scenarios.size() - result.cases.size();
 
   if (options.update) {
     std::optional<std::vector<fs::path>> written = write_folders(folders, selection);
     if (!written) return std::nullopt;
     result.updated = std::move(*written);
   } else {
-    for (TestCase& test : stale(folders, selection)) add({std::move(test), std::nullopt});
+    for (TestCase& test : stale(folders, selection))
+      if (goes_on) add({std::move(test), std::nullopt});
   }
   return result;
 }

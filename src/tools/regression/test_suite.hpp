@@ -18,7 +18,7 @@
 namespace conclave {
 
 struct SuiteOptions : TrialPlan {
-  bool update = false;                ///< record the results in expected.txt instead of comparing
+  bool fail_fast = false;             ///< stop after the first scenario that fails
   bool decisions = false;             ///< compare decisions instead of all events
   std::optional<double> tolerance;    ///< accept other events if no figure is worse by more than this share
   std::string against;                ///< another build of Conclave, used to find the first event that differs
@@ -26,19 +26,26 @@ struct SuiteOptions : TrialPlan {
   std::function<double()> elapsed_s;  ///< the wall clock, by which a search notices a step that does not end
 };
 
+struct FailedSeed {
+  std::uint64_t seed = 0;
+  RunVerdict verdict;
+};
+
 struct SuiteCase {
   TestCase test;
-  std::optional<Expectation> found;     ///< nothing if the scenario gave no result
-  std::string change{};                 ///< a difference from the record that was accepted, or recorded
-  std::optional<RunVerdict> verdict{};  ///< the verdict of its own seed; nothing if there is no such scenario
-  VerdictTally seeds{};                 ///< the verdicts of all its seeds
-  std::vector<std::string> remarks{};   ///< the test's warnings that no run has given
-  std::optional<TestSearch> search{};   ///< the result of its search, if it was searched
+  std::optional<Expectation> found;        ///< nothing if the scenario gave no result, and on fresh seeds
+  std::string change{};                    ///< a difference from the record that was accepted, or recorded
+  std::optional<RunVerdict> verdict{};     ///< the verdict of its own seed; nothing if there is no such scenario
+  VerdictTally seeds{};                    ///< the verdicts of all its seeds
+  std::vector<std::string> remarks{};      ///< the test's warnings that no run has given
+  std::optional<TestSearch> search{};      ///< the result of its search, if it was searched
+  std::vector<FailedSeed> failed_seeds{};  ///< in order, without the seed of its record
 };
 
 struct SuiteResult {
   std::vector<SuiteCase> cases;
   std::vector<std::filesystem::path> updated;  ///< expected.txt files that were rewritten
+  std::size_t not_run = 0;                     ///< the scenarios that `fail_fast` has given up
 };
 
 /// Calls `report` for each case, in order. Returns nothing if it was interrupted. Throws UserError.

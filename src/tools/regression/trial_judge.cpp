@@ -84,9 +84,24 @@ bool is_unrecorded(const FigureChange& change) {
   return change.figure.is_of_outcome() && !change.before;
 }
 
+/// Summarises the first seed, all seeds, and as many as each set of the record has. `record` may be null.
+FiguresBySeeds measured_figures(const Trial& trial, const Expectation* record) {
+  std::vector<std::uint64_t> counts{1, trial.further_seeds.size() + 1};
+  if (record)
+    for (const auto& [seeds, figures] : record->figures) counts.push_back(seeds);
+
+  FiguresBySeeds measured;
+  for (const std::uint64_t seeds : counts) {
+    if (seeds > trial.figures.size() || measured.contains(seeds)) continue;
+    const auto end = trial.figures.begin() + static_cast<std::ptrdiff_t>(seeds);
+    measured[seeds] = summarise_test_figures({trial.figures.begin(), end}, trial.verdict.seed);
+  }
+  return measured;
+}
+
 class TrialJudge {
  public:
-  /// Requires a trial with a result. Borrows the arguments.
+  /// Requires a trial without a `failure`. Borrows the arguments, except the records.
   TrialJudge(const std::filesystem::path& scenario, const Trial& trial, const Expectations& recorded,
              const SuiteOptions& options)
       : scenario_(scenario),
@@ -98,8 +113,9 @@ class TrialJudge {
         record_(record_for(recorded, scenario.filename(), trial.verdict)),
         wanted_(record_ ? &*record_ : nullptr),
         found_(recorded_form(trial.verdict)),
-        change_(wanted_, found_, expect_, options.strict) {
-    for (const auto& [seeds, figures] : trial.figures) {
+        change_(wanted_, found_, expect_, options.strict),
+        measured_(measured_figures(trial, wanted_)) {
+    for (const auto& [seeds, figures] : measured_) {
       if (!wanted_ || !wanted_->figures.contains(seeds)) continue;
       compared_seeds_ = seeds;
       figures_ = changed_figures(wanted_->figures.at(seeds), figures);
@@ -113,13 +129,37 @@ class TrialJudge {
     TrialJudgement judged = !trial_.verdict.missed_expectations().empty() ? missed()
                             : options_.update                             ? updated()
                                                                           : compared();
-    if (const std::string further = further_seeds_failure(); !further.empty())
-      judged.failure += (judged.failure.empty() ? "" : "\n") + further;
+    judged.failed_seeds = failed_seeds();
+    if (!judged.failed_seeds.empty())
+      judged.failure += fmt::format("{}{} of {} further seeds fail, {}", judged.failure.empty() ? "" : "\n",
+                                    judged.failed_seeds.size(), trial_.further_seeds.size(),
+                                    first_failure(judged.failed_seeds.front()));
 
     judged.figures = figures_;
     if (judged.failure.empty()) judged.warnings = warnings();
     return judged;
   }
+
+  /// Judges all seeds as further ones. No record is compared, and no run needs a result.
+  TrialJudgement judge_fresh_seeds() const {
+    std::vector<FailedSeed> failed;
+    std::uint64_t seed = trial_.verdict.seed;
+    if (fails_as_seed(trial_.verdict, nullptr)) failed.push_back({seed, trial_.verdict});
+    for (const RunVerdict& run : trial_.further_seeds) {
+      seed++;
+      if (fails_as_seed(run, nullptr)) failed.push_back({seed, run});
+    }
+    if (failed.empty()) return {};
+
+    std::string failure = fmt::format("{} of {} failed, {}", failed.size(), counted(options_.seeds, "seed"),
+                                      first_failure(failed.front()));
+    for (std::size_t i = 1; i < failed.size(); i++)
+      failure +=
+          command_line("also fails", "run", scenario_, options_.strict) + fmt::format(" --seed {}", failed[i].seed);
+    return {.failure = std::move(failure), .failed_seeds = std::move(failed)};
+  }
+
+  bool misses_record() const { return wanted_ && !meets(*wanted_); }
 
  private:
   TrialJudgement missed() const {
@@ -129,17 +169,17 @@ class TrialJudge {
                           warning_advice_line(trial_.verdict) + suite_line("reproduce", "test")};
 
     const bool same_verdicts = !wanted_ || (change_.text().empty() && !change_.is_unknown());
-    if (same_verdicts && excess().empty()) judged.record = new_record();
+    if (same_verdicts && !has_unstated_failure() && excess().empty()) judged.record = new_record();
     return judged;
   }
 
   TrialJudgement updated() const {
     if (wanted_ && change_.is_regression()) return refused("not recorded: " + change_.text());
+    if (has_unstated_failure()) return refused("not recorded: a check fails, and `expect` does not say so");
     if (!excess().empty()) return {"not recorded: " + excess() + record_lines() + update_line() + run_line()};
 
-    std::string what = change_.text();
-    if (!found_.failed.empty() && (!wanted_ || change_.is_unknown()))
-      what = wanted_ ? "its failed checks are recorded for the first time" : "new, and recorded as failing";
+    std::string what = wanted_ ? change_.text() : "";
+    if (change_.is_unknown() && !found_.failed.empty()) what = "its failed checks are recorded for the first time";
     return {.change = what.empty() ? accepted_change() : what + finding_lines(), .record = new_record()};
   }
 
@@ -149,8 +189,7 @@ class TrialJudge {
       if (change_.is_regression()) return refused("a check fails, and `expect` does not say so");
     } else if (!wanted_) {
       return {fmt::format("{} does not mention it{}{}{}", (scenario_.parent_path() / kExpectedFile).string(),
-                          finding_lines(), trial_.verdict.violation_of(kStrictCheck) ? advice_line() : update_line(),
-                          run_line())};
+                          finding_lines(), acceptance_line(), run_line())};
     } else if (!meets(*wanted_)) {
       return {mismatch(*wanted_)};
     }
@@ -161,15 +200,23 @@ class TrialJudge {
     return {reason + finding_lines() + advice_line() + run_line()};
   }
 
+  /// Whether the run fails in a way that `expect` does not state, whatever the record says.
+  bool has_unstated_failure() const {
+    // A recorded failure shows that a bare `verdict: fail` was not written for a warning.
+    const bool may_stand_for_warning = options_.strict && !(wanted_ && wanted_->verdict == "fail");
+    return VerdictChange(nullptr, found_, expect_, may_stand_for_warning).is_regression();
+  }
+
   bool meets(const Expectation& wanted) const {
     if (!change_.text().empty() || !excess().empty()) return false;
-    if (!options_.tolerance) return wanted.is_met_by(found_, options_.decisions);
-    if (compared_seeds_ != options_.seeds) return wanted.is_met_by(found_, false);
+    if (!options_.tolerance && options_.decisions) return wanted.is_met_by(found_, true);
+    if (!options_.tolerance || lacks_baseline()) return wanted.is_met_by(found_, false) && !has_other_figures();
     return options_.decisions ? wanted.is_met_by(found_, true) : wanted.verdict == found_.verdict;
   }
 
   std::string mismatch(const Expectation& wanted) const {
     std::string what = change_.text().empty() ? excess() : change_.text();
+    if (what.empty() && is_same_run() && has_other_figures()) what = "the figures changed";
     if (what.empty() && lacks_baseline()) what = "the fingerprint changed, and " + missing_baseline();
     if (what.empty() && !wanted.decisions.empty() && wanted.is_met_by(found_, true))
       what = "the fingerprint changed, but the decisions did not";
@@ -178,43 +225,52 @@ class TrialJudge {
         is_same_run() ? "" : first_difference(scenario_, wanted.fingerprint, options_.against, options_.time_limit);
     return fmt::format("the result is not the expected one{}\n  expected  {}\n  found     {}{}{}{}{}",
                        what.empty() ? "" : ": " + what, wanted.text(), found_.text(), finding_lines(), difference,
-                       change_.is_regression() ? advice_line() : update_line(), run_line());
+                       acceptance_line(), run_line());
   }
 
   /// Fingerprints are recorded for one seed. Each other seed must have a result, meet `expect`, and fail no check that
   /// the scenario's own seed passes, unless `expect` allows it.
-  std::string further_seeds_failure() const {
-    std::uint64_t failed = 0, seed = trial_.verdict.seed;
-    std::string first;
+  std::vector<FailedSeed> failed_seeds() const {
+    std::vector<FailedSeed> failed;
+    std::uint64_t seed = trial_.verdict.seed;
     for (const RunVerdict& run : trial_.further_seeds) {
       seed++;
-      const std::string problems = run.has_result()
-                                       ? missed_expectation_lines(run)
-                                       : fmt::format("\n  {}: {}", name_of(run.status), indented(run.reason, 2));
-      const VerdictChange change(&found_, recorded_form(run), expect_, options_.strict);
-      if (problems.empty() && !change.is_regression()) continue;
-      if (failed++ == 0)
-        first = fmt::format("first with seed {}{}{}{}{} --seed {}", seed, problems, failed_check_lines(run),
-                            warning_advice_line(run), run_line(), seed);
+      if (fails_as_seed(run, &found_)) failed.push_back({seed, run});
     }
+    return failed;
+  }
 
-    if (failed == 0) return {};
-    return fmt::format("{} of {} further seeds fail, {}", failed, trial_.further_seeds.size(), first);
+  /// `accepted` has the checks that may fail, and may be null.
+  bool fails_as_seed(const RunVerdict& run, const Expectation* accepted) const {
+    return !run.has_result() || !run.missed_expectations().empty() ||
+           VerdictChange(accepted, recorded_form(run), expect_, options_.strict).is_regression();
+  }
+
+  std::string first_failure(const FailedSeed& failed) const {
+    const RunVerdict& run = failed.verdict;
+    const std::string problems = run.has_result()
+                                     ? missed_expectation_lines(run)
+                                     : fmt::format("\n  {}: {}", name_of(run.status), indented(run.reason, 2));
+    return fmt::format("first with seed {}{}{}{}{} --seed {}", failed.seed, problems, failed_check_lines(run),
+                       warning_advice_line(run), run_line(), failed.seed);
   }
 
   /// Says where a passing test has shown less than it seems to.
   std::vector<std::string> warnings() const {
     std::vector<std::string> all;
-    if (has_failure_for_warnings())
+    if (has_unstated_failure()) {
+      all.push_back("only the record accepts this failure, and --update will not; " + advice_line().substr(1));
+    } else if (trial_.verdict.violation_of(kStrictCheck)) {
       all.push_back("an expected failure covers the warnings of this run; " + advice_line().substr(1));
+    }
     if (options_.tolerance && !lacks_baseline())
-      for (std::string& noisy : noise_warnings(figures_, *options_.tolerance, options_.seeds))
+      if (std::string noisy = noise_warning(figures_, *options_.tolerance, options_.seeds); !noisy.empty())
         all.push_back(std::move(noisy));
 
     if (options_.update) {
       if (!wanted_ || is_same_run()) return all;
       for (const auto& [seeds, figures] : wanted_->figures)
-        if (!trial_.figures.contains(seeds))
+        if (!measured_.contains(seeds))
           all.push_back(fmt::format(
               "the figures of {0} seeds were outdated and are removed; record them with --update --seeds {0}", seeds));
       return all;
@@ -230,6 +286,12 @@ class TrialJudge {
   }
 
   bool is_same_run() const { return wanted_ && wanted_->fingerprint == found_.fingerprint; }
+  /// Whether a figure that the record has is now different. The fingerprint covers neither outcomes nor further seeds.
+  bool has_other_figures() const {
+    return std::ranges::any_of(figures_, [&](const FigureChange& change) {
+      return wanted_->figures.at(compared_seeds_).samples.contains(change.name);
+    });
+  }
   bool has_partial_record() const {
     return compared_seeds_ > 0 &&
            (wanted_->figures.at(compared_seeds_).partial || std::ranges::any_of(figures_, is_unrecorded));
@@ -240,13 +302,7 @@ class TrialJudge {
                        options_.seeds > 1 ? " of " + counted(options_.seeds, "seed") : "");
   }
 
-  /// Requires a passing test. True if a failure that is expected or recorded stands in for the run's warnings.
-  bool has_failure_for_warnings() const {
-    const bool stands_for_stated = trial_.verdict.status == RunStatus::passed && expect_ && expect_->passes == false;
-    return stands_for_stated || trial_.verdict.violation_of(kStrictCheck);
-  }
-
-  /// Names the figures that are worse than the tolerance allows; empty if there are none.
+  /// Names the figures that the tolerance does not accept; empty if there are none.
   std::string excess() const {
     if (!options_.tolerance || lacks_baseline()) return {};
     const double tolerance = *options_.tolerance;
@@ -258,7 +314,7 @@ class TrialJudge {
       is_rare = is_rare && figure.noise.rests_on_few_pairs();
     }
 
-    if (labels.empty()) return {};
+    if (labels.empty()) return possible_regressions(figures_, tolerance, options_.seeds, options_.strict);
     return fmt::format(
         "{} got more than {:g}% worse{}", join_text(labels, ", "), 100 * tolerance,
         is_rare
@@ -269,7 +325,7 @@ class TrialJudge {
   Expectation new_record() const {
     Expectation record = found_;
     record.release = CONCLAVE_VERSION;
-    record.figures = trial_.figures;
+    record.figures = measured_;
     if (is_same_run()) record.figures.insert(wanted_->figures.begin(), wanted_->figures.end());
     return record;
   }
@@ -329,6 +385,9 @@ class TrialJudge {
     return command_line(label, name, scenario_, options_.strict) + seeds_option();
   }
   std::string update_line() const { return suite_line("if this is intended", "test --update"); }
+  std::string acceptance_line() const {
+    return change_.is_regression() || has_unstated_failure() ? advice_line() : update_line();
+  }
   std::string run_line() const { return command_line("reproduce", "run", scenario_, options_.strict); }
 
   const std::filesystem::path& scenario_;
@@ -341,6 +400,7 @@ class TrialJudge {
   const Expectation* const wanted_;  ///< `record_`, or null
   const Expectation found_;
   const VerdictChange change_;
+  const FiguresBySeeds measured_;
   /// the largest number of seeds for which both the record and the trial have figures
   std::uint64_t compared_seeds_ = 0;
   std::vector<FigureChange> figures_;
@@ -350,8 +410,15 @@ class TrialJudge {
 
 TrialJudgement judge_trial(const std::filesystem::path& scenario, const Trial& trial, const Expectations& recorded,
                            const SuiteOptions& options) {
-  if (!trial.failure.empty()) return {trial.failure + command_line("reproduce", "run", scenario, options.strict)};
-  return TrialJudge(scenario, trial, recorded, options).judge();
+  if (options.first_seed) return TrialJudge(scenario, trial, {}, options).judge_fresh_seeds();
+  if (trial.failure.empty()) return TrialJudge(scenario, trial, recorded, options).judge();
+  return {trial.failure + command_line("reproduce", "run", scenario, options.strict) +
+          (trial.runs_differ ? " --twice" : "")};
+}
+
+bool misses_record(const std::filesystem::path& scenario, const Trial& trial, const Expectations& recorded,
+                   const SuiteOptions& options) {
+  return !options.first_seed && TrialJudge(scenario, trial, recorded, options).misses_record();
 }
 
 }  // namespace conclave

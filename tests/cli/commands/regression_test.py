@@ -22,7 +22,7 @@ class Regression(CliTest):
     def setUp(self):
         super().setUp()
         self.write("scenarios/a.yaml", TINY)
-        self.write("scenarios/deep/b.yaml", FAILING)
+        self.write("scenarios/deep/b.yaml", FAILING + "expect: { verdict: fail, because: the bound is short }\n")
         self.write("scenarios/deep/c.yaml", SMALL)
         (self.folder / "tmp").mkdir()
         self.expected_a = self.folder / "scenarios/expected.txt"
@@ -43,9 +43,9 @@ class Expectation(Regression):
         result = self.expect(OK, self.run_tests("--update"))
         self.assertIn("wrote scenarios/expected.txt\nwrote scenarios/deep/expected.txt\n3 passed, 0 failed\n",
                       result.stdout)
-        self.assertRegex(self.expected_a.read_text(), r"\A(#.*\n)+a\.yaml pass [0-9a-f]{32} [0-9a-f]{32}\n\Z")
+        self.assertRegex(self.expected_a.read_text(), r"\A(#.*\n)+\n(# a.*\n)+a\.yaml pass [0-9a-f]{32} [0-9a-f]{32}\n\Z")
         self.assertRegex(self.expected_bc.read_text(),
-                         r"\A(#.*\n)+b\.yaml fail( [0-9a-f]{32}){2}\nc\.yaml pass( [0-9a-f]{32}){2}\n\Z")
+                         r"\A(#.*\n)+\n(# b.*\n)+b\.yaml fail( [0-9a-f]{32}){2}\n\n(# c.*\n)+c\.yaml pass( [0-9a-f]{32}){2}\n\Z")
         result = self.expect(OK, self.run_tests())
         lines = result.stdout.splitlines()
         for line, name, verdict in zip(lines, ["a.yaml", "deep/b.yaml", "deep/c.yaml"], ["pass", "fail", "pass"]):
@@ -69,6 +69,13 @@ class Expectation(Regression):
         nothing = self.expect(CHECK_FAILED, self.run_tests("scenarios/a.yaml", "--against", "./nothing"))
         self.assertIn("the runs cannot be compared: No such file", nothing.stdout)
 
+    def test_with_python_code_points_to_a_second_work_tree(self):
+        self.write("scenarios/own.py", "")
+        self.update()
+        self.write("scenarios/a.yaml", TINY.replace("500us", "510us") + "python: [own.py]\n")
+        result = self.expect(CHECK_FAILED, self.run_tests("scenarios/a.yaml"))
+        self.assertIn("conclave diff EARLIER scenarios/a.yaml", result.stdout)
+
     def test_of_what_others_include_only_if_it_has_agents(self):
         self.write("scenarios/base.yaml", "platform: { star: { latency: 1ms } }\n")
         self.write("scenarios/d.yaml", "include: base.yaml\n" + TINY)
@@ -76,6 +83,12 @@ class Expectation(Regression):
         self.assertIn("5 passed, 0 failed", self.expect(OK, self.run_tests("--update")).stdout)
         self.assertNotIn("base.yaml", self.expected_a.read_text())
         self.expect(OK, self.run_tests(".", cwd=self.folder / "scenarios"))
+
+    def test_not_of_a_part_that_only_a_sweep_includes(self):
+        self.write("scenarios/deep/wan.yaml", "platform: { star: { latency: 40ms } }\n")
+        self.expect(CHECK_FAILED, self.run_tests("--update"))
+        self.write("scenarios/study.yaml", "scenario: deep/c.yaml\nparameters: [{ grid: { include: [wan.yaml] } }]\n")
+        self.assertIn("3 passed, 0 failed", self.expect(OK, self.run_tests()).stdout)
 
     def test_second_update_changes_nothing(self):
         self.update()
@@ -85,7 +98,7 @@ class Expectation(Regression):
 
     def test_missing(self):
         result = self.expect(CHECK_FAILED, self.run_tests())
-        self.assertIn("0 passed, 3 failed", result.stdout)
+        self.assertIn("1 passed, 2 failed", result.stdout)  # b.yaml has `expect`
         self.assertIn("scenarios/expected.txt does not mention it", result.stdout)
         self.assertIn("if this is intended: conclave test --update scenarios/a.yaml", result.stdout)
         self.assertFalse(self.expected_a.exists())
@@ -158,6 +171,7 @@ class Expectation(Regression):
             result = self.expect(USAGE, self.run_tests())
             self.assertIn(f"scenarios/deep/expected.txt:{lines + 1}: error: ", result.stderr)
             self.assertIn(message, result.stderr)
+            self.assertIn("`conclave test --update scenarios/deep` repairs", result.stderr)
             self.assertEqual("", result.stdout)
             self.update()
             self.assertEqual(whole, self.expected_bc.read_text())
@@ -183,7 +197,21 @@ class Update(Regression):
         self.update()
         self.expected_bc.write_text(re.sub("[0-9a-f]{32}", ZERO, self.expected_bc.read_text()))
         self.expect(OK, self.run_tests("--update", "scenarios/deep/c.yaml"))
-        self.assertRegex(self.expected_bc.read_text(), f"b.yaml fail {ZERO} {ZERO}\nc.yaml pass (?!{ZERO})")
+        self.assertRegex(self.expected_bc.read_text(), f"(?s)b.yaml fail {ZERO} {ZERO}\n.*\nc.yaml pass (?!{ZERO})")
+
+    def test_of_neighbours_merges_in_git(self):
+        self.update()
+        base = self.expected_bc.read_text()
+        self.write("base", base)
+        for name in ("b", "c"):
+            scenario = self.folder / f"scenarios/deep/{name}.yaml"
+            scenario.write_text(scenario.read_text().replace("500us", "600us"))
+            self.expect(OK, self.run_tests("--update", scenario))
+            self.expected_bc.rename(self.folder / name)
+            self.expected_bc.write_text(base)
+        self.expect(0, subprocess.run(["git", "merge-file", "b", "base", "c"], cwd=self.folder, capture_output=True, text=True))
+        (self.folder / "b").rename(self.expected_bc)
+        self.expect(OK, self.run_tests())
 
     def test_keeps_what_was_known_of_a_scenario_without_result(self):
         self.update()
@@ -263,6 +291,22 @@ class Selection(Regression):
         self.assertIn("1 passed, 0 failed", self.expect(OK, self.run_tests("scenarios/deep/c.yaml")).stdout)
         self.assertIn("1 failed", self.expect(CHECK_FAILED, self.run_tests("scenarios/deep")).stdout)
 
+    def test_by_a_filter_leaves_the_other_records(self):
+        self.update()
+        whole = self.expected_bc.read_text()
+        self.assertIn("1 passed, 0 failed", self.expect(OK, self.run_tests("-k", "deep/c", "scenarios")).stdout)
+        self.assertIn("2 passed, 0 failed", self.expect(OK, self.run_tests("--update", "-k", "a.y", "--filter", "c.y")).stdout)
+        self.assertEqual(whole, self.expected_bc.read_text())
+        self.assertIn("no scenario has `raft` in its path", self.expect(USAGE, self.run_tests("-k", "raft")).stderr)
+
+    def test_ends_at_the_first_failure_on_request(self):
+        self.update()
+        self.assertIn("3 passed, 0 failed\n", self.expect(OK, self.run_tests("-x")).stdout)
+        self.write("scenarios/deep/b.yaml", "broken")
+        self.write("scenarios/deep/c.yaml", ENDLESS)
+        result = self.expect(CHECK_FAILED, self.run_tests("-x"))
+        self.assertIn("1 passed, 1 failed; 1 run without a result; 1 not run", result.stdout)
+
     def test_named_twice_runs_once(self):
         self.update()
         result = self.expect(OK, self.run_tests("scenarios/deep/", "./scenarios/deep", "scenarios/deep/../deep/c.yaml"))
@@ -289,7 +333,7 @@ class Selection(Regression):
         result = self.expect(CHECK_FAILED, self.run_tests("--update"))
         self.assertIn("4 passed, 1 failed", result.stdout)
         self.assertIn("✘ scenarios/broken.yaml", result.stdout)
-        self.assertRegex(self.expected_a.read_text(), r"\A(#.*\n)+a\.yaml pass .*\nd\.yml pass .*\n\Z")
+        self.assertRegex(self.expected_a.read_text(), r"\A(#.*\n|\n)+a\.yaml pass .*\n(#.*\n|\n)+d\.yml pass .*\n\Z")
 
     def test_skips_the_files_of_other_tools_but_no_broken_scenario(self):
         foreign = ["services: { web: { image: x } }\nnetworks: {}\n", "x-base: &base { a: 1 }\r\nservices:\r\n  web: *base\r\n",

@@ -1,4 +1,4 @@
-"""`--twice` compares a run with one in a newly loaded process."""
+"""`--twice`, `test` and `diff` compare a run with one in a newly loaded process."""
 
 import json
 import unittest
@@ -17,6 +17,28 @@ for line in sys.stdin:
         body["id"] = [stack, message["body"]["msg_id"]]
     print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
 """
+# Real addresses are too often alike for a test, so this stands for them. A fork has the same mappings.
+STACK = """\
+import ctypes
+import conclave
+
+ADDRESS = ctypes.c_void_p.in_dll(ctypes.CDLL(None), "__libc_stack_end").value
+"""
+OUTCOME = """
+@conclave.outcome("shop", figures={"profit": "higher"})
+class Shop(conclave.Outcome):
+    def results(self):
+        return {"profit": ADDRESS, "shares": [0.1, 1.0]}
+"""
+AGENT = """
+@conclave.protocol("node")
+class Node(conclave.Agent):
+    def on_start(self):
+        self.set_timer(1, ADDRESS % 999983 / 1e6)
+
+    def on_timer(self, key):
+        pass
+"""
 SAME = "a second run had the same fingerprint"
 
 
@@ -34,6 +56,13 @@ class Twice(CliTest):
         self.write("small.yaml", SMALL.replace("stack: [pbft]", "stack: [pbft], hosts: [nowhere]"))
         self.assertIn("nowhere", self.expect(USAGE, self.conclave("run", "small.yaml", "--twice")).stderr)
 
+    def test_outcomes_are_compared(self):
+        self.write("s.yaml", SMALL + "python: [shop.py]\n")
+        self.write("shop.py", STACK + OUTCOME.replace("ADDRESS", "3"))
+        self.assertEqual(3, self.run_json("s.yaml", "--twice")["outcome"]["shop"]["profit"])
+        self.write("shop.py", STACK + OUTCOME)
+        self.assertIn("outcomes gave other results", self.expect(CHECK_FAILED, self.conclave("run", "s.yaml", "--twice")).stderr)
+
     def test_dependence_on_addresses_is_found(self):
         node = self.write("node", ADDRESS_NODE)
         node.chmod(0o755)
@@ -46,6 +75,27 @@ class Twice(CliTest):
                 self.assertEqual("fail", report["verdict"])
                 self.assertEqual(["deterministic"], [check["name"] for check in report["checks"] if check["verdict"] == "fail"])
         self.expect(OK, self.conclave("report", "out"))
+
+
+class OtherCommands(CliTest):
+    def test_test_and_diff_find_a_dependence_on_addresses(self):
+        self.write("s.yaml", "python: [node.py]\nagents: [{ group: node, stack: [node] }]\nstop_at: 2s\n")
+        self.write("node.py", STACK + AGENT.replace("ADDRESS", "3"))
+        self.expect(OK, self.conclave("test", "--update", "."))
+        self.expect(OK, self.conclave("diff", "s.yaml", "s.yaml"))
+
+        self.write("node.py", STACK + AGENT)
+        for options in ([], ["--update"]):
+            said = self.expect(CHECK_FAILED, self.conclave("test", ".", *options)).stdout
+            self.assertRegex(said, r"(?s)two runs differ.*reproduce: conclave run ./s.yaml --twice")
+        self.assertIn("the runs diverge", self.expect(CHECK_FAILED, self.conclave("diff", "s.yaml", "s.yaml")).stdout)
+
+    def test_a_figure_that_depends_on_addresses_is_no_reason_to_update(self):
+        self.write("s.yaml", SMALL + "python: [shop.py]\n")
+        self.write("shop.py", STACK + OUTCOME.replace("ADDRESS", "3"))
+        self.expect(OK, self.conclave("test", "--update", "."))
+        self.write("shop.py", STACK + OUTCOME.replace("ADDRESS", "ADDRESS % 999983"))
+        self.assertRegex(self.expect(CHECK_FAILED, self.conclave("test", ".")).stdout, r"two runs differ\s+in this process +profit")
 
 
 if __name__ == "__main__":

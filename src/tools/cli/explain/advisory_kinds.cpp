@@ -103,7 +103,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "`declarations`"},
     {"ignored_check", AdvisoryLevels::either, "A condition in Python code cannot fail a check."},
     {"ignored_edition", AdvisoryLevels::note, "The scenario asks for the defaults of an earlier release.", "`edition`"},
-    {"ignored_seed", AdvisoryLevels::either, "A seed that Python code sets does not act as in a real process."},
     {"incomplete_work", AdvisoryLevels::warning,
      "Work failed or is still open, or its system [has stopped serving](checks.md#stopped-service).",
      "`work`, `offered`, `completed`, `failed`, `open`, `stopped_ns`"},
@@ -209,7 +208,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"retry_storm", AdvisoryLevels::note,
      "The [retries of clients](consensus-rules.md#retries-under-load) filled the bottleneck.",
      "`retries`, `share`, `utilisation`, `options`"},
-    {"same_deadline", AdvisoryLevels::note, "A task passed an `await` at which asyncio would have run other tasks."},
     {"saturated", AdvisoryLevels::note, "The backlog kept growing while work was offered.",
      "`work`, `backlog_growth_per_s`, `bottleneck`, `bottleneck_host`, `utilisation`, `first_half_per_s`, "
      "`second_half_per_s`; `options`, `needed_window`"},
