@@ -25,18 +25,22 @@ void declare_timers_of_each(std::initializer_list<std::string_view> components, 
 
 void name_consensus_timers() {
   declare_timers("pbft", timers_in_order({"view_timeout", "resend", "batch_delay", "link", "new_view_assembly",
-                                          "catch_up", "state_transfer", "restart_query"}));
+                                          "catch_up", "state_transfer", "restart_query", "reconnection"}));
   declare_timers("raft", timers_in_order({"election_timeout", "heartbeat", "fsync_interval", "member_change"}));
-  declare_timers("hotstuff", timers_in_order({"timeout", "fetch", "awaited_block", "resend", "state_transfer"}));
-  declare_timers("simplex", timers_in_order({"timeout", "resend", "fetch", "state_transfer", "awaited_parent"}));
-  declare_timers("mysticeti", timers_in_order({"timeout", "round_delay", "fetch_delay", "resend", "state_transfer"}));
+  declare_timers("hotstuff",
+                 timers_in_order({"timeout", "fetch", "awaited_block", "resend", "state_transfer", "reconnection"}));
+  declare_timers("simplex",
+                 timers_in_order({"timeout", "resend", "fetch", "state_transfer", "awaited_parent", "reconnection"}));
+  declare_timers("mysticeti", timers_in_order({"timeout", "round_delay", "fetch_delay", "resend", "state_transfer",
+                                               "reconnection"}));
   declare_timers("tendermint", {{0, "timeout_propose", "timeout"},
                                 {1, "timeout_prevote", "timeout"},
                                 {2, "timeout_precommit", "timeout"},
                                 {3, "gossip"},
                                 {4, "state_transfer"},
                                 {5, "timeout_commit"},
-                                {6, "member_change"}});
+                                {6, "member_change"},
+                                {7, "reconnection"}});
   declare_timers("consensus_client", timers_in_order({"retry"}));
   declare_timers("committed", timers_in_order({"consensus_client.retry"}));
 }

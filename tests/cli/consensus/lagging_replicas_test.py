@@ -1,4 +1,4 @@
-"""A replica that stays behind an idle group is named, and a restarted one catches up."""
+"""A replica that stays behind an idle group is named, and one that restarts or reconnects catches up."""
 
 import unittest
 
@@ -7,6 +7,7 @@ from consensus_support import ConsensusTest
 from support import CHECK_FAILED
 
 CUT_OFF = {"link": "partition", "agents": "replica[3]", "from": "7950ms", "until": "12s"}
+STAYS_CUT_OFF = {"link": "partition", "agents": "replica[3]", "from": "7950ms"}
 
 
 def hundred_requests(protocol, *faults, replica=None, **sections):
@@ -24,16 +25,14 @@ def lag_notes(result):
 
 
 class Note(ConsensusTest):
-    def test_it_names_the_replica_unless_that_catches_up(self):
-        for protocol in PROTOCOLS:
+    def test_it_names_a_replica_that_stays_cut_off(self):
+        for protocol in BYZANTINE:
             with self.subTest(protocol):
-                notes = lag_notes(self.simulate(hundred_requests(protocol, CUT_OFF, strict=True)))
-                self.assertEqual(protocol in BYZANTINE, len(notes))
-                for note in notes:
-                    self.assertRegex(note, r"^replica\[3\] is running .* lacks 20 of 100 executed requests")
+                (note,) = lag_notes(self.simulate(hundred_requests(protocol, STAYS_CUT_OFF, strict=True)))
+                self.assertRegex(note, r"^replica\[3\] is running .* lacks 20 of 100 executed requests")
 
     def test_a_single_missing_request_suffices_if_the_run_has_ended_by_itself(self):
-        (note,) = lag_notes(self.simulate(hundred_requests("pbft", CUT_OFF | {"from": "9850ms"})))
+        (note,) = lag_notes(self.simulate(hundred_requests("pbft", STAYS_CUT_OFF | {"from": "9850ms"})))
         self.assertIn("lacks 1 of 100", note)
 
     def test_it_names_a_follower_that_stays_cut_off(self):
@@ -66,10 +65,10 @@ class Check(ConsensusTest):
                 self.simulate(hundred_requests(protocol, checks=["catch_up"], stop_at="20s"))
 
     def test_missing_requests_fail_it(self):
-        self.simulate(hundred_requests("hotstuff", CUT_OFF, checks=["catch_up"]), code=CHECK_FAILED)
+        self.simulate(hundred_requests("hotstuff", STAYS_CUT_OFF, checks=["catch_up"]), code=CHECK_FAILED)
 
     def test_an_idle_group_fails_it_before_the_bound_is_over(self):
-        self.simulate(hundred_requests("pbft", CUT_OFF, checks=["catch_up"], stop_at="20s"), code=CHECK_FAILED)
+        self.simulate(hundred_requests("pbft", STAYS_CUT_OFF, checks=["catch_up"], stop_at="20s"), code=CHECK_FAILED)
 
     def test_a_busy_group_passes_it_before_the_bound_is_over(self):
         self.simulate(hundred_requests("pbft", CUT_OFF, checks=["catch_up"], stop_at="9s"))
@@ -103,7 +102,7 @@ class Check(ConsensusTest):
         for protocol in PROTOCOLS:
             with self.subTest(protocol):
                 self.simulate(hundred_requests(protocol, kill, checks=["catch_up"]))
-        self.assert_behind(hundred_requests("pbft", kill, CUT_OFF, checks=["catch_up"]), "replica[3]")
+        self.assert_behind(hundred_requests("pbft", kill, STAYS_CUT_OFF, checks=["catch_up"]), "replica[3]")
 
     def test_restarts_do_not_excuse_a_long_lag(self):
         for restarts in ({"behaviour": "crash_recover", "at": "19s", "lasts": "10ms"},
@@ -129,6 +128,32 @@ class Check(ConsensusTest):
         for within in "1s", "15s":
             self.assert_behind(transfer_of_16_s(within), "replica[3]")
         self.simulate(transfer_of_16_s("20s"))
+
+
+class Reconnection(ConsensusTest):
+    def assert_caught_up(self, protocol, *faults, **sections):
+        self.assertEqual([], lag_notes(self.simulate(hundred_requests(protocol, *faults, **sections))))
+
+    def test_a_replica_catches_up_with_an_idle_group(self):
+        """The second cut begins while the replica votes on a request."""
+        for protocol in PROTOCOLS:
+            for start in "7950ms", "8001500us":
+                with self.subTest(protocol, start=start):
+                    self.assert_caught_up(protocol, CUT_OFF | {"from": start})
+
+    def test_any_cut_that_ends_counts(self):
+        self.assert_caught_up("pbft", CUT_OFF | {"link": "loss", "probability": "100%"})
+        self.assert_caught_up("pbft", outages=[{"link": "host-3.link", "at": "7950ms", "until": "12s"}])
+
+    def test_a_restart_during_the_cut_does_not_hide_its_end(self):
+        for protocol in BYZANTINE:
+            for state in "kept", "lost":
+                with self.subTest(protocol, state=state):
+                    self.assert_caught_up(protocol, CUT_OFF | {"until": "40s"}, restart(at="9s", until="11s", state=state))
+
+    def test_only_the_replica_that_was_cut_off_asks(self):
+        result = self.simulate(hundred_requests("pbft", CUT_OFF | {"from": "9750ms"}))
+        self.assertEqual(3, result["sent"]["status"])
 
 
 class PbftRestart(ConsensusTest):

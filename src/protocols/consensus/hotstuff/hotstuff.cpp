@@ -96,6 +96,7 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
   match(
       input,
       [&](const Start&) {
+        reconnection_.await_next(view, out);
         if (restarts_from_disk(view)) recover(view, out);
         announce_view(view, out);
         if (view.now > kStartOfRun) rejoin(view, out);
@@ -105,6 +106,7 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
         if (timer.key.name == kFetchTimer) return ask_next(view, out);
         if (timer.key.name == kResendTimer) return resend(view, out);
         if (timer.key.name == kTransferTimer) return transfer_.on_timer(view, tree_.root().height, out);
+        if (timer.key.name == kReconnectionTimer) return on_reconnection_timer(view, out);
         if (timer.key.name == kAwaitTimer)
           return awaited_ ? fetch(view, awaited_->proposal().name(), awaited_->from(), out) : void();
         timer_running_ = false;
@@ -119,6 +121,7 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
         fetch_.reset();
         awaited_.reset();
         transfer_.restart();
+        reconnection_.await_next(view, out);
         rejoin(view, out);
       });
   do {

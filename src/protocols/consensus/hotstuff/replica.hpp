@@ -25,6 +25,7 @@
 #include "protocols/consensus/persistence.hpp"
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/state_transfer.hpp"
+#include "protocols/consensus/reconnection_watch.hpp"
 #include "protocols/consensus/transport_adaptation.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/events.hpp"
@@ -33,7 +34,7 @@ namespace conclave {
 
 struct HotStuffStoredState;
 
-class HotStuff final : public Protocol {
+class HotStuff final : public Protocol, public ReconnectionListener {
  public:
   using Options = HotStuffOptions;
 
@@ -42,8 +43,9 @@ class HotStuff final : public Protocol {
                     Diagnostics& diagnostics);
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
+  void set_reconnections(std::vector<Time> times) override { reconnection_.set_times(std::move(times)); }
 
-  enum Timer : std::uint32_t { kViewTimer, kFetchTimer, kAwaitTimer, kResendTimer, kTransferTimer };
+  enum Timer : std::uint32_t { kViewTimer, kFetchTimer, kAwaitTimer, kResendTimer, kTransferTimer, kReconnectionTimer };
 
  private:
   /// A block that is being asked for.
@@ -107,6 +109,7 @@ class HotStuff final : public Protocol {
   void resend(const View& view, Outbox& out);
   void on_status(const View& view, AgentId from, const HotStuffStatus& status, Outbox& out);
   void rejoin(const View& view, Outbox& out) const;
+  void on_reconnection_timer(const View& view, Outbox& out);
   void on_rejoin(const View& view, AgentId from, const HotStuffRejoin& rejoin, Outbox& out) const;
 
   // recovery.cpp
@@ -146,6 +149,7 @@ class HotStuff final : public Protocol {
   const std::shared_ptr<const DataContext> context_;
   RetransmitPacing pacing_;
   TransportAdaptation adaptation_;
+  ReconnectionWatch reconnection_{TimerKey{.name = kReconnectionTimer}};
   const Duration round_trip_;  ///< between the two most distant replicas
   const Duration resend_;      ///< time in a view until the first retransmission
 

@@ -58,11 +58,15 @@ void HotStuff::on_status(const View& view, AgentId from, const HotStuffStatus& s
   recent_answers_.note(view, from, proposed_, sent_proposal_.bytes, pacing_);
 }
 
-// A replica that has been down may have missed the last votes before the group became idle. If it leads next, the next
-// request would wait for `resend`.
+// A replica that has been down or cut off may have missed the last votes before the group became idle. If it leads
+// next, the next request would wait for `resend`.
 
 void HotStuff::rejoin(const View& view, Outbox& out) const {
   out.broadcast(view.peers, share(HotStuffRejoin{.view = pacemaker_.view()}));
+}
+
+void HotStuff::on_reconnection_timer(const View& view, Outbox& out) {
+  if (reconnection_.on_timer(view, tree_.root().height, !service_.waiting(), out)) rejoin(view, out);
 }
 
 void HotStuff::on_rejoin(const View& view, AgentId from, const HotStuffRejoin& rejoin, Outbox& out) const {

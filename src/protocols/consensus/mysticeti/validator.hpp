@@ -17,22 +17,24 @@
 #include "protocols/consensus/mysticeti/committer.hpp"
 #include "protocols/consensus/mysticeti/fetcher.hpp"
 #include "protocols/consensus/mysticeti/transactions.hpp"
+#include "protocols/consensus/reconnection_watch.hpp"
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/state_transfer.hpp"
 #include "protocols/consensus/transport_adaptation.hpp"
 
 namespace conclave {
 
-class Mysticeti final : public Protocol {
+class Mysticeti final : public Protocol, public ReconnectionListener {
  public:
   using Options = MysticetiOptions;
-  enum Timer : std::uint32_t { kLeader, kRoundDelay, kFetch, kRetry, kTransfer };
+  enum Timer : std::uint32_t { kLeader, kRoundDelay, kFetch, kRetry, kTransfer, kReconnection };
 
   Mysticeti(const Options& options, const Deployment& deployment);
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics);
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
+  void set_reconnections(std::vector<Time> times) override { reconnection_.set_times(std::move(times)); }
 
  private:
   enum class LeaderWait : std::uint8_t { not_begun, running, expired };
@@ -88,6 +90,7 @@ class Mysticeti final : public Protocol {
   const std::shared_ptr<const DataContext> context_;
   RetransmitPacing pacing_;
   TransportAdaptation adaptation_;
+  ReconnectionWatch reconnection_{TimerKey{.name = kReconnection}};
 
   MysticetiDag dag_;
   MysticetiCommitter committer_;

@@ -23,7 +23,8 @@ enum PbftTimer : std::uint32_t {
   kPbftAssemblyTimer,
   kPbftCatchUpTimer,
   kPbftTransferTimer,
-  kPbftRestartTimer
+  kPbftRestartTimer,
+  kPbftReconnectionTimer
 };
 
 /// This timer runs while a request waits for its execution, or while a quorum waits for a NEW-VIEW.

@@ -18,6 +18,7 @@
 #include "protocols/consensus/announcements.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/persistence.hpp"
+#include "protocols/consensus/reconnection_watch.hpp"
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/simplex/block_fetch.hpp"
 #include "protocols/consensus/simplex/chain.hpp"
@@ -29,7 +30,7 @@
 
 namespace conclave {
 
-class Simplex final : public Protocol, public VerifyingAbsorber {
+class Simplex final : public Protocol, public VerifyingAbsorber, public ReconnectionListener {
  public:
   using Options = SimplexOptions;
 
@@ -38,11 +39,19 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
                     Diagnostics& diagnostics);
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
+  void set_reconnections(std::vector<Time> times) override { reconnection_.set_times(std::move(times)); }
   std::uint32_t tally_of(const Message& message) const override;
   std::size_t absorb(std::span<const Ballot> run) override;
   std::uint32_t verifications(std::uint32_t tally) const override;
 
-  enum Timer : std::uint32_t { kViewTimer, kResendTimer, kFetchTimer, kTransferTimer, kParentTimer };
+  enum Timer : std::uint32_t {
+    kViewTimer,
+    kResendTimer,
+    kFetchTimer,
+    kTransferTimer,
+    kParentTimer,
+    kReconnectionTimer
+  };
 
  private:
   static constexpr std::uint64_t kVoteBytes = 120;
@@ -132,6 +141,7 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   void on_status(const View& view, AgentId from, const SimplexStatus& status, Outbox& out);
   void resend_proposal(const View& view, AgentId to, Outbox& out);
   void rejoin(const View& view, Outbox& out);
+  void on_reconnection_timer(const View& view, Outbox& out);
   AgentId next_peer(const View& view);
 
   // catch_up.cpp
@@ -154,6 +164,7 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   const std::shared_ptr<const DataContext> context_;
   RetransmitPacing pacing_;
   TransportAdaptation adaptation_;
+  ReconnectionWatch reconnection_{TimerKey{.name = kReconnectionTimer}};
   /// The order in which the other replicas are asked, counted from the next rank.
   const PeerRotation rotation_;
   /// The round trip between the two most distant replicas.

@@ -130,4 +130,9 @@ void Simplex::rejoin(const View& view, Outbox& out) {
   out.broadcast(replicas_, share(status()));
 }
 
+void Simplex::on_reconnection_timer(const View& view, Outbox& out) {
+  if (reconnection_.on_timer(view, chain_.root().height, !service_.waiting(), out))
+    out.broadcast(replicas_, share(status()));
+}
+
 }  // namespace conclave

@@ -66,15 +66,21 @@ void Simplex::step(const View& view, const Input& input, Outbox& out) {
   match(
       input,
       [&](const Start&) {
+        reconnection_.await_next(view, out);
         if (restarts_from_disk(view)) recover(view, out);
         out.emit(ViewEntered{.view = view_, .leader = leader(view_)});
         if (view.now > kStartOfRun) rejoin(view, out);
       },
-      [&](const Restarted&) { rejoin(view, out); }, [&](const Message& message) { hear(view, message, out); },
+      [&](const Restarted&) {
+        reconnection_.await_next(view, out);
+        rejoin(view, out);
+      },
+      [&](const Message& message) { hear(view, message, out); },
       [&](const TimerFired& timer) {
         if (timer.key.name == kViewTimer) on_timeout(view, out);
         if (timer.key.name == kResendTimer) resend(view, out);
         if (timer.key.name == kFetchTimer) on_fetch_timer(view, out);
+        if (timer.key.name == kReconnectionTimer) on_reconnection_timer(view, out);
         if (timer.key.name == kParentTimer) parent_overdue_ = true;
         if (timer.key.name == kTransferTimer) transfer_.on_timer(view, chain_.root().height, out);
       },

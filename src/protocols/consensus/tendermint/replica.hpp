@@ -27,13 +27,14 @@
 #include "protocols/consensus/tendermint/persistence.hpp"
 #include "protocols/consensus/tendermint/round.hpp"
 #include "protocols/consensus/tendermint/validators.hpp"
+#include "protocols/consensus/reconnection_watch.hpp"
 #include "protocols/consensus/transport_adaptation.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
 
-class Tendermint final : public Protocol, public VerifyingAbsorber {
+class Tendermint final : public Protocol, public VerifyingAbsorber, public ReconnectionListener {
  public:
   using Options = TendermintOptions;
 
@@ -42,11 +43,12 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
                     Diagnostics& diagnostics);
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
+  void set_reconnections(std::vector<Time> times) override { reconnection_.set_times(std::move(times)); }
   std::uint32_t tally_of(const Message& message) const override;
   std::size_t absorb(std::span<const Ballot> run) override;
   std::uint32_t verifications(std::uint32_t tally) const override { return is_too_late(tally) ? 0 : 1; }
 
-  enum Timer : std::uint32_t { kPropose, kPrevote, kPrecommit, kAsk, kTransfer, kCommitPause, kChange };
+  enum Timer : std::uint32_t { kPropose, kPrevote, kPrecommit, kAsk, kTransfer, kCommitPause, kChange, kReconnection };
 
  private:
   using Step = TendermintRoundState::Step;
@@ -155,6 +157,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   const std::shared_ptr<const DataContext> context_;
   RetransmitPacing pacing_;
   TransportAdaptation adaptation_;
+  ReconnectionWatch reconnection_{TimerKey{.name = kReconnection}};
   const PeerRotation rotation_;  ///< of the other replicas, counted from the next rank
 
   // The paper's variables, line 1. Locks and valid values are of the current height.

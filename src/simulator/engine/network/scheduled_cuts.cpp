@@ -128,20 +128,19 @@ bool is_total_loss(const LinkFault& fault, const Scenario& scenario) {
   return plain && !rule->interrupts() && plain->plainly().value_or(PlainFate()).lost.has_value();
 }
 
-/// The partitions and the total losses.
-std::vector<LinkScope> blocked_links(const Simulation& simulation, const std::vector<std::string>& hosts) {
+}  // namespace
+
+std::vector<LinkScope> blocked_links(const Simulation& simulation, const std::vector<std::string>& hosts,
+                                     const std::vector<std::uint32_t>& placed) {
   std::vector<LinkScope> scopes = simulation.network.link_faults.complete_partitions();
-  const auto placed = std::make_shared<std::vector<std::uint32_t>>();
+  std::shared_ptr<const std::vector<std::uint32_t>> shared;
   for (const LinkFault& fault : simulation.scenario.link_faults) {
     if (!is_total_loss(fault, simulation.scenario)) continue;
-    if (placed->empty())
-      for (const Agent& each : simulation.agents) placed->push_back(each.host);
-    scopes.emplace_back(fault, false, simulation.scenario.roster.size(), hosts, placed);
+    if (!shared) shared = std::make_shared<const std::vector<std::uint32_t>>(placed);
+    scopes.emplace_back(fault, false, simulation.scenario.roster.size(), hosts, shared);
   }
   return scopes;
 }
-
-}  // namespace
 
 void share_link_cuts(Simulation& simulation, const std::vector<std::string>& hosts, FaultRecorder& recorder) {
   if (recorder.records_cuts() || recorder.keeps_schedule()) {
@@ -151,7 +150,10 @@ void share_link_cuts(Simulation& simulation, const std::vector<std::string>& hos
     if (cuts->any()) recorder.set_schedule(cuts);
   }
 
-  std::vector<LinkScope> blocked = blocked_links(simulation, hosts);
+  std::vector<std::uint32_t> placed;
+  placed.reserve(simulation.agents.size());
+  for (const Agent& each : simulation.agents) placed.push_back(each.host);
+  std::vector<LinkScope> blocked = blocked_links(simulation, hosts, placed);
   if (!blocked.empty() || !simulation.topology.outages.links.empty() || has_radio_range(simulation.scenario.roster))
     recorder.connectivity().set_schedule(std::make_shared<const ScheduledCuts>(simulation, std::move(blocked)));
 }

@@ -16,6 +16,7 @@
 #include "core/verifying_absorber.hpp"
 #include "simulator/engine/agents/agent_behaviours.hpp"
 #include "simulator/engine/agents/agent_clocks.hpp"
+#include "simulator/engine/agents/agent_reconnections.hpp"
 #include "simulator/engine/platform/group_links.hpp"
 #include "simulator/engine/platform/placement.hpp"
 #include "simulator/engine/platform/platform.hpp"
@@ -363,11 +364,13 @@ void derive_options(const std::vector<sg::Host*>& hosts, const Placement& placem
   simulation.plan.options = options;
 }
 
-void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed, Simulation& simulation) {
+void add_agents(const HostFacts& facts, const std::vector<std::string>& hosts, const std::vector<std::uint32_t>& placed,
+                Simulation& simulation) {
   const Scenario& scenario = simulation.scenario;
   simulation.agents.keys = std::make_unique<KeyRing>(scenario.crypto.signatures, scenario.seed, scenario.roster.size());
   const AgentBehaviours behaviours(simulation);
   const AgentClocks clocks(simulation);
+  const AgentReconnections reconnections(simulation, hosts, placed);
 
   const Stream draws = Stream(scenario.seed, "agent");
   const CryptoCost cost{scenario.crypto.sign, scenario.crypto.verify};
@@ -389,7 +392,7 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
             plan_of(stack, asked.empty() ? stack.protocol : with_answer(stack.protocol, answer)), scenario, section));
       const Deployment deployment{scenario.roster, group, id, scenario.seed, 0, *simulation.plan.estimate};
       const auto [with_faults, process] = behaviours.plan(deployment, position, section, honest);
-      const auto plan = clocks.plan(id, section, with_faults);
+      const auto plan = reconnections.plan(id, clocks.plan(id, section, with_faults));
       if (process) process->set_height(static_cast<std::uint32_t>(plan->layers.size()));
       note_stack(id, plan, simulation.agents);
       Agent& added = simulation.agents.add({.id = id,
@@ -470,7 +473,7 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
       *lookahead = std::min(*lookahead, simulation->network.tcp->core().lookahead());
   }
   derive_options(hosts, placement, *simulation);
-  add_agents(HostFacts(scenario, profiles, hosts, placed, topology.routes), placed, *simulation);
+  add_agents(HostFacts(scenario, profiles, hosts, placed, topology.routes), names, placed, *simulation);
   if (simulation->network.tcp) simulation->network.tcp->find_horizons();
   return simulation;
 }
@@ -491,7 +494,7 @@ std::unique_ptr<Simulation> rebuild_simulation(const Simulation& built, const Sc
   simulation->network.pair_orders = PairOrders(built.network.pair_orders.size());
   simulation->network.trickles = built.network.trickles || simulation->network.link_faults.cuts();
   if (built.network.tcp) simulation->network.tcp = std::make_shared<TcpNetwork>(*simulation);
-  add_agents(HostFacts(variant, profiles, hosts, placed, simulation->topology.routes), placed, *simulation);
+  add_agents(HostFacts(variant, profiles, hosts, placed, simulation->topology.routes), names, placed, *simulation);
   if (simulation->network.tcp) simulation->network.tcp->find_horizons();
   return simulation;
 }
