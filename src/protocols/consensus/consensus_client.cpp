@@ -72,13 +72,11 @@ class ConsensusClient final : public Protocol {
         [&](const Restarted&) {  // timers went with the host, and answers that came meanwhile
           retries_.on_restart();
           sessions_.on_restart();
+          queued_ = {};
           for (std::uint32_t rank = 0; rank < sessions_.used(); rank++)
             if (sessions_.find(rank)) out.set_timer(retry_of(rank), settings_.retry);
         },
-        [&](const TimerFired& timer) {
-          if (OpenRequest* request = sessions_.find(static_cast<std::uint32_t>(timer.key.id)))
-            on_timeout(view, *request, out);
-        });
+        [&](const TimerFired& timer) { on_timer(view, static_cast<std::uint32_t>(timer.key.id), out); });
     if (const std::uint32_t count = settings_.unpaced ? sessions_.ask_for_requests() : 0)
       out.emit(RequestsWanted{.count = count});
     pacing_.record(view, out);
@@ -141,6 +139,7 @@ class ConsensusClient final : public Protocol {
 
   /// Issues what a session wants as a request that is ordered.
   void order(const View& view, OpenRequest& request, Outbox& out, bool read_only = false) {
+    leave_queue(request.attempt.session, out);
     const Request wanted = request.wanted;
     const ClientRequestPtr message = view.crypto.sign(ClientRequest{.client = view.self,
                                                                     .number = number(view, request),
@@ -184,6 +183,7 @@ class ConsensusClient final : public Protocol {
     for (const std::uint32_t suspended :
          retries_.on_result(view.now, attempt, request.replies.replied.voters(), reply_bytes, sessions_.open()))
       out.set_timer(retry_of(suspended), Duration::zero());
+    leave_queue(attempt.session, out);
     out.cancel_timer(retry_of(attempt.session));
     out.emit(RequestCompleted{.request = request.wanted.number, .result = reply.result});
     sessions_.close(attempt.session);
@@ -207,6 +207,7 @@ class ConsensusClient final : public Protocol {
     const std::uint32_t session = request.attempt.session;
     routing_.on_refused(request.attempt);
     for (const std::uint32_t woken : retries_.on_refused(session)) out.set_timer(retry_of(woken), Duration::zero());
+    leave_queue(session, out);
     out.cancel_timer(retry_of(session));
     out.emit(RefusalAccepted{
         .request = request.wanted.number, .request_digest = refusal.request_digest, .reason = refusal.reason});
@@ -216,6 +217,28 @@ class ConsensusClient final : public Protocol {
 
   // Retrying.
 
+  /// If the oldest of the queued requests waits no longer, the next one takes its place and is examined at once.
+  void on_timer(const View& view, std::uint32_t expired, Outbox& out) {
+    std::optional<std::uint32_t> session = expired;
+    while (session && sessions_.find(*session)) {
+      const std::optional<std::uint32_t> successor = queued_.leave(*session);
+      on_timeout(view, sessions_.at(*session), out);
+      session = successor && queued_.is_oldest(*successor) ? successor : std::nullopt;
+    }
+  }
+
+  void join_queue(const RequestAttempt& attempt, Duration wait, Outbox& out) {
+    const auto relieved = queued_.join(retries_.line_of(attempt), attempt.sent_at, attempt.session);
+    if (relieved == attempt.session) return;
+    if (relieved) out.cancel_timer(retry_of(*relieved));
+    out.set_timer(retry_of(attempt.session), wait);
+  }
+
+  /// The replicas have answered, so the successor sees a stall after `retry` at the earliest.
+  void leave_queue(std::uint32_t session, Outbox& out) {
+    if (const auto successor = queued_.leave(session)) out.set_timer(retry_of(*successor), settings_.retry);
+  }
+
   void on_timeout(const View& view, OpenRequest& request, Outbox& out) {
     if (request.is_query && settings_.quorum_reads) return order(view, request, out);
     retries_.set_hinted_rate(hints_.rate(view.now), request.attempt.bytes);
@@ -223,6 +246,7 @@ class ConsensusClient final : public Protocol {
     const RetryDecision decision = retries_.on_timeout(view.now, request.attempt, position, sessions_.open());
     switch (decision.action) {
       case RetryDecision::Action::wait: return out.set_timer(retry_of(decision.session), decision.until - view.now);
+      case RetryDecision::Action::queue: return join_queue(request.attempt, decision.until - view.now, out);
       case RetryDecision::Action::redirect: request.attempt.note_retry(view.now); return send_first(view, request, out);
       case RetryDecision::Action::resend: return resend(view, sessions_.at(decision.session), out);
       case RetryDecision::Action::suspend: return;
@@ -249,6 +273,7 @@ class ConsensusClient final : public Protocol {
   RequestRouting routing_;
   CongestionHints hints_;
   RetryPolicy retries_;
+  QueuedRequests queued_;
   RetransmitPacing pacing_;
   const std::optional<ProposalList> proposals_;
   const std::unique_ptr<RefusalVotes> refusals_;

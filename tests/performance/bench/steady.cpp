@@ -44,6 +44,16 @@ Row length_row(std::string_view title, const std::string& scenario, const Change
                     {grows_at_most(1, 1.4, "× the memory", &Measurement::peak_mib)}, 1);
 }
 
+/// The backlog grows throughout the run, and must not make a message more expensive.
+Row overload_row() {
+  Target per_message = times_the_time(1, 1.5);
+  per_message.unit = "× per message";
+  return steady_row("overload: Raft under overload for 100 s",
+                    {steady_case("conclave", "overload", {}),
+                     steady_case("for 10 s", "overload", {"agents.client.workload.duration=10s"})},
+                    {per_message}, 3);
+}
+
 }  // namespace
 
 std::vector<Row> steady_rows() {
@@ -55,6 +65,7 @@ std::vector<Row> steady_rows() {
           message_cost_row("pbft_modelled: the same with modelled signatures", "steady_consensus", {}),
           auction,
           message_cost_row("delivery: `exactly_once, fifo` among 100 peers", "steady_delivery", {}),
+          overload_row(),
           length_row("long_pbft: PBFT", "steady_consensus", {}, more_requests),
           length_row("long_raft: Raft", "steady_consensus", {"agents.replica.stack=[raft]"}, more_requests),
           length_row("long_auction: auctions", "steady_auction", {}, {"agents.auctioneer.workload.requests=10000"}),

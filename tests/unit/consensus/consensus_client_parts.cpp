@@ -62,18 +62,18 @@ std::vector<RetryRow> retry_rows() {
   return {
       {"1: twice the last latency", costly, result(0ms, 300ms), RetryAction::wait, 1600ms},
       {"1: not if retries are cheap", kProbingClient, result(0ms, 300ms), RetryAction::resend},
-      {"2: earlier requests complete", kProbingClient, result(990ms, 1050ms), RetryAction::wait, 1150ms},
-      {"2: any client with a backlog", backlog, result(990ms, 1050ms), RetryAction::wait, 1150ms},
+      {"2: earlier requests complete", kProbingClient, result(990ms, 1050ms), RetryAction::queue, 1150ms},
+      {"2: any client with a backlog", backlog, result(990ms, 1050ms), RetryAction::queue, 1150ms},
       {"2: its own queue moves",
        choosing,
        result(1010ms, 1050ms),
-       RetryAction::wait,
+       RetryAction::queue,
        1150ms,
        {.in_moving_queue = true}},
       {"2: a large request, while an older one completes",
        backlog,
        earlier_and_later_results,
-       RetryAction::wait,
+       RetryAction::queue,
        1150ms,
        {},
        5000},
@@ -121,6 +121,22 @@ TEST_CASE("the retry policy applies the first rule that fits") {
     CHECK((decision.until == Time(row.until)));
     CHECK(decision.session == 0);
   }
+}
+
+TEST_CASE("only the oldest queued request of each line has a timer") {
+  QueuedRequests queued;
+  CHECK(!queued.join({}, Time(2s), 0));
+  CHECK(queued.join({}, Time(3s), 1) == 1U);
+  CHECK(queued.join({}, Time(1s), 2) == 0U);
+  CHECK(!queued.join({.replica = 1}, Time(4s), 3));
+  CHECK_THROWS_AS(queued.join({}, Time(5s), 3), std::logic_error);
+
+  CHECK(!queued.leave(0));
+  CHECK(!queued.is_oldest(1));
+  CHECK(queued.leave(2) == 1U);
+  CHECK(queued.is_oldest(1));
+  CHECK(!queued.leave(2));
+  CHECK(!queued.leave(1));
 }
 
 TEST_CASE("suspended sessions take turns as the probe, until a result, a refusal or a restart") {

@@ -44,8 +44,7 @@ RetryDecision RetryPolicy::on_timeout(Time now, const RequestAttempt& attempt, C
     storm_.on_overdue(now, now - attempt.issued_at, std::max<std::uint64_t>(settings_.sessions, open),
                       completed_at_.has_value());
 
-  if (const std::optional<Time> until = queued_until(now, attempt, position, open))
-    return {Action::wait, attempt.session, *until};
+  if (const std::optional<RetryDecision> postponed = postpone(now, attempt, position, open)) return *postponed;
 
   const bool probes = settings_.probes() || has_backlog(open), is_first = attempt.retries == 0;
   // To broadcast all large requests that an outage has lost would congest a leader that answers again.
@@ -63,16 +62,17 @@ RetryDecision RetryPolicy::on_timeout(Time now, const RequestAttempt& attempt, C
 /// Replicas serve requests in order. So one that nothing has overtaken is queued, as long as earlier ones complete.
 /// A client with few requests cannot see the queue move, so it judges by the latency of its last result. So does any
 /// client whose retries have congested the replicas.
-std::optional<Time> RetryPolicy::queued_until(Time now, const RequestAttempt& attempt, CopyPosition position,
-                                              std::size_t open) const {
+std::optional<RetryDecision> RetryPolicy::postpone(Time now, const RequestAttempt& attempt, CopyPosition position,
+                                                   std::size_t open) const {
   const bool may_be_queued = !position.at_former_leader && !is_overtaken(attempt, open);
   const Duration age = now - attempt.sent_at;
   const Duration patience = std::max(
       {extends(open) ? backoff_.patience() : Duration::zero(), storm_.patience(age), hinted_patience(age, open)});
 
-  if (may_be_queued && patience > std::max(settings_.retry, age)) return attempt.sent_at + patience;
+  if (may_be_queued && patience > std::max(settings_.retry, age))
+    return RetryDecision{RetryDecision::Action::wait, attempt.session, attempt.sent_at + patience};
   if (extends(open) && !is_stalled(now) && (may_be_queued || position.in_moving_queue))
-    return *completed_at_ + settings_.retry;
+    return RetryDecision{RetryDecision::Action::queue, attempt.session, *completed_at_ + settings_.retry};
   return std::nullopt;
 }
 

@@ -2,7 +2,7 @@
 //
 //   1. Wait while the copy may be queued, as judged by the last latency (RetryBackoff), by the signs of a storm
 //      (RetryStormGuard), or by the rate that congested replicas have reported.
-//   2. Wait while earlier requests complete and no later one has, if the client extends its retries.
+//   2. Queue while earlier requests complete and no later one has, if the client extends its retries (QueuedRequests).
 //   3. Redirect a request that only a former leader has to the new leader, if the client probes.
 //   4. Redirect a large request of a backlog that an outage has lost, if the leader answers again.
 //   5. Resend if the client does not probe, if the request is probably lost, or if its replica is suspect.
@@ -25,6 +25,7 @@
 #include "core/quorum.hpp"
 #include "core/time.hpp"
 #include "protocols/consensus/client/options.hpp"
+#include "protocols/consensus/client/queued_requests.hpp"
 #include "protocols/consensus/client/request_attempt.hpp"
 #include "protocols/consensus/client/retry_backoff.hpp"
 #include "protocols/consensus/client/retry_storm.hpp"
@@ -70,11 +71,11 @@ struct RetrySettings {
 };
 
 struct RetryDecision {
-  enum class Action : std::uint8_t { wait, redirect, resend, suspend };
+  enum class Action : std::uint8_t { wait, queue, redirect, resend, suspend };
   Action action;
   /// The session that acts. It differs from the overdue one if that has passed on the role of the probe.
   std::uint32_t session = 0;
-  /// The end of a wait.
+  /// The end of a wait, or the time at which the oldest queued request must be examined again.
   Time until{};
 };
 
@@ -102,6 +103,10 @@ class RetryPolicy {
   /// The caller sets the timers of all open sessions again.
   void on_restart();
 
+  /// Returns the line in which a request waits after the decision `queue`.
+  RequestLine line_of(const RequestAttempt& attempt) const {
+    return {.replica = attempt.chosen, .is_first_try = attempt.retries == 0, .is_large = is_large(attempt)};
+  }
   /// True if no request has completed within `retry`.
   bool is_stalled(Time now) const { return !completed_at_ || now - *completed_at_ >= settings_.retry; }
   /// False if the requests at other replicas have fared no better than this overdue one. To avoid a replica for a
@@ -124,8 +129,8 @@ class RetryPolicy {
   bool chooses_replicas() const { return settings_.ask == Asked::nearest || settings_.ask == Asked::spread; }
   bool is_large(const RequestAttempt& attempt) const;
   bool is_overtaken(const RequestAttempt& attempt, std::size_t open) const;
-  std::optional<Time> queued_until(Time now, const RequestAttempt& attempt, CopyPosition position,
-                                   std::size_t open) const;
+  std::optional<RetryDecision> postpone(Time now, const RequestAttempt& attempt, CopyPosition position,
+                                        std::size_t open) const;
   Duration hinted_patience(Duration age, std::size_t open) const;
   RetryDecision take_turn_as_probe(std::uint32_t session);
   void update_first_tries(Time now, const RequestAttempt& completed, std::size_t open);
