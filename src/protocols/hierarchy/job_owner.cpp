@@ -28,6 +28,7 @@
 #include "protocols/hierarchy/election_messages.hpp"
 #include "protocols/hierarchy/job_advice.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
+#include "protocols/hierarchy/offer_turns.hpp"
 #include "protocols/hierarchy/job_checks.hpp"
 #include "protocols/hierarchy/job_replay.hpp"
 #include "protocols/hierarchy/job_script.hpp"
@@ -164,18 +165,20 @@ class JobOwner final : public Protocol {
   void step(const View& view, const Input& input, Outbox& out) override {
     match(
         input, [&](const Request& wanted) { submit(view, wanted.number, out); },
-        [&](const TimerFired& timer) { timer.key.name == kStop ? stop(timer.key.id, out) : offer(timer.key.id, out); },
+        [&](const TimerFired& timer) { timer.key.name == kStop ? stop(timer.key.id, out) : repeat(timer.key.id, out); },
         [&](const Message& message) {
           if (const auto* report = message.body->as<HierarchyReport>()) hear(view, message.from, *report, out);
           if (const auto* query = message.body->as<HierarchyJobQuery>()) answer(view, message.from, *query, out);
           if (const auto* claim = message.body->as<BudgetClaim>()) budgets_.on_claim(message.from, *claim, out);
         },
         [&](const Restarted&) {
+          turns_ = {};
           for (const auto& [id, job] : open_) offer(id, out);
           for (const std::uint64_t id : cancelling_) offer(id, out);
           for (const auto& [id, planned] : stops_)
             out.set_timer({.name = kStop, .id = id}, std::max(Duration(), planned.at - view.now));
         });
+    while (const std::optional<std::uint64_t> id = turns_.next_turn()) offer(*id, out);
   }
 
  private:
@@ -244,6 +247,11 @@ class JobOwner final : public Protocol {
     out.cancel_timer({.name = kOffer, .id = id});
     if (stops_.erase(id) > 0) out.cancel_timer({.name = kStop, .id = id});
     open_.erase(id);
+    turns_.on_end(id);
+  }
+
+  void repeat(std::uint64_t id, Outbox& out) {
+    if ((open_.contains(id) || cancelling_.contains(id)) && turns_.on_timeout(id)) offer(id, out);
   }
 
   /// Sends the job, or its cancellation, until a report arrives.
@@ -259,6 +267,7 @@ class JobOwner final : public Protocol {
   void answer(const View& view, AgentId from, const HierarchyJobQuery& query, Outbox& out) {
     if (std::ranges::find(electors_, from) == electors_.end()) return;
     if (query.epoch.term < known_.term) return refuse_term(view, from, out);
+    if (query.epoch.term > known_.term) turns_.on_new_root();
     known_ = std::max(known_, query.epoch);
     refusing_since_ = kNever;
     HierarchyOpenJobs jobs;
@@ -286,9 +295,13 @@ class JobOwner final : public Protocol {
       return out.emit(StaleRefused{
           .sender = from, .sent = report.epoch, .known = known_, .message = std::string(HierarchyReport::kName)});
     }
+    if (report.epoch.term > known_.term) turns_.on_new_root();
     known_ = report.epoch;
     refusing_since_ = kNever;
-    if (cancelling_.erase(report.job) > 0) out.cancel_timer({.name = kOffer, .id = report.job});
+    if (cancelling_.erase(report.job) > 0) {
+      out.cancel_timer({.name = kOffer, .id = report.job});
+      turns_.on_end(report.job);
+    }
     const auto job = open_.find(report.job);
     if (job == open_.end()) return;
     if (report.refused)
@@ -336,6 +349,7 @@ class JobOwner final : public Protocol {
   std::map<std::uint64_t, PlannedStop> stops_;  ///< of open jobs
   std::set<std::uint64_t> cancelling_;          ///< stopped jobs that no root has confirmed
   std::uint64_t latest_ = 0;                    ///< the last job that it has submitted
+  OfferTurns turns_;
   Epoch known_;
   BudgetKeeper budgets_;          ///< of its jobs, if their calls go to several providers
   Time refusing_since_ = kNever;  ///< earlier terms, without a message from the root of the known one
