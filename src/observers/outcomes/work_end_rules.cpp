@@ -53,6 +53,15 @@ bool add_task_end_rules() {
     if (left.auctioneer != kNobody || !left.executed) return WorkEndMark{};
     return WorkEndMark{.kind = kBundleWork, .number = left.task, .peer = worker};
   });
+
+  // A job's id has its owner in the upper half. The owner's acceptance ends the tasks that no honest root has settled.
+  add_work_end_rule<TaskSettled>([](AgentId, const TaskSettled& settled) {
+    const AgentId owner{static_cast<std::uint32_t>(settled.job >> 32)};
+    return WorkEndMark{"job_tasks", owner, settled.job & UINT32_MAX, settled.worker};
+  });
+  add_work_end_rule<JobAccepted>([](AgentId owner, const JobAccepted& accepted) {
+    return WorkEndMark{"job_tasks", owner, accepted.job & UINT32_MAX, kNobody};
+  });
   return add_work_end_rule<JobAccepted>([](AgentId owner, const JobAccepted& accepted) {
     return WorkEndMark{.kind = kJobsWork, .owner = owner, .number = accepted.job & UINT32_MAX};
   });

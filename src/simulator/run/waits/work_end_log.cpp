@@ -13,12 +13,6 @@ namespace {
   return std::tie(a.owner, a.number, a.peer) < std::tie(b.owner, b.number, b.peer);
 }
 
-const WorkEndRule* work_end_rule_for(const RecordType& kind) {
-  for (const WorkEndRule& rule : work_end_rules())
-    if (rule.tag == kind.tag) return &rule;
-  return nullptr;
-}
-
 }  // namespace
 
 void WorkEnds::close() {
@@ -31,10 +25,15 @@ void WorkEnds::close() {
 }
 
 const WorkEnds::End* WorkEnds::find(const WorkUnit& unit) const {
+  const End* found = find_with_peer(unit, has_peer_ ? unit.peer : kNobody);
+  return found || !has_peer_ ? found : find_with_peer(unit, kNobody);
+}
+
+const WorkEnds::End* WorkEnds::find_with_peer(const WorkUnit& unit, AgentId peer) const {
   const End wanted{.time = unit.ended,
                    .number = has_number_ ? unit.number : 0,
                    .owner = has_owner_ ? unit.owner : kNobody,
-                   .peer = has_peer_ ? unit.peer : kNobody,
+                   .peer = peer,
                    .emitter = kNobody,
                    .event = 0};
   const auto found = std::lower_bound(ends_.begin(), ends_.end(), wanted,
@@ -43,12 +42,16 @@ const WorkEnds::End* WorkEnds::find(const WorkUnit& unit) const {
 }
 
 bool WorkEndLog::reads_record(const RecordType& kind) {
-  return work_end_rule_for(kind) != nullptr;
+  return std::ranges::count(work_end_rules(), kind.tag, &WorkEndRule::tag) > 0;
 }
 
 void WorkEndLog::observe(const Event& event) {
-  const WorkEndRule* rule = work_end_rule_for(*event.record->type);
-  const WorkEndMark mark = rule ? rule->mark(event) : WorkEndMark();
+  const std::uint32_t tag = event.record->type->tag;
+  for (const WorkEndRule& rule : work_end_rules())
+    if (rule.tag == tag) add(event, rule.mark(event));
+}
+
+void WorkEndLog::add(const Event& event, const WorkEndMark& mark) {
   if (mark.kind.empty()) return;
 
   auto kind = kinds_.find(mark.kind);

@@ -14,6 +14,8 @@
 
 namespace conclave {
 
+struct WorkEndMark;
+
 /// The events of one kind of work.
 class WorkEnds {
  public:
@@ -34,10 +36,13 @@ class WorkEnds {
   void add(const End& end) { ends_.push_back(end); }
   /// Prepares find() after the last event.
   void close();
-  /// Returns the first event that names the unit at the time of its end, or null.
+  /// Returns the first event that names the unit at the time of its end, or null. An event whose peer is kNobody
+  /// ends the units of all peers.
   const End* find(const WorkUnit& unit) const;
 
  private:
+  const End* find_with_peer(const WorkUnit& unit, AgentId peer) const;
+
   bool has_owner_;
   bool has_number_;
   bool has_peer_;
@@ -56,6 +61,8 @@ class WorkEndLog {
  private:
   /// A run counts fewer kinds of work, so further ones need no events.
   static constexpr std::size_t kKindsMax = 256;
+
+  void add(const Event& event, const WorkEndMark& mark);
 
   std::map<std::string, WorkEnds, std::less<>> kinds_;
 };
