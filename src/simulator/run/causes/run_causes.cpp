@@ -160,6 +160,30 @@ void add_outcome_causes(const ExplainingOutcomes& outcomes, bool is_late, const 
     if (!bystanders.contains(cause)) causes.push_back(cause);
 }
 
+/// Leaders that keep changing are only a symptom, but TCP explains it if lost segments hold messages beyond the
+/// timeout. After a lost quorum, TCP waits for the cut, and no timeout would have helped.
+void add_timeouts_below_tcp_waits(const RunFacts& facts, const Metrics& metrics, RunCauses& causes) {
+  const auto is_lost_quorum = [](const RunCause& cause) { return cause.kind <= RunCause::quorum_gap; };
+  if (!metrics.tcp || metrics.tcp->repair_wait_us == 0 || std::ranges::any_of(causes, is_lost_quorum)) return;
+  const TcpMetrics& tcp = *metrics.tcp;
+  const Duration held = tcp.mean(tcp.window_wait_us + tcp.buffer_wait_us + tcp.repair_wait_us);
+
+  for (const Group& group : facts.roster.groups()) {
+    const std::string_view option = traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout;
+    const auto is_symptom = [&](const RunCause& cause) {
+      return cause.kind == RunCause::symptom && std::ranges::count(cause.options, option, &CauseOption::name) > 0;
+    };
+    if (std::ranges::none_of(causes, is_symptom)) continue;
+
+    const auto timeout = option_in<Duration>(facts.estimate.options(group.name, group.protocol), option);
+    if (!timeout || held <= *timeout) continue;
+    causes.push_back({fmt::format("TCP held messages for {} on average, but `{}` gives up a leader after {}",
+                                  rounded(held), group.name, rounded(*timeout)),
+                      RunCause::setting,
+                      {CauseOption(option)}});
+  }
+}
+
 bool is_stop_at(const CauseOption& option) {
   return option.name == "stop_at";
 }
@@ -249,6 +273,7 @@ RunCauses find_run_causes(const RunFacts& facts, const RunEvidence& evidence, co
 
   add_causes(losses_in_downtime(ledger), may_be_late ? RunCause::circumstance : RunCause::reason, causes);
   add_outcome_causes(outcomes, is_late, run, causes);
+  add_timeouts_below_tcp_waits(facts, result.metrics, causes);
   const bool has_all_paths = !undone.is_incomplete() && ledger.waits() && ledger.waits()->paths;
   for (std::string& period : faults.causes(result.end.at, run.scenario.faults, result.leaders_found, has_all_paths))
     causes.push_back({.text = std::move(period), .kind = RunCause::circumstance, .fault = RunCause::Fault::of_agents});
