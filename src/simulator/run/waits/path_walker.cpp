@@ -77,9 +77,7 @@ void PathWalker::walk(const EndedUnit& unit, std::vector<PathSegment>& segments)
       }
       case LoggedStep::Input::request: cutter.take_rest(WaitPart::later_work); break;
       case LoggedStep::Input::boot:
-      case LoggedStep::Input::host:
-        cutter.take_rest(WaitPart::stopped, stop_at(id.agent, step.arrived - Duration(1)));
-        break;
+      case LoggedStep::Input::host: add_stop(id, origin.parent, cutter); break;
     }
     id = origin.parent;
   }
@@ -154,11 +152,37 @@ void PathWalker::add_timer(StepId id, const StepGraph::Origin& origin, Cutter& c
   cutter.take_rest(WaitPart::link);
 }
 
-Circumstance PathWalker::stop_at(AgentId agent, Time time) const {
-  if (is_impaired_[index(agent)] == 0) return {};
+/// Covers the time from an agent's last step before a stop to a step that follows the stop.
+void PathWalker::add_stop(StepId id, StepId previous, Cutter& cutter) const {
+  const Time arrived = graph_[id].arrived;
+  const Downtime* downtime = downtime_at(id.agent, arrived - Duration(1));
+  if (!downtime) downtime = downtime_at(id.agent, arrived);
+  if (!downtime) return cutter.take_rest(WaitPart::stopped);
+  cutter.take_from(downtime->began, WaitPart::stopped, stop_of(id.agent, *downtime));
+
+  // The agent was up until the stop. It was busy only if that has interrupted the work of its last step.
+  WaitPart part = WaitPart::later_work;
+  if (previous) {
+    const std::vector<LoggedStart>& starts = graph_.log().agents[index(id.agent)].starts;
+    for (auto start = std::ranges::lower_bound(starts, previous.position, {}, &LoggedStart::step);
+         start != starts.end() && start->step == previous.position; ++start) {
+      if (start->kind == LoggedStart::Kind::computation) part = WaitPart::computation;
+      if (start->kind == LoggedStart::Kind::transfer) part = WaitPart::transfer;
+    }
+  }
+  cutter.take_rest(part);
+}
+
+const Downtime* PathWalker::downtime_at(AgentId agent, Time time) const {
+  if (is_impaired_[index(agent)] == 0) return nullptr;
   for (const Downtime& downtime : faults_.downtimes(agent))
-    if (downtime.began <= time && time < downtime.window.until) return stop_of(agent, downtime);
-  return {};
+    if (downtime.began <= time && time < downtime.window.until) return &downtime;
+  return nullptr;
+}
+
+Circumstance PathWalker::stop_at(AgentId agent, Time time) const {
+  const Downtime* downtime = downtime_at(agent, time);
+  return downtime ? stop_of(agent, *downtime) : Circumstance();
 }
 
 Circumstance PathWalker::stop_of(AgentId agent, const Downtime& downtime) const {

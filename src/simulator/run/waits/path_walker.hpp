@@ -32,6 +32,9 @@ class PathWalker {
   void add_time_at_agent(const LoggedStep& step, Cutter& cutter) const;
   void add_message(StepId id, StepId sender, Cutter& cutter);
   void add_timer(StepId id, const StepGraph::Origin& origin, Cutter& cutter);
+  void add_stop(StepId id, StepId previous, Cutter& cutter) const;
+  /// Returns null if the agent was running at this time.
+  const Downtime* downtime_at(AgentId agent, Time time) const;
   Circumstance stop_of(AgentId agent, const Downtime& downtime) const;
   /// Says whether a benign fault of this kind impaired the agent during the window.
   Circumstance impairment_of(AgentId agent, BenignFault kind, TimeWindow during) const;

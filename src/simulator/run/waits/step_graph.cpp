@@ -52,7 +52,8 @@ StepGraph::Origin StepGraph::find_origin(StepId id) {
     return known == kNone ? Origin() : Origin{{AgentId{step.source}, known}};
   }
 
-  if (step.input != LoggedStep::Input::timer && step.input != LoggedStep::Input::work) return {};
+  if (follows_stop(step)) return id.position > 0 ? Origin{{id.agent, id.position - 1}} : Origin();
+  if (step.input == LoggedStep::Input::request) return {};
   if (known == kUnknown) known = find_start(id);
   if (known == kNone) return {};
   const LoggedStart& start = log_.agents[index(id.agent)].starts[known];

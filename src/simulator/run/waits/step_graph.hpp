@@ -1,4 +1,5 @@
-// The parent of each logged step: the step that sent its message, last set its timer, or began its work.
+// The parent of each logged step: the step that sent its message, last set its timer, or began its work. The parent of
+// a restart is its agent's previous step.
 #pragma once
 
 #include <cstdint>
@@ -12,11 +13,16 @@
 
 namespace conclave {
 
+/// True for a start, a restart, and an answer that the host gives for a stopped process.
+inline bool follows_stop(const LoggedStep& step) {
+  return step.input == LoggedStep::Input::boot || step.input == LoggedStep::Input::host;
+}
+
 /// It finds a parent when it is first asked for, because most steps lie on no path.
 class StepGraph {
  public:
   struct Origin {
-    StepId parent;                       ///< A request, a start and a restart have none.
+    StepId parent;                       ///< A request and a start have none.
     const LoggedStart* start = nullptr;  ///< The setting of the timer or the beginning of the work, or null.
   };
 
