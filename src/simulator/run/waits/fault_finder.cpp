@@ -40,6 +40,22 @@ Circumstance FaultFinder::beside(StepId step, Time offered) {
   return offered < searched_from ? near_agent(step.agent, {offered, searched_from}) : Circumstance();
 }
 
+std::vector<AgentId> FaultFinder::unreached_by_attempt(StepId expiry) {
+  if (!std::exchange(is_collected_, true)) collect_losses();
+  const StepId setter = graph_.origin(expiry).parent;
+  const std::span<const MessageLoss> all = losses_in({graph_[setter].done, graph_[expiry].arrived});
+
+  std::vector<AgentId> unreached;
+  for (const MessageLoss& loss : all.first(std::min(all.size(), kExaminedMax))) {
+    if (loss.from != expiry.agent && loss.to != expiry.agent) continue;
+    // The log has only one of several losses in a moment, but a cut stops them all.
+    const Circumstance::What what = loss.circumstance.what;
+    if (what == Circumstance::What::cut || (what == Circumstance::What::lost && descends_from(loss, setter)))
+      unreached.push_back(loss.from == expiry.agent ? loss.to : loss.from);
+  }
+  return unreached;
+}
+
 void FaultFinder::collect_losses() {
   // A message that an outage drops can have come from the host that is off.
   for (MessageLoss loss : log_.losses()) {
@@ -121,7 +137,7 @@ bool FaultFinder::descends_from(const MessageLoss& loss, StepId setter) {
   for (int generation = 0; generation < kGenerationsMax && step && graph_[step].done >= graph_[setter].done;
        generation++) {
     if (step == setter) return true;
-    if (graph_[step].input == LoggedStep::Input::timer) return false;
+    if (graph_[step].input == LoggedStep::Input::timer || follows_stop(graph_[step])) return false;
     step = graph_.origin(step).parent;
   }
   return false;

@@ -29,6 +29,9 @@ class FaultFinder {
 
   /// `step` is the expiry of a timer, or a request for which a unit that was offered at `offered` has waited.
   Circumstance beside(StepId step, Time offered);
+  /// Returns the agents to or from which the network has lost the attempt of this timer. Requires that the step that
+  /// set the timer is known.
+  std::vector<AgentId> unreached_by_attempt(StepId expiry);
 
  private:
   /// Each search examines at most so many losses.

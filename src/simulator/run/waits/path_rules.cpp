@@ -14,8 +14,6 @@ namespace {
 constexpr std::uint64_t kRoutinePercent = 90;
 constexpr std::size_t kRoutineWaitsLeast = 5;
 constexpr std::int64_t kBusyLinkPercent = 90;
-/// The rule `polls` examines at most so many expiries of each timer.
-constexpr std::ptrdiff_t kLongerExpiriesMax = 64;
 
 bool is_hop(const LoggedStep& step) {
   return step.input == LoggedStep::Input::message || step.input == LoggedStep::Input::work;
@@ -60,7 +58,7 @@ UsualPath PathRules::survey(std::span<const EndedUnit> units, std::size_t stride
       if (step.arrived <= unit.offered) break;
 
       const StepGraph::Origin origin = graph_.origin(id);
-      if (step.input == LoggedStep::Input::timer) shortcuts++;
+      if (step.input == LoggedStep::Input::timer || follows_stop(step)) shortcuts++;
       if (step.input == LoggedStep::Input::request) later_work.add(unit, id);
       if (step.input == LoggedStep::Input::timer && origin.start)
         if (const std::uint32_t timer = timers_.role_of(id.agent, *origin.start).timer; timer != kNoTimer)
@@ -108,10 +106,11 @@ bool PathRules::is_tick(std::uint32_t timer, AgentId agent) {
   return repetitions >= kRoutineWaitsLeast && 100 * repetitions >= kRoutinePercent * settings;
 }
 
-void PathRules::apply(const EndedUnit& unit, const UsualPath& usual, std::vector<PathSegment>& segments) {
+void PathRules::apply(const EndedUnit& unit, const UsualPath& usual, LongerTimers& longer_timers,
+                      std::vector<PathSegment>& segments) {
   if (segments.size() > 2 * usual.hops) mark_backlog(usual.hops, segments);
 
-  std::set<AgentId> groups;
+  std::vector<AgentId> groups;
   for (std::size_t i = 0; i < segments.size(); i++) {
     PathSegment& segment = segments[i];
     const bool is_timer = segment.part == WaitPart::timer;
@@ -124,20 +123,32 @@ void PathRules::apply(const EndedUnit& unit, const UsualPath& usual, std::vector
     if (is_timer ? usual.routine_timers.contains(segment.timer) : usual.waits_for_later_work) continue;
 
     if (groups.empty()) groups = groups_on(segments);
-    const Expiry* longer = longer_timer(unit, segment, groups);
-    if (!longer || longer->at < segment.until) segment.beside = faults_.beside(segment.step, unit.offered);
-    if (!longer) continue;
-
-    // The time after the longer timer's expiry stays what it was.
-    const PathSegment renamed{segment.from,  std::min(longer->at, segment.until),       segment.step, WaitPart::timer,
-                              longer->timer, faults_.beside(longer->step, unit.offered)};
-    if (renamed.until == segment.until) {
-      segment = renamed;
+    if (const LongerTimers::Expiry* longer = longer_timers.find(unit, segment, groups)) {
+      i += give_to_timer(unit, *longer, i, segments);
     } else {
-      segment.from = renamed.until;
-      segments.insert(segments.begin() + static_cast<std::ptrdiff_t>(++i), renamed);
+      segment.beside = faults_.beside(segment.step, unit.offered);
     }
   }
+}
+
+std::size_t PathRules::give_to_timer(const EndedUnit& unit, const LongerTimers::Expiry& longer, std::size_t position,
+                                     std::vector<PathSegment>& segments) {
+  PathSegment rest = segments[position];
+  const TimeWindow ran = longer.overlap(rest);
+  segments[position] = {ran.from,        ran.until,    rest.step,
+                        WaitPart::timer, longer.timer, faults_.beside(longer.step, unit.offered)};
+  if (ran.from == rest.from && ran.until == rest.until) return 0;
+
+  // The time before the longer timer's setting and after its expiry stays what it was.
+  const std::size_t count = segments.size();
+  rest.beside = faults_.beside(rest.step, unit.offered);
+  PathSegment before = rest, after = rest;
+  before.until = ran.from;
+  after.from = ran.until;
+  const auto offset = static_cast<std::ptrdiff_t>(position);
+  if (before.from < before.until) segments.insert(segments.begin() + offset + 1, before);
+  if (after.from < after.until) segments.insert(segments.begin() + offset, after);
+  return segments.size() - count;
 }
 
 void PathRules::mark_backlog(std::uint64_t usual_hops, std::span<PathSegment> segments) const {
@@ -162,56 +173,13 @@ bool PathRules::ran_on_busy_link(const PathSegment& segment) {
   return expired.uplink_busy - set.uplink_busy >= (expired.done - set.done) / 100 * kBusyLinkPercent;
 }
 
-std::set<AgentId> PathRules::groups_on(std::span<const PathSegment> segments) const {
-  std::set<AgentId> groups;
-  for (const PathSegment& segment : segments) groups.insert(roster_.group_of(segment.step.agent).agents.first);
-  return groups;
-}
-
-const PathRules::Expiry* PathRules::longer_timer(const EndedUnit& unit, const PathSegment& segment,
-                                                 const std::set<AgentId>& groups) {
-  if (!std::exchange(has_expiries_, true)) collect_expiries();
-
-  const LoggedStart* own = graph_.origin(segment.step).start;
-  const Duration least = own ? 2 * std::min(own->after, kLongestDuration) : Duration::zero();
-  // The timer that covers most of the segment wins, and among those the longest.
-  const auto rank = [&](const Expiry& expiry) { return std::pair(std::min(expiry.at, segment.until), expiry.length); };
-  const Expiry* best = nullptr;
-  for (const Expiries& expiries : expiries_) {
-    if (expiries.longest <= least) continue;
-    const std::vector<Expiry>& all = expiries.by_time;
-
-    // Later work has no length of its own to compare with, so only a timer that ran throughout can replace it.
-    const auto first = std::ranges::lower_bound(all, own ? segment.from + Duration(1) : segment.until, {}, &Expiry::at);
-    for (auto each = first; each != all.end() && each->at <= unit.ended && each - first < kLongerExpiriesMax; ++each) {
-      // An owner that asks again for its result only polls, so its timer takes no time from the agents that serve it.
-      if (own && each->step.agent == unit.owner && segment.step.agent != unit.owner) continue;
-      if (!groups.contains(roster_.group_of(each->step.agent).agents.first)) continue;
-
-      const bool qualifies = each->length > least && each->at - each->length <= segment.from;
-      if (qualifies && (!best || rank(*each) > rank(*best))) best = &*each;
-    }
+std::vector<AgentId> PathRules::groups_on(std::span<const PathSegment> segments) const {
+  std::vector<AgentId> groups;
+  for (const PathSegment& segment : segments) {
+    const AgentId group = roster_.group_of(segment.step.agent).agents.first;
+    if (std::ranges::find(groups, group) == groups.end()) groups.push_back(group);
   }
-  return best;
-}
-
-void PathRules::collect_expiries() {
-  const std::vector<AgentSteps>& agents = graph_.log().agents;
-  for (std::uint32_t each = 0; each < agents.size(); each++)
-    for (std::uint32_t i = 0; i < agents[each].steps.size(); i++) {
-      const LoggedStep& step = agents[each].steps[i];
-      const StepId id{AgentId{each}, i};
-      const LoggedStart* start =
-          step.input == LoggedStep::Input::timer && step.sends ? graph_.origin(id).start : nullptr;
-      const std::uint32_t timer = start ? timers_.role_of(id.agent, *start).timer : kNoTimer;
-      if (timer == kNoTimer) continue;
-
-      if (expiries_.size() <= timer) expiries_.resize(timer + std::size_t{1});
-      expiries_[timer].by_time.push_back({step.arrived, start->after, id, timer});
-      expiries_[timer].longest = std::max(expiries_[timer].longest, start->after);
-    }
-
-  for (Expiries& expiries : expiries_) std::ranges::stable_sort(expiries.by_time, {}, &Expiry::at);
+  return groups;
 }
 
 }  // namespace conclave

@@ -3,9 +3,7 @@
 //   backlog  On a path with over twice the hops of the shortest, travel beyond that many hops is `earlier_work`. The
 //            shortest is one of the paths with the fewest timers, because a timer skips the hops that it waits for.
 //   busy     A timer that set itself again, and ran while its agent's uplink was 90% busy, is `link`.
-//   polls    If a timer over twice as long was running already, and then sent something while the unit was open, the
-//            time up to its expiry is that timer's. Its agent's group must be on the path. A timer of the unit's owner
-//            takes no time from another agent's.
+//   polls    The time in which a timer only waited for a longer one is that timer's (longer_timers.hpp).
 //   blame    A fault that met the timer stands beside it (fault_finder.hpp).
 //
 // The last two leave out the routine waits, such as the delay of a batch, which no fault has caused.
@@ -18,6 +16,7 @@
 
 #include "core/roster.hpp"
 #include "simulator/run/waits/fault_finder.hpp"
+#include "simulator/run/waits/longer_timers.hpp"
 #include "simulator/run/waits/step_graph.hpp"
 #include "simulator/run/waits/timer_catalog.hpp"
 
@@ -39,38 +38,25 @@ class PathRules {
   /// Examines the paths of every `stride`-th unit.
   UsualPath survey(std::span<const EndedUnit> units, std::size_t stride);
   /// `segments` is the unit's plain path, the latest first.
-  void apply(const EndedUnit& unit, const UsualPath& usual, std::vector<PathSegment>& segments);
+  void apply(const EndedUnit& unit, const UsualPath& usual, LongerTimers& longer_timers,
+             std::vector<PathSegment>& segments);
   /// True if the agent hardly ever cancels or postpones this timer, and mostly sets it when it expires.
   bool is_tick(std::uint32_t timer, AgentId agent);
 
  private:
-  /// The expiry of a component's timer, whose step has sent something.
-  struct Expiry {
-    Time at;
-    Duration length;
-    StepId step;
-    std::uint32_t timer;
-  };
-  struct Expiries {
-    std::vector<Expiry> by_time;
-    Duration longest{};
-  };
-
   bool mostly_expires(std::uint32_t timer, AgentId agent);
   void mark_backlog(std::uint64_t usual_hops, std::span<PathSegment> segments) const;
   bool ran_on_busy_link(const PathSegment& segment);
   /// Returns the first agent of each group that has a step on the path.
-  std::set<AgentId> groups_on(std::span<const PathSegment> segments) const;
-  /// Returns null if the rule `polls` finds no timer for the segment in these groups.
-  const Expiry* longer_timer(const EndedUnit& unit, const PathSegment& segment, const std::set<AgentId>& groups);
-  void collect_expiries();
+  std::vector<AgentId> groups_on(std::span<const PathSegment> segments) const;
+  /// Gives the timer its share of the segment at this position. Returns the number of segments that this adds.
+  std::size_t give_to_timer(const EndedUnit& unit, const LongerTimers::Expiry& longer, std::size_t position,
+                            std::vector<PathSegment>& segments);
 
   const Roster& roster_;
   StepGraph& graph_;
   TimerCatalog& timers_;
   FaultFinder& faults_;
-  bool has_expiries_ = false;
-  std::vector<Expiries> expiries_;  ///< The index is the timer.
 };
 
 }  // namespace conclave

@@ -42,7 +42,9 @@ RunPaths::RunPaths(const Scenario& scenario, const RunFacts& facts, const StepLo
 void RunPaths::add_kind(std::string name, const WorkAccount& account, Time end) {
   KindPaths& kind = kinds_.emplace_back(KindPaths{.name = std::move(name), .account = &account});
   const WorkEnds* ends = ends_.of_kind(account.kind().name);
+  OpenPeriods open;
   account.each(end, [&](const WorkUnit& unit) {
+    open.add({unit.offered, unit.ended});
     const bool is_completed = unit.state == WorkState::completed && unit.ended >= unit.offered;
     StepId last;
     if (const WorkEnds::End* event = is_completed && ends ? ends->find(unit) : nullptr) {
@@ -57,6 +59,7 @@ void RunPaths::add_kind(std::string name, const WorkAccount& account, Time end) 
       kind.without_path += unit.count;
     }
   });
+  kind.longer_timers = std::make_unique<LongerTimers>(scenario_.roster, graph_, timers_, faults_, std::move(open));
 
   const std::size_t stride = stride_for(kind.units);
   kind.is_sampled = stride > 1;
@@ -115,7 +118,7 @@ const KindPaths* RunPaths::find(std::string_view kind) const {
 std::vector<PathSegment> RunPaths::path(const KindPaths& kind, const EndedUnit& unit) {
   std::vector<PathSegment> segments;
   walker_.walk(unit, segments);
-  rules_.apply(unit, kind.usual, segments);
+  rules_.apply(unit, kind.usual, *kind.longer_timers, segments);
   std::ranges::reverse(segments);
   return segments;
 }
@@ -132,7 +135,7 @@ WaitBreakdown RunPaths::divide(const KindPaths& kind, std::span<const EndedUnit>
   std::vector<PathSegment> segments;
   for (std::size_t i = first; i < units.size(); i += stride) {
     walker_.walk(units[i], segments);
-    rules_.apply(units[i], kind.usual, segments);
+    rules_.apply(units[i], kind.usual, *kind.longer_timers, segments);
     sums.add_path(segments);
     if (visit) visit(units[i], segments);
   }

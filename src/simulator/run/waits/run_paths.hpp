@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
@@ -26,6 +27,7 @@ struct KindPaths {
   std::vector<EndedUnit> units{};  ///< The completed units that have a path, as the ledger lists them.
   std::uint64_t without_path = 0;  ///< The other counted units, of which nearly all did not complete.
   UsualPath usual{};
+  std::unique_ptr<LongerTimers> longer_timers{};
   bool is_sampled = false;  ///< The paths are too long to walk all of them.
   WaitBreakdown mean{};
   WaitBreakdown median{};   ///< It covers the middle 10% of the units by their latency.

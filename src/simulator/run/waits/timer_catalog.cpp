@@ -95,6 +95,7 @@ TimerCatalog::Role TimerCatalog::find_role(AgentId agent, const LoggedStart& sta
     const bool is_place = label != kNoLabel && name.find(".py:") != name.npos;
     timer.name = is_place ? std::string(name) : fmt::format("{}.{}", component, name);
     timer.value = duration_at_path(options, name);
+    timer.retransmits = name == traits_of(ProtocolKind::kName, component).retry_timer.option;
     if (timer.value) timer.option = fmt::format("agents.{}.{}.{}", group.name, component, name);
   }
   return {.timer = add(std::move(timer))};

@@ -22,6 +22,7 @@ struct KnownTimer {
   std::optional<Duration> value;  ///< The value of that option.
   Duration length{};              ///< The length of the first such timer that was looked up.
   bool is_named = true;           ///< Otherwise `name` has only the number from the timer's key.
+  bool retransmits = false;       ///< The traits of its protocol name it as the timer for retries.
   const Group* group = nullptr;
   std::string component;
 };

@@ -1,0 +1,134 @@
+#include "simulator/run/waits/longer_timers.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace conclave {
+
+namespace {
+
+/// The search for one segment examines at most so many expiries of each timer.
+constexpr std::ptrdiff_t kLongerExpiriesMax = 64;
+
+}  // namespace
+
+TimeWindow LongerTimers::Expiry::overlap(const PathSegment& segment) const {
+  return {std::max(at - length, segment.from), std::min(at, segment.until)};
+}
+
+LongerTimers::LongerTimers(const Roster& roster, StepGraph& graph, TimerCatalog& timers, FaultFinder& faults,
+                           OpenPeriods open)
+    : roster_(roster), graph_(graph), timers_(timers), faults_(faults), open_(std::move(open)) {}
+
+const LongerTimers::Expiry* LongerTimers::find(const EndedUnit& unit, const PathSegment& segment,
+                                               std::span<const AgentId> groups) {
+  if (!std::exchange(has_expiries_, true)) collect_expiries();
+  std::vector<const Expiry*> candidates;
+  add_candidates(segment, unit.ended, candidates);
+
+  // The timer that covers most of the segment wins, and among those the longest.
+  const auto rank = [&](const Expiry& expiry) {
+    const TimeWindow covered = expiry.overlap(segment);
+    return std::pair(covered.until - covered.from, expiry.length);
+  };
+  // An owner that asks again for its result only polls, so its timer takes no time from the agents that serve it.
+  const bool is_of_server = segment.part == WaitPart::timer && segment.step.agent != unit.owner;
+
+  const Expiry* best = nullptr;
+  for (const Expiry* each : candidates) {
+    if (each->at > unit.ended || (is_of_server && each->step.agent == unit.owner)) continue;
+    if (std::ranges::find(groups, each->group) == groups.end()) continue;
+    if (!best || rank(*each) > rank(*best)) best = each;
+  }
+  return best;
+}
+
+void LongerTimers::add_candidates(const PathSegment& segment, Time until, std::vector<const Expiry*>& candidates) {
+  const LoggedStart* own = graph_.origin(segment.step).start;
+  const Duration least = own ? 2 * length_as_poll(segment, *own) : Duration::zero();
+
+  // Later work has no length of its own to compare with, so only a timer that ran throughout can replace it.
+  const Time expired_from = own ? segment.from + Duration(1) : segment.until;
+  const Time set_until = own ? segment.until - Duration(1) : segment.from;
+  for (std::uint32_t timer = 0; timer < expiries_.size(); timer++) {
+    const auto& [all, longest] = expiries_[timer];
+    if (longest <= least || timer == segment.timer) continue;
+
+    const Time last = std::min(until, set_until + longest);
+    const auto first = std::ranges::lower_bound(all, expired_from, {}, &Expiry::at);
+    for (auto each = first; each != all.end() && each->at <= last && each - first < kLongerExpiriesMax; ++each)
+      if (each->length > least && each->at - each->length <= set_until) candidates.push_back(&*each);
+  }
+  if (!own || candidates.empty()) return;
+
+  const std::vector<AgentId> unreached = faults_.unreached_by_attempt(segment.step);
+  std::erase_if(candidates, [&](const Expiry* each) { return std::ranges::count(unreached, each->step.agent) > 0; });
+}
+
+/// A retransmission that has backed off still only polls, so it counts with the value of its option.
+Duration LongerTimers::length_as_poll(const PathSegment& segment, const LoggedStart& start) const {
+  const Duration length = std::min(start.after, kLongestDuration);
+  if (segment.timer == kNoTimer) return length;
+  const KnownTimer& timer = timers_[segment.timer];
+  return timer.retransmits ? std::min(length, timer.value.value_or(length)) : length;
+}
+
+void LongerTimers::collect_expiries() {
+  for (std::uint32_t each = 0; each < graph_.log().agents.size(); each++) {
+    std::vector<Expiry> own = expiries_of(AgentId{each});
+    remove_periodic(AgentId{each}, own);
+    for (const Expiry& expiry : own) {
+      if (expiries_.size() <= expiry.timer) expiries_.resize(expiry.timer + std::size_t{1});
+      expiries_[expiry.timer].by_time.push_back(expiry);
+      expiries_[expiry.timer].longest = std::max(expiries_[expiry.timer].longest, expiry.length);
+    }
+  }
+
+  for (Expiries& expiries : expiries_) std::ranges::stable_sort(expiries.by_time, {}, &Expiry::at);
+}
+
+std::vector<LongerTimers::Expiry> LongerTimers::expiries_of(AgentId agent) {
+  const std::vector<LoggedStep>& steps = graph_.log().agents[index(agent)].steps;
+  std::vector<Expiry> expiries;
+  for (std::uint32_t i = 0; i < steps.size(); i++) {
+    if (steps[i].input != LoggedStep::Input::timer || !steps[i].sends) continue;
+    const StepId id{agent, i};
+    const LoggedStart* start = graph_.origin(id).start;
+    const std::uint32_t timer = start ? timers_.role_of(agent, *start).timer : kNoTimer;
+    if (timer != kNoTimer)
+      expiries.push_back({steps[i].arrived, start->after, id, timer, roster_.group_of(agent).agents.first});
+  }
+  return expiries;
+}
+
+/// A timer is periodic if most of its settings without open work repeat it. An election's timer can set itself again
+/// too, but a leader's messages postpone it far more often.
+void LongerTimers::remove_periodic(AgentId agent, std::vector<Expiry>& expiries) {
+  struct WhileIdle {
+    std::uint64_t repeats = 0;
+    std::uint64_t settings = 0;
+  };
+  std::map<std::uint32_t, WhileIdle> by_timer;
+  for (const Expiry& expiry : expiries) {
+    // A timer of Python code has a new key each time, so the catalog decides whether two are the same.
+    const StepId setter = graph_.origin(expiry.step).parent;
+    if (graph_[setter].input != LoggedStep::Input::timer || open_.covers(expiry.at)) continue;
+    const LoggedStart* previous = graph_.origin(setter).start;
+    if (previous && timers_.role_of(agent, *previous).timer == expiry.timer) by_timer[expiry.timer].repeats++;
+  }
+  if (by_timer.empty()) return;
+
+  for (const LoggedStart& start : graph_.log().agents[index(agent)].starts) {
+    if (start.kind != LoggedStart::Kind::timer || open_.covers(graph_[{agent, start.step}].arrived)) continue;
+    if (const auto known = by_timer.find(timers_.role_of(agent, start).timer); known != by_timer.end())
+      known->second.settings++;
+  }
+
+  std::erase_if(expiries, [&](const Expiry& expiry) {
+    const auto known = by_timer.find(expiry.timer);
+    return known != by_timer.end() && 2 * known->second.repeats > known->second.settings;
+  });
+}
+
+}  // namespace conclave
