@@ -76,8 +76,7 @@ class Retries(CapacityTest):
         for protocol in set(PROTOCOLS) - {"raft"}:
             with self.subTest(protocol):
                 report = self.simulate(cluster(protocol, 50, 12, clients=1, faults=[slow]))
-                for note in notes(report, "costly_timer"):
-                    self.assertNotRegex(note["values"]["option"], "retry|resend|gossip")
+                self.assertEqual([], notes(report, "costly_timer") + notes(report, "long_timer"))
 
 
 class Overload(CapacityTest):

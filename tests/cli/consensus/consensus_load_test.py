@@ -61,6 +61,16 @@ class Load(ConsensusTest):
         self.assertEqual(0, result["consensus"]["highest_view"])
         self.assertEqual(result["consensus"]["requests_offered"], result["sent"]["request"])
 
+    def test_the_timers_of_a_backlog_grow_no_faster_than_its_requests(self):
+        for protocol in "raft", "pbft", "hotstuff":
+            with self.subTest(protocol):
+                def fired(duration):
+                    workload = {"rate": "100/s", "duration": duration, "payload": "8kB"}
+                    content = scenario(protocol, 4, workload, star={"latency": "5ms", "bandwidth": "10Mbps"}, stop_at="200s")
+                    return self.simulate(content)["metrics"]["timers_fired"]
+
+                self.assertLess(fired("20s"), 6 * fired("5s"))
+
     def test_a_primary_that_censors_a_client_under_load_is_replaced(self):
         censor = {"link": "loss", "kinds": ["request"], "senders": ["client[0]", "replica[1..3]"], "receivers": "replica[0]"}
         result = self.simulate(loaded("pbft", 0.7, faults=[censor]))
@@ -83,10 +93,12 @@ class Costs(ConsensusTest):
         # Three views in four order one request each, and the three live replicas time out in the fourth.
         self.assertEqual((10**9, 4, 12), (timeout["value_ns"], timeout["stalls"], timeout["expiries"]))
         self.assertAlmostEqual(4, timeout["waited_ns"] / 1e9, delta=0.05)
-        self.assertIn("`agents.replica.simplex.timeout` (1 s) expired 4 times", " ".join(result["notes"]))
+        self.assertIn("waited 4 times for `agents.replica.simplex.timeout` (1 s). With `skip_absent_leaders", " ".join(result["notes"]))
 
     def blamed(self, content):
-        return re.findall(r"the timer `agents\.\w+\.\w+\.(\w+)`[^,]* times", " ".join(self.complete(content)["notes"]))
+        """The timer that takes most of the latency, if one does."""
+        waits = self.complete(content)["work_timing"]["requests"]["waits"]
+        return [timer["name"].split(".")[1] for timer in waits["timers"] if 2 * timer["mean_ns"] > sum(waits["mean_ns"].values())]
 
     def test_a_retry_timer_is_named_only_if_something_was_missing(self):
         content = scenario("pbft", 4, {"requests": 10, "every": "1s"}, star={"latency": "50ms"}, options={"resend": "80ms"},
@@ -98,16 +110,17 @@ class Costs(ConsensusTest):
 
     def test_the_wait_for_a_view_change_is_not_blamed_on_retransmission(self):
         equivocate = {"behaviour": "equivocate", "agents": "replica[0]", "from": "10s", "rival_values": False}
-        content = scenario("pbft", 4, {"requests": 300, "every": "100ms"}, client={"outstanding": 50}, faults=[equivocate], seed=6)
+        content = scenario("pbft", 4, {"requests": 300, "every": "100ms"}, client={"outstanding": 50}, faults=[equivocate], seed=2)
         self.assertGreaterEqual(timers(self.complete(content))["resend"]["stalls"], 3)
-        self.assertEqual([], self.blamed(content))
+        self.assertEqual(["view_timeout"], self.blamed(content))
 
     def test_the_wait_for_the_end_of_a_partition_is_not_blamed_on_a_timer(self):
         splits = [{"link": "partition", "between": ["replica[0..1]", "replica[2..3]"], "at": f"{at}s", "lasts": "4s"}
                   for at in (3, 11, 19)]
         for protocol in ("raft", "simplex"):
             with self.subTest(protocol):
-                self.assertEqual([], self.blamed(scenario(protocol, 4, {"requests": 25, "every": "1s"}, faults=splits)))
+                result = self.complete(scenario(protocol, 4, {"requests": 25, "every": "1s"}, faults=splits))
+                self.assertFalse({"costly_timer", "long_timer"} & {each["kind"] for each in result["advisories"]})
 
     def test_sessions_do_not_decide_the_cost_of_waiting_for_a_crashed_leader_of_mysticeti(self):
         workload = {"arrivals": "poisson", "every": "100ms", "duration": "20s"}

@@ -83,16 +83,6 @@ class Given(ConsensusTest):
                 early = self.stall({**content, "stop_at": "99s" if protocol == "hotstuff" else "199s", "checks": []})
                 self.assertEqual(0, early["consensus"]["requests_completed"])
 
-    def test_a_single_wait_that_dominates_the_latency_is_named(self):
-        for duration, notes in ("6s", 1), ("60s", 0):
-            with self.subTest(duration):
-                document = {"faults": [{"behaviour": "crash", "agents": "replica[0]", "at": "1s"}], "agents": [
-                    {"group": "replica", "count": 4, "stack": ["pbft"]},
-                    {"group": "client", "stack": ["consensus_client"], "workload": {"rate": "20/s", "duration": duration}}]}
-                advisories = self.run_json(self.write("crash.yaml", json.dumps(document)), "--no-trace")["advisories"]
-                named = [each["values"]["option"] for each in advisories if each["kind"] == "costly_timer"]
-                self.assertEqual(["agents.replica.pbft.view_timeout"] * notes, named)
-
     def test_an_unset_timer_fits_the_one_that_is_set(self):
         for protocol, options in (("raft", {"heartbeat": "1s"}), ("raft", {"election_timeout": "30ms"}),
                                   ("pbft", {"batch_delay": "3s"})):

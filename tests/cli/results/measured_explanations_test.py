@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from consensus_protocols import PROTOCOLS
+from consensus_protocols import PROTOCOLS, with_option
 from support import CHECK_FAILED, OK, USAGE, CliTest
 
 CLUSTER = """\
@@ -123,14 +123,14 @@ class Causes(ExplanationTest):
 class CostlyTimer(ExplanationTest):
     def blamed(self, protocol, fault, *edits):
         advisories = self.report(CLUSTER % (protocol, fault), *edits)["advisories"]
-        return [each["text"] for each in advisories if each["kind"] == "costly_timer"]
+        return [each["text"] for each in advisories if each["kind"] in ("costly_timer", "long_timer")]
 
     def test_only_a_faulty_leader_beside_a_quorum_counts(self):
         for protocol in PROTOCOLS:
             with self.subTest(protocol):
-                leader = "leader" if protocol == "raft" else 0
-                self.assertTrue(self.blamed(protocol, f'{{ behaviour: crash, agents: "replica[{leader}]", at: 1s }}',
-                                            "agents.client.workload={rate: 10/s, start: 900ms, duration: 2s}"))
+                crash = '{ behaviour: crash, agents: "replica[0]", at: 1s }'
+                self.assertEqual(protocol in with_option("skip_absent_leaders") and protocol != "mysticeti",
+                                 "skip_absent_leaders: true" in str(self.blamed(protocol, crash)))
                 for agents in "replica[0..1]", "replica[2..3]":
                     outage = f'{{ behaviour: crash_recover, agents: "{agents}", at: 5s, lasts: 60s }}'
                     self.assertEqual([], self.blamed(protocol, outage))

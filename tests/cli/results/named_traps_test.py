@@ -1,6 +1,5 @@
 """A run names each of these traps when it occurs, and a run without the trap stays quiet."""
 
-import csv
 import json
 import re
 import unittest
@@ -77,20 +76,8 @@ class Traps(CliTest):
     def test_requests_that_wait_for_their_clients_retry(self):
         document = consensus("raft", {"requests": 20, "every": "100ms", "start": "2s"},
                              faults=[{"behaviour": "crash", "agents": "replica[leader]", "at": "3s"}])
-        note, = self.notes(with_retry(document), "costly_timer", "--tables", "--out", "out")
-        with open(self.folder / "out" / "work_units.csv", newline="", encoding="utf-8") as table:
-            slow = sum(int(row["ended_ns"]) - int(row["offered_ns"]) > 10**9 for row in csv.DictReader(table))
-        self.assertEqual({"option": "agents.client.consensus_client.retry", "requests": slow, "waited_ns": slow * 10**9}, note)
-
-    def test_a_pause_that_ends_at_a_retry_is_not_blamed_on_it(self):
-        document = consensus("raft", {"requests": 8, "every": "1s", "start": "2s"}, faults=pause("2500ms", "7s"))
-        self.assertEqual([], [each for each in self.notes(with_retry(document), "costly_timer") if "requests" in each])
-
-    def test_a_delay_that_equals_the_retry_is_not_blamed_on_it(self):
-        document = consensus("pbft", {"requests": 40, "every": "100ms"}, faults=[
-            {"behaviour": "crash", "agents": "replica[3]", "at": "1s"},
-            {"link": "slow", "agents": "client", "by": "500ms", "from": "500ms"}])
-        self.assertEqual([], self.notes(with_retry(document), "costly_timer"))
+        timer = self.result(with_retry(document))["work_timing"]["requests"]["waits"]["timers"][0]
+        self.assertEqual(("agents.client.consensus_client.retry", 10**9), (timer["option"], timer["slowest_ns"]))
 
     def test_no_timer_is_blamed_for_a_busy_link_or_a_lost_quorum(self):
         for name, change, code in ("catch_up", "raft.catch_up=true", OK), ("raft_failover", "count=3", CHECK_FAILED):

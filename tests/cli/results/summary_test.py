@@ -92,7 +92,7 @@ class Summary(CliTest):
         short = LONG_JOB.replace("12590Gf", "2Gf")
         self.assertNotIn("hierarchy_member.", self.printed(short))
         self.assertIn("hierarchy_member.lease` is 40 s", self.printed(short, "--verbose"))
-        self.assertRegex(self.printed(short + CRASH.replace("replica", "member")), r"note: the timer `\S+\.timeout` \(35 s\)")
+        self.assertRegex(self.printed(short + CRASH.replace("replica", "member")), r"(?s)note: after a fault, .* `\S+\.timeout` \(35 s\)")
 
     def test_an_ordinary_latency_is_not_blamed_on_a_timer(self):
         """A request takes five steps of 1.8 s, with or without the backup."""
@@ -103,13 +103,14 @@ class Summary(CliTest):
         slow = SERVICE.replace("1ms", "250ms").replace("10/s, duration: 4s", "1/s, duration: 100s")
         self.assertNotIn("view_timeout", self.printed(slow))
         self.assertRegex(self.printed(slow + CRASH.replace("1s", "10s")),
-                         r"`agents.replica.pbft.view_timeout` \([\d.]+ s\) expired once")
+                         r"more for `pbft.view_timeout`")
 
     def test_a_timer_is_not_charged_with_the_time_before_it_was_set(self):
         chain = SERVICE.replace("[pbft]", "[tendermint], tendermint: { timeout_propose: 3s, timeout_commit: 500ms }")
         report = self.run_json(self.write("a.yaml", chain.replace("4s", "30s") + CRASH.replace("leader", "3")))
-        note, = (each["values"] for each in report["advisories"] if each["kind"] == "costly_timer")
-        self.assertAlmostEqual(3, note["waited_ns"] / note["stalls"] / 1e9, delta=0.01)
+        timer = report["work_timing"]["requests"]["waits"]["timers"][0]
+        self.assertEqual("tendermint.timeout_propose", timer["name"])
+        self.assertAlmostEqual(3, timer["slowest_ns"] / 1e9, delta=0.01)
 
     def test_long_times_are_hours_and_says_matches_their_former_form(self):
         bounded = LONG_JOB + "checks: [{ completion: { within: 4h } }]\n"

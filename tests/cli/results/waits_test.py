@@ -44,6 +44,62 @@ class Errands(conclave.Agent):
         self.emit(conclave.WorkUnitEnded(kind="errands", number=errand.number, owner=sender))
 '''
 
+CALLS = '''\
+import conclave
+
+
+@conclave.message
+class Call:
+    number: int
+
+
+@conclave.message
+class Report:
+    pass
+
+
+@conclave.protocol("caller", traits=conclave.Traits(serves="calls"))
+class Caller(conclave.Agent):
+    """Repeats a call every 100 ms until it is answered."""
+
+    def on_request(self, number, payload_bytes):
+        self.emit(conclave.WorkUnitStarted(kind="calls", number=number, request=number))
+        self.on_timer(("retry", number))
+
+    def on_timer(self, key):
+        self.send(self.group("server")[0], Call(key[1]))
+        self.set_timer(key, 0.1)
+
+    @conclave.on(Call)
+    def answer(self, sender, call):
+        self.cancel_timer(("retry", call.number))
+        self.emit(conclave.WorkUnitEnded(kind="calls", number=call.number))
+
+
+@conclave.protocol("service", traits=conclave.Traits(idle_when_silent=True))
+class Service(conclave.Agent):
+    """Answers calls from `opens` on. The first agent also reports to the second every second."""
+
+    opens: conclave.Duration = conclave.option("0s", "calls are ignored before this time")
+
+    def on_start(self):
+        if self.id == self.group("server")[0]:
+            self.set_timer("report", 1)
+
+    def on_timer(self, key):
+        self.send(self.group("server")[1], Report())
+        self.set_timer("report", 1)
+
+    @conclave.on(Call)
+    def call(self, sender, call):
+        if self.now >= self.opens:
+            self.send(sender, call)
+
+    @conclave.on(Report)
+    def report(self, sender, report):
+        pass
+'''
+
 
 def cluster(protocol, *faults, count=4, replica=None, load=LOAD, **keys):
     return {"faults": list(faults), **keys, "agents": [
@@ -141,6 +197,20 @@ class Parts(WaitsTest):
         circumstance, = waits["circumstances"]
         self.assertEqual(("paused", "replica[0]", 0), (circumstance["what"], circumstance["agent"], circumstance["position"]))
 
+    def test_an_agent_is_stopped_only_from_its_crash_on(self):
+        crash = {"behaviour": "crash_recover", "agents": "replica[0..1]", "at": "1002ms", "until": "3s"}
+        waits = self.waits(cluster("simplex", crash, load={"requests": 2, "every": "1s"}))
+        self.assertEqual(1998 * MS, waits["slowest_ns"]["stopped"])
+
+    def test_tasks_of_a_job_that_end_together_have_paths(self):
+        job = {"tasks": 12, "layers": 3, "work": "20Mf", "bytes": "100kB"}
+        timing = self.report({"seed": 414, "platform": {"star": {"latency": "25ms", "bandwidth": "10Mbps"}},
+                              "network": {"transport": "tcp"}, "agents": [
+            {"group": "member", "count": 8, "stack": ["hierarchy_member"]},
+            {"group": "owner", "stack": ["job_owner"], "job_owner": {"job": job}, "workload": {"requests": 1}}]})["work_timing"]
+        self.assertEqual(12, timing["job_tasks"]["waits"]["units"])
+        self.assert_complete(timing["job_tasks"])
+
     def test_the_timer_of_a_layer_keeps_its_name_beside_faults_disks_and_clocks(self):
         faults = [{"link": "loss", "probability": "30%"}, {"behaviour": "delay", "agents": "node[0]", "by": "1ms"}]
         node = {"disk": {"sync": "1ms"}, "clock": {"drift": "10ppm"}, "exactly_once": {"durable": True}}
@@ -169,6 +239,33 @@ class Rules(WaitsTest):
         document = cluster("raft", LEADER_CRASH, count=5, replica={"raft": {"first_leader": 0, "election_timeout": "1s"}})
         document["agents"][1]["consensus_client"] = {"retry": "50ms"}
         self.assertRegex(self.summary(document), r"slowest 5%: .* more for `raft.election_timeout`, while replica\[0\] was down")
+
+    def timers_of_calls(self, load, faults=(), **service):
+        self.write("calls.py", CALLS)
+        return [timer["name"] for timer in self.waits({"python": ["calls.py"], "faults": list(faults), "agents": [
+            {"group": "client", "stack": ["caller"], "workload": load},
+            {"group": "server", "count": 2, "stack": ["service"], "service": service}]})["timers"]]
+
+    def test_a_timer_that_also_repeats_without_work_gets_no_time(self):
+        self.assertEqual(["caller.retry"], self.timers_of_calls({"requests": 20, "every": "450ms"}, opens="2500ms"))
+
+    def test_a_retry_that_was_cut_off_keeps_its_time(self):
+        """Calls are open at each report."""
+        cut = {"link": "partition", "between": ["client", "server"], "from": "0s", "until": "3050ms"}
+        self.assertEqual(["caller.retry"], self.timers_of_calls({"requests": 3, "every": "130ms"}, [cut]))
+
+    def test_a_client_that_is_cut_off_waits_for_no_heartbeat(self):
+        cut = {"link": "partition", "between": ["client", "replica"], "from": "2s", "until": "5050ms"}
+        raft = {"first_leader": 0, "heartbeat": "500ms", "election_timeout": "5s"}
+        document = cluster("raft", cut, count=3, replica={"raft": raft}, load={"rate": "4/s", "duration": "10s"})
+        document["agents"][1]["consensus_client"] = {"retry": "100ms"}
+        self.assertEqual(["consensus_client.retry"], [timer["name"] for timer in self.waits(document)["timers"]])
+
+    def test_retries_wait_for_the_election_if_the_leader_is_cut_off(self):
+        cut = {"link": "partition", "agents": "replica[0]", "from": "2s"}
+        document = cluster("raft", cut, count=5, replica={"raft": {"first_leader": 0, "election_timeout": "1s"}})
+        document["agents"][1]["consensus_client"] = {"retry": "50ms"}
+        self.assertEqual("raft.election_timeout", self.waits(document)["timers"][0]["name"])
 
     def test_an_unrelated_group_lends_neither_a_fault_nor_a_timer(self):
         load = {"rate": "100/s", "duration": "1s"}
@@ -292,13 +389,18 @@ class Causes(WaitsTest):
         report = self.report(cluster("raft", *stalls, count=3, replica=replica, load={**LOAD, "duration": "13s"}))
         parts = report["work_timing"]["requests"]["waits"]["mean_ns"]
         self.assertEqual("disk", max(parts, key=parts.get))
-        self.assertNotIn("costly_timer", [each["kind"] for each in report["advisories"]])
 
-    def test_a_costly_timer_of_a_delivery_layer_gets_the_note(self):
-        document = peers("exactly_once", faults=[{"link": "loss", "probability": "20%"}],
-                         node={"exactly_once": {"timeout": "200ms"}}, load={"rate": "2/s", "duration": "20s"})
-        note, = (each["values"] for each in self.report(document)["advisories"] if each["kind"] == "costly_timer")
-        self.assertEqual("agents.node.exactly_once.timeout", note["option"])
+    def test_no_note_gives_a_timer_another_share_than_the_row(self):
+        summary = self.summary(peers("exactly_once", faults=[{"link": "loss", "probability": "20%"}],
+                                     node={"exactly_once": {"timeout": "200ms"}}, load={"rate": "2/s", "duration": "20s"}))
+        self.assertRegex(summary, r"waits .*% `exactly_once.timeout`")
+        self.assertNotRegex(summary, r"note: .*timeout")
+
+    def test_elections_that_tcp_outlasts_name_their_timer(self):
+        document = cluster("raft", {"link": "loss", "probability": "15%"}, network={"transport": "tcp"}, stop_at="60s",
+                           platform={"star": {"latency": "20ms"}}, load={"rate": "5/s", "duration": "10s", "payload": "20kB"})
+        causes = self.report({**document, "checks": [{"progress": {"within": "20s"}}]}, code=CHECK_FAILED)["causes"]
+        self.assertRegex("\n".join(causes[:3]), r"TCP held messages for .* \(`election_timeout`\)")
 
 
 class Command(WaitsTest):

@@ -34,14 +34,14 @@ class OpenLoop(WorkloadTest):
         return self.report({**scenario, "stop_at": "1ms"}, "--no-trace", code=CHECK_FAILED)["warnings"]
 
     def test_unused_sessions_change_nothing(self):
-        for protocol, option, default, note in (("raft", "election_timeout", "150ms", "warm_up"),
-                                                ("pbft", "view_timeout", "2s", "costly_timer")):
+        for protocol, option, default, more in (("raft", "election_timeout", "150ms", ["warm_up"]),
+                                                ("pbft", "view_timeout", "2s", [])):
             with self.subTest(protocol):
                 few, many = (self.report(idle_sessions(protocol, count), "--no-trace") for count in (100, 10_000))
                 self.assertEqual(default, self.recorded(option))
                 self.assertEqual(few["fingerprint"], many["fingerprint"])
                 notes = [each["kind"] for each in many["advisories"] if each["level"] == "note"]
-                self.assertEqual(["shortened_workload", note], notes)  # Raft's first election, or PBFT's view change
+                self.assertEqual(["shortened_workload", *more], notes)  # Raft has its first election.
 
     def test_the_settings_of_etcd_get_no_warning(self):
         self.assertEqual([], self.report(idle_sessions("raft", 10_000, options=ETCD), "--no-trace")["warnings"])

@@ -19,19 +19,17 @@ struct TimerStalls {
   const KindPaths* kind = nullptr;
   KnownTimer timer;
   std::uint64_t stalls = 0;  ///< The separate periods in which some unit waited for the timer.
-  Duration stalled{};        ///< The total length of those periods.
-  Duration longest{};        ///< The longest of them.
-  Duration affected{};       ///< The time in which some unit was open that has waited for the timer.
-  Duration busy{};           ///< The time in which some unit of the kind was open.
-  std::uint64_t units = 0;   ///< The walked units that have waited for the timer.
-  Duration waited{};         ///< The sum of their waits.
-  double latency_share = 0;  ///< The share of `waited` in the latencies of all walked units.
+  Duration longest{};        ///< The most time that one unit has waited for it.
+  double latency_share = 0;  ///< The share of these waits in the latencies of all walked units.
 };
 
 /// Returns the timers of all kinds of work. Within a kind, the largest share of the latency comes first.
-std::vector<TimerStalls> find_timer_stalls(RunPaths& paths, Time end);
+std::vector<TimerStalls> find_timer_stalls(RunPaths& paths);
 
-/// Returns the note about the first timer that takes much of the time, if there is one.
+/// Returns the note about the first timer that absent leaders cost again and again, if an option can skip them.
 std::optional<Advisory> costly_timer_note(const std::vector<TimerStalls>& timers, const NetworkEstimate& estimate);
+
+/// Names the wait for a timer that explains a backlog, for the note on saturation. It is empty if there is none.
+std::string timer_behind_backlog(const std::vector<TimerStalls>& timers, const NetworkEstimate& estimate);
 
 }  // namespace conclave

@@ -52,8 +52,9 @@ std::shared_ptr<const MeasuredWaits> WaitMeter::conclude(const Scenario& scenari
   for (PathReader* reader : readers_) reader->read_paths(*paths_);
 
   waits->paths = paths_.get();
-  waits->timer_stalls = find_timer_stalls(*paths_, ledger.end());
+  waits->timer_stalls = find_timer_stalls(*paths_);
   waits->costly_timer = costly_timer_note(waits->timer_stalls, facts.estimate);
+  waits->timer_behind_backlog = timer_behind_backlog(waits->timer_stalls, facts.estimate);
   return waits;
 }
 

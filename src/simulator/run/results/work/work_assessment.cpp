@@ -62,9 +62,7 @@ std::string measured_limit(const WorkLedger::Entry& entry, const MeasuredWaits* 
   for (const Outcome* outcome : outcomes)
     for (const Advisory& note : outcome->notes(end))
       if (const std::string_view seen = text_named(note.values, "bottleneck"); !seen.empty()) limit = seen;
-  if (waits && waits->costly_timer)
-    if (const std::string_view seen = text_named(waits->costly_timer->values, "bottleneck"); !seen.empty())
-      limit = seen;
+  if (waits && !waits->timer_behind_backlog.empty()) limit = waits->timer_behind_backlog;
   return limit;
 }
 
