@@ -11,9 +11,12 @@ namespace {
 class CircumstanceVote {
  public:
   void add(const Circumstance& circumstance) {
-    const auto [known, is_new] = positions_.try_emplace(circumstance, counts_.size());
-    if (is_new) counts_.emplace_back(circumstance, 0);
-    counts_[known->second].second++;
+    const auto known = std::ranges::find(counts_, circumstance, &Count::first);
+    if (known == counts_.end()) {
+      counts_.emplace_back(circumstance, 1);
+    } else {
+      known->second++;
+    }
   }
   Circumstance winner() const {
     return counts_.empty() ? Circumstance() : std::ranges::max_element(counts_, {}, &Count::second)->first;
@@ -22,7 +25,6 @@ class CircumstanceVote {
  private:
   using Count = std::pair<Circumstance, std::size_t>;
   std::vector<Count> counts_;
-  std::map<Circumstance, std::size_t> positions_;  ///< The values are positions in `counts_`.
 };
 
 }  // namespace
@@ -143,19 +145,24 @@ bool FaultFinder::descends_from(const MessageLoss& loss, StepId setter) {
   return false;
 }
 
-Circumstance FaultFinder::near_agent(AgentId agent, TimeWindow window) const {
+Circumstance FaultFinder::near_agent(AgentId agent, TimeWindow window) {
   const std::span<const MessageLoss> all = losses_in(window);
   const std::span<const MessageLoss> examined = all.last(std::min(all.size(), kExaminedMax));
+  if (examined.empty()) return {};
+  const auto first = static_cast<std::size_t>(examined.data() - losses_.data());
 
-  CircumstanceVote own;
-  for (const MessageLoss& loss : examined)
-    if (loss.from == agent || loss.to == agent) own.add(loss.circumstance);
-  if (const Circumstance found = own.winner()) return found;
+  const auto commonest = [&](Votes& votes, AgentId subject, const auto& is_near) {
+    const auto [known, is_new] = votes.try_emplace({first, examined.size(), subject});
+    if (!is_new) return known->second;
 
-  CircumstanceVote anyone;
-  for (const MessageLoss& loss : examined)
-    if (is_related(agent, loss.from) || is_related(agent, loss.to)) anyone.add(loss.circumstance);
-  return anyone.winner();
+    CircumstanceVote vote;
+    for (const MessageLoss& loss : examined)
+      if (is_near(loss.from) || is_near(loss.to)) vote.add(loss.circumstance);
+    known->second = vote.winner();
+    return known->second;
+  };
+  if (const Circumstance own = commonest(at_agents_, agent, [&](AgentId other) { return other == agent; })) return own;
+  return commonest(around_groups_, first_of_group(agent), [&](AgentId other) { return is_related(agent, other); });
 }
 
 }  // namespace conclave

@@ -10,6 +10,7 @@
 #include <map>
 #include <set>
 #include <span>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -36,6 +37,8 @@ class FaultFinder {
  private:
   /// Each search examines at most so many losses.
   static constexpr std::size_t kExaminedMax = 128;
+  /// The commonest circumstance of a range of `losses_`. The key has the range's start, its size, and an agent.
+  using Votes = std::map<std::tuple<std::size_t, std::size_t, AgentId>, Circumstance>;
 
   void collect_losses();
   void collect_related_groups();
@@ -45,7 +48,7 @@ class FaultFinder {
   std::span<const MessageLoss> losses_in(TimeWindow window) const;
   Circumstance during_timer(StepId expiry, StepId setter);
   bool descends_from(const MessageLoss& loss, StepId setter);
-  Circumstance near_agent(AgentId agent, TimeWindow window) const;
+  Circumstance near_agent(AgentId agent, TimeWindow window);
 
   const Roster& roster_;
   StepGraph& graph_;
@@ -56,6 +59,8 @@ class FaultFinder {
   /// The log's losses, and the messages that have reached stopped agents, in the order of time.
   std::vector<MessageLoss> losses_;
   std::map<StepId, Circumstance> during_timers_;
+  Votes at_agents_;
+  Votes around_groups_;  ///< The agent in the key is the first of its group.
   /// Each pair of different groups that have exchanged a message, by their first agents and in both orders.
   std::set<std::pair<AgentId, AgentId>> related_groups_;
 };

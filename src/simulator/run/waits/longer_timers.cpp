@@ -1,6 +1,7 @@
 #include "simulator/run/waits/longer_timers.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <utility>
 
@@ -24,24 +25,35 @@ LongerTimers::LongerTimers(const Roster& roster, StepGraph& graph, TimerCatalog&
 const LongerTimers::Expiry* LongerTimers::find(const EndedUnit& unit, const PathSegment& segment,
                                                std::span<const AgentId> groups) {
   if (!std::exchange(has_expiries_, true)) collect_expiries();
-  std::vector<const Expiry*> candidates;
-  add_candidates(segment, unit.ended, candidates);
 
-  // The timer that covers most of the segment wins, and among those the longest.
-  const auto rank = [&](const Expiry& expiry) {
-    const TimeWindow covered = expiry.overlap(segment);
-    return std::pair(covered.until - covered.from, expiry.length);
-  };
   // An owner that asks again for its result only polls, so its timer takes no time from the agents that serve it.
   const bool is_of_server = segment.part == WaitPart::timer && segment.step.agent != unit.owner;
-
-  const Expiry* best = nullptr;
-  for (const Expiry* each : candidates) {
+  for (const Expiry* each : ranked_candidates(segment, unit.ended)) {
     if (each->at > unit.ended || (is_of_server && each->step.agent == unit.owner)) continue;
-    if (std::ranges::find(groups, each->group) == groups.end()) continue;
-    if (!best || rank(*each) > rank(*best)) best = each;
+    if (std::ranges::find(groups, each->group) != groups.end()) return each;
   }
-  return best;
+  return nullptr;
+}
+
+std::span<const LongerTimers::Expiry* const> LongerTimers::ranked_candidates(const PathSegment& segment, Time until) {
+  // Many units can wait for the same expiry, so the candidates for the whole time of a timer are kept.
+  const LoggedStart* own = graph_.origin(segment.step).start;
+  const bool is_whole = own && segment.length() == own->after && segment.until == graph_[segment.step].arrived;
+  std::vector<const Expiry*>* candidates = &of_last_segment_;
+  if (is_whole) {
+    const auto [known, is_new] = of_whole_timers_.try_emplace(segment.step);
+    if (!is_new) return known->second;
+    candidates = &known->second;
+  }
+  candidates->clear();
+  add_candidates(segment, is_whole ? kNever : until, *candidates);
+
+  // The timer that covers most of the segment comes first, and among those the longest.
+  std::ranges::stable_sort(*candidates, std::greater(), [&](const Expiry* expiry) {
+    const TimeWindow covered = expiry->overlap(segment);
+    return std::pair(covered.until - covered.from, expiry->length);
+  });
+  return *candidates;
 }
 
 void LongerTimers::add_candidates(const PathSegment& segment, Time until, std::vector<const Expiry*>& candidates) {

@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <span>
 #include <vector>
 
@@ -48,6 +49,8 @@ class LongerTimers {
     Duration longest{};
   };
 
+  /// Returns at least the candidates that have expired by `until`, the best first. They are valid until the next call.
+  std::span<const Expiry* const> ranked_candidates(const PathSegment& segment, Time until);
   /// Appends the timers that can take time from the segment, and that have expired by `until`.
   void add_candidates(const PathSegment& segment, Time until, std::vector<const Expiry*>& candidates);
   Duration length_as_poll(const PathSegment& segment, const LoggedStart& start) const;
@@ -62,6 +65,8 @@ class LongerTimers {
   OpenPeriods open_;
   bool has_expiries_ = false;
   std::vector<Expiries> expiries_;  ///< The index is the timer.
+  std::map<StepId, std::vector<const Expiry*>> of_whole_timers_;
+  std::vector<const Expiry*> of_last_segment_;
 };
 
 }  // namespace conclave

@@ -175,9 +175,11 @@ bool PathRules::ran_on_busy_link(const PathSegment& segment) {
 
 std::vector<AgentId> PathRules::groups_on(std::span<const PathSegment> segments) const {
   std::vector<AgentId> groups;
+  AgentRange latest{};
   for (const PathSegment& segment : segments) {
-    const AgentId group = roster_.group_of(segment.step.agent).agents.first;
-    if (std::ranges::find(groups, group) == groups.end()) groups.push_back(group);
+    if (latest.contains(segment.step.agent)) continue;
+    latest = roster_.group_of(segment.step.agent).agents;
+    if (std::ranges::find(groups, latest.first) == groups.end()) groups.push_back(latest.first);
   }
   return groups;
 }
