@@ -40,9 +40,10 @@ class WaitTally {
 
 }  // namespace
 
-UsualPath PathRules::survey(std::span<const EndedUnit> units, std::size_t stride) {
+std::optional<UsualPath> PathRules::survey(std::span<const EndedUnit> units, std::size_t stride,
+                                           std::uint64_t steps_max) {
   constexpr std::uint64_t kMany = std::numeric_limits<std::uint64_t>::max();
-  std::uint64_t paths = 0;
+  std::uint64_t paths = 0, steps = 0;
   std::pair shortest(kMany, kMany);  // It has the shortcuts and the hops of a path.
   std::map<std::uint32_t, WaitTally> timers;
   WaitTally later_work;
@@ -56,6 +57,7 @@ UsualPath PathRules::survey(std::span<const EndedUnit> units, std::size_t stride
       const LoggedStep& step = graph_[id];
       if (is_hop(step)) hops++;
       if (step.arrived <= unit.offered) break;
+      if (++steps > steps_max) return std::nullopt;
 
       const StepGraph::Origin origin = graph_.origin(id);
       if (step.input == LoggedStep::Input::timer || follows_stop(step)) shortcuts++;
@@ -71,7 +73,7 @@ UsualPath PathRules::survey(std::span<const EndedUnit> units, std::size_t stride
     paths++;
     shortest = std::min(shortest, {shortcuts, hops});
   }
-  if (paths == 0) return {};
+  if (paths == 0) return UsualPath{};
 
   UsualPath usual{.hops = std::max<std::uint64_t>(shortest.second, 1),
                   .waits_for_later_work = later_work.is_common(paths)};

@@ -10,6 +10,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <span>
 #include <vector>
@@ -35,8 +36,8 @@ class PathRules {
   PathRules(const Roster& roster, StepGraph& graph, TimerCatalog& timers, FaultFinder& faults)
       : roster_(roster), graph_(graph), timers_(timers), faults_(faults) {}
 
-  /// Examines the paths of every `stride`-th unit.
-  UsualPath survey(std::span<const EndedUnit> units, std::size_t stride);
+  /// Examines the paths of every `stride`-th unit. Returns nothing if they have more than `steps_max` steps.
+  std::optional<UsualPath> survey(std::span<const EndedUnit> units, std::size_t stride, std::uint64_t steps_max);
   /// `segments` is the unit's plain path, the latest first.
   void apply(const EndedUnit& unit, const UsualPath& usual, LongerTimers& longer_timers,
              std::vector<PathSegment>& segments);

@@ -1,6 +1,8 @@
 #include "simulator/run/waits/run_paths.hpp"
 
 #include <algorithm>
+#include <limits>
+#include <optional>
 #include <tuple>
 #include <utility>
 
@@ -26,6 +28,37 @@ std::set<std::uint32_t> entries_of_partitions(const Scenario& scenario) {
   return entries;
 }
 
+/// The positions of the slowest and of the middle units, in the order of their latencies.
+struct UnitsByLatency {
+  std::vector<std::size_t> slowest;
+  std::vector<std::size_t> middle;
+};
+
+UnitsByLatency select_by_latency(std::span<const EndedUnit> units) {
+  const std::size_t count = units.size();
+  if (count == 0) return {};
+  const std::size_t few = std::max<std::size_t>((count + kUnitsPerSlowest / 2) / kUnitsPerSlowest, 1);
+
+  // The position decides among equal latencies, so the selection does not depend on the library.
+  std::vector<std::pair<Duration, std::size_t>> ranked;
+  ranked.reserve(count);
+  for (const EndedUnit& unit : units) ranked.emplace_back(unit.latency(), ranked.size());
+  const auto select = [&](std::size_t first, std::size_t after) {
+    const auto begin = ranked.begin() + static_cast<std::ptrdiff_t>(first);
+    const auto end = ranked.begin() + static_cast<std::ptrdiff_t>(after);
+    std::nth_element(ranked.begin(), begin, ranked.end());
+    std::nth_element(begin, end, ranked.end());
+    std::sort(begin, end);
+
+    std::vector<std::size_t> positions;
+    for (auto each = begin; each != end; ++each) positions.push_back(each->second);
+    return positions;
+  };
+
+  const std::size_t below_middle = (count - 1) / 2 + 1 - std::min(few, (count - 1) / 2 + 1);
+  return {select(count - few, count), select(below_middle, count - below_middle)};
+}
+
 }  // namespace
 
 RunPaths::RunPaths(const Scenario& scenario, const RunFacts& facts, const StepLog& steps, const WorkEndLog& ends,
@@ -39,7 +72,7 @@ RunPaths::RunPaths(const Scenario& scenario, const RunFacts& facts, const StepLo
       faults_(scenario.roster, graph_, walker_, facts.faults->timeline(), losses),
       rules_(scenario.roster, graph_, timers_, faults_) {}
 
-void RunPaths::add_kind(std::string name, const WorkAccount& account, Time end) {
+void RunPaths::add_kind(std::string name, const WorkAccount& account, Time end, const Visit& visit) {
   KindPaths& kind = kinds_.emplace_back(KindPaths{.name = std::move(name), .account = &account});
   const WorkEnds* ends = ends_.of_kind(account.kind().name);
   OpenPeriods open;
@@ -61,43 +94,70 @@ void RunPaths::add_kind(std::string name, const WorkAccount& account, Time end) 
   });
   kind.longer_timers = std::make_unique<LongerTimers>(scenario_.roster, graph_, timers_, faults_, std::move(open));
 
-  const std::size_t stride = stride_for(kind.units);
-  kind.is_sampled = stride > 1;
-  kind.usual = rules_.survey(kind.units, stride);
-  kind.mean = divide(kind, kind.units);
-  divide_by_latency(kind);
+  // The rules need the usual path, so a survey of the steps must precede the division.
+  if (std::optional<UsualPath> usual = rules_.survey(kind.units, 1, walked_steps_max())) {
+    kind.usual = std::move(*usual);
+    divide_all(kind, visit);
+  } else {
+    divide_samples(kind, visit);
+  }
 }
 
-void RunPaths::divide_by_latency(KindPaths& kind) {
-  const std::size_t count = kind.units.size();
-  if (count == 0) return;
-  const std::size_t few = std::max<std::size_t>((count + kUnitsPerSlowest / 2) / kUnitsPerSlowest, 1);
+/// Divides each path once, for all three divisions.
+void RunPaths::divide_all(KindPaths& kind, const Visit& visit) {
+  const UnitsByLatency selected = select_by_latency(kind.units);
+  std::vector<bool> is_slowest(kind.units.size()), is_middle(kind.units.size());
+  for (const std::size_t position : selected.slowest) is_slowest[position] = true;
+  for (const std::size_t position : selected.middle) is_middle[position] = true;
 
-  // The position decides among equal latencies, so the selection does not depend on the library.
-  std::vector<std::pair<Duration, std::size_t>> ranked;
-  ranked.reserve(count);
-  for (const EndedUnit& unit : kind.units) ranked.emplace_back(unit.latency(), ranked.size());
-  const auto divide_ranks = [&](std::size_t first, std::size_t after) {
-    const auto begin = ranked.begin() + static_cast<std::ptrdiff_t>(first);
-    const auto end = ranked.begin() + static_cast<std::ptrdiff_t>(after);
-    std::nth_element(ranked.begin(), begin, ranked.end());
-    std::nth_element(begin, end, ranked.end());
-    std::sort(begin, end);
+  WaitSums all, slowest, middle;
+  std::vector<PathSegment> segments;
+  for (std::size_t i = 0; i < kind.units.size(); i++) {
+    const EndedUnit& unit = kind.units[i];
+    walker_.walk(unit, segments);
+    rules_.apply(unit, kind.usual, *kind.longer_timers, segments);
+    visit(unit, segments);
 
+    const auto add_to = [&](WaitSums& sums) {
+      sums.count_unit(unit.latency());
+      sums.add_path(segments);
+    };
+    add_to(all);
+    if (is_slowest[i]) add_to(slowest);
+    if (is_middle[i]) add_to(middle);
+  }
+
+  kind.mean = all.breakdown();
+  kind.slowest = slowest.breakdown();
+  kind.median = middle.breakdown();
+}
+
+/// Each division takes a sample of its own, because that of the mean can miss the slowest units.
+void RunPaths::divide_samples(KindPaths& kind, const Visit& visit) {
+  const std::size_t stride = stride_for(kind.units);
+  kind.is_sampled = true;
+  kind.usual = rules_.survey(kind.units, stride, std::numeric_limits<std::uint64_t>::max()).value_or(UsualPath{});
+  kind.mean = divide_every(stride, kind, kind.units, visit);
+
+  const auto divide_at = [&](const std::vector<std::size_t>& positions) {
     std::vector<EndedUnit> units;
-    for (auto each = begin; each != end; ++each) units.push_back(kind.units[each->second]);
+    units.reserve(positions.size());
+    for (const std::size_t position : positions) units.push_back(kind.units[position]);
     return divide(kind, units);
   };
+  const UnitsByLatency selected = select_by_latency(kind.units);
+  kind.slowest = divide_at(selected.slowest);
+  kind.median = divide_at(selected.middle);
+}
 
-  kind.slowest = divide_ranks(count - few, count);
-  const std::size_t below_middle = (count - 1) / 2 + 1 - std::min(few, (count - 1) / 2 + 1);
-  kind.median = divide_ranks(below_middle, count - below_middle);
+std::uint64_t RunPaths::walked_steps_max() const {
+  return std::max(kWalkedStepsLeast, graph_.log().step_count);
 }
 
 /// A backlog makes each path as long as the queue before it. So only every `stride`-th unit is walked if the paths have
 /// too many steps. The stride is odd, because units often come in pairs or in batches of a power of two.
 std::size_t RunPaths::stride_for(std::span<const EndedUnit> units) {
-  const std::uint64_t steps_max = std::max(kWalkedStepsLeast, graph_.log().step_count);
+  const std::uint64_t steps_max = walked_steps_max();
   std::size_t stride = 1;
   std::uint64_t steps = 0;
   for (std::size_t i = 0; i < units.size(); i += stride) {
@@ -124,11 +184,15 @@ std::vector<PathSegment> RunPaths::path(const KindPaths& kind, const EndedUnit& 
 }
 
 WaitBreakdown RunPaths::divide(const KindPaths& kind, std::span<const EndedUnit> units, const Visit& visit) {
+  return divide_every(kind.is_sampled ? stride_for(units) : 1, kind, units, visit);
+}
+
+WaitBreakdown RunPaths::divide_every(std::size_t stride, const KindPaths& kind, std::span<const EndedUnit> units,
+                                     const Visit& visit) {
   WaitSums sums;
   for (const EndedUnit& unit : units) sums.count_unit(unit.latency());
 
   // A unit without latency has no parts, so a sample begins with another one.
-  const std::size_t stride = kind.is_sampled ? stride_for(units) : 1;
   std::size_t first = 0;
   while (stride > 1 && first + 1 < units.size() && units[first].latency() == Duration::zero()) first++;
 

@@ -45,8 +45,8 @@ class RunPaths {
   RunPaths(const RunPaths&) = delete;
   RunPaths& operator=(const RunPaths&) = delete;
 
-  /// Finds and divides the paths of an account, which it borrows.
-  void add_kind(std::string name, const WorkAccount& account, Time end);
+  /// Finds and divides the paths of an account, which it borrows. It visits each path that gives the mean.
+  void add_kind(std::string name, const WorkAccount& account, Time end, const Visit& visit);
 
   /// The kinds in the order of `work_timing`.
   std::span<const KindPaths> kinds() const { return kinds_; }
@@ -68,8 +68,12 @@ class RunPaths {
   const RunFacts& facts() const { return facts_; }
 
  private:
+  std::uint64_t walked_steps_max() const;
   std::size_t stride_for(std::span<const EndedUnit> units);
-  void divide_by_latency(KindPaths& kind);
+  void divide_all(KindPaths& kind, const Visit& visit);
+  void divide_samples(KindPaths& kind, const Visit& visit);
+  WaitBreakdown divide_every(std::size_t stride, const KindPaths& kind, std::span<const EndedUnit> units,
+                             const Visit& visit);
 
   const Scenario& scenario_;
   const RunFacts& facts_;

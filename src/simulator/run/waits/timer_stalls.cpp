@@ -44,43 +44,6 @@ bool only_measures_time(RunPaths& paths, std::uint32_t position, AgentId agent) 
          paths.is_tick(position, agent);
 }
 
-std::vector<TimerStalls> stalls_of_kind(RunPaths& paths, const KindPaths& kind) {
-  struct Waits {
-    OpenPeriods periods;
-    double total_s = 0;
-    const EndedUnit* last_unit = nullptr;
-    Duration of_last_unit{};
-    Duration longest{};
-    AgentId some_agent = kNobody;
-  };
-  std::map<std::uint32_t, Waits> by_timer;
-  double latency_s = 0;
-  const std::vector<Time> returns = returns_of_agents(paths.facts());
-  paths.divide(kind, kind.units, [&](const EndedUnit& unit, std::span<const PathSegment> segments) {
-    latency_s += seconds(unit.latency());
-    const auto next_return = std::ranges::upper_bound(returns, unit.offered);
-    if (next_return != returns.end() && *next_return <= unit.ended) return;
-
-    for (const PathSegment& segment : segments) {
-      if (!can_be_timers_cost(paths, {segment.part, segment.timer, segment.beside})) continue;
-      Waits& waits = by_timer[segment.timer];
-      if (std::exchange(waits.last_unit, &unit) != &unit) waits.of_last_unit = {};
-      waits.of_last_unit += segment.length();
-      waits.longest = std::max(waits.longest, waits.of_last_unit);
-      waits.total_s += seconds(segment.length());
-      waits.some_agent = segment.step.agent;
-      waits.periods.add({segment.from, segment.until});
-    }
-  });
-
-  std::vector<TimerStalls> found;
-  for (auto& [timer, waits] : by_timer)
-    if (!only_measures_time(paths, timer, waits.some_agent))
-      found.push_back({&kind, paths.timer(timer), waits.periods.count(), waits.longest, waits.total_s / latency_s});
-  std::ranges::stable_sort(found, std::greater(), &TimerStalls::latency_share);
-  return found;
-}
-
 bool is_cost_of_absent_leaders(const TimerStalls& found, const NetworkEstimate& estimate) {
   const KnownTimer& timer = found.timer;
   if (timer.retransmits || found.stalls < kStallsForNote || found.latency_share < kStalledShareForNote) return false;
@@ -89,14 +52,37 @@ bool is_cost_of_absent_leaders(const TimerStalls& found, const NetworkEstimate& 
 
 }  // namespace
 
-std::vector<TimerStalls> find_timer_stalls(RunPaths& paths) {
-  std::vector<TimerStalls> all;
-  for (const KindPaths& kind : paths.kinds()) {
-    const auto is_cost = [&](const auto& entry) { return can_be_timers_cost(paths, entry.first); };
-    if (kind.account->kind().role != WorkRole::workload || std::ranges::none_of(kind.mean.items, is_cost)) continue;
-    for (TimerStalls& stalls : stalls_of_kind(paths, kind)) all.push_back(std::move(stalls));
+void TimerStallCounter::add_path(const EndedUnit& unit, std::span<const PathSegment> segments) {
+  latency_s_ += seconds(unit.latency());
+  for (const PathSegment& segment : segments) {
+    if (!can_be_timers_cost(paths_, {segment.part, segment.timer, segment.beside})) continue;
+    if (is_open_at_return(unit)) return;
+
+    Waits& waits = by_timer_[segment.timer];
+    if (std::exchange(waits.last_unit, &unit) != &unit) waits.of_last_unit = {};
+    waits.of_last_unit += segment.length();
+    waits.longest = std::max(waits.longest, waits.of_last_unit);
+    waits.total_s += seconds(segment.length());
+    waits.some_agent = segment.step.agent;
+    waits.periods.add({segment.from, segment.until});
   }
-  return all;
+}
+
+bool TimerStallCounter::is_open_at_return(const EndedUnit& unit) {
+  if (!returns_) returns_ = returns_of_agents(paths_.facts());
+  const auto next = std::ranges::upper_bound(*returns_, unit.offered);
+  return next != returns_->end() && *next <= unit.ended;
+}
+
+std::vector<TimerStalls> TimerStallCounter::conclude(const KindPaths& kind) {
+  if (kind.account->kind().role != WorkRole::workload) return {};
+
+  std::vector<TimerStalls> found;
+  for (auto& [timer, waits] : by_timer_)
+    if (!only_measures_time(paths_, timer, waits.some_agent))
+      found.push_back({&kind, paths_.timer(timer), waits.periods.count(), waits.longest, waits.total_s / latency_s_});
+  std::ranges::stable_sort(found, std::greater(), &TimerStalls::latency_share);
+  return found;
 }
 
 std::optional<Advisory> costly_timer_note(const std::vector<TimerStalls>& timers, const NetworkEstimate& estimate) {

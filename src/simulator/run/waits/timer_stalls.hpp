@@ -5,7 +5,9 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -23,8 +25,33 @@ struct TimerStalls {
   double latency_share = 0;  ///< The share of these waits in the latencies of all walked units.
 };
 
-/// Returns the timers of all kinds of work. Within a kind, the largest share of the latency comes first.
-std::vector<TimerStalls> find_timer_stalls(RunPaths& paths);
+/// Collects the stalls of one kind of work while its paths are divided.
+class TimerStallCounter {
+ public:
+  /// Borrows the paths.
+  explicit TimerStallCounter(RunPaths& paths) : paths_(paths) {}
+
+  void add_path(const EndedUnit& unit, std::span<const PathSegment> segments);
+  /// Returns the timers, the largest share of the latency first.
+  std::vector<TimerStalls> conclude(const KindPaths& kind);
+
+ private:
+  struct Waits {
+    OpenPeriods periods;
+    double total_s = 0;
+    const EndedUnit* last_unit = nullptr;
+    Duration of_last_unit{};
+    Duration longest{};
+    AgentId some_agent = kNobody;
+  };
+
+  bool is_open_at_return(const EndedUnit& unit);
+
+  RunPaths& paths_;
+  std::map<std::uint32_t, Waits> by_timer_;
+  double latency_s_ = 0;
+  std::optional<std::vector<Time>> returns_;  ///< The ends of all downtimes in ascending order, once they are needed.
+};
 
 /// Returns the note about the first timer that absent leaders cost again and again, if an option can skip them.
 std::optional<Advisory> costly_timer_note(const std::vector<TimerStalls>& timers, const NetworkEstimate& estimate);

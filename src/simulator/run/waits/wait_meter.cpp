@@ -1,6 +1,7 @@
 #include "simulator/run/waits/wait_meter.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 #include "core/faults/fault_events.hpp"
 #include "simulator/engine/run.hpp"
@@ -46,13 +47,19 @@ std::shared_ptr<const MeasuredWaits> WaitMeter::conclude(const Scenario& scenari
 
   ends_.close();
   paths_ = std::make_unique<RunPaths>(scenario, facts, steps_, ends_, losses_);
-  for (const WorkLedger::Entry& entry : ledger.entries())
-    if (entry.account->kind().role != WorkRole::auxiliary) paths_->add_kind(entry.name, *entry.account, ledger.end());
+  std::vector<TimerStallCounter> stalls;
+  for (const WorkLedger::Entry& entry : ledger.entries()) {
+    if (entry.account->kind().role == WorkRole::auxiliary) continue;
+    TimerStallCounter& counter = stalls.emplace_back(*paths_);
+    paths_->add_kind(entry.name, *entry.account, ledger.end(),
+                     [&](const EndedUnit& unit, std::span<const PathSegment> path) { counter.add_path(unit, path); });
+  }
 
   for (PathReader* reader : readers_) reader->read_paths(*paths_);
 
   waits->paths = paths_.get();
-  waits->timer_stalls = find_timer_stalls(*paths_);
+  for (std::size_t i = 0; i < stalls.size(); i++)
+    std::ranges::move(stalls[i].conclude(paths_->kinds()[i]), std::back_inserter(waits->timer_stalls));
   waits->costly_timer = costly_timer_note(waits->timer_stalls, facts.estimate);
   waits->timer_behind_backlog = timer_behind_backlog(waits->timer_stalls, facts.estimate);
   return waits;
