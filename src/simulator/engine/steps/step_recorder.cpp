@@ -14,6 +14,8 @@ namespace {
 
 /// The position of a step whose effects have not taken place yet.
 constexpr std::uint32_t kUnplacedStep = UINT32_MAX;
+/// All threads share the count of steps, so during the run an agent adds to it only after so many.
+constexpr std::uint64_t kStepsPerCount = 16;
 
 /// An agent's link books the time of a message when the message is queued, so the part after `until` is taken back.
 Duration uplink_busy_until(const Agent& agent, Time until) {
@@ -84,7 +86,6 @@ StepDetails& StepRecorder::details_of(AgentId agent) {
 /// Requires that `step` is the last of the agent's log.
 [[gnu::always_inline]] inline void StepRecorder::add_effects(const Agent& agent, Time done, const Outbox& effects,
                                                              LoggedStep& step) {
-  steps_.fetch_add(1, std::memory_order_relaxed);
   step.done = done;
   step.first_event = agent.log.events;
   step.first_message = agent.messages;
@@ -92,6 +93,8 @@ StepDetails& StepRecorder::details_of(AgentId agent) {
 
   AgentSteps& own = log_.agents[index(agent.id)];
   const auto position = static_cast<std::uint32_t>(own.steps.size() - 1);
+  if (own.steps.size() % kStepsPerCount == 0) steps_.fetch_add(kStepsPerCount, std::memory_order_relaxed);
+
   for (const Effect& effect : effects.effects()) {
     if (std::holds_alternative<Emit>(effect)) {
       step.emits = true;
@@ -212,6 +215,7 @@ void StepRecorder::enforce_limit() {
 }
 
 void StepRecorder::conclude() {
+  for (const AgentSteps& own : log_.agents) steps_ += own.steps.size() % kStepsPerCount;
   enforce_limit();
   detach();
   log_.step_count = steps_;
