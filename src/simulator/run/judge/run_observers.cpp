@@ -110,7 +110,7 @@ RunObservers::RunObservers(const Scenario& scenario, PreparedRun& run, ResultDet
     observers.push_back(disks_.get());
   }
   performance_ = std::make_unique<PerformanceMeter>(scenario, detail, observers);
-  waits_ = WaitMeter::subscribe(detail, scenario.roster.size(), options);
+  waits_ = WaitMeter::subscribe(detail, facts_, options);
   const EndDemands& demands = checkers_.instances().contexts().demands();
   early_ends_ = std::make_unique<EarlyEnds>(scenario, facts_, demands, outcomes_, *user_work_, options);
 }

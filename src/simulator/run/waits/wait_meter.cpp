@@ -10,21 +10,34 @@
 
 namespace conclave {
 
-std::unique_ptr<WaitMeter> WaitMeter::subscribe(const ResultDetail& detail, std::uint32_t agents, RunOptions& options) {
+std::unique_ptr<WaitMeter> WaitMeter::subscribe(const ResultDetail& detail, const RunFacts& facts,
+                                                RunOptions& options) {
   const std::vector<PathReader*>& readers = options.path_readers;
   const bool is_asked = std::ranges::any_of(readers, &PathReader::demands_paths) || detail.asks_for(kWaitsKey);
   if (!is_asked && (detail.omits_unread() || detail.asks_for(kNoWaitsKey))) return nullptr;
 
   auto meter = std::make_unique<WaitMeter>();
   meter->readers_ = readers;
-
-  // So many agents would soon pass the limit of steps, and the log would only add to their peak memory.
-  constexpr std::uint32_t kMeasuredAgentsMax = 5'000;
-  if (!is_asked) meter->steps_.steps_max = agents > kMeasuredAgentsMax ? 0 : kMeasuredStepsMax;
+  if (!is_asked) meter->limit_steps(facts, options);
 
   options.observers.push_back(meter.get());
   options.step_log = &meter->steps_;
   return meter;
+}
+
+void WaitMeter::limit_steps(const RunFacts& facts, RunOptions& options) {
+  // So many agents would soon pass the limit of steps, and the log would only add to their peak memory.
+  constexpr std::uint32_t kMeasuredAgentsMax = 5'000;
+  steps_.steps_max = 0;
+  if (facts.roster.size() > kMeasuredAgentsMax) return;
+  if (forecast_.emplace(facts, kMeasuredStepsMax).has_too_many_offers()) return;
+
+  // The engine drops the log at the poll after the one that has lowered its limit.
+  steps_.steps_max = kMeasuredStepsMax;
+  options.poll = [this, poll = std::move(options.poll)](Time now) {
+    if (forecast_ && forecast_->looks_too_fast(now, steps_)) steps_.steps_max = 0;
+    return poll && poll(now);
+  };
 }
 
 bool WaitMeter::reads_record(const RecordType& kind) const {
@@ -43,7 +56,7 @@ void WaitMeter::observe(const Event& event) {
 std::shared_ptr<const MeasuredWaits> WaitMeter::conclude(const Scenario& scenario, const RunFacts& facts,
                                                          const WorkLedger& ledger) {
   auto waits = std::make_shared<MeasuredWaits>();
-  if (steps_.is_dropped) return waits;
+  if (steps_.is_dropped || (forecast_ && forecast_->is_too_fast(steps_))) return waits;
 
   ends_.close();
   paths_ = std::make_unique<RunPaths>(scenario, facts, steps_, ends_, losses_);

@@ -2,10 +2,12 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "core/results/result_detail.hpp"
 #include "simulator/run/waits/measured_waits.hpp"
+#include "simulator/run/waits/step_forecast.hpp"
 
 namespace conclave {
 
@@ -16,7 +18,7 @@ class WaitMeter final : public Observer {
  public:
   /// Returns a meter that it has added to the options, or null if nothing reads the waits. Searches do not come here,
   /// and the runs of sweeps and tests omit the results that no path names.
-  static std::unique_ptr<WaitMeter> subscribe(const ResultDetail& detail, std::uint32_t agents, RunOptions& options);
+  static std::unique_ptr<WaitMeter> subscribe(const ResultDetail& detail, const RunFacts& facts, RunOptions& options);
 
   EventKinds interests() const override { return {EventKind::emitted, EventKind::dropped}; }
   bool reads_record(const RecordType& kind) const override;
@@ -29,7 +31,10 @@ class WaitMeter final : public Observer {
                                                 const WorkLedger& ledger);
 
  private:
+  void limit_steps(const RunFacts& facts, RunOptions& options);
+
   StepLog steps_;
+  std::optional<StepForecast> forecast_;  ///< It is empty if the steps have no limit.
   WorkEndLog ends_;
   LossLog losses_;
   std::vector<PathReader*> readers_;
