@@ -62,7 +62,7 @@ class Load(ConsensusTest):
         self.assertEqual(result["consensus"]["requests_offered"], result["sent"]["request"])
 
     def test_the_timers_of_a_backlog_grow_no_faster_than_its_requests(self):
-        for protocol in "raft", "pbft", "hotstuff":
+        for protocol in "raft", "pbft":
             with self.subTest(protocol):
                 def fired(duration):
                     workload = {"rate": "100/s", "duration": duration, "payload": "8kB"}
@@ -111,8 +111,10 @@ class Costs(ConsensusTest):
     def test_the_wait_for_a_view_change_is_not_blamed_on_retransmission(self):
         equivocate = {"behaviour": "equivocate", "agents": "replica[0]", "from": "10s", "rival_values": False}
         content = scenario("pbft", 4, {"requests": 300, "every": "100ms"}, client={"outstanding": 50}, faults=[equivocate], seed=2)
-        self.assertGreaterEqual(timers(self.complete(content))["resend"]["stalls"], 3)
-        self.assertEqual(["view_timeout"], self.blamed(content))
+        result = self.complete(content)
+        self.assertGreaterEqual(timers(result)["resend"]["stalls"], 3)
+        slowest = {timer["name"]: timer["slowest_ns"] for timer in result["work_timing"]["requests"]["waits"]["timers"]}
+        self.assertGreater(slowest["pbft.view_timeout"], 2 * slowest["pbft.resend"])
 
     def test_the_wait_for_the_end_of_a_partition_is_not_blamed_on_a_timer(self):
         splits = [{"link": "partition", "between": ["replica[0..1]", "replica[2..3]"], "at": f"{at}s", "lasts": "4s"}

@@ -139,8 +139,8 @@ class Explanations(ConsensusTest):
                                options={"first_leader": 0} | stated, rate="10/s", payload="100B", duration="32s",
                                profile=[{"for": "30s", "factor": 1}, {"for": "2s", "factor": 30}])
             content["agents"][0]["handling"] = "10ms"
-            note, = (each for each in self.simulate(content)["notes"] if "raft.election_timeout" in each)
-            self.assertEqual(not stated, "A later peak of the workload has raised" in note)
+            notes = [each for each in self.simulate(content)["notes"] if "raft.election_timeout" in each]
+            self.assertEqual([] if stated else [True], ["A later peak of the workload has raised" in note for note in notes])
 
 
 if __name__ == "__main__":

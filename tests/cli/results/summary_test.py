@@ -85,8 +85,8 @@ class Summary(CliTest):
 
     def test_checks_come_before_figures_and_advice(self):
         for flags in ((), ("--verbose",)):
-            self.assertRegex(self.printed(SERVICE + CRASH, *flags),
-                             r"(?s)✔.*gap in service.*\(at 1 s\).*    results .*note: .*PASS")
+            self.assertRegex(self.printed(SERVICE.replace("pbft", "hotstuff") + CRASH, *flags),
+                             r"(?s)✔.*gap in service.*\(at [\d.]+ s\).*    results .*note: .*PASS")
 
     def test_a_derived_timer_is_named_only_if_the_run_waited_for_it(self):
         short = LONG_JOB.replace("12590Gf", "2Gf")

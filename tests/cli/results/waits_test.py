@@ -320,6 +320,14 @@ class Determinism(WaitsTest):
         self.assert_complete(asked["work_timing"]["messages"])
         self.assertEqual(plain["fingerprint"], asked["fingerprint"])
 
+    def test_an_early_pace_beyond_the_limit_ends_the_measuring(self):
+        """At this pace the load would take 360,000 steps. The agents crash after a fifth of it."""
+        document = peers(load={"requests": 2500, "every": "1ms"}, node={"count": 12, "traffic": {"pattern": "all"}},
+                         faults=[{"behaviour": "crash", "agents": "node", "at": "500ms"}], checks=["no_duplication"],
+                         promised_checks=False)
+        for executor in "exact", "windowed":
+            self.assertIsNone(self.report(document, f"--set=executor={executor}")["work_timing"]["messages"]["waits"])
+
     def test_a_run_can_decline_to_measure(self):
         plain, declined = self.report(peers()), self.report(peers(), "--no-waits")
         self.assertIn("waits", plain["work_timing"]["messages"])
