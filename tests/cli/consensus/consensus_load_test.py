@@ -93,12 +93,14 @@ class Costs(ConsensusTest):
         # Three views in four order one request each, and the three live replicas time out in the fourth.
         self.assertEqual((10**9, 4, 12), (timeout["value_ns"], timeout["stalls"], timeout["expiries"]))
         self.assertAlmostEqual(4, timeout["waited_ns"] / 1e9, delta=0.05)
-        self.assertIn("waited 4 times for `agents.replica.simplex.timeout` (1 s). With `skip_absent_leaders", " ".join(result["notes"]))
+        self.assertIn("waited 4 times for `agents.replica.simplex.timeout` (1 s). With `skip_absent_leaders",
+                      " ".join(result["notes"]))
 
     def blamed(self, content):
         """The timer that takes most of the latency, if one does."""
         waits = self.complete(content)["work_timing"]["requests"]["waits"]
-        return [timer["name"].split(".")[1] for timer in waits["timers"] if 2 * timer["mean_ns"] > sum(waits["mean_ns"].values())]
+        half = sum(waits["mean_ns"].values()) / 2
+        return [timer["name"].split(".")[1] for timer in waits["timers"] if timer["mean_ns"] > half]
 
     def test_a_retry_timer_is_named_only_if_something_was_missing(self):
         content = scenario("pbft", 4, {"requests": 10, "every": "1s"}, star={"latency": "50ms"}, options={"resend": "80ms"},

@@ -85,14 +85,15 @@ class Summary(CliTest):
 
     def test_checks_come_before_figures_and_advice(self):
         for flags in ((), ("--verbose",)):
-            self.assertRegex(self.printed(SERVICE.replace("pbft", "hotstuff") + CRASH, *flags),
+            self.assertRegex(self.printed(SERVICE.replace("pbft", "hotstuff").replace("4s", "10s") + CRASH, *flags),
                              r"(?s)✔.*gap in service.*\(at [\d.]+ s\).*    results .*note: .*PASS")
 
     def test_a_derived_timer_is_named_only_if_the_run_waited_for_it(self):
         short = LONG_JOB.replace("12590Gf", "2Gf")
         self.assertNotIn("hierarchy_member.", self.printed(short))
         self.assertIn("hierarchy_member.lease` is 40 s", self.printed(short, "--verbose"))
-        self.assertRegex(self.printed(short + CRASH.replace("replica", "member")), r"(?s)note: after a fault, .* `\S+\.timeout` \(35 s\)")
+        self.assertRegex(self.printed(short + CRASH.replace("replica", "member")),
+                         r"(?s)note: after a fault, .* `\S+\.timeout` \(35 s\)")
 
     def test_an_ordinary_latency_is_not_blamed_on_a_timer(self):
         """A request takes five steps of 1.8 s, with or without the backup."""

@@ -240,19 +240,20 @@ class Rules(WaitsTest):
         document["agents"][1]["consensus_client"] = {"retry": "50ms"}
         self.assertRegex(self.summary(document), r"slowest 5%: .* more for `raft.election_timeout`, while replica\[0\] was down")
 
-    def timers_of_calls(self, load, faults=(), **service):
+    def timers_of_calls(self, load, faults=(), stop_at="10s", **service):
         self.write("calls.py", CALLS)
-        return [timer["name"] for timer in self.waits({"python": ["calls.py"], "faults": list(faults), "agents": [
+        waits = self.waits({"python": ["calls.py"], "faults": list(faults), "stop_at": stop_at, "agents": [
             {"group": "client", "stack": ["caller"], "workload": load},
-            {"group": "server", "count": 2, "stack": ["service"], "service": service}]})["timers"]]
+            {"group": "server", "count": 2, "stack": ["service"], "service": service}]})
+        return [timer["name"] for timer in waits["timers"]]
 
     def test_a_timer_that_also_repeats_without_work_gets_no_time(self):
         self.assertEqual(["caller.retry"], self.timers_of_calls({"requests": 20, "every": "450ms"}, opens="2500ms"))
 
     def test_a_retry_that_was_cut_off_keeps_its_time(self):
         """Calls are open at each report."""
-        cut = {"link": "partition", "between": ["client", "server"], "from": "0s", "until": "3050ms"}
-        self.assertEqual(["caller.retry"], self.timers_of_calls({"requests": 3, "every": "130ms"}, [cut]))
+        cut = {"link": "partition", "between": ["client", "server"], "from": "500ms", "until": "3050ms"}
+        self.assertEqual(["caller.retry"], self.timers_of_calls({"requests": 7, "every": "130ms"}, [cut], "3500ms"))
 
     def test_a_client_that_is_cut_off_waits_for_no_heartbeat(self):
         cut = {"link": "partition", "between": ["client", "replica"], "from": "2s", "until": "5050ms"}
