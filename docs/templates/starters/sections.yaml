@@ -19,7 +19,7 @@ platform:
 ---
 platform: { file: platforms/wan_21_regions.xml }   # shipped, with the regions of AWS
 agents:
-  - { group: replica, count: 4, stack: [pbft], hosts: ["us-east-1-*", "eu-west-1-*"] }
+  - { group: replica, count: 4, stack: [pbft], hosts: [us-east-1, eu-west-1] }
   - group: client
     stack: [consensus_client]
     hosts: ["us-east-1-*"]   # the hosts of the region us-east-1

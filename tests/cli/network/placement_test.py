@@ -41,6 +41,15 @@ class Placement(CliTest):
     def test_a_region_has_a_host_for_each_of_its_agents(self):
         self.assertEqual(2 * 80, self.latency_ms("agents.replica.hosts=[asia]"))
 
+    def test_patterns_take_turns_as_the_names_of_regions_do(self):
+        def fingerprint(hosts):
+            return self.run_json(self.write("s.yaml", RAFT), "--set=platform.regions.hosts=4",
+                                 f"--set=agents.replica.hosts={hosts}")["fingerprint"]
+
+        for hosts in ["america-*", "asia-*"], ["america-*", "asia"]:
+            with self.subTest(hosts):
+                self.assertEqual(fingerprint(["america", "asia"]), fingerprint(hosts))
+
     def test_stated_sharing_remains(self):
         self.assertEqual(200, self.latency_ms("agents.client.hosts=[asia-0]"))
 

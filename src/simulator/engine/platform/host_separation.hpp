@@ -14,7 +14,7 @@ struct HostChoices {
   /// The agent must stay on its node, which earlier agents avoid too.
   static constexpr std::uint32_t kGraphNode = UINT32_MAX - 2;
 
-  /// Each pool has the hosts of a region, or all hosts of a group with wildcards.
+  /// Each pool has the hosts of a region, or those of one entry of `hosts` with a wildcard.
   std::vector<std::vector<std::uint32_t>> pools;
   std::vector<std::uint32_t> of_agent;  ///< each agent has an index into `pools`, or one of the constants above
 };

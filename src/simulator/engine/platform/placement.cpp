@@ -67,35 +67,33 @@ std::vector<std::uint32_t> default_host_order(const Scenario& scenario, std::siz
   return order;
 }
 
-/// Appends the agents of a group that has `hosts`.
+/// Appends the agents of a group that has `hosts`. Its entries take turns, and each hands out its hosts in turn.
 void place_on_own_hosts(const GroupSection& group, const std::vector<std::string>& hosts, RegionTurns& regions,
                         std::vector<std::uint32_t>& placed, HostChoices& choices) {
   struct Entry {
-    std::string_view region;  ///< empty for a single host
-    std::uint32_t host;
-    std::uint32_t choice;
+    std::string_view region;           ///< empty unless the entry is the name of a region
+    std::vector<std::uint32_t> hosts;  ///< empty for a region
+    std::uint32_t choice = HostChoices::kNamedHost;
   };
-  std::vector<Entry> own;
-  const auto wildcards = static_cast<std::uint32_t>(choices.pools.size());
-  choices.pools.emplace_back();
+  std::vector<Entry> entries;
   for (const std::string& pattern : group.hosts) {
+    Entry& entry = entries.emplace_back();
     if (regions.contains(pattern)) {
-      own.push_back({pattern, 0, regions.pool(pattern, choices)});
+      entry.region = pattern;
+      entry.choice = regions.pool(pattern, choices);
       continue;
     }
-    const bool is_wildcard = pattern.find('*') != std::string::npos;
-    for (const std::uint32_t host : hosts_called(pattern, hosts, fmt::format("group `{}`", group.name))) {
-      own.push_back({{}, host, is_wildcard ? wildcards : HostChoices::kNamedHost});
-      if (is_wildcard) choices.pools[wildcards].push_back(host);
-    }
+
+    entry.hosts = hosts_called(pattern, hosts, fmt::format("group `{}`", group.name));
+    if (pattern.find('*') == std::string::npos) continue;
+    entry.choice = static_cast<std::uint32_t>(choices.pools.size());
+    choices.pools.push_back(entry.hosts);
   }
-  std::vector<std::uint32_t>& allowed = choices.pools[wildcards];
-  for (const Entry& entry : own)
-    if (!allowed.empty() && !entry.region.empty())
-      allowed.insert(allowed.end(), choices.pools[entry.choice].begin(), choices.pools[entry.choice].end());
-  for (std::uint32_t i = 0; i < group.count; i++) {
-    const Entry& entry = own[i % own.size()];
-    placed.push_back(entry.region.empty() ? entry.host : regions.next_host(entry.region));
+
+  for (std::uint32_t rank = 0; rank < group.count; rank++) {
+    const Entry& entry = entries[rank % entries.size()];
+    const std::size_t turn = rank / entries.size();
+    placed.push_back(entry.region.empty() ? entry.hosts[turn % entry.hosts.size()] : regions.next_host(entry.region));
     choices.of_agent.push_back(entry.choice);
   }
 }

@@ -228,8 +228,8 @@ const ParamTable& GroupSection::params() {
           .add("changes", &GroupSection::changes, "planned changes of the members or their stake, in order of time")
           .add("handling", &GroupSection::handling, "simulated processing time per input")
           .add("hosts", &GroupSection::hosts,
-               "hosts on which the agents are placed round-robin; `*` is a wildcard, and the name of a region stands "
-               "for its next host; all hosts if empty")
+               "hosts on which the agents are placed; the entries take turns, and a pattern with `*` or the name of a "
+               "region stands for its next host; all hosts if empty")
           .add("places", &GroupSection::places, "where the group's agents are, and how they move")
           .add("access_link", &GroupSection::access_link,
                "the access link of the group's hosts, where it differs from that of a generated platform or a graph")
