@@ -1,5 +1,4 @@
-// Isolate: a partition at one agent, which drops the messages to and from its peers. Unlike a link rule, a behaviour
-// can be given to whoever leads at a certain time, so the loader turns a partition of `GROUP[leader]` into this.
+// Isolate: a partition at one agent, which drops the messages to and from its peers.
 
 #include <algorithm>
 #include <string>
@@ -122,8 +121,7 @@ const bool registered = BehaviourCatalog::add<Isolate>(
      .benign = true,
      .about = "The agent's messages to its peers are dropped when it sends them, and theirs when they arrive. It "
               "stays honest, so every check applies to it, as under `link: partition`. The fault ends at `heal_at` at "
-              "the latest. Without TCP, a `link: partition` that names `GROUP[leader]` and a time is turned into this "
-              "behaviour. TCP does not see its drops, and so does not repeat them.",
+              "the latest. TCP does not see its drops, and so does not repeat them.",
      .example = "- { behaviour: isolate, agents: \"replica[leader]\", peers: [replica], from: 2s, lasts: 3s }",
      .traits = {.fault = {.kind = BenignFault::isolation}, .idle_when_silent = true}});
 

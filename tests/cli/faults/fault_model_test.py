@@ -167,19 +167,18 @@ class LeaderPartition(FaultModelTest):
             before = [one["agent"] for one in leaders if one["t"] < 1000 * MS][-1]
             during = [one["agent"] for one in leaders if 1000 * MS < one["t"] < 3000 * MS]
             self.assertTrue(set(during) - {before}, leaders)
-            drops = self.records("fault_injected")
-            self.assertEqual({before}, {one["agent"] for one in drops})
-            self.assertNotIn(3, {one["peer"] for one in drops})  # the client
-            self.assertTrue(all(1000 * MS <= one["t"] < 3001 * MS for one in drops))
             self.assertEqual(30, result["work"]["requests"]["completed"])
 
+            by_number = self.simulate(self.CUT.replace("[leader]", f"[{before}]"), "--seed", seed, "--no-trace")
+            self.assertEqual(by_number["fingerprint"], result["fingerprint"])
+            self.assertGreater(result["metrics"]["messages_dropped"], 0)
+
     def test_one_direction(self):
-        for side, kind, other in (("senders", "append_entries", "append_entries_reply"),
-                                  ("receivers", "append_entries_reply", "append_entries")):
-            self.simulate(f'faults: [{{ link: partition, {side}: "replica[leader]", at: 1s, lasts: 100ms }}]')
-            dropped = {one["message"] for one in self.records("fault_injected")}
-            self.assertIn(kind, dropped)
-            self.assertNotIn(other, dropped)
+        self.simulate("")
+        leader = self.records("proposed")[0]["agent"]
+        for side in "senders", "receivers":
+            cut = f'faults: [{{ link: partition, {side}: "replica[%s]", at: 1s, lasts: 100ms }}]'
+            self.assertEqual(self.fingerprint(cut % leader), self.fingerprint(cut % "leader"))
 
     def test_the_resolved_scenario_and_both_executors_give_the_same_run(self):
         exact = self.fingerprint(self.CUT, "--set", "executor=exact")
@@ -190,7 +189,6 @@ class LeaderPartition(FaultModelTest):
         self.assertIn("the network delivers from 2s on", self.errors(self.CUT + "\nheal_at: 2s"))
 
     def test_errors(self):
-        self.assertIn("the leader alone", self.errors(self.CUT.replace('"replica[leader]"', '["replica[leader]", client]')))
         self.assertIn("did you mean `replica`?", self.errors(self.CUT.replace(", replica]", ", replicas]")))
         self.assertIn("did you mean `client`?", self.errors(f"faults: [{{ behaviour: isolate, {ONE}, peers: [clint] }}]"))
 

@@ -71,7 +71,7 @@ class LeaderLinks(CliTest):
     def test_the_summary_says_which_messages_a_partition_drops(self):
         fault = '{ link: partition, senders: "node[leader]", receivers: "node[1]", kinds: [commit], from: 1s }'
         summary = self.expect(OK, self.conclave("run", self.scenario(fault, protocol="pbft"))).stdout
-        self.assertIn("from 1 s, peers node[1], direction outgoing, kinds commit", " ".join(summary.split()))
+        self.assertIn("partition: commit from node[leader] (node[0]) to node[1] from 1 s", " ".join(summary.split()))
 
     def test_a_fault_of_a_crashed_leader_warns_unless_it_has_other_links(self):
         crash = '{ behaviour: crash, agents: "node[0]", at: 1s }'

@@ -13,7 +13,6 @@
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/faults/fault_count.hpp"
 #include "simulator/scenario/faults/fault_period.hpp"
-#include "simulator/scenario/faults/leader_partition.hpp"
 #include "simulator/scenario/faults/leaders.hpp"
 #include "simulator/scenario/faults/link_faults.hpp"
 #include "simulator/scenario/faults/other_faults.hpp"
@@ -337,7 +336,6 @@ void read_faults(Draft& draft) {
     const Value& written = draft.section.faults.written.items[position];
     std::optional<Value> fault = with_stake_selections(with_declared_period(written, draft.diagnostics), draft);
     if (fault) fault = victims.with_victims(*fault);
-    if (fault) fault = with_isolated_leader(*fault, draft);
     if (!fault) continue;
     for (const Value& entry : spread_over_leaders(*fault, position, draft))
       if (const std::optional<Value> named = with_rest_beside_leaders(entry, draft))
