@@ -6,6 +6,7 @@
 #             and are locked on that one. Replica 1 does not see it. Then replica 0 stops
 #
 # The three who are left are a quorum only together, so replica 1 must give up its lock when it is shown the polka of round 1.
+# The faults list their `kinds`, so that they spare the gossip that shows it.
 title: a lock that a later polka releases
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }
@@ -14,12 +15,12 @@ agents:
   - { group: early, count: 1, stack: [consensus_client], consensus_client: { ask: all }, workload: { requests: 1 } }
   - { group: later, count: 1, stack: [consensus_client], consensus_client: { ask: all }, workload: { requests: 1, start: 100ms } }
 faults:
-  - { link: partition, receivers: "replica[3]", when: { slot: 1, view: 0, phase: propose } }
-  - { link: partition, senders: "replica[1]", receivers: "replica[2..3]", when: { slot: 1, view: 0, phase: prevote } }
+  - { link: partition, receivers: "replica[3]", kinds: [tendermint_proposal], when: { slot: 1, view: 0, phase: propose } }
+  - { link: partition, senders: "replica[1]", receivers: "replica[2..3]", kinds: [tendermint_vote], when: { slot: 1, view: 0, phase: prevote } }
   - behaviour: second_self
     agents: "replica[0]"
-    misses: [{ when: { slot: 1, view: 0, phase: prevote } }]
-    tells: [{ agents: ["replica[2]", "replica[3]"], when: { slot: 1, view: 1, phase: prevote } }]
+    misses: [{ kinds: [tendermint_vote], when: { slot: 1, view: 0, phase: prevote } }]
+    tells: [{ agents: ["replica[2]", "replica[3]"], kinds: [tendermint_vote], when: { slot: 1, view: 1, phase: prevote } }]
   - { behaviour: crash, agents: "replica[0]", when: { slot: 1, view: 1, phase: precommit } }
 stop_at: 200s
 checks: [agreement, validity, integrity, total_order, certificates, accountability, { progress: { within: 100s } }]

@@ -166,7 +166,7 @@ bool Moment::matches(const Record& message) const {
   for (const Record* part = &message; part; part = part->enclosed()) {
     if (selects(*part)) return true;
     for (std::size_t at = 0; const Record* forwarded = part->forwarded_message(at); at++)
-      if (selects(*forwarded)) return true;
+      if (matches(*forwarded)) return true;
   }
   return false;
 }

@@ -108,7 +108,8 @@ class Progress(SimplexTest):
 
     def test_a_replica_asks_for_a_missing_nullification(self):
         """Three leaders in a row are silent, and replica[9] is needed although it has not seen the end of view 2."""
-        lost = {"link": "loss", "receivers": "replica[9]", "when": {"view": 2, "phase": "nullify"}}
+        lost = {"link": "loss", "receivers": "replica[9]", "kinds": ["simplex_nullify", "simplex_nullification"],
+                "when": {"view": 2}}
         silent = {"link": "loss", "senders": "replica[0..2]", "when": {"phase": "notarize"}}
         no_proposal = {"link": "loss", "senders": "replica[0..2]", "when": {"role": "proposal"}}
         content = simplex(10, {"requests": 1}, options={"timeout": "150ms", "resend": "1min"}, client={"retry": "1min"},

@@ -8,7 +8,10 @@ agents:
   - { group: replica, count: 4, stack: [simplex], simplex: { timeout: 100ms, resend: 1s, leaders: [0, 0, 3, 1] } }
   - { group: client, count: 1, stack: [consensus_client], consensus_client: { outstanding: 2 }, workload: { requests: 2, every: 10ms } }
 faults:
-  - { link: loss, receivers: "replica[3]", when: { view: 1 } }
+  - link: loss
+    receivers: "replica[3]"
+    kinds: [simplex_proposal, simplex_notarize, simplex_notarization, simplex_finalize, simplex_finalization]
+    when: { view: 1 }
   - { link: loss, receivers: "replica[1..2]", when: { view: 1, phase: finalize } }
   - { link: loss, senders: "replica[0]", kinds: [simplex_certificates, simplex_status], until: 1s }
   - { link: loss, when: { view: 2, role: proposal } }

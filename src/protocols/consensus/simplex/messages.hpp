@@ -223,6 +223,9 @@ struct SimplexStatus : RecordOf<SimplexStatus> {
     field("request", self.request);
   }
   Meaning meaning() const { return {MessageRole::none, {}, view}; }
+  const Record* forwarded_at(std::size_t at) const {
+    return at < certificates.size() ? certificates[at].get() : nullptr;
+  }
 };
 
 /// The answer to a status.
@@ -236,6 +239,9 @@ struct SimplexCertificates : RecordOf<SimplexCertificates> {
     field("certificates", self.certificates);
   }
   Meaning meaning() const { return {MessageRole::new_view, {}, view}; }
+  const Record* forwarded_at(std::size_t at) const {
+    return at < certificates.size() ? certificates[at].get() : nullptr;
+  }
 };
 
 /// The sender lacks a finalized block, and its ancestors above a height.

@@ -176,6 +176,10 @@ struct TendermintGossip : RecordOf<TendermintGossip> {
     field("proposals", self.proposals);
     field("votes", self.votes);
   }
+  const Record* forwarded_at(std::size_t at) const {
+    if (at < proposals.size()) return proposals[at].get();
+    return at - proposals.size() < votes.size() ? votes[at - proposals.size()].get() : nullptr;
+  }
 };
 
 /// A decided value, with the proof that a quorum precommitted it in a round.
@@ -189,6 +193,10 @@ struct TendermintDecision : RecordOf<TendermintDecision> {
     field("value", self.value);
     field("proof", self.proof);
   }
+  /// The proof consists of the precommits.
+  Meaning meaning() const {
+    return {MessageRole::vote, "precommit", round, value ? std::optional(value->height) : std::nullopt};
+  }
   /// What it binds each of its voters to. Requires the value.
   Pledge pledge() const { return {"precommit", round, value->height, value->digest()}; }
   bool signed_by(AgentId signer, Court& court) const;
@@ -200,6 +208,7 @@ struct TendermintDecisions : RecordOf<TendermintDecisions> {
   static constexpr std::string_view kName = "tendermint_decisions";
   std::vector<TendermintDecisionPtr> decisions;
   static void fields(auto& self, auto& field) { field("decisions", self.decisions); }
+  const Record* forwarded_at(std::size_t at) const { return at < decisions.size() ? decisions[at].get() : nullptr; }
 };
 
 }  // namespace conclave

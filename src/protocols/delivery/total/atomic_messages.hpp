@@ -50,6 +50,7 @@ struct Bundle : RecordOf<Bundle> {
     field("messages", self.messages);
   }
   BundleName name() const { return {author, number}; }
+  const Record* forwarded_at(std::size_t at) const { return at < messages.size() ? messages[at].body.get() : nullptr; }
 };
 using BundlePtr = std::shared_ptr<const Bundle>;
 
@@ -118,6 +119,7 @@ struct BundleHistory : RecordOf<BundleHistory> {
     field("bundles", self.bundles);
     field("emptied", self.emptied);
   }
+  const Record* forwarded_at(std::size_t at) const { return at < bundles.size() ? bundles[at].bundle.get() : nullptr; }
 };
 
 /// A member has delivered all bundles with an index in (skipped, delivered]. It will deliver no earlier one.
