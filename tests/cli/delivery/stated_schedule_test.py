@@ -55,6 +55,22 @@ class StatedSchedule(CliTest):
                 times[event["record"]["token"] - 1].append(event["t"] / MS)
         return times
 
+    def test_the_derived_end_waits_for_a_finite_schedule_whose_acknowledgements_are_lost(self):
+        unanswered = [{"link": "partition", "senders": "endpoint"}]
+        for options in ({"timeout": "10s", "factor": 2, "attempts": 4}, {"timeout": "200s", "factor": 3, "attempts": 4},
+                        {"timeout": "10s", "factor": 2, "deadline": "100s"}):
+            with self.subTest(options):
+                delivery = self.simulate(options, unanswered, workload={"requests": 2, "every": "30s"})["outcome"]["delivery"]
+                self.assertEqual((6, 2), (delivery["duplicates"], delivery["given_up"]))
+
+    def test_heartbeats_on_a_finite_schedule_do_not_keep_a_run_going(self):
+        schedule = {"timeout": "1s", "factor": 2, "attempts": 6}
+        agents = [{"group": "replica", "count": 3, "stack": ["exactly_once", "raft"], "exactly_once": schedule},
+                  {"group": "client", "stack": ["exactly_once", "consensus_client"], "workload": {"requests": 1}}]
+        crash = {"behaviour": "crash", "agents": "replica[2]", "at": "100ms"}
+        scenario = self.write("s.yaml", json.dumps({"agents": agents, "faults": [crash]}))
+        self.assertLess(self.run_json(scenario)["sim_time_s"], 200)
+
     def test_the_cap_of_an_adaptive_timer_is_named_if_it_limited_a_stated_factor(self):
         for options, seconds, named in (({"factor": 4}, 60, ["cap"]), ({"factor": 4}, 1, []), ({}, 60, [])):
             self.simulate(options, outage(seconds))

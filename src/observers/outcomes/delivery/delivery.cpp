@@ -21,9 +21,11 @@
 #include "core/units.hpp"
 #include "observers/ledgers/delivery/message_work.hpp"
 #include "observers/ledgers/delivery/restart_losses.hpp"
+#include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 #include "observers/outcomes/delivery/delivery_causes.hpp"
+#include "observers/outcomes/delivery/pending_retries.hpp"
 #include "observers/outcomes/delivery/retry_schedule.hpp"
 #include "observers/outcomes/delivery/rule_results.hpp"
 #include "observers/outcomes/rates.hpp"
@@ -110,24 +112,27 @@ class DeliveryOutcome final : public Outcome {
         causes_(facts, *work_),
         restarts_(facts, *work_),
         rules_(facts, *work_),
-        schedules_(RetrySchedule::of(facts)) {
+        schedules_(RetrySchedule::of(facts)),
+        retries_(facts.roster, schedules_),
+        demand_(hold_open(facts, retries_)) {
     for (const Group& group : facts.roster.whole().groups())
       stacks_.insert(stacks_.end(), group.agents.count, SenderStack(group, facts.estimate));
   }
 
-  EventKinds interests() const override { return work_->interests() | rules_.interests(); }
+  EventKinds interests() const override { return work_->interests() | rules_.interests() | retries_.interests(); }
   std::vector<const WorkAccount*> work_accounts() const override { return {&work_->account()}; }
 
   bool reads_record(const RecordType& kind) const override {
     return work_.reads_record(kind) || restarts_.reads_record(kind) || DeliveryCauses::reads_record(kind) ||
            RuleResults::reads_record(kind) ||
            is_kind_among<MessageSubmitted, MessageReceived, MessageSettled, Retransmitted, MessageAsked, DeadLettered,
-                         SequenceViolation, DeliveryRefused, MessageHeld, MessagesDrained, GapSkipped, BufferLevel>(
+                         FaultInjected, SequenceViolation, DeliveryRefused, MessageHeld, MessagesDrained, GapSkipped, BufferLevel>(
                kind);
   }
 
   void observe(const Event& event) override {
     if (rules_.applies()) rules_.observe(event);
+    retries_.observe(event);
     if (event.kind == EventKind::sent) return;
     work_.observe(event);
     if (event.kind != EventKind::emitted) return;
@@ -448,6 +453,8 @@ class DeliveryOutcome final : public Outcome {
   RestartLosses restarts_;
   RuleResults rules_;
   std::vector<RetrySchedule> schedules_;
+  PendingRetries retries_;
+  Subscription demand_;
   std::set<std::string_view> retrying_groups_;
   AttemptCounts settled_attempts_;
   AttemptCounts moved_attempts_;     ///< the change from one attempt for each copy that no event settles

@@ -13,6 +13,8 @@ namespace {
 
 /// The length of `first_waits_ns`, unless a message has fewer attempts.
 constexpr std::uint32_t kListedWaits = 16;
+/// The reliable layers' default of `attempts`, which stands for retrying as long as it takes.
+constexpr std::uint32_t kEndlessAttempts = 100;
 
 }  // namespace
 
@@ -38,6 +40,21 @@ std::vector<RetrySchedule> RetrySchedule::of(const RunFacts& facts) {
                    .budget = option_in<Factor>(options, "budget")});
   }
   return all;
+}
+
+bool RetrySchedule::is_finite() const {
+  return !adaptive && (deadline || attempts < kEndlessAttempts);
+}
+
+Duration RetrySchedule::longest_wait_after(std::uint32_t attempt) const {
+  // Decorrelated jitter can triple each wait, and the other kinds only shorten it.
+  const bool triples = backoff.jitter == BackoffJitter::decorrelated;
+  const Backoff longest{triples ? Factor::of(3) : backoff.factor, backoff.cap, BackoffJitter::none};
+
+  Backoff::State state;
+  for (std::uint64_t i = 0; i < std::uint64_t{attempt} + (triples ? 1 : 0); i++)
+    if (const Duration before = state.last; longest.next(state, timeout, 0) == before) break;
+  return std::min(state.last, deadline.value_or(state.last));
 }
 
 OrderedJson RetrySchedule::value() const {

@@ -24,6 +24,11 @@ struct RetrySchedule {
   /// Returns one schedule for each group whose reliable layer has the options of the built-in ones.
   static std::vector<RetrySchedule> of(const RunFacts& facts);
 
+  /// True if the timer is fixed, and the scenario has limited it by a deadline or by fewer attempts than the default.
+  bool is_finite() const;
+  /// The longest time from this attempt to the next one, or to the message's end. The first attempt has the number 1.
+  Duration longest_wait_after(std::uint32_t attempt) const;
+
   OrderedJson value() const;
   /// Returns a sentence for the console.
   std::string summary() const;
