@@ -252,6 +252,11 @@ std::optional<RecordPath::Absence> RecordPath::absence_in(const RecordType& kind
   return absence_among(declared.fields(), names_);
 }
 
+bool RecordPath::is_foreign_to(const Record& record) const {
+  const auto holds_document = [](const auto& named) { return is_document(named.second); };
+  return absence_in(*record.type) && std::ranges::none_of(fields_of_record(record), holds_document);
+}
+
 bool has_undeclared_fields(const RecordType& kind) {
   const std::shared_ptr<Record> blank = kind.make(nullptr);
   return kind.enclosed || kind.forwarded ||

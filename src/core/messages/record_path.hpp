@@ -45,6 +45,8 @@ class RecordPath {
   std::optional<Value> read(const Record& record) const;
   /// Follows the path as far as the kind declares its types. It does not look into envelopes or documents.
   std::optional<Absence> absence_in(const RecordType& kind) const;
+  /// True if no message of this record's kind can have the field. A document can have any member.
+  bool is_foreign_to(const Record& record) const;
 
  private:
   std::string text_;

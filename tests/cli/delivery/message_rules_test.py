@@ -127,6 +127,33 @@ class Swallower(conclave.Layer):
             self.deliver(sender, message)
 '''
 
+BANK = '''\
+import conclave
+
+
+@conclave.message(name="opened")
+class Opened:
+    account: int
+
+
+@conclave.message(name="charged")
+class Charged:
+    account_id: int
+
+
+@conclave.protocol("bank", traits=conclave.Traits(promises=[]))
+class Bank(conclave.Agent):
+    """opens an account, and charges two"""
+
+    def on_start(self):
+        if self.id == 0:
+            for message in (Opened(1), Charged(1), Charged(2)):
+                self.send(1, message)
+
+    def on_message(self, sender, message):
+        pass
+'''
+
 # A transmission takes 10 ms, and a retransmission follows after 500 ms.
 SCENARIO = """\
 python: [post.py]
@@ -522,7 +549,33 @@ class DiagnosticsTest(RulesTest):
 
     def test_a_field_that_no_selected_message_has_warns(self):
         result = self.run_json(self.scenario("{ conversation: job }"))
-        self.assertRegex(self.advice(result, "warning", "unknown_name")[0], "the field `job`, which none of its 9 messages had")
+        self.assertRegex(self.advice(result, "warning", "unknown_name")[0], "the field `job`, which is missing from `letter`")
+
+    def test_a_kind_without_the_field_keeps_the_order_of_the_stack_and_is_named(self):
+        self.write("bank.py", BANK)
+        scenario = self.write("bank.yaml", """\
+python: [bank.py]
+messages: [{ conversation: account }]
+agents: [{ group: node, count: 2, stack: [exactly_once, fifo, witness, bank] }]
+faults: [{ link: slow, by: 100ms, when: { fields: { account_id: 1 } } }]
+stop_at: 5s
+""")
+        result = self.traced(scenario)
+        self.assertEqual([1, 2, 3], [event["record"]["message"]["number"] for event in self.events("message_received")])
+        self.assertRegex(self.advice(result, "warning", "kind_without_field")[0], "`account`, which is missing from `charged`")
+
+        result = self.run_json(scenario, "--set", "messages=[{ conversation: account }, { conversation: account_id }]")
+        self.assertEqual([], self.advice(result, "warning", "kind_without_field"))
+
+    def test_settled_conversations_have_no_limit(self):
+        scenario = self.write("many.yaml", """\
+agents:
+  - { group: a, stack: [fifo, traffic], traffic: { to: b, conversations: 1050000, burst: 100 },
+      workload: { requests: 10500, every: 10ms } }
+  - { group: b, stack: [fifo, traffic] }
+promised_checks: false
+""")
+        self.assertEqual(1_050_000, self.run_json(scenario)["work"]["messages"]["completed"])
 
     def test_an_unknown_dependency_warns(self):
         result = self.run_json(self.scenario(f"{{ when: {{ fields: {{ number: 1 }} }}, order: none }}, {STEPS}",

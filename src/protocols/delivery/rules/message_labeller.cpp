@@ -53,11 +53,21 @@ StackRule::StackRule(const MessageRule& rule, const RuleStack& stack)
   if (rule.conversation && (stack.orders_by_conversation() || id || after)) conversation.emplace(*rule.conversation);
 }
 
+std::optional<std::string_view> StackRule::foreign_key(const Record& message) const {
+  if (conversation && selector.passes_over(message, *conversation)) return "conversation";
+  if (id && selector.passes_over(message, *id)) return "id";
+  if (after && selector.passes_over(message, *after)) return "after";
+  return std::nullopt;
+}
+
 std::optional<MessageLabeller::Labelling> MessageLabeller::label(const RecordPtr& message, MessageSubmitted* submitted,
                                                                  AgentId receiver) {
-  const auto rule =
-      std::ranges::find_if(*rules_, [&](const StackRule& each) { return each.selector.selects(*message); });
-  if (rule == rules_->end()) return std::nullopt;
+  const auto rule = std::ranges::find_if(
+      *rules_, [&](const StackRule& each) { return each.selector.selects(*message) && !each.foreign_key(*message); });
+  if (rule == rules_->end()) {
+    note_passed_over(message);
+    return std::nullopt;
+  }
 
   Labelling result;
   RuleLabel& label = result.label;
@@ -84,6 +94,21 @@ std::optional<MessageLabeller::Labelling> MessageLabeller::label(const RecordPtr
     submitted->key = label.key;
   }
   return result;
+}
+
+/// Requires a message that no rule has selected.
+void MessageLabeller::note_passed_over(const RecordPtr& message) {
+  const std::string_view kind = message->innermost().type->name;
+  for (std::size_t position = 0; position < rules_->size(); position++) {
+    const StackRule& rule = (*rules_)[position];
+    if (passed_over_.contains({position, kind}) || !rule.selector.selects(*message)) continue;
+
+    passed_over_.emplace(position, kind);
+    unreported_.push_back({.rule = static_cast<std::uint32_t>(position),
+                           .message = std::string(kind),
+                           .key = std::string(rule.foreign_key(*message).value_or("")),
+                           .lacking = message});
+  }
 }
 
 void MessageLabeller::choose_order(const StackRule& rule, const RecordPtr& message, AgentId receiver, Labelling& result,

@@ -5,10 +5,13 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
+#include "core/messages/kind_passed_over.hpp"
 #include "core/messages/message_selected.hpp"
 #include "core/messages/rule_stack.hpp"
 #include "protocols/delivery/rules/message_selector.hpp"
@@ -19,6 +22,9 @@ namespace conclave {
 /// A rule without the keys that no layer of one stack reads. The checkers thus expect no order that the stack lacks.
 struct StackRule {
   StackRule(const MessageRule& rule, const RuleStack& stack);
+
+  /// Returns the key whose field the message's kind lacks, if that keeps the rule from selecting the message.
+  std::optional<std::string_view> foreign_key(const Record& message) const;
 
   MessageSelector selector;
   MessageOrder order;
@@ -43,6 +49,8 @@ class MessageLabeller {
   /// Returns nothing if no rule selects the message. Otherwise it also copies the label into `submitted`, which is the
   /// event that names the message for the checkers, or null. `receiver` is kNobody if there are several.
   std::optional<Labelling> label(const RecordPtr& message, MessageSubmitted* submitted, AgentId receiver = kNobody);
+  /// Returns the events about the kinds that rules have passed over since the last call.
+  std::vector<KindPassedOver> take_passed_over() { return std::exchange(unreported_, {}); }
 
  private:
   /// The names of a message that has an `id`.
@@ -51,6 +59,7 @@ class MessageLabeller {
     std::uint64_t for_checkers = 0;  ///< the value is 0 if no event names the message
   };
 
+  void note_passed_over(const RecordPtr& message);
   void choose_order(const StackRule& rule, const RecordPtr& message, AgentId receiver, Labelling& result,
                     MessageSubmitted* submitted);
   void link_dependencies(const StackRule& rule, const RecordPtr& message, AgentId receiver,
@@ -63,6 +72,8 @@ class MessageLabeller {
   /// For each conversation and `id`, the latest message to each receiver, and under kNobody the latest to several. A
   /// protocol may send one step to its receivers one by one. Any later message may name an `id`, so none is removed.
   std::map<std::pair<std::string, std::string>, std::map<AgentId, Names>> named_;
+  std::set<std::pair<std::size_t, std::string_view>> passed_over_;  ///< each rule's position with a kind's name
+  std::vector<KindPassedOver> unreported_;
 };
 
 }  // namespace conclave

@@ -57,4 +57,8 @@ std::optional<Value> MessageSelector::read(const Record& message, const RecordPa
   return read_from_inside_out(message, path);
 }
 
+bool MessageSelector::passes_over(const Record& message, const RecordPath& path) const {
+  return kinds_.empty() && !read(message, path) && path.is_foreign_to(message.innermost());
+}
+
 }  // namespace conclave

@@ -22,6 +22,8 @@ class MessageSelector {
   /// Reads a field of a selected message. If several of its envelopes have the field, a listed kind goes first, and
   /// otherwise the innermost one.
   std::optional<Value> read(const Record& message, const RecordPath& path) const;
+  /// True if the rule lists no kinds, and this message's kind does not have the field.
+  bool passes_over(const Record& message, const RecordPath& path) const;
 
  private:
   bool meets_conditions(const Record& part) const;

@@ -93,6 +93,7 @@ class RuleLayer final : public Layer {
     if (!has_passed_checkers) labelling = labeller_->label(content, submission_ ? &*submission_ : nullptr, receiver);
 
     release_submission(out);
+    for (KindPassedOver& event : labeller_->take_passed_over()) out.emit(std::move(event));
     was_last_best_effort_ = labelling && labelling->label.order == MessageOrder::best_effort;
     if (!labelling) return out.put(send);
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/messages/kind_passed_over.hpp"
 #include "core/messages/message_selected.hpp"
 #include "core/messages/record_path.hpp"
 #include "core/messages/rule_stack.hpp"
@@ -43,7 +44,7 @@ EventKinds RuleCoverage::interests() const {
 }
 
 bool RuleCoverage::reads_record(const RecordType& kind) const {
-  return is_kind_among<MessageSelected>(kind);
+  return is_kind_among<MessageSelected, KindPassedOver>(kind);
 }
 
 void RuleCoverage::observe(const Event& event) {
@@ -54,7 +55,15 @@ void RuleCoverage::observe(const Event& event) {
     return;
   }
 
-  const auto* selected = event.kind == EventKind::emitted ? event.record->as<MessageSelected>() : nullptr;
+  if (event.kind != EventKind::emitted) return;
+  if (const auto* passed = event.record->as<KindPassedOver>(); passed && passed->rule < uses_.size()) {
+    Use& passing = uses_[passed->rule];
+    if (passed->lacking && passing.present_fields.empty())
+      passing.present_fields = readable_fields(passed->lacking->innermost());
+    passing.passed_over[passed->key].insert(passed->message);
+  }
+
+  const auto* selected = event.record->as<MessageSelected>();
   if (!selected || selected->rule >= uses_.size()) return;
   Use& use = uses_[selected->rule];
   use.messages++;
@@ -73,11 +82,12 @@ Advisories RuleCoverage::advisories() const {
   for (std::size_t i = 0; i < rules_.size(); i++) {
     const std::string path = message_rule_path(i);
     const Use& use = uses_[i];
-    if (use.messages == 0)
+    if (use.messages == 0 && use.passed_over.empty())
       found.warn("unused_rule", fmt::format("`{}` selected no message{}", path, unused_rule_hint(rules_[i])),
                  {{"option", path}});
 
     warn_of_missing_fields(i, found);
+    warn_of_kinds_passed_over(i, found);
     if (use.unknown > 0)
       found.warn("unknown_dependency",
                  fmt::format("`{}.after` ignored {} on an `id` that no earlier ordered message of the same sender and "
@@ -123,6 +133,34 @@ void RuleCoverage::warn_of_missing_fields(std::size_t position, Advisories& foun
         fmt::format("`{}` names the field `{}`, which none of its {} had{}{}", option, field->text,
                     counted(messages, "message"), hint.empty() ? "" : ": ", hint),
         {{"option", option}, {"name", field->text}, {"nearest", has_first ? "" : nearest(first, use.present_fields)}});
+  }
+}
+
+void RuleCoverage::warn_of_kinds_passed_over(std::size_t position, Advisories& found) const {
+  const Use& use = uses_[position];
+  const Value& written = message_rules_section(scenario_.resolved)->items[position];
+  for (const auto& [key, kinds] : use.passed_over) {
+    const Value* field = written.find(key);
+    if (!field) continue;
+
+    const std::string option = fmt::format("{}.{}", message_rule_path(position), key);
+    const std::string names = join_text(kinds, "`, `");
+    if (use.messages > 0) {
+      found.warn("kind_without_field",
+                 fmt::format("`{}` names the field `{}`, which is missing from `{}`, so the rule does not order such "
+                             "messages with its own: add the field, or list the rule's `kinds`",
+                             option, field->text, names),
+                 {{"option", option}, {"name", field->text}});
+      continue;
+    }
+
+    const std::string first = field->text.substr(0, field->text.find('.'));
+    const bool has_hint = !use.present_fields.empty() && std::ranges::count(use.present_fields, first) == 0;
+    found.warn(
+        "unknown_name",
+        fmt::format("`{}` names the field `{}`, which is missing from `{}`, so the rule selected no message{}", option,
+                    field->text, names, has_hint ? ": " + suggestion(first, use.present_fields) : ""),
+        {{"option", option}, {"name", field->text}, {"nearest", has_hint ? nearest(first, use.present_fields) : ""}});
   }
 }
 

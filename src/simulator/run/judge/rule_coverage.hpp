@@ -1,5 +1,5 @@
-// Warns about rules of `messages` that did not do what they say: they selected nothing, never found a field, or met a
-// dependency on an unknown message.
+// Warns about rules of `messages` that did not do what they say: they selected nothing, never found a field, passed
+// over a kind, or met a dependency on an unknown message.
 #pragma once
 
 #include <cstdint>
@@ -32,12 +32,14 @@ class RuleCoverage final : public Observer {
     std::uint64_t messages = 0;
     std::map<std::string, std::uint64_t> missing;  ///< the number of messages that lacked the field of each key
     std::vector<std::string> present_fields;       ///< the fields of the first such message
-    std::uint64_t unknown = 0;                     ///< the number of ignored dependencies
-    std::string first_unknown;                     ///< a clause that describes the first of them
+    std::map<std::string, std::set<std::string>> passed_over;  ///< the kinds that lack the field of each key
+    std::uint64_t unknown = 0;                                 ///< the number of ignored dependencies
+    std::string first_unknown;                                 ///< a clause that describes the first of them
   };
 
   std::string unused_rule_hint(const MessageRule& rule) const;
   void warn_of_missing_fields(std::size_t position, Advisories& found) const;
+  void warn_of_kinds_passed_over(std::size_t position, Advisories& found) const;
 
   const Scenario& scenario_;
   std::vector<MessageRule> rules_;  ///< the list is empty if no stack applies them

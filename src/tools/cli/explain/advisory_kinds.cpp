@@ -115,6 +115,8 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"invalid_condition", AdvisoryLevels::warning,
      "The [condition](traits.md#conditions) of an option names an unknown key or choice.", "`option`"},
     {"invalid_wattages", AdvisoryLevels::note, "SimGrid has rejected the wattages, so no energy is reported."},
+    {"kind_without_field", AdvisoryLevels::warning,
+     "A [rule](delivery-rules.md#message-rules) passed over a kind that lacks its field.", "`option`, `name`"},
     {"large_trace", AdvisoryLevels::note, "The trace takes much space.", "`bytes`"},
     {"late_calls", AdvisoryLevels::note, "The cost per task includes conversations that began after their task's end.",
      "`count`"},

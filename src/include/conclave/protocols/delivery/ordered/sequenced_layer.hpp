@@ -168,6 +168,7 @@ class SequencedLayer : public Layer, public Prefetchable, public RefusalReader {
   void on_skip(const View& view, AgentId from, const SequencedSkip& gone, Outbox& out);
   Incoming* enter(const Lane& name, std::uint64_t epoch, const Record& message, Outbox& out);
   Gap& gap_of(const Lane& name, Incoming& lane);
+  void close_gap(Lane name, Incoming& lane);
   void hold(const View& view, const Lane& name, Incoming& lane, const EnvelopePtr& envelope, Outbox& out);
   void drain(const View& view, const Lane& name, Incoming& lane, Gap& gap, Outbox& out);
   static void pass_over(const Lane& name, Incoming& lane, Gap& gap, std::uint64_t below, std::string_view reason,
@@ -207,7 +208,7 @@ class SequencedLayer : public Layer, public Prefetchable, public RefusalReader {
   std::map<AgentId, Answers> answers_;
   std::map<Lane, Gap> gaps_;                ///< of lanes that wait for something
   std::map<AgentId, std::uint64_t> held_;   ///< messages of each sender that wait
-  std::map<AgentId, std::uint32_t> lanes_;  ///< of each sender, apart from lane 0, which is all that most use
+  std::map<AgentId, std::uint32_t> waiting_lanes_;  ///< how many of `gaps_` each sender has
   Departures departures_;
   Declarations declarations_;
   Copies<std::uint64_t> copies_;
