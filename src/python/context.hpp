@@ -9,6 +9,7 @@
 #include "core/clock.hpp"
 #include "core/protocol.hpp"
 #include "observe/fault_timeline.hpp"
+#include "protocols/delivery/multicaster.hpp"
 #include "python/cpython/object.hpp"
 
 namespace conclave::python {
@@ -51,6 +52,7 @@ struct Context {
   const View* view = nullptr;
   Outbox* out = nullptr;
   std::uint32_t layer = 0;
+  Multicaster multicaster{};
   LayerPassage* passage = nullptr;
   std::shared_ptr<void>* family_state = nullptr;  ///< The state that a family's helpers keep for this agent.
   ModelCalls* model_calls = nullptr;

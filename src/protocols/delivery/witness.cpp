@@ -7,6 +7,7 @@
 #include "core/hash.hpp"
 #include "core/promises.hpp"
 #include "protocols/delivery/label.hpp"
+#include "protocols/delivery/total/own_copies.hpp"
 #include "words/delivery/events.hpp"
 #include "words/delivery/messages.hpp"
 
@@ -34,34 +35,49 @@ class Witness final : public Layer {
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
     if (std::holds_alternative<Start>(input)) life_ = static_cast<std::uint64_t>(nanoseconds(true_time(view)));
-    const auto* message = std::get_if<Message>(&input);
-    if (!message) return forward(view, input, out);
-    if (const auto* seal = message->body->as<WitnessSeal>(); seal && seal->body && message->from != view.self)
-      return on_seal(view, message->from, *seal, out);
-    const auto* notice = message->body->as<DeliveryNotice>();
-    notice && message->from == view.self ? on_notice(view, *notice, out) : forward(view, input, out);
+    pass_inwards(view, input, out);
+    for (const RecordPtr& copy : announced_.take_unpaired()) announce_own_copy(view.self, copy, out);
   }
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
+    if (announced_.take(view.self, wanted)) return;
     const auto* send = std::get_if<Send>(&wanted);
     if (!send || (send->to.is_one() && send->to.only() == view.self)) return out.put(wanted);
     // The event could not tell the broadcast of a group's only member from a message to that member.
     if (!send->to.as_list() && send->to.as_range().count == 1 && send->to.count(view.self) == 0) return out.put(wanted);
-    WitnessSeal seal;
-    seal.life = life_;
-    seal.number = ++number_;
-    seal.content = witnessed_content(*send->body);
-    seal.body = send->body;
+
+    const std::uint64_t content = witnessed_content(*send->body);
+    const RecordPtr seal = share(WitnessSeal{.life = life_, .number = ++number_, .content = content, .body = send->body});
     MessageSubmitted submitted;
     submitted.life = life_;
     submitted.number = number_;
-    submitted.to = Addressees::of(send->to);
-    submitted.content = seal.content;
+    submitted.content = content;
+
+    // Under a total order, the author's own copy has the same name as the others.
+    if (announced_.pair_with_message()) {
+      submitted.to = Addressees::with_author(send->to, view.self);
+      announce_own_copy(view.self, seal, out);
+    } else {
+      submitted.to = Addressees::of(send->to);
+    }
     out.emit(std::move(submitted));
-    out.put(Send{send->to, share(std::move(seal))});
+    out.put(Send{send->to, seal});
   }
 
  private:
+  void pass_inwards(const View& view, const Input& input, Outbox& out) {
+    const auto* message = std::get_if<Message>(&input);
+    const auto* seal = message ? message->body->as<WitnessSeal>() : nullptr;
+    const auto* notice = message && message->from == view.self ? message->body->as<DeliveryNotice>() : nullptr;
+    if (seal && seal->body) {
+      on_seal(view, message->from, *seal, out);
+    } else if (notice) {
+      on_notice(view, *notice, out);
+    } else {
+      forward(view, input, out);
+    }
+  }
+
   void on_seal(const View& view, AgentId from, const WitnessSeal& seal, Outbox& out) {
     MessageReceived received;
     received.message = {from, seal.life, seal.number};
@@ -88,6 +104,7 @@ class Witness final : public Layer {
 
   std::uint64_t life_ = 0;
   std::uint64_t number_ = 0;
+  AnnouncedCopies announced_;
 };
 
 const bool registered =

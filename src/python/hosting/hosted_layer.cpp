@@ -23,6 +23,7 @@ class HostedLayer final : public Behaviour {
       : Behaviour(configuration->component.name, deployment, configuration->options.selection),
         instance_(configuration, deployment.self, deployment.group.agents),
         faulty_(configuration->component.kind == BehaviourKind::kName),
+        multicaster_(faulty_ ? Multicaster() : Multicaster(deployment)),
         stream_kinds_(instance_.entry().described["stream_kinds"].as<std::vector<std::string>>()) {}
 
   /// Shows a behaviour the HTTP messages that its agent writes (`conclave/_net/_http_filter.py`).
@@ -134,6 +135,7 @@ class HostedLayer final : public Behaviour {
                    .view = &view,
                    .out = &out,
                    .layer = layer.depth(),
+                   .multicaster = layer.multicaster_,
                    .passage = this,
                    .input = {{}, std::move(body)}} {}
 
@@ -197,6 +199,7 @@ class HostedLayer final : public Behaviour {
   Instance instance_;
   ProgressGuard progress_;
   const bool faulty_;
+  const Multicaster multicaster_;
   bool has_intercepted_ = false;
   const std::vector<std::string> stream_kinds_;  ///< the kinds of whole messages for which it has methods
 };

@@ -23,7 +23,8 @@ class HostedProtocol final : public Protocol, public HostSockets {
  public:
   HostedProtocol(ConfigurationPtr configuration, const Deployment& deployment)
       : instance_(std::move(configuration), deployment.self, deployment.group.agents),
-        is_durable_(DeliveryPolicy::of(deployment.estimate, deployment.group).durable) {
+        is_durable_(DeliveryPolicy::of(deployment.estimate, deployment.group).durable),
+        multicaster_(deployment) {
     if (const auto& options = instance_.configuration().options.models)
       model_calls_ = std::make_unique<ModelCalls>(*options, deployment);
     if (const auto& options = instance_.configuration().options.client)
@@ -41,6 +42,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
     context.now = view.now;
     context.view = &view;
     context.out = &out;
+    context.multicaster = multicaster_;
     context.family_state = &family_state_;
     context.model_calls = model_calls_.get();
     context.clients = clients_.get();
@@ -197,6 +199,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
 
   Instance instance_;
   const bool is_durable_;  ///< whether a layer around it is durable
+  const Multicaster multicaster_;
   std::uint64_t last_handler_ = 0;
   const bool is_application_ = instance_.configuration().component.has_flag("application");
   Object loop_object_;  ///< None if the agent has no event loop; null before the first input

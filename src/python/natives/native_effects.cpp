@@ -30,9 +30,7 @@ void multicast_message(Py receivers, Py message) {
   std::sort(to.begin(), to.end());
   to.erase(std::unique(to.begin(), to.end()), to.end());
   Context& step = current_step();
-  RecordPtr body = outgoing_record(message);
-  if (std::erase(to, step.self) > 0) step.out->send(step.self, body);
-  if (!to.empty()) step.out->multicast(std::move(to), std::move(body));
+  step.multicaster.send(step.self, std::move(to), outgoing_record(message), *step.out);
 }
 
 Duration delay_of(Py seconds) {

@@ -125,11 +125,15 @@ class OptionsFollowTheProtocol(ConsensusTest):
             file = self.write("s.yaml", json.dumps(scenario("raft", 5, {"requests": 1}, client=client)))
             self.assertIn("only the leader replies", self.expect(USAGE, self.conclave("validate", file)).stderr)
 
-    def test_a_layer_of_total_order_cannot_carry_requests(self):
-        for replica, client in ("atomic_broadcast, pbft", "consensus_client"), ("pbft", "sequencer, consensus_client"):
-            file = self.write("s.yaml", f"agents:\n  - {{ group: replica, count: 4, stack: [{replica}] }}\n"
+    def test_requests_pass_a_layer_of_total_order_unless_it_runs_a_second_consensus(self):
+        def file(replica, client):
+            return self.write("s.yaml", f"agents:\n  - {{ group: replica, count: 4, stack: [{replica}] }}\n"
                                         f"  - {{ group: client, stack: [{client}], workload: {{ requests: 5 }} }}\n")
-            self.assertIn("`client` cannot send requests to `replica`", self.expect(USAGE, self.conclave("run", file)).stderr)
+
+        for stacks in ("sequencer, pbft", "consensus_client"), ("pbft", "sequencer, consensus_client"):
+            self.assertEqual(5, self.run_json(file(*stacks))["work"]["requests"]["completed"])
+        for stacks in ("atomic_broadcast, pbft", "consensus_client"), ("pbft", "atomic_broadcast, consensus_client"):
+            self.assertIn("runs a second consensus", self.expect(USAGE, self.conclave("run", file(*stacks))).stderr)
 
     def test_reads_need_a_quorum_at_every_client(self):
         content = scenario("pbft", 4, {"requests": 2})

@@ -133,7 +133,6 @@ class Mistakes(CliTest):
             ([provider(), client(calls={"cached_tokens": 1001})], "calls", "exceeds `input_tokens`"),
             ([provider(), client(calls={"growth": {"mean": 5, "distribution": "weibull"}})], "growth", "needs a `shape`"),
             ([provider(), client(layers=["exactly_once"])], "caller", "the same delivery layers"),
-            ([provider(), client(layers=["sequencer"])], "caller", "passes messages only within `user`"),
         ):
             with self.subTest(message):
                 self.write("s.yaml", json.dumps(scenario(*groups), indent=1))

@@ -98,7 +98,7 @@ class CausalOrder final : public DeliveryChecker {
     VectorClock& own = knows_[index(event.agent)];
     own.set(entry, static_cast<std::uint32_t>(submitted.number));
     Stamp stamp{{}, entry, 0};
-    submitted.to.each(event.agent, [&](AgentId to) { stamp.awaited += judges(to); });
+    submitted.to.each(event.agent, [&](AgentId to) { stamp.awaited += to != event.agent && judges(to); });
     stamp.awaited += submitted.to.list.empty() && submitted.to.count == 1 && submitted.to.first == event.agent;
     if (stamp.awaited == 0) return void(book_.submit(event.agent, submitted, {0, true}));
     if (vacant_.empty()) {
@@ -106,11 +106,16 @@ class CausalOrder final : public DeliveryChecker {
       stamps_.emplace_back();
     }
     if (!book_.submit(event.agent, submitted, {vacant_.back(), false})) return;
+
+    // An author knows its message before it gets its own copy, so that copy is exempt.
+    if (submitted.to.includes_author())
+      *book_.find({event.agent, submitted.life, submitted.number}, event.agent) = {0, true};
+
     stamp.clock = ClockSnapshot(own);
     stamps_[vacant_.back()] = std::move(stamp);
     vacant_.pop_back();
     submitted.to.each(event.agent, [&](AgentId to) {
-      if (judges(to)) awaited_author(to, entry)->copies++;
+      if (to != event.agent && judges(to)) awaited_author(to, entry)->copies++;
     });
   }
 

@@ -1,13 +1,17 @@
 // Common order, the total order of deliveries: any two agents that are handed the same two messages are handed them in
 // the same order. Compared pair by pair of agents, on the messages that both have; the first receipt counts.
+// A layer of total order spans one group, so the messages between its group and others are not compared.
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
 #include <utility>
+#include <vector>
 
 #include "checkers/delivery_checker.hpp"
 #include "core/containers/packed_table.hpp"
+#include "core/groups/group_stack.hpp"
 
 namespace conclave {
 namespace {
@@ -23,13 +27,17 @@ class CommonOrder final : public DeliveryChecker {
       return table;
     }
   };
-  CommonOrder(const Options& options, const RunFacts& facts) : DeliveryChecker(options, facts) {}
+  CommonOrder(const Options& options, const RunFacts& facts) : DeliveryChecker(options, facts) {
+    for (const Group& group : facts.roster.groups())
+      if (layer_with(facts.estimate, group, StackRole::total_order)) ordered_groups_.push_back(group.agents);
+  }
 
   bool reads_record(const RecordType& kind) const override { return is_kind_among<MessageReceived>(kind); }
 
   void observe(const Event& event) override {
     const auto* received = event.record->as<MessageReceived>();
     if (!received || received->is_best_effort || !judges(event.agent) || !judges(received->message.author)) return;
+    if (bypasses_order(received->message.author, event.agent)) return;
     Receiver& receiver = receivers_[event.agent];
     const MessageName& message = received->message;
     if (receiver.places[{message.author, message.life}].insert(message.number, receiver.order.size()).second)
@@ -70,6 +78,11 @@ class CommonOrder final : public DeliveryChecker {
     }
   };
 
+  bool bypasses_order(AgentId author, AgentId receiver) const {
+    return std::ranges::any_of(ordered_groups_,
+                               [&](AgentRange group) { return group.contains(author) != group.contains(receiver); });
+  }
+
   /// A receiver that lacks a message must not separate those that have it. `common_` leaves these out.
   void compare_across_gaps() {
     const std::uint64_t counted = common_;
@@ -107,6 +120,7 @@ class CommonOrder final : public DeliveryChecker {
     });
   }
 
+  std::vector<AgentRange> ordered_groups_;  ///< the groups that have a layer of total order
   std::map<AgentId, Receiver> receivers_;
   std::uint64_t common_ = 0;
   std::uint64_t pairs_ = 0;  ///< of successive common messages

@@ -196,15 +196,19 @@ class Conservation final : public DeliveryChecker {
   /// The layer then follows its own schedule of attempts, which can take much longer than `within`. A cut that begins
   /// after the deadline excuses nothing.
   bool stays_cut_off(const WorkUnit& copy) const {
-    if (!excusing_instant_ || copy.state == WorkState::completed ||
-        !cuts_->separates(copy.owner, copy.peer, *excusing_instant_))
-      return false;
+    if (!excusing_instant_ || copy.state == WorkState::completed || !is_cut(copy, *excusing_instant_)) return false;
     const Time due = std::min(std::max(copy.offered, heal_at_) + within_, excusing_instant_->until);
     const auto retransmits = [](const ComponentInfo* layer) {
       return layer->traits.stack.role == StackRole::reliability;
     };
-    return cuts_->separates(copy.owner, copy.peer, instant_before(due)) &&
+    return is_cut(copy, instant_before(due)) &&
            std::ranges::any_of(stack_layers(estimate_, roster().group_of(copy.owner)), retransmits);
+  }
+
+  /// An author's own copy depends on the members that order it.
+  bool is_cut(const WorkUnit& copy, TimeWindow during) const {
+    if (copy.peer != copy.owner) return cuts_->separates(copy.owner, copy.peer, during);
+    return cuts_->separates_any(copy.owner, roster().group_of(copy.owner).agents, during);
   }
 
   /// kNever if the copy need not arrive.

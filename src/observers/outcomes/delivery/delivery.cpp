@@ -335,11 +335,12 @@ class DeliveryOutcome final : public Outcome {
 
   CopyCounts copy_counts() const {
     CopyCounts counts;
-    work_->book().each([&](const MessageName& message, AgentId, const Copy& copy) {
+    work_->book().each([&](const MessageName& message, AgentId to, const Copy& copy) {
       if (copy.is_best_effort) return;
       const SenderStack& sender = stacks_[index(message.author)];
       counts.silent += sender.silent && !copy.given_up;
-      counts.unsettled += !copy.given_up && !copy.confirmed && (!copy.received || sender.confirms);
+      const bool needs_confirmation = sender.confirms && to != message.author;
+      counts.unsettled += !copy.given_up && !copy.confirmed && (!copy.received || needs_confirmation);
       counts.given_up_but_delivered += copy.given_up && copy.received;
     });
     return counts;

@@ -32,17 +32,18 @@ std::string replica_protocols() {
   return names;
 }
 
-/// Returns true after reporting a layer of total order between a client and its replicas. A client inside another
-/// component may be outside that layer of its own group.
-bool reject_total_order(const Deployment& deployment, const Group& replicas, Location at, Diagnostics& diagnostics) {
+/// Returns true after reporting a layer whose own consensus the checkers would take for that of the replicas. A client
+/// inside another component may be outside that layer of its own group.
+bool reject_second_consensus(const Deployment& deployment, const Group& replicas, Location at,
+                             Diagnostics& diagnostics) {
   if (deployment.group.protocol != ProtocolCatalog::built_in_name(kConsensusClientName)) return false;
 
   for (const Group* group : {&deployment.group, &replicas}) {
     const ComponentInfo* layer = layer_with(deployment.estimate, *group, StackRole::total_order);
-    if (!layer) continue;
+    if (!layer || layer->name != LayerCatalog::built_in_name("atomic_broadcast")) continue;
 
     diagnostics.error(at,
-                      fmt::format("`{}` cannot send requests to `{}`, because `{}` passes messages only within `{}`",
+                      fmt::format("`{}` cannot send requests to `{}`, because `{}` in `{}` runs a second consensus",
                                   deployment.group.name, replicas.name, layer->name, group->name),
                       fmt::format("remove `{}` from that stack", layer->name));
     return true;
@@ -147,7 +148,7 @@ void check_client_options(const ClientOptions& options, const Deployment& deploy
     diagnostics.error(key ? key->at : written.at,
                       fmt::format("the group `{}` runs `{}`, which executes no requests", group->name, group->protocol),
                       fmt::format("expected a group with one of {}", replica_protocols()));
-  } else if (reject_total_order(deployment, *group, key ? key->at : written.at, diagnostics)) {
+  } else if (reject_second_consensus(deployment, *group, key ? key->at : written.at, diagnostics)) {
     return;
   } else if (const Value* bound = written.find("f"); bound && options.f && group->plan) {
     diagnostics.error(bound->at,

@@ -72,8 +72,9 @@ class RuleLayer final : public Layer {
     is_receiving_best_effort_ = false;
   }
 
-  /// Returns a notice or an answer of the layers as the component inside expects it.
+  /// Returns a notice, an answer of the layers or the agent's own copy as the component inside expects it.
   static RecordPtr without_label(const RecordPtr& own) {
+    if (const auto* copy = own->as<LabelledMessage>(); copy && copy->body) return copy->body;
     if (const auto* state = own->as<DeliveryState>(); state && state->token == kNoToken)
       return share(DeliveryState{.token = 0, .state = state->state});
 

@@ -30,6 +30,12 @@ std::uint64_t AtomicBroadcast::full_bundle_bytes(const Options& options, const D
   return std::max<std::uint64_t>(bytes_within(local.senders.bandwidth, sending) / others, 1);
 }
 
+void AtomicBroadcast::write(OrderIntake::Submission message) {
+  const std::uint64_t bytes = sizes_.size_of(*message.body);
+  written_.push_back({std::move(message), bytes});
+  written_bytes_ += bytes;
+}
+
 bool AtomicBroadcast::has_full_bundle() const {
   return written_bytes_ >= full_bytes_ && asked_.size() < kBundlesUnderWayMax;
 }
@@ -60,7 +66,10 @@ void AtomicBroadcast::submit(const View& view, Outbox& out) {
   for (; !written_.empty() && bytes < full_bytes_; written_.pop_front()) {
     if (bytes + written_.front().bytes > limit && !bundle.messages.empty()) break;
     bytes += written_.front().bytes;
-    bundle.messages.push_back(std::move(written_.front().message));
+
+    OrderIntake::Submission& message = written_.front().message;
+    if (message.own_copy) own_copies_.keep({bundle.number, bundle.messages.size()}, std::move(message.own_copy));
+    bundle.messages.push_back({std::move(message.to), std::move(message.body)});
   }
   written_bytes_ -= bytes;
 

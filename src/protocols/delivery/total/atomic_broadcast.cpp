@@ -11,6 +11,9 @@
 // What an author writes while a bundle is under way goes with the next, so that the more there is to order, the less
 // each message costs. A full bundle does not wait, so that the links stay busy while earlier ones are ordered.
 //
+// An author that is among the receivers gets its copy at its bundle's turn (own_copies.hpp). Messages to and from other
+// groups have no place in the order (order_intake.hpp).
+//
 // A replica accepts a log entry only when its member has the bundle, so a majority has every ordered bundle. A member
 // that misses one fetches it. The order therefore does not depend on the layers outside: they only make it faster.
 //
@@ -69,13 +72,15 @@ AtomicBroadcast::AtomicBroadcast(const Options& options, const Deployment& deplo
       witnesses_(witnesses_of(deployment)),
       replica_(make_replica(options, without_holds(deployment))),
       log_(options.history),
-      receipts_(deployment.group.agents) {}
+      receipts_(deployment.group.agents),
+      intake_(deployment.self, deployment.group.agents),
+      own_copies_(deployment.self) {}
 
 void AtomicBroadcast::on_input(const View& view, const Input& input, Outbox& out) {
   if (std::holds_alternative<Start>(input)) start(view, out);
   if (std::holds_alternative<Restarted>(input)) restart(view, out);
   const auto* message = std::get_if<Message>(&input);
-  if (!message) {
+  if (!message || !view.peers.contains(message->from)) {
     forward(view, input, out);
   } else if (message->from == view.self) {
     on_own(view, *message, out);
@@ -113,17 +118,13 @@ void AtomicBroadcast::restart(const View& view, Outbox& out) {
 }
 
 void AtomicBroadcast::on_effect(const View& view, const Effect& wanted, Outbox& out) {
-  if (const auto* transfer = std::get_if<Transfer>(&wanted)) return transfer_in_bulk(*transfer, out);
   const auto* send = std::get_if<Send>(&wanted);
-  if (!send) return out.put(wanted);
-  if (to_itself(*send, view.self)) {
-    const RecordPtr answer = without_token(*send);
-    return answer ? forward(view, Message{view.self, answer}, out) : out.put(wanted);
+  if (send && to_itself(*send, view.self)) {
+    if (const RecordPtr answer = without_token(*send)) return forward(view, Message{view.self, answer}, out);
+  } else if (send) {
+    inner_order_.note_sent(*send->body);
   }
-  if (is_best_effort(*send->body)) return send_in_bulk(*send, out);
-  inner_order_.note_sent(*send->body);
-  written_.push_back({{Addressees::of(send->to), send->body}, sizes_.size_of(*send->body)});
-  written_bytes_ += written_.back().bytes;
+  if (auto submission = intake_.admit(wanted, out)) write(std::move(*submission));
 }
 
 void AtomicBroadcast::on_timer(const View& view, TimerKey key, Outbox& out) {
@@ -148,8 +149,13 @@ void AtomicBroadcast::on_timer(const View& view, TimerKey key, Outbox& out) {
 
 /// A reliable layer may give up any message. Only progress reports are not repeated or fetched anyway.
 void AtomicBroadcast::on_own(const View& view, const Message& message, Outbox& out) {
+  // The reliable layer sees the envelopes that an inner ordering layer sends to other groups, but it must not follow
+  // that layer. A member that has lost its state says so itself.
+  const auto* forgotten = message.body->as<DeliveryForgotten>();
+  if (message.body->as<DeliveryCarried>() || (forgotten && view.peers.contains(forgotten->to))) return;
+
   const auto* notice = message.body->as<DeliveryNotice>();
-  if (!notice) return forward(view, message, out);
+  if (!notice || !view.peers.contains(notice->to)) return forward(view, message, out);
   if (const auto* bundle = notice->body->as<Bundle>(); bundle && bundle->author == view.self)
     receipts_.transmitted(*notice, *bundle);
   const auto* progress = notice->body->as<BundleProgress>();
@@ -166,8 +172,6 @@ void AtomicBroadcast::on_message(const View& view, const Message& message, Outbo
   const Record& body = *message.body;
   if (const auto* bulk = body.as<BulkEnvelope>(); bulk && bulk->body)
     return forward(view, Message{from, bulk->body}, out);
-  if (!view.peers.contains(from))
-    return out.emit(refusal(from, body, "only members of the group have a place in its order"));
   member(view, from).unanswered = 0;
   if (body.as<Bundle>()) {
     on_bundle(view, from, std::static_pointer_cast<const Bundle>(message.body));
@@ -204,7 +208,13 @@ void AtomicBroadcast::settle(const View& view, Outbox& out) {
   bool sent = false;  // the view does not show the bundles of this step, so only one is sent ahead
   while (true) {
     unblock(view, out);
-    if (const auto next = resumed() ? log_.next() : std::nullopt) {
+    for (OrderIntake::Submission& submission : intake_.take_unpaired()) write(std::move(submission));
+    // A bundle that is no longer under way has been handed over, unless it lies in a gap that this member skipped.
+    own_copies_.give_up_before(asked_.empty() ? number_ + 1 : asked_.front()->number);
+
+    if (const RecordPtr notice_of_copy = own_copies_.next()) {
+      forward(view, Message{view.self, notice_of_copy}, out);
+    } else if (const auto next = resumed() ? log_.next() : std::nullopt) {
       hand_over(view, *next, out);
     } else if (const std::vector<RecordPtr> notices = receipts_.take_notices(); !notices.empty()) {
       for (const RecordPtr& notice : notices) forward(view, Message{view.self, notice}, out);
@@ -236,11 +246,23 @@ void AtomicBroadcast::hand_over(const View& view, const OrderedBundle& ordered, 
   if (bundle.author != view.self) {
     for (const BundledMessage& message : bundle.messages)
       if (message.body && message.to.contains(view.self)) forward(view, Message{bundle.author, message.body}, out);
-  } else if (is_under_way(bundle.number)) {
+    return;
+  }
+
+  if (is_under_way(bundle.number)) {
     complete(bundle.number, ordered.result, out);
     receipts_.ordered(bundle.number, ordered.index);
     if (rejoining_ && rejoining_->barrier == 0) rejoining_->barrier = ordered.index;
   }
+  hand_over_own(view, bundle, out);
+}
+
+void AtomicBroadcast::hand_over_own(const View& view, const Bundle& bundle, Outbox& out) {
+  for (std::size_t position = 0; position < bundle.messages.size(); position++) {
+    const BundledMessage& message = bundle.messages[position];
+    if (message.body && message.to.includes_author()) own_copies_.place({bundle.number, position}, message.body, false);
+  }
+  while (const RecordPtr copy = own_copies_.next()) forward(view, Message{view.self, copy}, out);
 }
 
 /// Neighbours by rank are each other's witnesses, so neither takes the other for silent.
@@ -298,8 +320,8 @@ const bool registered =
          .summary = "total order within a group, agreed by consensus",
          .about =
              "Like `sequencer`, but each member runs a Raft replica, and the replicas agree on the order. Any minority "
-             "may crash, be cut off or lose its state; such members catch up afterwards. Messages to other groups "
-             "are not carried. Use it inside `exactly_once` and `fifo`.",
+             "may crash, be cut off or lose its state; such members catch up afterwards. Messages to and from "
+             "other groups pass without a total order. Use it inside `exactly_once` and `fifo`.",
          .example = "- { group: peer, count: 5, stack: [exactly_once, fifo, atomic_broadcast, traffic], traffic: { "
                     "pattern: all } }",
          .traits = {.reads = "crypto",

@@ -17,6 +17,7 @@
 #include "protocols/delivery/flat_table.hpp"
 #include "protocols/delivery/total/atomic_log.hpp"
 #include "protocols/delivery/total/atomic_receipts.hpp"
+#include "protocols/delivery/total/order_intake.hpp"
 
 namespace conclave::atomic {
 
@@ -44,7 +45,7 @@ class AtomicBroadcast final : public Layer {
   enum Timer : std::uint32_t { kRetry, kReport, kBlocked, kCatchUp, kRejoin, kReplica, kNextBundle = 64 };
 
   struct Written {
-    BundledMessage message;
+    OrderIntake::Submission message;
     std::uint64_t bytes = 0;
   };
 
@@ -102,6 +103,7 @@ class AtomicBroadcast final : public Layer {
   void on_message(const View& view, const Message& message, Outbox& out);
   void settle(const View& view, Outbox& out);
   void hand_over(const View& view, const OrderedBundle& ordered, Outbox& out);
+  void hand_over_own(const View& view, const Bundle& bundle, Outbox& out);
   static std::vector<AgentId> witnesses_of(const Deployment& deployment);
   void report(const View& view, Outbox& out);
   bool admits_periodic(const View& view, AgentId to);
@@ -111,6 +113,7 @@ class AtomicBroadcast final : public Layer {
 
   // atomic_authoring.cpp
   static std::uint64_t full_bundle_bytes(const Options& options, const Deployment& deployment);
+  void write(OrderIntake::Submission message);
   bool has_full_bundle() const;
   Duration send_buffer_wait(const View& view);
   void submit(const View& view, Outbox& out);
@@ -178,6 +181,8 @@ class AtomicBroadcast final : public Layer {
   Receipts receipts_;
 
   // As an author.
+  OrderIntake intake_;
+  OwnCopies own_copies_;
   std::deque<Written> written_;  ///< the messages of the inner protocol that are not in a bundle yet
   std::uint64_t written_bytes_ = 0;
   InnerOrder inner_order_;

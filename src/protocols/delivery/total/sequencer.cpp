@@ -9,6 +9,9 @@
 // receivers agree follows from the sequencer sending in the order of g to each, and each handing over in the order of
 // its own numbers.
 //
+// An author that is among the receivers gets its copy in the same way (own_copies.hpp). Messages to and from other
+// groups have no place in the order (order_intake.hpp).
+//
 // An author is told what became of each copy by the sequencer, which alone knows: what could not be brought to somebody
 // is returned; with `confirm` in the reliable layer outside it also hears of what was delivered.
 //
@@ -22,6 +25,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <set>
 #include <utility>
@@ -38,6 +42,7 @@
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/reports.hpp"
+#include "protocols/delivery/total/order_intake.hpp"
 #include "protocols/delivery/total/sequencer_recovery.hpp"
 #include "protocols/delivery/turns.hpp"
 
@@ -129,7 +134,9 @@ class Sequencer final : public Layer {
         group_(deployment.group.agents),
         polling_(deployment.instance > 0 && deployment.self == sequencer_ && group_.count > 1),
         declarations_(options.again),
-        high_water_("held in total order", options.buffer) {}
+        high_water_("held in total order", options.buffer),
+        intake_(deployment.self, group_),
+        own_copies_(deployment.self) {}
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_again(options.again, deployment, derivation);
@@ -156,50 +163,37 @@ class Sequencer final : public Layer {
       declarations_.restart(timer(kDeclare), out);
       if (!untold_.empty()) out.set_timer(timer(kTell), options_.again);
     }
+
     const auto* message = std::get_if<Message>(&input);
-    if (!message) return forward(view, input, out);
-    const Record& body = *message->body;
-    if (message->from == view.self) return on_own(view, *message, out);
-    const auto* request = body.as<SequencerRequest>();
-    if (request && request->body && view.self == sequencer_ && group_.contains(message->from)) {
-      order(view, {message->from, request->number}, request->to, request->body, out);
-    } else if (const auto* answer = body.as<SequencerDelivered>(); answer && group_.contains(message->from)) {
-      if (answer->epoch == epoch_) former_.add(message->from, *answer);
-      if (former_.answers() + 1 == group_.count) end_poll(view, out);
-    } else if (const auto* bulk = body.as<BulkEnvelope>(); bulk && bulk->body) {
-      forward(view, Message{message->from, bulk->body}, out);
-    } else if (message->from == sequencer_ && !request) {
-      on_sequencer(view, message->body, out);
+    if (!message || !group_.contains(message->from)) {
+      forward(view, input, out);
+    } else if (message->from == view.self) {
+      on_own(view, *message, out);
     } else {
-      out.emit(refusal(message->from, body, "only the sequencer orders, and only for its group"));
+      on_member(view, *message, out);
     }
+    finish_step(view, out);
   }
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
-    if (const auto* transfer = std::get_if<Transfer>(&wanted)) return transfer_in_bulk(*transfer, out);
     const auto* send = std::get_if<Send>(&wanted);
-    if (!send) return out.put(wanted);
-    if (to_itself(*send, view.self)) {
-      const RecordPtr answer = without_token(*send);
-      return answer ? forward(view, Message{view.self, answer}, out) : out.put(wanted);
+    if (send && to_itself(*send, view.self)) {
+      if (const RecordPtr answer = without_token(*send)) return forward(view, Message{view.self, answer}, out);
+    } else if (send) {
+      inner_order_.note_sent(*send->body);
     }
-    if (is_best_effort(*send->body)) return send_in_bulk(*send, out);
-    const Addressees to = Addressees::of(send->to);
-    number_++;
-    inner_order_.note_sent(*send->body);
-    if (view.self == sequencer_) return order(view, {view.self, number_}, to, send->body, out);
-    keep(view, to, send->body);
-    SequencerRequest request;
-    request.number = number_;
-    request.to = to;
-    request.body = send->body;
-    out.send(sequencer_, share(std::move(request)));
+    if (const auto submission = intake_.admit(wanted, out)) submit(view, *submission, out);
   }
 
   void on_timer(const View& view, TimerKey key, Outbox& out) override {
-    if (key.name == kPoll) return end_poll(view, out);
-    if (key.name == kDeclare) return declarations_.say_again(out);
-    for (auto& [author, receipt] : std::exchange(untold_, {})) out.send(author, std::move(receipt));
+    if (key.name == kPoll) {
+      end_poll(view, out);
+    } else if (key.name == kDeclare) {
+      declarations_.say_again(out);
+    } else {
+      for (auto& [author, receipt] : std::exchange(untold_, {})) out.send(author, std::move(receipt));
+    }
+    finish_step(view, out);
   }
 
  private:
@@ -218,6 +212,50 @@ class Sequencer final : public Layer {
     RecordPtr body;
     std::uint64_t ticket = 0;  ///< 0 for the sequencer's own
   };
+
+  void on_member(const View& view, const Message& message, Outbox& out) {
+    const Record& body = *message.body;
+    const auto* request = body.as<SequencerRequest>();
+    if (request && request->body && view.self == sequencer_) {
+      order(view, {message.from, request->number}, request->to, request->body, out);
+    } else if (const auto* answer = body.as<SequencerDelivered>()) {
+      if (answer->epoch == epoch_) former_.add(message.from, *answer);
+      if (former_.answers() + 1 == group_.count) end_poll(view, out);
+    } else if (const auto* bulk = body.as<BulkEnvelope>(); bulk && bulk->body) {
+      forward(view, Message{message.from, bulk->body}, out);
+    } else if (message.from == sequencer_ && !request) {
+      on_sequencer(view, message.body, out);
+    } else {
+      out.emit(refusal(message.from, body, "only the sequencer orders, and only for its group"));
+    }
+  }
+
+  /// The sequencer gets its copies only here. An answer to one of them would otherwise overtake the other messages of
+  /// the step that has sent it.
+  void finish_step(const View& view, Outbox& out) {
+    while (true) {
+      for (const OrderIntake::Submission& submission : intake_.take_unpaired()) submit(view, submission, out);
+
+      if (const RecordPtr own = own_copies_.next()) {
+        forward(view, Message{view.self, own}, out);
+      } else if (!for_itself_.empty()) {
+        const auto [name, body] = std::move(for_itself_.front());
+        for_itself_.pop_front();
+        hand_over(view, name, body, out);
+      } else {
+        return;
+      }
+    }
+  }
+
+  /// Gives the inner protocol the message that is next in the order.
+  void hand_over(const View& view, const Name& name, const RecordPtr& body, Outbox& out) {
+    if (name.first != view.self) return forward(view, Message{name.first, body}, out);
+
+    // At the other members, an inner ordering layer holds a request that has overtaken an earlier one.
+    own_copies_.place({name.second, 0}, body, inner_order_.exists());
+    while (const RecordPtr own = own_copies_.next()) forward(view, Message{view.self, own}, out);
+  }
 
   // At the sequencer.
 
@@ -251,10 +289,9 @@ class Sequencer final : public Layer {
     position_++;
     inner_order_.note_sent(*body);
     copies_.clear();
-    bool for_itself = false;
     to.each(author, [&](AgentId receiver) {
       if (receiver == view.self) {
-        for_itself = true;
+        for_itself_.emplace_back(name, body);
       } else if (group_.contains(receiver)) {
         copies_.add(receiver, ++counts_[receiver]);
       }
@@ -270,8 +307,6 @@ class Sequencer final : public Layer {
       return share(std::move(envelope));
     };
     copies_.send(Send{Recipients::one(author), body}, false, wrap, out);
-    // Its own copy is in order as it is: nothing comes between giving the number and handing over.
-    if (for_itself) forward(view, Message{author, body}, out);
   }
 
   /// A receiver that has lost its memory does not know what it had.
@@ -286,7 +321,8 @@ class Sequencer final : public Layer {
 
   /// Lets the ordering layer inside every member learn of a receiver that has lost its state.
   void spread_forgotten(const View& view, const DeliveryForgotten& forgotten, Outbox& out) {
-    if (!inner_order_.exists() || !group_.contains(forgotten.to)) return;
+    if (!inner_order_.exists()) return;
+    if (!group_.contains(forgotten.to)) return forward(view, Message{view.self, share(forgotten)}, out);
     DeliveryForgotten own{.to = forgotten.to, .awaited = {}};
     for (const RecordPtr& body : forgotten.awaited) {
       const auto* request = body->as<SequencerRequest>();
@@ -332,6 +368,7 @@ class Sequencer final : public Layer {
     if (envelope && index(envelope->author) >= view.roster.size())
       return out.emit(refusal(sequencer_, *body, "its author does not exist"));
     const std::uint64_t epoch = envelope ? envelope->epoch : gone ? gone->epoch : restarted->epoch;
+    if (epoch > order_epoch_) own_copies_.stop_waiting();
     if (!started_ || epoch > order_epoch_) {
       started_ = true;
       order_epoch_ = epoch;
@@ -387,7 +424,7 @@ class Sequencer final : public Layer {
       if (true_time(view) > next.since) drained.add(true_time(view) - next.since);
       if (next.ticket > 0) turns_.had(view.self, next.ticket, out);
       if (!recent_.deliver({next.envelope->author, next.envelope->number})) continue;
-      forward(view, Message{next.envelope->author, next.envelope->body}, out);
+      hand_over(view, {next.envelope->author, next.envelope->number}, next.envelope->body, out);
     }
     if (drained.count == 0) return;
     drained.from = sequencer_;
@@ -396,18 +433,34 @@ class Sequencer final : public Layer {
 
   // At an author.
 
+  void submit(const View& view, const OrderIntake::Submission& message, Outbox& out) {
+    number_++;
+    if (message.own_copy) own_copies_.keep({number_, 0}, message.own_copy);
+    if (view.self == sequencer_) return order(view, {view.self, number_}, message.to, message.body, out);
+
+    keep(view, message.to, message.body);
+    out.send(sequencer_, share(SequencerRequest{.number = number_, .to = message.to, .body = message.body}));
+  }
+
   /// Where deliveries are confirmed an author keeps each message until it knows the end of all its copies. Whether they
   /// are it hears with the first.
   void keep(const View& view, const Addressees& to, const RecordPtr& body) {
     if (!turns_.confirmed() && number_ != epoch_ + 1) return;
-    Letter& letter = letters_[number_];
-    letter.body = body;
+    Letter letter{.body = body, .awaited = {}};
     to.each(view.self, [&](AgentId receiver) { letter.awaited.insert(receiver); });
+    letter.awaited.erase(view.self);
+    if (!letter.awaited.empty()) letters_[number_] = std::move(letter);
   }
 
   /// Tells whoever is inside the end of one copy, once. `report` is a notice or a receipt.
   template <class Report>
   void tell(const View& view, std::uint64_t number, AgentId to, const Report& report, RecordPtr body, Outbox& out) {
+    if (to == view.self) {
+      // The author needs no confirmation of its own copy.
+      if (report.state != "delivered") own_copies_.give_up({number, 0}, report.state, report.attempts);
+      return;
+    }
+
     if (turns_.confirmed()) {
       const auto letter = letters_.find(number);
       if (letter == letters_.end() || letter->second.awaited.erase(to) == 0) return;
@@ -443,7 +496,7 @@ class Sequencer final : public Layer {
       return spread_forgotten(view, *forgotten, out);
     }
     const auto* notice = message.body->as<DeliveryNotice>();
-    if (!notice) return forward(view, message, out);
+    if (!notice || !group_.contains(notice->to)) return forward(view, message, out);
     if (declarations_.hear(*notice, timer(kDeclare), out)) return;
     if (notice->body->as<SequencerRestarted>() || notice->body->as<SequencerDelivered>()) return;
     if (const auto* request = notice->body->as<SequencerRequest>()) {
@@ -478,6 +531,7 @@ class Sequencer final : public Layer {
   Declarations declarations_;
   std::vector<std::pair<AgentId, RecordPtr>> untold_;  ///< receipts that did not reach their authors
   Copies<std::uint64_t> copies_;
+  std::deque<std::pair<Name, RecordPtr>> for_itself_;  ///< its copies of what it has ordered in this step
   // Of a receiver.
   bool started_ = false;
   std::uint64_t order_epoch_ = 0;
@@ -487,6 +541,8 @@ class Sequencer final : public Layer {
   RecentDeliveries recent_;
   HighWater high_water_;
   // Of an author.
+  OrderIntake intake_;
+  OwnCopies own_copies_;
   std::uint64_t number_ = 0;  ///< of its last message; those of a life begin after the time of its start
   std::map<std::uint64_t, Letter> letters_;
   GoneNumbers given_up_;                              ///< told to be lost before they were ordered
@@ -513,7 +569,7 @@ const bool registered =
          .about =
              "Every message within the group goes through the member `rank`, which numbers it. All members deliver in "
              "that order. It is cheap but not fault-tolerant: if the sequencer may fail, use `atomic_broadcast`. "
-             "Messages to other groups are not carried. Use it inside `exactly_once`.",
+             "Messages to and from other groups pass without a total order. Use it inside `exactly_once`.",
          .example = "- { group: peer, count: 5, stack: [exactly_once, sequencer, traffic], traffic: { pattern: all } }",
          .traits = {.reads = "nothing",
                     .stack = {.role = StackRole::total_order},

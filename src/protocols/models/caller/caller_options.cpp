@@ -77,13 +77,16 @@ void check_prices(const CallerOptions& caller, const Deployment& deployment, Loc
 }  // namespace
 
 void check_same_layers(const Deployment& deployment, const Group& peers, Location at, Diagnostics& diagnostics) {
+  // The checkers would take the decisions of that layer for those of the replicas.
+  const std::string_view agreed = LayerCatalog::built_in_name("atomic_broadcast");
+  const bool are_replicas = traits_of(ProtocolKind::kName, peers.protocol).replica.executes_requests;
   for (const Group* group : {&deployment.group, &peers})
-    if (const ComponentInfo* layer = layer_with(deployment.estimate, *group, StackRole::total_order))
+    if (are_replicas && deployment.estimate.options(group->name, agreed))
       return diagnostics.error(
           at,
-          fmt::format("`{}` cannot exchange calls with `{}`, because `{}` passes messages only within `{}`",
-                      deployment.group.name, peers.name, layer->name, group->name),
-          fmt::format("remove `{}` from that stack", layer->name));
+          fmt::format("`{}` cannot send requests to `{}`, because `{}` in `{}` runs a second consensus",
+                      deployment.group.name, peers.name, agreed, group->name),
+          fmt::format("remove `{}` from that stack", agreed));
 
   const EnvelopeLayers own(deployment.group, deployment.estimate), theirs(peers, deployment.estimate);
   if (own.envelopes != theirs.envelopes)

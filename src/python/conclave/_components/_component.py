@@ -191,7 +191,7 @@ class Participant(Component, Mobile):
             """Sends a message to all other peers."""
 
         def multicast(self, receivers: Iterable[int], message: object, /) -> None:
-            """Sends a message to each of these agents."""
+            """Sends a message to each of these agents. Under a total order, this one gets its copy at its place in that order."""
 
         def emit(self, event: object, /) -> None:
             """Records an event for checkers, outcomes and the trace."""

@@ -35,6 +35,9 @@ struct DeliveryLayers {
 DeliveryLayers delivery_layers(const GroupSection& group) {
   DeliveryLayers layers;
   for (const LayerCatalog::Chosen& layer : group.layers) {
+    // Messages to another group pass a total order without an envelope.
+    if (stack_role(layer.name) == StackRole::total_order) continue;
+
     const std::string_view envelope = traits_of(LayerKind::kName, layer.name).stack.envelope;
     if (envelope.empty()) return {{}, {}, false};
     layers.names.push_back(layer.name);
@@ -73,15 +76,6 @@ void check_stack_order(const Value& entry, const Value& stack, Diagnostics& diag
     diagnostics.error(asks->at, "no layer in this stack tracks the delivery of a message",
                       fmt::format("put `{}` around `{}`", join_text(reliable, "` or `"), protocol));
   }
-
-  const Value* to = written_option(entry.find(protocol), traits.receivers);
-  const Value* group = entry.find("group");
-  const auto total = std::ranges::find(order, StackRole::total_order, stack_role);
-  if (total != order.end() && to && !to->text.empty() && group && to->text != group->text)
-    diagnostics.error(to->at,
-                      fmt::format("`{}` orders what the members of `{}` write to each other", *total, group->text),
-                      fmt::format("leave `{}` out, or write to `{}` in order with [exactly_once, fifo, {}]",
-                                  traits.receivers, to->text, protocol));
 }
 
 void check_receiver_stacks(std::span<const GroupSection> groups, Diagnostics& diagnostics) {

@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/ids.hpp"
@@ -36,7 +37,7 @@ struct MessageName {
 
 /// Receivers of a message as data: one agent, a range or a list.
 struct Addressees {
-  AgentId first = kNobody;
+  AgentId first = kNobody;  ///< beside a list, this is the author if it gets a copy of its own
   std::uint32_t count = 0;
   std::vector<AgentId> list;  ///< if the list is not empty, it replaces the range
   static void fields(auto& self, auto& field) {
@@ -50,7 +51,16 @@ struct Addressees {
     if (to.as_list()) return {kNobody, 0, *to.as_list()};
     return {to.as_range().first, to.as_range().count, {}};
   }
-  /// Calls visit(receiver) for each receiver except the author, in ascending order.
+  /// The receivers of a multicast that also reaches its author.
+  static Addressees with_author(const Recipients& others, AgentId author) {
+    std::vector<AgentId> all;
+    others.each(author, [&all](AgentId to, std::uint32_t) { all.push_back(to); });
+    all.insert(std::lower_bound(all.begin(), all.end(), author), author);
+    return {author, 0, std::move(all)};
+  }
+  bool includes_author() const { return !list.empty() && first != kNobody; }
+
+  /// Calls visit(receiver) for each receiver in ascending order. The author is one only if includes_author().
   template <class Visit>
   void each(AgentId author, Visit&& visit) const {
     if (list.empty()) {
@@ -58,7 +68,7 @@ struct Addressees {
         if (to != author) visit(to);
     } else {
       for (const AgentId to : list)
-        if (to != author) visit(to);
+        if (to != author || to == first) visit(to);
     }
   }
   bool contains(AgentId id) const {
