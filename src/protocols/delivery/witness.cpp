@@ -47,7 +47,8 @@ class Witness final : public Layer {
     if (!send->to.as_list() && send->to.as_range().count == 1 && send->to.count(view.self) == 0) return out.put(wanted);
 
     const std::uint64_t content = witnessed_content(*send->body);
-    const RecordPtr seal = share(WitnessSeal{.life = life_, .number = ++number_, .content = content, .body = send->body});
+    const RecordPtr seal =
+        share(WitnessSeal{.life = life_, .number = ++number_, .content = content, .body = send->body});
     MessageSubmitted submitted;
     submitted.life = life_;
     submitted.number = number_;

@@ -126,8 +126,8 @@ class DeliveryOutcome final : public Outcome {
     return work_.reads_record(kind) || restarts_.reads_record(kind) || DeliveryCauses::reads_record(kind) ||
            RuleResults::reads_record(kind) ||
            is_kind_among<MessageSubmitted, MessageReceived, MessageSettled, Retransmitted, MessageAsked, DeadLettered,
-                         FaultInjected, SequenceViolation, DeliveryRefused, MessageHeld, MessagesDrained, GapSkipped, BufferLevel>(
-               kind);
+                         FaultInjected, SequenceViolation, DeliveryRefused, MessageHeld, MessagesDrained, GapSkipped,
+                         BufferLevel>(kind);
   }
 
   void observe(const Event& event) override {

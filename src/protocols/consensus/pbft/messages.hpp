@@ -311,7 +311,9 @@ struct PbftViewChanges : RecordOf<PbftViewChanges> {
   static constexpr std::string_view kName = "view_changes";
   std::vector<PbftViewChangePtr> view_changes;
   static void fields(auto& self, auto& field) { field("view_changes", self.view_changes); }
-  const Record* forwarded_at(std::size_t at) const { return at < view_changes.size() ? view_changes[at].get() : nullptr; }
+  const Record* forwarded_at(std::size_t at) const {
+    return at < view_changes.size() ? view_changes[at].get() : nullptr;
+  }
 };
 
 /// The digests that the sender has executed in consecutive slots, for a replica that lags or has left its view.
