@@ -49,7 +49,8 @@ std::vector<ResultKeys> work_timing_keys() {
 std::vector<ResultKeys> waits_keys() {
   const auto parts = [](std::string_view key) {
     return fmt::format(
-        "{}{{travel link fault_delay tcp handling stopped computation transfer disk timer later_work earlier_work}}",
+        "{}{{travel link fault_delay tcp handling stopped computation transfer disk execution timer later_work "
+        "earlier_work}}",
         key);
   };
   const std::string times = "mean_ns median_ns slowest_ns", circumstance = "position what$ agent$ text$ " + times;
@@ -186,7 +187,8 @@ std::vector<ResultKeys> run_keys() {
       {"scenario$ scenario_hash$ title$ seed version$ executor$ network$ simgrid$", "provenance of the run"},
       {"columns_read{...} inputs{...} drawn{...}", "the files that were read, and the faults that `swarm` sampled"},
       {"outputs{...}", "the files of applications that the result folder keeps; only in verdict.json"},
-      {"busiest_resources[]{name$ utilisation%}", "the busiest links, processors and disk; only in verdict.json"},
+      {"busiest_resources[]{name$ utilisation%}",
+       "the busiest links, processors, and disk or executor; only in verdict.json"},
       {"slowest_paths{...}",
        "paths for the page of a run with a trace, in a form that may change; only in verdict.json"},
       {"summaries{...}", "the console's line for each family; only in verdict.json"},

@@ -40,6 +40,8 @@ std::vector<ResultKeys> consensus_result_keys() {
            detected + "}",
        "each slot"},
       {"timers[]{option$ value_ns expiries stalls waited_ns}", "time spent waiting for each timer"},
+      {"execution{busiest$ busy_share% lag_max}",
+       "with `execution`: the busiest executor, and the most unfinished blocks beside which a replica ordered"},
       {"accusations recall% " + detected, "detection of Byzantine replicas"},
       {"stake{GROUP{total quorum tolerated witness faulty faulty_share% byzantine byzantine_share% accused "
        "accused_share% "

@@ -93,6 +93,7 @@ const ParamTable& BidderOptions::params() {
                "time added to each promise for messages. By default at least twice the one-way delay, including "
                "queueing behind another auction and consensus on the award")
           .add("thinking", &BidderOptions::thinking, "maximum of the random delay before each bid")
+          .may_differ()
           .add("patience", &BidderOptions::patience,
                "time for which it reserves capacity after accepting an award. By default at least twice the round "
                "trip, including the same delays as `margin`")

@@ -17,6 +17,7 @@
 #include "core/offers.hpp"
 #include "protocols/consensus/client/options.hpp"
 #include "protocols/consensus/client_messages.hpp"
+#include "protocols/consensus/execution_load.hpp"
 #include "words/consensus/configured.hpp"
 
 namespace conclave {
@@ -29,7 +30,7 @@ struct Clients {
   PathEstimate path;           ///< the path to the replicas
   const OfferedLoad* offered;  ///< null if the estimate does not know the workload
   MessageEstimate mean;        ///< a request of the mean size
-  Duration cost;               ///< a mean request's time on the leader's link, processor or disk
+  Duration cost;               ///< a mean request's time on the leader's link, processor, disk or executor
   Duration arrival_cost;       ///< the `cost` without sending the request on
   Duration idle_latency;       ///< the time from a request to its result, if it meets no queue
   std::optional<std::uint32_t> outstanding;
@@ -87,7 +88,7 @@ Duration idle_latency(const Deployment& deployment, const Group& replicas, const
   const Duration sending = traits.every_replica_proposes ? path.message(request) : path.broadcast(request);
 
   Duration latency = sending + peers.broadcast(request) + voting + path.reversed().fan_in(kVoteEstimate) +
-                     sync_latency(deployment, replicas);
+                     sync_latency(deployment, replicas) + ExecutionLoad(deployment.estimate, replicas).latency(1);
   for (const std::string_view pause : {"batch_delay", "timeout_commit"})
     latency += configured_option<Duration>(deployment.estimate, replicas, pause).value_or(Duration{});
 
@@ -147,12 +148,13 @@ std::optional<Clients> clients_of(const Deployment& deployment, const Group& gro
 
   const std::uint64_t copies = transmissions_per_request(deployment, replicas);
   const Duration processing = leader.handling + leader.verify, writing = disk_time(deployment, replicas, bytes);
+  const Duration executing = ExecutionLoad(deployment.estimate, replicas).request_cost();
 
   return Clients{.group = &group,
                  .path = path,
                  .offered = offered,
                  .mean = {.bytes = bytes, .signatures = 1},
-                 .cost = std::max({processing, leader.transmission(copies * bytes), writing}),
+                 .cost = std::max({processing, leader.transmission(copies * bytes), writing, executing}),
                  .arrival_cost = std::max({processing, leader.transmission(bytes), writing}),
                  .idle_latency = idle_latency(deployment, replicas, path),
                  .outstanding = options ? options->outstanding : std::nullopt,
@@ -359,7 +361,34 @@ std::uint64_t bytes_in_slow_start(const Deployment& deployment, const Group& rep
   return peers.initial_window > 0 && segments_for(part) > peers.initial_window ? part : 0;
 }
 
+/// Sets the members of `load` that describe an executor for which the ordering waits. Requires `load.sessions`.
+void add_execution_wait(ClientLoad& load, std::vector<Clients> all, const Deployment& deployment,
+                        const Group& replicas) {
+  const ExecutionLoad execution(deployment.estimate, replicas);
+  if (!execution.section().lag) return;
+  load.wait_per_block = execution.section().per_block;
+  load.wait_per_request = execution.section().per_request;
+
+  const Duration cost = std::max(execution.request_cost(), Duration(1));
+  for (Clients& clients : all) clients.cost = cost;
+  load.backlog = load.sessions + static_cast<std::uint64_t>(unbounded_queue(all) / cost);
+  // Replicas that all propose add one request to each block for their own workload.
+  if (replica_traits(replicas).every_replica_proposes) load.backlog += replicas.agents.count;
+}
+
+/// A batch has one signature more than it has requests.
+ViewTime with_execution_wait(const ViewTime& ordering, const ClientLoad& load) {
+  if (load.backlog == 0) return ordering;
+  return [ordering, load](MessageEstimate batch) {
+    return ordering(batch) + load.execution_wait(std::max<std::uint64_t>(batch.signatures, 1) - 1);
+  };
+}
+
 }  // namespace
+
+Duration ClientLoad::execution_wait(std::uint64_t requests_max) const {
+  return std::min(wait_per_block + repeated(wait_per_request, std::min(requests_max, backlog)), kLongestDuration);
+}
 
 ClientLoad ClientLoad::in_slow_start() const {
   ClientLoad load = *this;
@@ -426,6 +455,7 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
   }
 
   load.sessions = std::max<std::uint64_t>(load.sessions, 1);
+  add_execution_wait(load, all, deployment, replicas);
 
   if (const ReplicaTraits& traits = replica_traits(replicas);
       !traits.every_replica_proposes && traits.votes != VotePattern::to_leader)
@@ -471,9 +501,10 @@ Duration longest_backlog(const Deployment& deployment, const Group& replicas) {
 
 Duration longest_processor_backlog(const Deployment& deployment, const Group& replicas) {
   std::vector<Clients> all = all_clients(deployment, replicas);
+  const Duration executing = ExecutionLoad(deployment.estimate, replicas).ordering_cost();
   for (Clients& clients : all) {
     const AgentsEstimate& leader = clients.path.receivers;
-    clients.cost = leader.handling + leader.verify + leader.sign;
+    clients.cost = leader.handling + leader.verify + leader.sign + executing;
   }
   return unbounded_queue(all);
 }
@@ -509,9 +540,9 @@ void derive_request_limit(std::string_view option, std::uint32_t& limit, const D
   if (derivation.given(leader_timeout_option(deployment.estimate, replicas)))
     time = std::min(time, leader_timeout(deployment.estimate, replicas) / 2);
 
-  // A replica verifies each request and signs its reply. A proposal carries at least its digest.
+  // A replica verifies and executes each request, and signs its reply. A proposal carries at least its digest.
   const Duration cost = std::max(
-      {peers.senders.verify + peers.senders.sign,
+      {peers.senders.verify + peers.senders.sign + ExecutionLoad(deployment.estimate, replicas).section().per_request,
        peers.senders.transmission(sizeof(Digest) * transmissions_per_request(deployment, replicas)), Duration(1)});
 
   const std::uint64_t requests = std::min(static_cast<std::uint64_t>(time / cost) / concurrent, kRequestsMax);
@@ -592,7 +623,8 @@ ViewBatches::ViewBatches(const ClientLoad& load, std::uint64_t requests_max, con
     : load_(load),
       requests_max_(requests_max),
       bytes_max_(bytes_max),
-      view_time_(std::move(view_time)),
+      ordering_time_(std::move(view_time)),
+      view_time_(with_execution_wait(ordering_time_, load)),
       concurrent_(concurrent),
       usual_(load.batch(requests_max, bytes_max)),
       full_(usual_) {
@@ -615,7 +647,9 @@ MessageEstimate ViewBatches::least() const {
 }
 
 Duration ViewBatches::leader_timeout(Duration start, Duration untimed) const {
-  const Duration usual = repeated(start + view_time_(least()) - untimed, 2);
+  // No limit on its bytes keeps an overload from filling a block that takes long to execute.
+  const Duration executing = repeated(load_.execution_wait(requests_max_), 2);
+  const Duration usual = std::max(repeated(start + view_time_(least()) - untimed, 2), executing);
   if (!load_.open_loop || bytes_max_) return usual;
 
   // The requests of a full batch are waiting already. The estimate of its view assumes cold connections and one copy
@@ -629,14 +663,14 @@ Duration ViewBatches::leader_timeout(Duration start, Duration untimed) const {
   const double arrivals =
       usual_arrivals(load_, view_time_, concurrent_, [this](double count) { return batch_of(count); });
   const Duration smaller = repeated(start + view_time_(batch_of(kViewsPerDrainingBatch * arrivals)) - untimed, 2);
-  return std::min(smaller, std::max({usual, warm + warm / 3, cold + cold / 16}));
+  return std::min(std::max(smaller, executing), std::max({usual, warm + warm / 3, cold + cold / 16}));
 }
 
 void ViewBatches::allow_for_slow_start(Duration timeout, Duration start, Duration untimed) {
   const ClientLoad cold = load_.in_slow_start();
   const Duration view = view_time_(cold.batch(requests_max_, bytes_max_)) - untimed;
   if (view > std::max(timeout, rounded_up(leader_timeout(start, untimed))))
-    *this = ViewBatches(cold, requests_max_, bytes_max_, view_time_, concurrent_);
+    *this = ViewBatches(cold, requests_max_, bytes_max_, ordering_time_, concurrent_);
 }
 
 MessageEstimate ViewBatches::batch_of(double arrivals) const {

@@ -16,9 +16,11 @@ template <class Options>
 Params<Options> with_common_params(Params<Options> params) {
   constexpr ByteCount kFillerMost{std::numeric_limits<std::uint32_t>::max()};
   if constexpr (requires { &Options::backoff; })
-    params.add("backoff", &Options::backoff,
-               "factor by which the wait for a leader grows with each view or round that fails; 1 keeps it constant",
-               {.least = Factor::of(1)});
+    params
+        .add("backoff", &Options::backoff,
+             "factor by which the wait for a leader grows with each view or round that fails; 1 keeps it constant",
+             {.least = Factor::of(1)})
+        .may_differ();
   if constexpr (requires { &Options::skip_absent_leaders; })
     params.add("skip_absent_leaders", &Options::skip_absent_leaders,
                "do not wait for a leader that has been silent since it caused a timeout; otherwise each of its turns "

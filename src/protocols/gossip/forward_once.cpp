@@ -18,10 +18,12 @@ class ForwardOnce final : public Dissemination {
   struct Options : DisseminationOptions {
     std::optional<std::uint32_t> fanout;
     static const ParamTable& params() {
-      static const auto table = dissemination_params<Options>().add(
-          "fanout", &Options::fanout,
-          "peers to which each message is sent; if not given, ln n + 10, times the agent's degree over the smallest",
-          {.least = 1});
+      static const auto table = dissemination_params<Options>()
+                                    .add("fanout", &Options::fanout,
+                                         "peers to which each message is sent; if not given, ln n + 10, times the "
+                                         "agent's degree over the smallest",
+                                         {.least = 1})
+                                    .may_differ();
       return table;
     }
   };

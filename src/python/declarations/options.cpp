@@ -179,6 +179,7 @@ void OptionTable::add(const Object& declaration) {
                            option.choices.empty() ? type : join_text(option.choices, " | "));
   param.schema = fmt::format(R"({{"type":"{}"}})", option.list ? "array" : json_type);
   param.limits = limits_text(option);
+  param.may_differ = declaration["may_differ"].as<bool>();
   param.condition = declaration["only_if"].as<std::string>();
   condition_text(param);  // throws if it is malformed
 }

@@ -89,7 +89,7 @@ class Mechanics {
 
   void offer(Agent& to, WaitingInput&& input);
   bool free_now(Agent& agent) const {
-    return agent.busy_until <= now_ && agent.inbox.empty() && (agent.disk_layer == 0 || !next_sync_end(agent));
+    return agent.busy_until <= now_ && agent.inbox.empty() && (!agent.has_devices() || !next_sync_end(agent));
   }
   void wait(Agent& agent, WaitingInput&& input);
   void take_up(Agent& agent, const WaitingInput& input);
@@ -133,11 +133,12 @@ class Mechanics {
   void postpone(const Agent& to, Time until, PostponedCopy copy);
   void note_duplex_use(const Agent& agent, Time begins, Time ends, Duration busy);
 
-  // In mechanics_disk.hpp. All require an agent with a `disk_layer`.
+  // In mechanics_disk.hpp. All require an agent that has_devices().
   static std::optional<WaitingInput::DueTimer> next_sync_end(Agent& agent);
   void take_up_beside_disk(Agent& agent);
   static bool is_void(Agent& agent, const WaitingInput& input);
   bool handle_ahead(Agent& agent, Time sync_end);
+  Time await_executor(Agent& agent, Processors::Turn turn);
 
   // In mechanics_stops.hpp. All require an agent with a process.
   void prepare_resets(const Agent& agent);
@@ -484,7 +485,7 @@ void Mechanics<Derived>::schedule_requests(Agent& agent, Time asked, std::uint32
 template <class Derived>
 void Mechanics<Derived>::on_wake(Agent& agent) {
   if (agent.inbox.empty() || agent.busy_until > now_) return;
-  if (agent.disk_layer != 0) [[unlikely]] {
+  if (agent.has_devices()) [[unlikely]] {
     take_up_beside_disk(agent);
   } else {
     const WaitingInput next = agent.inbox.pop();
@@ -706,8 +707,11 @@ void Mechanics<Derived>::step(Agent& agent, const Input& input, const Carried* m
     turn = simulation_.agents.last_turns[index(agent.id)] = simulation_.agents.processors.take(agent.host, now_, work);
     agent.stepping.waited += std::min(turn.begins, simulation_.ending.stop_at()) - now_;
   }
-  const Time done = agent.busy_until = turn.done;
+  Time done = turn.done;
   agent.stepping.busy += done - turn.begins;
+  if (agent.executor_layer != 0) [[unlikely]]
+    done = await_executor(agent, turn);
+  agent.busy_until = done;
   if (out_.empty()) return;
 
   if (simulation_.meters.step_recorder) [[unlikely]]

@@ -3,6 +3,8 @@
 //
 // A step is atomic. So if a sync will end during an input's `handling`, the input stays in the inbox until then, and
 // that time is deducted from its step. The step ends when it would have ended without the sync.
+//
+// The executor of `execution` works beside the processor too, so the end of a block counts as that of a sync.
 #pragma once
 
 #include <algorithm>
@@ -10,7 +12,9 @@
 #include <optional>
 #include <utility>
 
+#include "core/groups/executor_layer.hpp"
 #include "core/host/disk_timers.hpp"
+#include "core/hosting/executor_events.hpp"
 #include "simulator/engine/mechanics.hpp"
 
 namespace conclave {
@@ -18,14 +22,38 @@ namespace conclave {
 template <class Derived>
 [[gnu::noinline]] std::optional<WaitingInput::DueTimer> Mechanics<Derived>::next_sync_end(Agent& agent) {
   std::optional<WaitingInput::DueTimer> next;
-  for (const std::uint32_t twin : {0U, kSecondTwin})
-    for (std::uint32_t name = 0; name < kDiskTimerNames; name++) {
-      const TimerKey key{.name = name, .layer = agent.disk_layer | twin};
-      const PendingTimer* timer = agent.timers.find(key);
-      if (timer && timer->deadline < (next ? next->deadline : kNever))
-        next = WaitingInput::DueTimer{timer->deadline, key};
-    }
+  const auto consider = [&](TimerKey key) {
+    const PendingTimer* timer = agent.timers.find(key);
+    if (timer && timer->deadline < (next ? next->deadline : kNever))
+      next = WaitingInput::DueTimer{timer->deadline, key};
+  };
+
+  for (const std::uint32_t twin : {0U, kSecondTwin}) {
+    for (std::uint32_t name = 0; agent.disk_layer != 0 && name < kDiskTimerNames; name++)
+      consider({.name = name, .layer = agent.disk_layer | twin});
+    if (agent.executor_layer != 0) consider({.name = kExecutorTimer, .layer = agent.executor_layer | twin});
+  }
   return next;
+}
+
+/// Returns the end of the step whose effects are in `out_`, and whose work takes this turn. The step then waits for the
+/// blocks beyond its `lag`. A pause can interrupt that wait, so there can be several calls for one step.
+template <class Derived>
+[[gnu::noinline]] Time Mechanics<Derived>::await_executor(Agent& agent, Processors::Turn turn) {
+  simulation_.agents.last_turns[index(agent.id)] = turn;
+
+  Time done = turn.done;
+  for (const Effect& effect : out_.effects()) {
+    const auto* queued = emitted_as<BlocksQueued>(effect);
+    if (!queued) continue;
+    const Time decided = queued->decided.value_or(turn.done);
+    queued->decided = decided;
+    done = std::max(done, std::max(decided, queued->ready_at) + queued->then);
+  }
+
+  if (const Time until = std::min(done, next_stop(agent)); until > turn.done && simulation_.meters.step_recorder)
+    simulation_.meters.step_recorder->note_executor_wait(agent, {turn.done, until});
+  return done;
 }
 
 /// Requires a free agent with an input in its inbox.

@@ -63,13 +63,15 @@ void Mechanics<Derived>::continue_step(Agent& agent, Time begun, Duration left) 
   Processors::Turn turn{now_, now_ + left};
   if (!simulation_.agents.processors.own() && left > Duration::zero())
     turn = simulation_.agents.processors.take_until(agent.host, now_, left, limit);
-  const Time begins = std::min(turn.begins, limit), done = agent.busy_until = std::min(turn.done, limit);
+  const Time begins = std::min(turn.begins, limit), worked = std::min(turn.done, limit);
   agent.stepping.waited += std::min(begins, simulation_.ending.stop_at()) - now_;
-  agent.stepping.busy += done - begins;
-  simulation_.agents.last_turns[index(agent.id)] = {begins, done};
+  agent.stepping.busy += worked - begins;
+  simulation_.agents.last_turns[index(agent.id)] = {begins, worked};
 
+  const bool may_wait = agent.executor_layer != 0 && worked < limit;
+  const Time done = agent.busy_until = may_wait ? std::min(await_executor(agent, {begins, worked}), limit) : worked;
   if (done == limit) {
-    process.step = AgentProcess::Step{std::exchange(out_, {}), begun, left - (done - begins)};
+    process.step = AgentProcess::Step{std::exchange(out_, {}), begun, left - (worked - begins)};
     return;
   }
 

@@ -166,6 +166,8 @@ struct PlacesSection;
 struct StakeSection;
 struct Selection;
 struct ChangeList;
+struct ExecutionSection;
+struct PerAgentSection;
 
 /// One entry of `agents`. Beside the declared keys, an entry holds the options of each element of its stack under that
 /// element's name.
@@ -187,6 +189,8 @@ struct GroupSection {
   std::shared_ptr<const Selection> members;  ///< as written; the roster has the plan
   std::shared_ptr<const ChangeList> changes;
   std::shared_ptr<const PlacesSection> places;
+  std::shared_ptr<const ExecutionSection> execution;
+  std::shared_ptr<const PerAgentSection> per_agent;
   static const ParamTable& params();
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "core/groups/agent_options.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/variants.hpp"
 
@@ -93,7 +94,16 @@ std::uint32_t SwimOptions::updates_per_packet() const {
 
 std::optional<SwimOptions> swim_options_of(const NetworkEstimate& estimate, const Group& group) {
   const std::string_view component = version_options(estimate, group.name, "swim") ? "swim" : "swim_layer";
-  return stack_options<SwimOptions>(estimate, group.name, version_in_stack(estimate, group.name, component));
+  const std::string_view version = version_in_stack(estimate, group.name, component);
+  std::optional<SwimOptions> slowest = stack_options<SwimOptions>(estimate, group.name, version);
+  if (!slowest) return std::nullopt;
+
+  for (const Value* own : AgentOptions(estimate, group).all(version)) {
+    const auto time = [own](std::string_view name) { return option_in<Duration>(own, name).value_or(Duration()); };
+    slowest->probe_interval = std::max(slowest->probe_interval, time("probe_interval"));
+    slowest->probe_timeout = std::max(slowest->probe_timeout, time("probe_timeout"));
+  }
+  return slowest;
 }
 
 }  // namespace conclave

@@ -7,8 +7,8 @@ import unittest
 from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
 MS = 10**6
-PARTS = ["travel", "link", "fault_delay", "tcp", "handling", "stopped", "computation", "transfer", "disk", "timer",
-         "later_work", "earlier_work"]
+PARTS = ["travel", "link", "fault_delay", "tcp", "handling", "stopped", "computation", "transfer", "disk", "execution",
+         "timer", "later_work", "earlier_work"]
 LOAD = {"rate": "10/s", "duration": "2s", "start": "1s"}
 
 # The other tests have the remaining kinds.

@@ -68,6 +68,7 @@ class ParamTable {
     std::string condition{};              ///< without which the option has no effect; empty if it always applies
     bool (*applies)(const SettingScope&) = nullptr;  ///< decides instead of `condition`, which is then only a text
     std::string same_as{};  ///< the key under which resolved options have this value, if that is another one
+    bool may_differ = false;  ///< `per_agent` may give single agents of a group another value
 
     void read(const Value& value, void* options, Diagnostics& diagnostics) const;
     /// A null value when absent.
@@ -170,12 +171,19 @@ class Params : public ParamTable {
   Params& add_switch(std::string_view name, decltype(kOn) Owner::*member, std::string_view meaning) {
     put(name, meaning, ParamSwitch<kOn, kOff>::get(), &defaults(), &(defaults().*member));
     params_.back().same_as = params_[params_.size() - 2].name;
+    params_.back().may_differ = params_[params_.size() - 2].may_differ;
     return *this;
   }
   /// The option that was added last has an effect only under this condition, such as "commits is macs". A scenario that
   /// sets it otherwise gets a note. core/setting_scope.hpp has the grammar. With `applies`, the text is free.
   Params& only_if(std::string_view condition, bool (*applies)(const SettingScope&) = nullptr) {
     set_condition(condition, applies);
+    return *this;
+  }
+  /// The agents of a group need not agree on the option that was added last, so `per_agent` may state it. Other
+  /// components still see the group's value. A user's component without any such mark allows all its options.
+  Params& may_differ() {
+    params_.back().may_differ = true;
     return *this;
   }
 

@@ -63,6 +63,8 @@ struct ReplicaTraits {
   /// A stage decided in slot s applies from slot s + change_delay. With 0, it applies once it is in a replica's log.
   std::uint8_t change_delay = 0;
   std::uint8_t honest_views = 1;  ///< how many successive views need an honest leader for a decision
+  /// The reason why the protocol cannot wait for its executor. If there is one, it ignores the `lag` of `execution`.
+  std::string_view why_no_lag{};
 };
 
 /// What a layer does, which determines its place in a stack.

@@ -42,6 +42,7 @@
 #include "core/units.hpp"
 #include "observers/ledgers/consensus/lagging_replicas.hpp"
 #include "observers/ledgers/consensus/short_digest.hpp"
+#include "observers/ledgers/executor_ledger.hpp"
 #include "observers/ledgers/group_table.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 #include "observers/outcomes/consensus/batch_limits.hpp"
@@ -84,7 +85,9 @@ class ConsensusOutcome final : public StreamedOutcome {
         lagging_(facts.roster, workload_.timeline(), *changes_),
         twins_(facts.roster),
         batch_limits_(facts),
-        proposals_(facts, workload_.account()) {}
+        proposals_(facts, workload_.account()) {
+    if (ExecutorLedger::has_executors(facts.estimate, facts.roster)) executors_.emplace();
+  }
 
   EventKinds interests() const override {
     return RequestLedger::kInterests | (timers_.needs_timer_events() ? EventKinds{EventKind::timer} : EventKinds{}) |
@@ -95,7 +98,8 @@ class ConsensusOutcome final : public StreamedOutcome {
     return is_kind_among<RequestIssued, Proposed, Voted, Certified, Decided, Executed, RequestCompleted>(kind) ||
            is_kind_among<ProposalRefused, PhaseTimedOut, ViewEntered, Checkpointed, Accused, DagLeaderDecided>(kind) ||
            is_kind_among<DiskRecovered, BatchLimitChanged, RefusalAccepted, FaultInjected>(kind) ||
-           TimerCosts::reads_record(kind) || workload_.reads_record(kind) || changes_.reads_record(kind);
+           TimerCosts::reads_record(kind) || workload_.reads_record(kind) || changes_.reads_record(kind) ||
+           (executors_ && executors_->reads_record(kind));
   }
   bool follows_agent(AgentId id) const override { return timers_.has_retry_timer(id); }
 
@@ -107,6 +111,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     if (event.kind == EventKind::timer) return timers_.observe(event);
     workload_.observe(event);
     changes_.observe(event);
+    if (executors_) executors_->observe(event);
     if (event.kind != EventKind::emitted) return;
     twins_.observe(event);
     if (proposals_.active()) proposals_.observe(event);
@@ -153,6 +158,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     out["round_latency_ns"] = round_latency(false).value();
     out["highest_view"] = views_;
     out["timers"] = timers_.value();
+    if (executors_) out["execution"] = execution_json(*executors_, end.measured);
     out["accusations"] = accused_total_;
     out["recall"] = recall();
     if (OrderedJson stake = stake_results(roster_, *changes_, caught_, result_detail()); !stake.empty())
@@ -477,6 +483,13 @@ class ConsensusOutcome final : public StreamedOutcome {
                      {"first_missing_slot", lag->first_missing_slot}});
   }
 
+  OrderedJson execution_json(const ExecutorLedger& executors, TimeWindow period) const {
+    const auto [replica, share] = executors.busiest(roster_, period);
+    return {{"busiest", replica == kNobody ? OrderedJson() : OrderedJson(roster_.name(replica))},
+            {"busy_share", share},
+            {"lag_max", executors.lag_max()}};
+  }
+
   /// Null where nobody is faulty.
   OrderedJson recall() const {
     double faulty = 0, caught = 0;
@@ -704,6 +717,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   BatchLimits batch_limits_;
   ProposalResults proposals_;
   LeaderSlots leaders_;
+  std::optional<ExecutorLedger> executors_;  ///< It is empty unless a group has `execution`.
   IssuedRequests requests_;
   std::map<Digest, std::string> refused_;             ///< requests that replicas would not keep, and the first reason
   GroupTable<PackedTable<Figures>> groups_{roster_};  ///< by slot

@@ -8,6 +8,8 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/groups/agent_options.hpp"
+#include "core/groups/group_stack.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 
@@ -16,9 +18,10 @@ namespace conclave {
 namespace {
 
 /// A protocol can have a timeout of its own for each phase, which is named after it.
-std::string option_of_phase(const NetworkEstimate& estimate, const Group& group, const std::string& phase) {
+std::string option_of_phase(const NetworkEstimate& estimate, const Group& group, AgentId id, const std::string& phase) {
   const std::string own = "timeout_" + phase;
-  return configured_option<Duration>(estimate, group, own) ? own : std::string(leader_timeout_option(group.protocol));
+  const Value* options = AgentOptions(estimate, group).of(id, group.protocol);
+  return option_in<Duration>(options, own) ? own : std::string(leader_timeout_option(group.protocol));
 }
 
 }  // namespace
@@ -32,7 +35,8 @@ TimerCosts::TimerCosts(const RunFacts& facts)
   for (const Group& group : roster_.groups())
     if (group.agents.count > 0)
       groups_[group.agents.first] = {.group = &group,
-                                     .retry = traits_of(ProtocolKind::kName, group.protocol).retry_timer};
+                                     .retry = traits_of(ProtocolKind::kName, group.protocol).retry_timer,
+                                     .has_entries = AgentOptions(estimate_, group).differ()};
 }
 
 bool TimerCosts::needs_timer_events() const {
@@ -47,9 +51,9 @@ bool TimerCosts::has_retry_timer(AgentId id) const {
 void TimerCosts::observe(const Event& event) {
   GroupCosts* costs = costs_of(event.agent);
   if (!costs || costs->retry.option.empty() || event.copy != 0 || event.amount != costs->retry.name) return;
-  const Cost& cost = cost_of(*costs, costs->retry.option);
+  const Cost& cost = cost_of(*costs, event.agent, costs->retry.option);
   const bool progressed = event.time - executed_at_[event.agent] < cost.length;
-  if (!costs->retry.periodic || !progressed) charge(*costs, costs->retry.option, event.time);
+  if (!costs->retry.periodic || !progressed) charge(*costs, event, costs->retry.option);
 }
 
 TimerCosts::GroupCosts* TimerCosts::costs_of(AgentId id) {
@@ -76,18 +80,24 @@ void TimerCosts::on_emitted(const Event& event) {
     if (GroupCosts* costs = costs_of(event.agent)) costs->progressed_at = event.time;
   } else if (const auto* timeout = record.as<PhaseTimedOut>(); timeout && timeout->phase != "fetch") {
     if (GroupCosts* costs = costs_of(event.agent))
-      charge(*costs, option_of_phase(estimate_, *costs->group, timeout->phase), event.time);
+      charge(*costs, event, option_of_phase(estimate_, *costs->group, event.agent, timeout->phase));
   }
 }
 
-TimerCosts::Cost& TimerCosts::cost_of(GroupCosts& costs, std::string_view option) const {
+TimerCosts::Cost& TimerCosts::cost_of(GroupCosts& costs, AgentId id, std::string_view option) const {
   if (const auto known = costs.by_option.find(option); known != costs.by_option.end()) return known->second;
-  const Duration length = configured_option<Duration>(estimate_, *costs.group, option).value_or(Duration{});
-  return costs.by_option[std::string(option)] = {.length = length};
+
+  const AgentOptions options(estimate_, *costs.group);
+  const std::string path = options.path(id, costs.group->protocol, option);
+  const Duration length = option_in<Duration>(options.of(id, costs.group->protocol), option).value_or(Duration{});
+  return costs.by_option
+      .try_emplace(costs.has_entries ? path : std::string(option), Cost{.path = path, .length = length})
+      .first->second;
 }
 
-void TimerCosts::charge(GroupCosts& costs, std::string_view option, Time now) const {
-  Cost& cost = cost_of(costs, option);
+void TimerCosts::charge(GroupCosts& costs, const Event& expiry, std::string_view option) const {
+  const Time now = expiry.time;
+  Cost& cost = cost_of(costs, expiry.agent, option);
   cost.expiries++;
 
   const Time stalled_since = std::max(costs.progressed_at, open_since_);
@@ -109,7 +119,7 @@ nlohmann::ordered_json TimerCosts::value() const {
   for (const auto& [first, costs] : groups_)
     for (const auto& [option, cost] : costs.by_option) {
       if (cost.expiries == 0) continue;
-      nlohmann::ordered_json entry{{"option", timer_path(*costs.group, option)}};
+      nlohmann::ordered_json entry{{"option", cost.path}};
       if (cost.length > Duration::zero()) entry["value_ns"] = cost.length.count();
       entry["expiries"] = cost.expiries;
       entry["stalls"] = cost.stalls;

@@ -43,6 +43,7 @@ class TimerCosts {
 
  private:
   struct Cost {
+    std::string path;
     Duration length{};  ///< The length of the timer before any backoff.
     std::uint64_t expiries = 0;
     Duration waited{};
@@ -52,6 +53,7 @@ class TimerCosts {
   struct GroupCosts {
     const Group* group = nullptr;
     RetryTimerTraits retry{};
+    bool has_entries = false;    ///< With `per_agent`, the keys of `by_option` are whole paths.
     std::uint64_t executed = 0;  ///< The highest executed slot.
     Time progressed_at{};
     std::map<std::string, Cost, std::less<>> by_option{};
@@ -59,8 +61,8 @@ class TimerCosts {
 
   /// Returns null for a Byzantine agent, and for a client of several instances, which is in none of their groups.
   GroupCosts* costs_of(AgentId id);
-  Cost& cost_of(GroupCosts& costs, std::string_view option) const;
-  void charge(GroupCosts& costs, std::string_view option, Time now) const;
+  Cost& cost_of(GroupCosts& costs, AgentId id, std::string_view option) const;
+  void charge(GroupCosts& costs, const Event& expiry, std::string_view option) const;
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;

@@ -83,9 +83,11 @@ const ParamTable& ClientOptions::params() {
                "`nearest` or `spread`. If not set, a part of the replicas' leader timeout up to 1s, but at least 1.5 "
                "times the estimated latency of a request at the offered load, and more for a backlog of many clients",
                {.least = std::chrono::nanoseconds(1)})
+          .may_differ()
           .add("extend_retry", &Options::extend_retry,
                "postpone a retry while earlier requests of this client complete and no later one has, which "
                "shows a backlog and not a loss. By default true under an open loop, unless `retry` is set")
+          .may_differ()
           .add("outstanding", &Options::outstanding,
                "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
                "If not set, 1; but each request is sent at once if the workload has `rate`, `arrivals`, "

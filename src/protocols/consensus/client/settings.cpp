@@ -13,6 +13,7 @@
 #include "core/work/unpaced_workload.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/client_messages.hpp"
+#include "protocols/consensus/execution_load.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "words/consensus/configured.hpp"
 
@@ -244,9 +245,11 @@ void derive_client_options(ClientOptions& options, const Deployment& deployment,
   if (!options.outstanding && !is_open_loop(deployment, replicas)) options.outstanding = 1;
   const std::uint32_t open = options.outstanding ? *options.outstanding : default_sessions(deployment, replicas);
 
-  const Duration latency = request_latency(deployment, replicas, open) + disk_latency(deployment, replicas) +
-                           commit_pause(deployment.estimate, replicas);
   const ClientLoad load = client_load(deployment, replicas);
+  const Duration latency =
+      request_latency(deployment, replicas, open) + disk_latency(deployment, replicas) +
+      commit_pause(deployment.estimate, replicas) +
+      ExecutionLoad(deployment.estimate, replicas).latency(std::max<std::uint64_t>(load.closed_sessions, 1));
   const Duration loaded = std::max(latency, load.latency_under_open_loops);
 
   if (!derivation.given("retry")) {

@@ -23,12 +23,15 @@ const ParamTable& HotStuffOptions::params() {
                "time in which a view must produce a certificate; grows by `backoff` with each failed view. The default "
                "follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = kLeast})
+          .may_differ()
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`", {.least = kLeast})
+          .may_differ()
           .add("resend", &Options::resend,
                "time in a view after which a replica repeats its vote and asks for the next proposal. If not set, half "
                "of `timeout`, or 1.5 views under an open loop; a value above `timeout_max` turns retransmission off",
                {.least = kLeast})
+          .may_differ()
           .add("reign", &Options::reign,
                "number of consecutive views per leader; at least 4 are needed to commit if a replica is silent",
                {.least = 1})
@@ -43,8 +46,10 @@ const ParamTable& HotStuffOptions::params() {
                "maximum size of the requests in a block with `proposals: full`; a larger request is proposed alone. "
                "The default follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
+          .may_differ()
           .only_if("proposals is full and batch exceeds 1")
           .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
+          .may_differ()
           .only_if("proposals is full and batch exceeds 1")
           .add("certificates", &Options::certificates,
                "form of a certificate: one combined signature, or a list with one signature per voter")

@@ -69,17 +69,21 @@ const ParamTable& MysticetiOptions::params() {
                "wait for the leaders' blocks and their votes, once a round has a quorum. If not set, at least twice "
                "the estimated time of a round, plus a round trip",
                {.least = kLeast})
+          .may_differ()
           .add("round_delay", &Options::round_delay,
                "minimum time between two blocks of a validator, unless it has fallen behind")
+          .may_differ()
           .add("fetch_delay", &Options::fetch_delay,
                "wait for the missing parents of a block before they are requested; it can take twice as long. If not "
                "set, at least the time that a broadcast occupies a link, plus a quarter of the largest latency. "
                "Above 50% load, a quarter of the payload counts",
                {.least = kLeast})
+          .may_differ()
           .add("resend", &Options::resend,
                "time without a new block of its own after which a validator with open requests asks its peers for "
                "blocks. If not set, at least twice the estimated time of a round",
                {.least = kLeast})
+          .may_differ()
           .add("leaders_per_round", &Options::leaders_per_round,
                "number of leader slots in each round. By default 2, or 1 in a group of one", {.least = 1})
           .add("first_leader", &Options::first_leader,
@@ -91,7 +95,9 @@ const ParamTable& MysticetiOptions::params() {
                "the size that a validator can send to all others in a quarter of `timeout` or half of `resend`, "
                "whichever is less; under an open loop, in one round at that load and at least 125ms",
                {.least = ByteCount{1}})
+          .may_differ()
           .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
+          .may_differ()
           .add("gc_depth", &Options::gc_depth,
                "number of rounds that a committed leader orders, its own included. An older block is never ordered, "
                "and its author proposes its requests again. If not set, at least twice the rounds that the closest "
@@ -138,7 +144,8 @@ void Mysticeti::derive(Options& options, const Deployment& deployment, Derivatio
   // All validators send a transaction at once, and in the worst case one of them has all the requests of clients.
   const Duration exchange =
       without_latency(peers).all_to_all({.bytes = empty.bytes + peers.senders.payload_bytes, .signatures = 1});
-  const Duration round = peers.senders.sync + exchange + growth +
+  const Duration executing = load.execution_wait(std::uint64_t{options.batch} * peers.senders.count);
+  const Duration round = peers.senders.sync + exchange + growth + executing +
                          peers.broadcast(load.batch(options.batch, options.batch_bytes)) + load.burst;
 
   // A leader can enter a round one round after the others, and may have to fetch a parent first.

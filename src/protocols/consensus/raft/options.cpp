@@ -5,6 +5,8 @@
 #include <algorithm>
 
 #include "core/estimates/tcp.hpp"
+#include "core/groups/agent_options.hpp"
+#include "core/groups/group_stack.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -28,30 +30,39 @@ Params<Raft::Options> raft_limit_params() {
            "the network and the load, and the run's `scenario.yaml` records it. A derived timeout also raises "
            "`election_spread` to its own length, but a given one does so only with `tick`",
            {.least = kLeast})
+      .may_differ()
       .add("election_spread", &Options::election_spread,
            "maximum random time added to each election timeout. The default follows the network and the load, and the "
            "run's `scenario.yaml` records it")
+      .may_differ()
       .add("first_election_timeout", &Options::first_election_timeout,
            "replaces `election_timeout`, and limits `election_spread`, at the start of the run. If not set and an open "
            "loop or slow start has raised these, their values without load",
            {.least = kLeast})
+      .may_differ()
       .add("heartbeat", &Options::heartbeat,
            "time between two heartbeats of the leader. If not set, long enough that heartbeats take at most 10% of "
            "the leader's link and processor, and shorter than `election_timeout`",
            {.least = kLeast})
+      .may_differ()
       .add("entries_per_append", &Options::entries_per_append, "maximum number of log entries in one message",
            {.least = 1})
+      .may_differ()
       .add("batch_bytes", &Options::batch_bytes,
            "maximum size of the entries in one message; a larger entry is sent alone. If not set, the size that the "
            "leader can send to all followers in a quarter of `election_timeout` minus `heartbeat`",
            {.least = ByteCount{1}})
+      .may_differ()
       .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
+      .may_differ()
       .add("entries_in_flight", &Options::entries_in_flight,
            "maximum number of unacknowledged log entries per follower", {.least = 1})
+      .may_differ()
       .add("appends_in_flight", &Options::appends_in_flight,
            "maximum number of unacknowledged messages with entries per follower; further entries form batches. If not "
            "set, it is derived",
            {.least = 1})
+      .may_differ()
       .add("history", &Options::history,
            "number of executed log entries kept for followers that have fallen behind; one that lacks more gets a "
            "snapshot of the state");
@@ -112,6 +123,20 @@ Duration overload_wait(const Deployment& deployment) {
   return retransmission_period(longest_processor_backlog(deployment, deployment.group));
 }
 
+/// Without `lease`, a lease follows the leader's own timeout. group_rule.cpp compares a stated one with each timeout.
+void warn_of_unequal_leases(const Raft::Options& options, const Deployment& deployment, Derivation& derivation) {
+  if (options.reads != RaftReads::lease || options.lease) return;
+  const auto others = option_in<Duration>(deployment.estimate.options(deployment.group.name, kOptionsOfOtherAgents),
+                                          "election_timeout");
+  if (!others || *others == options.election_timeout) return;
+
+  derivation.warn(
+      "unsafe_option", "election_timeout",
+      fmt::format("is {}, but other replicas have {}: a lease can outlast the shorter timeout, so reads can "
+                  "be stale. Set a `lease` below both",
+                  text(options.election_timeout), text(*others)));
+}
+
 }  // namespace
 
 const ParamTable& Raft::Options::params() {
@@ -123,8 +148,10 @@ const ParamTable& Raft::Options::params() {
                "timeout decides")
           .add("pre_vote", &Options::pre_vote,
                "PreVote: a replica starts an election only if a majority would grant it")
+          .may_differ()
           .add("check_quorum", &Options::check_quorum,
                "CheckQuorum: a leader steps down if no majority has answered for an election timeout")
+          .may_differ()
           .add("tick", &Options::tick,
                "count timeouts and heartbeats in ticks of this length, with a random phase per replica, as etcd does. "
                "The defaults are then at least 1 tick for `heartbeat`, and 10 for `election_timeout` and "
@@ -153,6 +180,7 @@ const ParamTable& Raft::Options::params() {
           .add("fsync", &Options::fsync,
                "when a replica with a `disk` syncs. `always`: before it acknowledges a write. `periodic` and `never` "
                "do not wait for the disk, so a power failure can lose acknowledged writes")
+          .may_differ()
           .add(
               "leader_sync", &Options::leader_sync,
               "`parallel`: the leader sends entries while it syncs them. `before_send`: all its messages wait for that "
@@ -160,6 +188,7 @@ const ParamTable& Raft::Options::params() {
           .only_if("disk is given and fsync is always")
           .add("fsync_interval", &Options::fsync_interval, "time between two syncs with `fsync: periodic`",
                {.least = kLeast})
+          .may_differ()
           .only_if("fsync is periodic"));
   return table;
 }
@@ -280,6 +309,7 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
                                : std::max(plain_timeout, rounded_up(sending));
   derive_append_bytes(options.batch_bytes, peers, timeout - options.heartbeat, load, derivation);
   note_capped_appends(options, load, derivation);
+  warn_of_unequal_leases(options, deployment, derivation);
 }
 
 }  // namespace conclave

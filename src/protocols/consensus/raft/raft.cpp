@@ -178,6 +178,7 @@ void Raft::follow(const View& view, std::uint64_t term, Outbox& out) {
 namespace {
 
 constexpr std::string_view kWhyRaftHasNoStake = "its elections and commits need a majority of the servers";
+constexpr std::string_view kWhyRaftHasNoLag = "a leader that waited for its executor would send no heartbeats";
 
 constexpr SizeOption kRaftSizeOptions[] = {{RaftInstallSnapshot::kName, "state"}};
 
@@ -197,7 +198,8 @@ const bool registered =
                                                        .syncs = 1,
                                                        .why_no_stake = kWhyRaftHasNoStake,
                                                        .sync_option = "fsync",
-                                                       .changes_members = true},
+                                                       .changes_members = true,
+                                                       .why_no_lag = kWhyRaftHasNoLag},
                                            .idle_when_silent = true,
                                            .size_options = kRaftSizeOptions,
                                            .known_peers = true}}) &&

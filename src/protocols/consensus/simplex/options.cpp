@@ -28,12 +28,15 @@ const ParamTable& SimplexOptions::params() {
                "then turns out to have been slow. The default follows the network and the load, and the run's "
                "`scenario.yaml` records it",
                {.least = kLeast})
+          .may_differ()
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`", {.least = kLeast})
+          .may_differ()
           .add("resend", &Options::resend,
                "time in a view after which a replica repeats its votes and asks peers for what it lacks. If not set, "
                "half of `timeout`, or 1.5 views under an open loop",
                {.least = kLeast})
+          .may_differ()
           .add("leaders", &Options::leaders,
                "ranks of the leaders of views 1, 2 and so on, repeated cyclically. By default all replicas lead in "
                "turn, or in proportion to their `stake`")
@@ -45,8 +48,10 @@ const ParamTable& SimplexOptions::params() {
                "maximum size of the requests in a block; a larger request is proposed alone. The default follows the "
                "network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
+          .may_differ()
           .only_if("batch exceeds 1")
           .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
+          .may_differ()
           .only_if("batch exceeds 1")
           .add("certificates", &Options::certificates,
                "form of a certificate: one combined signature, or a list with one signature per voter. Every replica "

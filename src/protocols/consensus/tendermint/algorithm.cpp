@@ -202,7 +202,7 @@ void Tendermint::decide(const View& view, TendermintPast past, const Digest& dig
   while (history_.size() > kept) history_.pop_front();
   if (view.disk) store_decision(view, digest, out);
   start_height(view, height_ + 1, out);
-  pausing_ = options_.timeout_commit > Duration::zero();
+  pausing_ = pauses_;
   if (pausing_) out.set_timer({kCommitPause}, options_.timeout_commit);
 }
 

@@ -152,6 +152,8 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   std::uint64_t quorum_;                                    ///< a weight: more than two thirds, whatever f is
   std::uint64_t witness_;                                   ///< the weight that includes an honest replica
   const Options options_;
+  /// With `execution`, even a pause of 0 is a timer, so that the next block has the requests that arrive meanwhile.
+  const bool pauses_;
   const std::shared_ptr<const DataContext> context_;
   RetransmitPacing pacing_;
   TransportAdaptation adaptation_;

@@ -46,6 +46,7 @@
 #include <array>
 
 #include "core/catalog.hpp"
+#include "core/groups/execution.hpp"
 #include "core/promises.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/admission.hpp"
@@ -65,6 +66,7 @@ Tendermint::Tendermint(const Options& options, const Deployment& deployment)
       quorum_(stake_.quorum()),
       witness_(stake_.witness(f_)),
       options_(options),
+      pauses_(options.timeout_commit > Duration::zero() || execution_of(deployment.estimate, deployment.group)),
       context_(options.context.make(deployment)),
       pacing_(options.retransmit, options.gossip, deployment, deployment.group),
       adaptation_(options.batch_bytes, options.adapt_batches, options.timeout_propose.value_or(options.timeout),

@@ -119,6 +119,7 @@ void add_care(Params<MemberOptions>& table) {
            "and the size of the hierarchy, and the run's `scenario.yaml` records it. If it is given, the default of "
            "`heartbeat` grows to at most a quarter of it, and `lease` follows that",
            {.least = kMoment})
+      .may_differ()
       .only_if("heartbeat is not 0s")
       .add("phi", &O::phi, "the detector `phi` suspects a member whose silence has a probability below 10^-phi",
            {.least = 1, .most = 100})

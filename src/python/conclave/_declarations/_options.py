@@ -17,6 +17,7 @@ class _Declared(NamedTuple):
     least: float | str | None
     most: float | str | None
     only_if: str
+    may_differ: bool
 
 
 class Limit(NamedTuple):
@@ -35,17 +36,19 @@ class Option(NamedTuple):
     required: bool
     default_yaml: str | None
     only_if: str
+    may_differ: bool
 
 
 def option(default: Any = _REQUIRED, meaning: str = "", *,
-           least: float | str | None = None, most: float | str | None = None, only_if: str = "") -> Any:
+           least: float | str | None = None, most: float | str | None = None, only_if: str = "", may_differ: bool = False) -> Any:
     """Declares a class attribute as an option: `rounds: int = option(10, "number of rounds", least=1)`.
 
     The annotation is bool, int, float, str, Duration, a Literal of strings, or a list of one of these. An option without a
     default is required. With the default None it may be left out. The limits of a Duration are seconds, or texts such as "1ms".
     `only_if` is the mode in which it has an effect, such as "timer is fixed". A scenario that sets it otherwise gets a note.
+    `may_differ` lets `per_agent` state it for single agents. If no option of the class has it, all may differ.
     """
-    return _Declared(default, meaning, least, most, only_if)
+    return _Declared(default, meaning, least, most, only_if, may_differ)
 
 
 def options_of(cls: type) -> list[Option]:
@@ -94,7 +97,7 @@ def _describe(name: str, declared: _Declared, annotation: object) -> Option:
     required = declared.default is _REQUIRED
     default = None if required or declared.default is None else _yaml(declared.default, element == Duration)
     return Option(name, declared.meaning, _FORMS.index(element), is_list, choices, least, most, required, default,
-                  declared.only_if)
+                  declared.only_if, declared.may_differ)
 
 
 def _yaml(value: object, duration: bool) -> str:

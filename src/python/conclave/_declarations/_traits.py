@@ -61,6 +61,7 @@ class Traits(NamedTuple):
     intervals: Sequence[str] = ()
     off_if: str = ""
     covers: Literal["while_honest", "benign_only"] | None = None
+    why_no_lag: str = ""
 
     def _check(self) -> None:
         for name, value in self._asdict().items():

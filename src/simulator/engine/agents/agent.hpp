@@ -188,6 +188,7 @@ struct Agent {
   bool started = false;
   bool running = false;           ///< its host is on and it has started
   std::uint8_t disk_layer = 0;    ///< its depth; 0 without a disk, or if inputs take no time (mechanics_disk.hpp)
+  std::uint8_t executor_layer = 0;  ///< its depth; 0 without `execution`
   std::uint32_t outage = 0;       ///< index of its host's next outage
   std::uint32_t incarnation = 0;  ///< how often a stop has ended its process
   AgentRange peers;
@@ -222,6 +223,9 @@ struct Agent {
   TimerTable timers;
   LongFifo<OnLink> link;         ///< what is coming through its access link
   LongFifo<WaitingInput> inbox;  ///< what waits until it is free
+
+  /// True if a disk or an executor works beside its processor, so that their timers overtake its inbox.
+  bool has_devices() const { return disk_layer != 0 || executor_layer != 0; }
 
   /// When its send buffer will be empty.
   Time sent_until() const { return std::max(uplink_free, held_until); }

@@ -5,6 +5,7 @@
 
 #include "core/assert.hpp"
 #include "core/faults/fault_traits.hpp"
+#include "core/groups/executor_layer.hpp"
 #include "core/messages/rule_stack.hpp"
 #include "simulator/engine/platform/platform.hpp"
 #include "simulator/engine/setup/derived_options.hpp"
@@ -17,10 +18,12 @@ namespace conclave {
 namespace {
 
 /// One name for each element of the honest plan. The hidden layer of `messages` has the name of the layer outside it,
-/// so the behaviours of the protocol's family lie inside it, and their messages follow the rules too.
+/// so the behaviours of the protocol's family lie inside it, and their messages follow the rules too. An executor has
+/// the name of the protocol, so they lie outside that.
 std::vector<std::string> element_names(const StackPlan& honest, const GroupSection& group) {
   std::vector<std::string> names = group.stack;
-  if (honest.layers.size() == group.layers.size()) return names;
+  if (executor_layer_depth(honest) > 0) names.push_back(group.stack.back());
+  if (names.size() == honest.layers.size() + 1) return names;
 
   const std::size_t outside = RuleStack(group.stack).position().value_or(0);
   names.insert(names.begin() + static_cast<std::ptrdiff_t>(outside), group.stack[outside == 0 ? 0 : outside - 1]);

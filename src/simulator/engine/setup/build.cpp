@@ -10,6 +10,7 @@
 #include "core/diagnostics.hpp"
 #include "core/estimates/layer_holds.hpp"
 #include "core/estimates/relay_estimate.hpp"
+#include "core/groups/executor_layer.hpp"
 #include "core/groups/stack.hpp"
 #include "core/host/disk_timers.hpp"
 #include "core/messages/rule_stack.hpp"
@@ -309,12 +310,12 @@ ProtocolCatalog::Chosen with_answer(const ProtocolCatalog::Chosen& protocol, con
   return ProtocolCatalog::configure(protocol.name, options, none);
 }
 
-/// The stack of a group's agents: the protocol, then its layers from the innermost.
-StackPlan plan_of(const DerivedOptions::Stack& group, const ProtocolCatalog::Chosen& protocol) {
+/// The stack of a group's agents: the protocol, its executor, then its layers from the innermost.
+StackPlan plan_of(const DerivedStack& group, const ProtocolCatalog::Chosen& protocol) {
   StackPlan plan{.protocol = protocol.make, .layers = {}};
   for (auto layer = group.layers.rbegin(); layer != group.layers.rend(); ++layer)
     plan.layers.emplace_back(HonestLayer{layer->make});
-  return plan;
+  return group.execution ? with_executor(std::move(plan), *group.execution) : plan;
 }
 
 /// Adds the hidden layer that applies the scenario's `messages`, if the group needs it.
@@ -378,16 +379,17 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
   for (const GroupSection& section : scenario.groups) {
     const Group& group = *scenario.roster.find(section.name);
     const auto position = static_cast<std::uint32_t>(&section - scenario.groups.data());
-    const DerivedOptions::Stack& stack = simulation.plan.options->stack(position);
     const std::string_view asked = asks_of_host(section);
-    std::map<std::string, std::shared_ptr<const StackPlan>> plans;  // by the answer
+    std::map<std::pair<std::uint32_t, std::string>, std::shared_ptr<const StackPlan>> plans;  // by set and answer
     for (const AgentId id : group.agents) {
+      const DerivedStack& stack = simulation.plan.options->stack(position, id);
       const Value answer = facts.answer(asked, placed[index(id)]);
-      std::shared_ptr<const StackPlan>& honest = plans[key_of(answer)];
+      std::shared_ptr<const StackPlan>& honest = plans[{stack.number, key_of(answer)}];
       if (!honest)
         honest = std::make_shared<const StackPlan>(with_rule_layer(
             plan_of(stack, asked.empty() ? stack.protocol : with_answer(stack.protocol, answer)), scenario, section));
-      const Deployment deployment{scenario.roster, group, id, scenario.seed, 0, *simulation.plan.estimate};
+      const NetworkEstimate& estimate = stack.estimate ? *stack.estimate : *simulation.plan.estimate;
+      const Deployment deployment{scenario.roster, group, id, scenario.seed, 0, estimate};
       const auto [with_faults, process] = behaviours.plan(deployment, position, section, honest);
       const auto plan = clocks.plan(id, section, with_faults);
       if (process) process->set_height(static_cast<std::uint32_t>(plan->layers.size()));
@@ -401,7 +403,8 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
                                             .process = process,
                                             .random = Random(draws.child(scenario.roster.random_key(id))),
                                             .crypto = Crypto(*simulation.agents.keys, id, cost)});
-      if (section.handling + cost.sign + cost.verify > Duration::zero())
+      if (stack.execution) added.executor_layer = static_cast<std::uint8_t>(executor_layer_depth(*plan));
+      if (stack.execution || section.handling + cost.sign + cost.verify > Duration::zero())
         added.disk_layer = static_cast<std::uint8_t>(disk_layer_depth(*plan));
       if (process) continue;  // its votes cannot be counted ahead of a stop
       added.absorber = cost.verify == Duration::zero() ? dynamic_cast<Absorber*>(added.protocol.get())

@@ -6,10 +6,11 @@
 #include "core/assert.hpp"
 #include "core/derivation.hpp"
 #include "core/estimates/protocol_growth.hpp"
+#include "core/groups/agent_options.hpp"
 #include "core/link_rule.hpp"
 #include "core/messages/message_rule.hpp"
 #include "core/options/timers_to_keep.hpp"
-#include "simulator/engine/platform/platform.hpp"
+#include "simulator/scenario/groups/per_agent.hpp"
 
 namespace conclave {
 
@@ -70,32 +71,20 @@ bool has_restart_without_state(const Scenario& scenario, AgentRange group) {
 
 void DerivedOptions::derive(const NetworkEstimate& estimate) {
   CONCLAVE_ASSERT(stacks_.empty());
-  std::vector<Stack> stacks;
+  std::vector<DerivedStack> stacks;
+  std::map<std::size_t, DerivedSets> sets;
   for (const GroupSection& section : scenario_.groups) {
-    const Group& group = scenario_.roster.groups()[stacks.size()];
+    const std::size_t position = stacks.size();
+    const Group& group = scenario_.roster.groups()[position];
     const Deployment deployment{
         .roster = scenario_.roster, .group = group, .self = group.agents.first, .estimate = estimate};
 
-    const std::ptrdiff_t earlier_notes = std::ssize(advisories_.notes);
-    Derivation derivation(deployment, "agents." + section.name, advisories_);
-    Stack& stack = stacks.emplace_back(Stack{section.protocol, section.layers});
-    try {
-      for (LayerCatalog::Chosen& layer : stack.layers) derivation.apply(layer.name, layer);
-      derivation.apply(stack.protocol.name, stack.protocol);
-    } catch (const UserError& error) {
-      throw PlatformError(error.what());
-    }
-
-    std::vector<Advisory>& notes = advisories_.notes;
-    const auto is_needless = [&](const Advisory& note) {
-      return note.kind == kNoteOnLostState && !has_restart_without_state(scenario_, group.agents);
-    };
-    notes.erase(std::remove_if(notes.begin() + earlier_notes, notes.end(), is_needless), notes.end());
-
-    // The timers follow from the size, so they are not known yet when a protocol makes this note.
-    const ReplicaTraits& traits = traits_of(ProtocolKind::kName, stack.protocol.name).replica;
-    for (auto note = notes.begin() + earlier_notes; note != notes.end(); ++note)
-      if (note->kind == "batch_limited_by_fault") note->text += timers_to_keep(traits, &stack.protocol.options);
+    const std::size_t earlier_notes = advisories_.notes.size();
+    DerivedStack& stack =
+        stacks.emplace_back(DerivedStack{section.protocol, section.layers, execution_of(estimate, group)});
+    derive_stack(stack, deployment, advisories_);
+    if (section.per_agent) sets.try_emplace(position, section, stack, deployment, advisories_);
+    adapt_notes(earlier_notes, group, stack);
   }
 
   std::erase_if(advisories_.notes, [&](const Advisory& note) {
@@ -103,11 +92,32 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
            !may_disconnect_agents(scenario_);
   });
   stacks_ = std::move(stacks);
+  sets_ = std::move(sets);
 }
 
-const DerivedOptions::Stack& DerivedOptions::stack(std::size_t group) const {
+void DerivedOptions::adapt_notes(std::size_t first, const Group& group, const DerivedStack& stack) {
+  std::vector<Advisory>& notes = advisories_.notes;
+  const auto earlier_notes = static_cast<std::ptrdiff_t>(first);
+  const auto is_needless = [&](const Advisory& note) {
+    return note.kind == kNoteOnLostState && !has_restart_without_state(scenario_, group.agents);
+  };
+  notes.erase(std::remove_if(notes.begin() + earlier_notes, notes.end(), is_needless), notes.end());
+
+  // The timers follow from the size, so they are not known yet when a protocol makes this note.
+  const ReplicaTraits& traits = traits_of(ProtocolKind::kName, stack.protocol.name).replica;
+  for (auto note = notes.begin() + earlier_notes; note != notes.end(); ++note)
+    if (note->kind == "batch_limited_by_fault") note->text += timers_to_keep(traits, &stack.protocol.options);
+}
+
+const DerivedStack& DerivedOptions::stack(std::size_t group) const {
   CONCLAVE_ASSERT(group < stacks_.size());
   return stacks_[group];
+}
+
+const DerivedStack& DerivedOptions::stack(std::size_t group, AgentId id) const {
+  const auto sets = sets_.find(group);
+  const DerivedStack* own = sets == sets_.end() ? nullptr : sets->second.stack_of(id);
+  return own ? *own : stack(group);
 }
 
 const Value* DerivedOptions::find(std::string_view group, std::string_view component) const {
@@ -117,6 +127,9 @@ const Value* DerivedOptions::find(std::string_view group, std::string_view compo
   const auto position = static_cast<std::size_t>(found - scenario_.roster.groups().data());
   if (component == "disk" && scenario_.groups[position].disk)
     return scenario_.resolved.find("agents")->items[position].find(component);
+  if (component == kExecutionOptions && scenario_.groups[position].execution)
+    return scenario_.resolved.find("agents")->items[position].find(kExecutionKey);
+  if (component == kOptionSets && sets_.contains(position)) return &sets_.at(position).description();
   return stacks_.empty() ? options_in(scenario_.groups[position], component) : options_in(stacks_[position], component);
 }
 
@@ -132,6 +145,7 @@ Value DerivedOptions::resolved() const {
       record_changes(loaded.layers[layer], stacks_[i].layers[layer], groups[i]);
     record_changes(loaded.protocol, stacks_[i].protocol, groups[i]);
   }
+  for (const auto& [position, sets] : sets_) groups[position].set(kPerAgentKey, sets.entries());
   return document;
 }
 

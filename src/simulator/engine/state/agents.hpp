@@ -24,7 +24,7 @@ class Agents {
   Processors processors;
   std::vector<std::unique_ptr<LeaderChoice>> leader_choices;
   BehaviourChanges behaviour_changes;
-  /// The latest turn of each agent that has a process or shares processors. Such agents are not free while they wait.
+  /// The latest turn of each agent with a process, an executor or shared processors. It is not free while it waits.
   std::vector<Processors::Turn> last_turns;
   /// The index is the agent. The list ends with the last agent that has a layer, and is null for those without one.
   std::vector<std::shared_ptr<const StackPlan>> layered_stacks;
@@ -47,7 +47,7 @@ class Agents {
 
   /// The time that an agent has spent in steps up to `until`. Requires that it has taken no later input.
   Duration handling_time(const Agent& agent, Time until) const {
-    const bool has_turns = agent.process || !processors.own();
+    const bool has_turns = agent.process || agent.executor_layer != 0 || !processors.own();
     const Processors::Turn last = has_turns ? last_turns[index(agent.id)] : Processors::Turn{until, agent.busy_until};
     const Duration ahead = last.done - std::max(last.begins, until);
     return agent.stepping.busy - std::clamp(ahead, Duration::zero(), agent.stepping.busy);

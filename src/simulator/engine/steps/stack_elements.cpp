@@ -4,6 +4,7 @@
 #include <optional>
 #include <span>
 
+#include "core/groups/executor_layer.hpp"
 #include "core/host/clock_layer.hpp"
 #include "core/host/disk_timers.hpp"
 #include "core/messages/rule_stack.hpp"
@@ -39,6 +40,7 @@ StackElement stack_element(const Simulation& simulation, AgentId agent, std::uin
   const StackPlan* plan = index(agent) < plans.size() ? plans[index(agent)].get() : nullptr;
   if (!plan || depth > plan->layers.size()) return {};
   if (depth == disk_layer_depth(*plan)) return {.kind = StackElement::Kind::disk};
+  if (depth == executor_layer_depth(*plan)) return {.kind = StackElement::Kind::executor};
 
   if (const auto* behaviour = plan->layers[depth - 1].target<BehaviourLayer>())
     return {.kind = behaviour->controls_disk ? StackElement::Kind::disk : StackElement::Kind::behaviour,

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "core/ids.hpp"
+#include "core/options/time_window.hpp"
 #include "core/record.hpp"
 #include "core/time.hpp"
 
@@ -95,7 +96,8 @@ struct StepDetails {
   std::vector<LoggedTcpCopy> tcp_copies;
   std::vector<LoggedMiss> misses;
   std::vector<LoggedLabel> labels;
-  LoggedStep unfinished;  ///< The latest step of a process, whose effects a pause may postpone.
+  std::vector<TimeWindow> executor_waits;  ///< The periods in which steps have waited for blocks beyond the `lag`.
+  LoggedStep unfinished;                   ///< The latest step of a process, whose effects a pause may postpone.
 };
 
 struct AgentSteps {
@@ -106,7 +108,7 @@ struct AgentSteps {
 
 /// The element of an agent's stack that the `layer` of a key refers to.
 struct StackElement {
-  enum class Kind : std::uint8_t { component, disk, behaviour, other };
+  enum class Kind : std::uint8_t { component, disk, executor, behaviour, other };
 
   Kind kind = Kind::other;
   std::string component{};              ///< The name of the protocol or layer.

@@ -156,6 +156,10 @@ void StepRecorder::note_delays(const Agent& to, const Carried& message, std::uin
                                              });
 }
 
+void StepRecorder::note_executor_wait(const Agent& agent, TimeWindow wait) {
+  details_of(agent.id).executor_waits.push_back(wait);
+}
+
 void StepRecorder::note_transfer(const Agent& from, std::uint64_t message) {
   details_of(from.id).transfers.push_back(message);
 }

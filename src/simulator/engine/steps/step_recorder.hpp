@@ -42,6 +42,7 @@ class StepRecorder final : private TimerLabels {
   void note_process_effects(const Agent& agent, Time done, const Outbox& effects);
   void note_host_step(const Agent& agent, Time now, const Outbox& effects);
 
+  void note_executor_wait(const Agent& agent, TimeWindow wait);
   void note_transfer(const Agent& from, std::uint64_t message);
   void note_missed(const Agent& to, const Carried& message, Time now);
   /// The passage of a message's last bytes under TCP.

@@ -332,7 +332,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   [[gnu::noinline]] void run_with_broadcasts(Agent& self, Left& left) {
     running_ = self.id;
-    one_by_one_ = self.disk_layer != 0 ||
+    one_by_one_ = self.has_devices() ||
                   (simulation_.topology.outages.any() && !simulation_.topology.outages.of_host(self.host).empty());
     let_through(left, ends_);
     landed_ = 0;

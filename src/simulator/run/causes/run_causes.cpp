@@ -43,6 +43,7 @@ CauseOptions resource_options(ResourceUse::Kind kind, const Scenario& scenario, 
     const char* speed = has_own_speeds ? "host_speed" : "speed";
     return uses_cores ? CauseOptions{speed, "cores"} : CauseOptions{speed};
   }
+  if (kind == ResourceUse::Kind::executor) return {"execution"};
   if (kind != ResourceUse::Kind::handling) return {"bandwidth"};
   if (!faults.any_slow()) return {"handling", "crypto"};
   return has_costs ? CauseOptions{"behaviour: slow", "handling", "crypto"} : CauseOptions{"behaviour: slow"};

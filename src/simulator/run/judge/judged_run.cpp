@@ -43,8 +43,7 @@ nlohmann::ordered_json folder_only_results(const Report& report, const PreparedR
   nlohmann::ordered_json members = nlohmann::ordered_json::object();
   if (!kept_outputs.is_null()) members[std::string(kOutputCopies)] = kept_outputs;
 
-  const std::optional<DiskUse>& disk = report.measurements.disk;
-  members[kBusiestResources] = busiest_resources_value(report.result.metrics, disk ? disk->resource() : ResourceUse(),
+  members[kBusiestResources] = busiest_resources_value(report.result.metrics, report.measurements.busiest_device(),
                                                        run.placement(), report.scenario.roster);
   if (!slowest.value().is_null() && !report.result.trace_omitted) members[kSlowestPaths] = slowest.value();
   return members;

@@ -12,6 +12,7 @@
 #include "core/derivation.hpp"
 #include "core/estimates/lossy_rate.hpp"
 #include "core/faults/fault_options.hpp"
+#include "core/groups/agent_options.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
 #include "core/options/liveness_options.hpp"
@@ -19,6 +20,7 @@
 #include "core/setting_scope.hpp"
 #include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/served_work.hpp"
+#include "simulator/run/judge/execution_times.hpp"
 #include "simulator/run/judge/lossy_quorum.hpp"
 #include "simulator/scenario/expectations/promised_checks.hpp"
 #include "simulator/scenario/faults/leader_rows.hpp"
@@ -254,10 +256,10 @@ Duration LivenessBounds::declared_bound(std::string_view family) const {
     for (const StackComponent& component : stack_components(group)) {
       const Promises& promises = promises_of(component.info->name);
       if (!declares_bound(promises) || (family != kEveryFamily && family != component.info->family)) continue;
-      const Value& options = *estimate_.options(group.name, component.info->name);
-      bound = std::max(bound, promises.bound_for_faults
-                                  ? promises.bound_for_faults(options, group.count, faulty_members(scenario_, group))
-                                  : promises.longest_bound(options, group.count));
+      for (const Value* options : AgentOptions(estimate_, *scenario_.roster.find(group.name)).all(component.info->name))
+        bound = std::max(bound, promises.bound_for_faults
+                                    ? promises.bound_for_faults(*options, group.count, faulty_members(scenario_, group))
+                                    : promises.longest_bound(*options, group.count));
     }
   return bound;
 }
@@ -309,12 +311,14 @@ Duration LivenessBounds::catch_up() const {
   const Duration timer = fault_windows(scenario_).empty() ? Duration() : longest_timer(kEveryFamily);
   // If an intermittent fault delays anything, open work or a waiting checker prolongs the run.
   const Duration delay = lasting_fault_delay(scenario_, IntermittentFaults::excluded);
-  const Duration step = std::max(std::min(timer, kAwaitedTimerMost), network_round() + delay);
+  const Duration step = std::max(std::min(timer, kAwaitedTimerMost),
+                                 network_round() + delay + longest_block_execution(scenario_, estimate_));
   return std::max(kRecoveryStepLeast, repeated(step, 2));
 }
 
 Duration LivenessBounds::recovery_step(std::string_view family) const {
-  return std::max({kRecoveryStepLeast, longest_timer(family), network_round(), impaired_round()}) +
+  return std::max({kRecoveryStepLeast, longest_timer(family), network_round(), impaired_round(),
+                   longest_block_execution(scenario_, estimate_)}) +
          lasting_fault_delay(scenario_, IntermittentFaults::included);
 }
 
@@ -323,7 +327,7 @@ Duration LivenessBounds::recovery_step(std::string_view family) const {
 Duration LivenessBounds::longest_silence(std::string_view family) const {
   const TemporaryFaults faults = temporary_faults(scenario_);
   const Duration outages = faults.end > Time(scenario_.heal_at) ? repeated(faults.length, kWaitsPerFault) : Duration();
-  const Duration waits = outages + slow_leader_changes();
+  const Duration waits = outages + slow_leader_changes() + longest_replay_execution(scenario_, estimate_);
 
   const Duration recovery =
       std::max(repeated(kRecoveryStepLeast, kRecoveryStepsPerBound), repeated(recovery_step(family), 2));
@@ -365,7 +369,7 @@ Duration LivenessBounds::of_family(std::string_view family) const {
   for (const Group& group : scenario_.roster.groups())
     overload = std::max(overload, wait_behind_requests(group, scenario_.roster, estimate_));
   const Duration waits = overload + repeated(temporary_faults(scenario_).length, kWaitsPerFault) + leader_changes() +
-                         slow_leader_changes();
+                         slow_leader_changes() + longest_replay_execution(scenario_, estimate_);
   return rounded_up(std::max(recovery + waits, with_tcp_backoff(waits)));
 }
 
@@ -381,8 +385,8 @@ Duration LivenessBounds::longest_timer(std::string_view family) const {
       std::vector<std::string_view> paths = promised_timers(promises_of(info.name));
       paths.insert(paths.end(), {traits.replica.leader_timeout, traits.retry_timer.option, traits.stack.holds_for,
                                  traits.stack.suspects_after});
-      for (const std::string_view path : paths)
-        timer = std::max(timer, timer_option(estimate_.options(group.name, info.name), path));
+      for (const Value* options : AgentOptions(estimate_, *scenario_.roster.find(group.name)).all(info.name))
+        for (const std::string_view path : paths) timer = std::max(timer, timer_option(options, path));
     }
   return timer;
 }
@@ -434,11 +438,12 @@ Duration LivenessBounds::leader_changes(Duration declared_most) const {
     const std::string_view option = traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout;
     if (option.empty()) continue;
 
-    const Value* options = estimate_.options(group.name, group.protocol);
     const FailedViews views = views_of_faulty_leaders(scenario_, i);
-    worst = std::max(worst, repeated(timer_option(options, option), views.timeouts));
     const auto failed_views = promises_of(group.protocol).failed_views;
-    if (failed_views && options) worst = std::max(worst, std::min(failed_views(*options, views.count), declared_most));
+    for (const Value* options : AgentOptions(estimate_, group).all(group.protocol)) {
+      worst = std::max(worst, repeated(timer_option(options, option), views.timeouts));
+      if (failed_views) worst = std::max(worst, std::min(failed_views(*options, views.count), declared_most));
+    }
   }
   return worst;
 }

@@ -5,6 +5,7 @@
 //   - temporary faults and their backlog, such as a partition and the requests that pile up during it;
 //   - an overloaded leader, and the timeouts of faulty leaders within the fault model, which grow with each view;
 //   - PBFT's view change with a full log;
+//   - the execution of the largest block, and of a whole log after a restart;
 //   - TCP's backoff, when lasting loss hits several retransmissions in a row, and its low rate if a crash leaves no
 //     quorum without lossy connections.
 #pragma once

@@ -1,5 +1,7 @@
 #include "simulator/run/judge/run_observers.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <span>
 #include <string>
@@ -7,6 +9,7 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/groups/execution.hpp"
 #include "core/host/disk_section.hpp"
 #include "simulator/import/file_report.hpp"
 #include "simulator/run/causes/run_causes.hpp"
@@ -69,6 +72,25 @@ void note_limited_bounds(const LivenessBounds& bounds, std::span<const CheckResu
     if (auto note = checks[i].violated() ? bounds.limit_note(i) : std::nullopt) advisories.notes.push_back(*note);
 }
 
+/// An executor delays only the results that it recognises, and a user's protocol need not mark them.
+void warn_of_undelayed_results(const ExecutorLedger& executors, const RunFacts& facts, Measurements& figures) {
+  if (std::ranges::none_of(figures.work, [](const WorkCount& work) { return work.completed > 0; })) return;
+
+  for (const Group& group : facts.roster.groups()) {
+    const std::optional<ExecutionSection> section = execution_of(facts.estimate, group);
+    if (!section || section->cost(1, 1) == Duration::zero() || executors.has_delayed_results(group.agents) ||
+        find_component(ProtocolKind::kName, group.protocol)->built_in)
+      continue;
+
+    const std::string path = fmt::format("agents.{}.execution", group.name);
+    figures.advisories.warn(kNoEffect,
+                            fmt::format("`{}` has delayed no result: `{}` must emit `executed` before it sends the "
+                                        "reply, and that message must have the role `reply`",
+                                        path, group.protocol),
+                            {{"option", path}});
+  }
+}
+
 }  // namespace
 
 RunObservers::RunObservers(const Scenario& scenario, PreparedRun& run, ResultDetail& detail, RunOptions& options)
@@ -109,6 +131,10 @@ RunObservers::RunObservers(const Scenario& scenario, PreparedRun& run, ResultDet
     disks_ = std::make_unique<DiskObserver>();
     observers.push_back(disks_.get());
   }
+  if (ExecutorLedger::has_executors(run.estimate(), scenario.roster)) {
+    executors_ = std::make_unique<ExecutorLedger>();
+    observers.push_back(executors_.get());
+  }
   performance_ = std::make_unique<PerformanceMeter>(scenario, detail, observers);
   waits_ = WaitMeter::subscribe(detail, scenario.roster.size(), options);
   const EndDemands& demands = checkers_.instances().contexts().demands();
@@ -121,7 +147,7 @@ FinishedRun RunObservers::close(RunResult result, const ResultDetail& detail, Ex
   for (const WorkAccount* account : accounts) account->close();
 
   // The resources keep the history of their use, which the metrics lose when they get their period.
-  resources_ = std::make_unique<const PartResources>(result.metrics, run_.placement(), disks_.get());
+  resources_ = std::make_unique<const PartResources>(result.metrics, run_.placement(), disks_.get(), executors_.get());
   apply_measurement_period(accounts, result);
 
   Advisories advisories = scenario_.advisories;
@@ -178,7 +204,11 @@ MeasuredWork RunObservers::measure(const FinishedRun& finished, const Verdicts& 
   if (waits_) ledger.set_waits(waits_->conclude(scenario_, facts_, ledger));
   if (disks_)
     figures.disk = disks_->conclude(facts_, result.last_event, result.end, ledger.open_periods(), result.metrics);
-  figures.bottleneck = busiest_resource(result.metrics, figures.disk ? figures.disk->resource() : ResourceUse());
+  if (executors_)
+    figures.executors =
+        ExecutorUse{busiest_executor(*executors_, facts_.roster, result.end.measured), executors_->lag_max()};
+  figures.bottleneck = busiest_resource(result.metrics, figures.busiest_device());
+  if (figures.disk && figures.bottleneck.kind == ResourceUse::Kind::executor) figures.disk->bottleneck = false;
   if (scenario_.over_time) figures.over_time = ledger.series_value(*scenario_.over_time);
   if (files.work_table) write_work_table(ledger, scope_.roster(), *files.work_table);
   figures.never_offered = compare_plan_with_run(ledger, run_.estimate(), finished, advisories);
@@ -190,6 +220,7 @@ MeasuredWork RunObservers::measure(const FinishedRun& finished, const Verdicts& 
   figures.undone = summarise_work(work, finished, figures.over_time, advisories);
   figures.work = std::move(work.counts);
   figures.work_timing = std::move(work.timing);
+  if (executors_) warn_of_undelayed_results(*executors_, facts_, figures);
   if (!result.end.interrupted)
     for (const EventWork* source : event_work_) advisories.add({.warnings = source->warnings()});
 

@@ -4,6 +4,7 @@
 #include <memory>
 #include <vector>
 
+#include "observers/ledgers/executor_ledger.hpp"
 #include "observers/ledgers/fault_recorder.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 #include "simulator/engine/run.hpp"
@@ -74,7 +75,8 @@ class RunObservers {
   std::vector<const EventWork*> event_work_;
   std::unique_ptr<RuleCoverage> rule_coverage_;
   std::unique_ptr<RunAdvice> advice_;
-  std::unique_ptr<DiskObserver> disks_;  ///< It is null unless a group stores on a disk.
+  std::unique_ptr<DiskObserver> disks_;        ///< It is null unless a group stores on a disk.
+  std::unique_ptr<ExecutorLedger> executors_;  ///< It is null unless a group has `execution`.
   std::unique_ptr<PerformanceMeter> performance_;
   std::unique_ptr<WaitMeter> waits_;  ///< It is null if nothing reads the waits.
   std::unique_ptr<EarlyEnds> early_ends_;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/faults/fault_traits.hpp"
+#include "core/groups/agent_options.hpp"
 #include "core/messages/message_selected.hpp"
 #include "core/offers.hpp"
 #include "simulator/scenario/expectations/promised_checks.hpp"
@@ -140,7 +141,7 @@ Duration SettledEnd::quiet_after_faults() const {
   Duration longest{};
   for (const GroupSection& group : scenario_.groups)
     for (const std::string& component : group.stack)
-      if (const Value* options = estimate_.options(group.name, component))
+      for (const Value* options : AgentOptions(estimate_, *scenario_.roster.find(group.name)).all(component))
         longest = std::max(longest, longest_duration_in(*options));
   for (const CheckerCatalog::Chosen& check : scenario_.checks)
     longest = std::max(longest, longest_duration_of_check(check));

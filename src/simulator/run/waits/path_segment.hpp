@@ -23,15 +23,16 @@ enum class WaitPart : std::uint8_t {
   computation,
   transfer,
   disk,
+  execution,
   timer,
   later_work,
   earlier_work,
 };
 
 /// The keys of the parts in the results, in the order of the enumeration.
-inline constexpr std::array<std::string_view, 12> kWaitPartNames{"travel",   "link",    "fault_delay", "tcp",
-                                                                 "handling", "stopped", "computation", "transfer",
-                                                                 "disk",     "timer",   "later_work",  "earlier_work"};
+inline constexpr std::array<std::string_view, 13> kWaitPartNames{
+    "travel",   "link", "fault_delay", "tcp",   "handling",   "stopped",     "computation",
+    "transfer", "disk", "execution",   "timer", "later_work", "earlier_work"};
 
 constexpr std::string_view name_of(WaitPart part) {
   return kWaitPartNames[static_cast<std::size_t>(part)];

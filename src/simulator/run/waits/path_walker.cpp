@@ -89,16 +89,28 @@ void PathWalker::walk(const EndedUnit& unit, std::vector<PathSegment>& segments)
 void PathWalker::add_time_at_agent(const LoggedStep& step, Cutter& cutter) const {
   if (step.arrived >= cutter.now()) return;
   const AgentId agent = cutter.agent();
-  if (is_impaired_[index(agent)] == 0) return cutter.take_from(step.arrived, WaitPart::handling);
+  if (is_impaired_[index(agent)] == 0) return add_busy_time(step.arrived, {}, cutter);
 
   const Circumstance slow = impairment_of(agent, BenignFault::slowness, {step.arrived, step.done});
   const std::span<const Downtime> downtimes = faults_.downtimes(agent);
   for (auto downtime = downtimes.rbegin(); downtime != downtimes.rend(); ++downtime) {
     if (downtime->window.until <= step.arrived || downtime->began >= cutter.now()) continue;
-    cutter.take_from(downtime->window.until, WaitPart::handling, slow);
+    add_busy_time(downtime->window.until, slow, cutter);
     cutter.take_from(std::max(downtime->began, step.arrived), WaitPart::stopped, stop_of(agent, *downtime));
   }
-  cutter.take_from(step.arrived, WaitPart::handling, slow);
+  add_busy_time(step.arrived, slow, cutter);
+}
+
+/// The time of a running agent is `handling`, unless this step or one ahead of it has waited for the executor.
+[[gnu::always_inline]] inline void PathWalker::add_busy_time(Time from, const Circumstance& slow,
+                                                             Cutter& cutter) const {
+  const std::vector<TimeWindow>& waits = graph_.details(cutter.agent()).executor_waits;
+  auto wait = std::ranges::lower_bound(waits, cutter.now(), {}, &TimeWindow::from);
+  while (wait != waits.begin() && (--wait)->until > std::max(from, cutter.rest().from)) {
+    cutter.take_from(wait->until, WaitPart::handling, slow);
+    cutter.take_from(std::max(wait->from, from), WaitPart::execution);
+  }
+  cutter.take_from(from, WaitPart::handling, slow);
 }
 
 void PathWalker::add_message(StepId id, StepId sender, Cutter& cutter) {
@@ -146,6 +158,7 @@ void PathWalker::add_timer(StepId id, const StepGraph::Origin& origin, Cutter& c
   const TimerCatalog::Role role = timers_.role_of(id.agent, start);
   if (role.part == WaitPart::fault_delay)
     return cutter.take_rest(role.part, {Circumstance::What::delayed, id.agent, role.fault});
+  if (role.part == WaitPart::execution) return cutter.take_rest(role.part);
   if (role.part == WaitPart::disk)
     return cutter.take_rest(role.part, impairment_of(id.agent, BenignFault::storage, cutter.rest()));
 

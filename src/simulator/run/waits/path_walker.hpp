@@ -30,6 +30,7 @@ class PathWalker {
   class Cutter;
 
   void add_time_at_agent(const LoggedStep& step, Cutter& cutter) const;
+  void add_busy_time(Time from, const Circumstance& slow, Cutter& cutter) const;
   void add_message(StepId id, StepId sender, Cutter& cutter);
   void add_timer(StepId id, const StepGraph::Origin& origin, Cutter& cutter);
   Circumstance stop_of(AgentId agent, const Downtime& downtime) const;

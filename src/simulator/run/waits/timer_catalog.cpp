@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/groups/agent_options.hpp"
 #include "core/timer_names.hpp"
 
 namespace conclave {
@@ -75,11 +76,13 @@ std::uint32_t TimerCatalog::label_of(AgentId agent, TimerKey key) {
 TimerCatalog::Role TimerCatalog::find_role(AgentId agent, const LoggedStart& start, std::uint32_t label, bool repeats) {
   const StackElement element = graph_.log().stack_element(agent, start.key.layer);
   if (element.kind == StackElement::Kind::disk) return {.part = WaitPart::disk, .fault = element.fault};
+  if (element.kind == StackElement::Kind::executor) return {.part = WaitPart::execution};
   if (element.kind == StackElement::Kind::behaviour) return {.part = WaitPart::fault_delay, .fault = element.fault};
 
   const Group& group = roster_.group_of(agent);
   const std::string& component = element.kind == StackElement::Kind::component ? element.component : group.name;
-  const Value* options = element.component.empty() ? nullptr : estimate_.options(group.name, component);
+  const AgentOptions of_agents(estimate_, group);
+  const Value* options = element.component.empty() ? nullptr : of_agents.of(agent, component);
   std::string_view name;
   if (label != kNoLabel) {
     name = graph_.log().label_texts[label];
@@ -95,14 +98,15 @@ TimerCatalog::Role TimerCatalog::find_role(AgentId agent, const LoggedStart& sta
     const bool is_place = label != kNoLabel && name.find(".py:") != name.npos;
     timer.name = is_place ? std::string(name) : fmt::format("{}.{}", component, name);
     timer.value = duration_at_path(options, name);
-    if (timer.value) timer.option = fmt::format("agents.{}.{}.{}", group.name, component, name);
+    if (timer.value) timer.option = of_agents.path(agent, component, name);
   }
   return {.timer = add(std::move(timer))};
 }
 
 std::uint32_t TimerCatalog::add(KnownTimer timer) {
+  const std::string& name = timer.option.empty() ? timer.name : timer.option;
   const auto [known, is_new] =
-      positions_.try_emplace({timer.group->agents.first, timer.name}, static_cast<std::uint32_t>(timers_.size()));
+      positions_.try_emplace({timer.group->agents.first, name}, static_cast<std::uint32_t>(timers_.size()));
   if (is_new) timers_.push_back(std::move(timer));
   return known->second;
 }

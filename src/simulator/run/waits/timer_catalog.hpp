@@ -1,4 +1,4 @@
-// Says what a logged timer is: a named timer of a component, a sync of a disk, or a delay by a behaviour.
+// Says what a logged timer is: a named timer of a component, a sync, an executed block, or a behaviour's delay.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +14,7 @@
 
 namespace conclave {
 
-/// The timers of one group's component that have the same name.
+/// The timers of one group's component that have the same name. An entry of `per_agent` has its own.
 struct KnownTimer {
   std::string name;  ///< An example is `raft.election_timeout`.
   /// An example is `agents.replica.raft.election_timeout`. It is empty if no option has the timer's name.

@@ -135,7 +135,7 @@ void add_ranking(const std::string& title, const std::map<std::string, double>& 
 
 bool is_spent_at_agent(WaitPart part) {
   return part == WaitPart::handling || part == WaitPart::stopped || part == WaitPart::computation ||
-         part == WaitPart::disk;
+         part == WaitPart::disk || part == WaitPart::execution;
 }
 
 void add_rankings(RunPaths& paths, const KindPaths& kind, WaitRows& rows) {

@@ -36,6 +36,7 @@ constexpr std::array<PartWords, kWaitPartNames.size()> kPartWords{{
     {"computation", "was computation"},
     {"transfers", "was the transfer of data"},
     {"disk", "waited for disks"},
+    {"execution", "waited for the execution of blocks"},
     {"", "waited for"},
     {"later work", "waited for later work"},
     {"earlier work", "waited behind earlier work"},
@@ -98,8 +99,9 @@ WaitShare share_of_timer(const WaitsObject& timer, const WaitColumn& column) {
   // Backticks mark what a scenario can set.
   share.name = timer.at("name").get<std::string>();
   const bool has_option = !timer.at("option").is_null();
-  if (has_option && std::ranges::count(share.name, '.') > 1)
-    share.name = timer.at("option").get<std::string>();  // `conclave explain` finds a nested option only by its path.
+  const std::string path = has_option ? timer.at("option").get<std::string>() : std::string();
+  // `conclave explain` finds a nested option only by its path, and only that tells an entry's option from the group's.
+  if (has_option && (std::ranges::count(share.name, '.') > 1 || path.find('[') != std::string::npos)) share.name = path;
   share.name = has_option ? fmt::format("`{}`", share.name) : "the timer " + share.name;
   if (timer.contains("length_ns"))
     share.name += fmt::format(" ({})", rounded(Duration(timer.at("length_ns").get<std::int64_t>())));

@@ -22,6 +22,15 @@ bool is_partly_overridden(const Value& value) {
          std::ranges::any_of(value.entries, is_partly_overridden, &Value::Entry::value);
 }
 
+/// The entries of `per_agent` stay, because later overrides name them by their positions.
+void remove_from_entries(Value& group, const std::string& component) {
+  Value* entries = group.find("per_agent");
+  if (!entries) return;
+
+  const auto leaves = [&](const Value::Entry& key) { return key.key == component && !is_partly_overridden(key.value); };
+  for (Value& entry : entries->items) std::erase_if(entry.entries, leaves);
+}
+
 void set_application_options_aside(Value& group, const Value& protocol) {
   for (const ApplicationOption& option : application_options()) {
     const Value* options = group.find(protocol.text);
@@ -94,9 +103,11 @@ void restore_application_option(Value& group, const ApplicationOption& option, c
 
 void remove_replaced_options(Value& group, const Value& old_stack, const Value& new_stack) {
   for (const Value& component : old_stack.items) {
+    if (std::ranges::count(new_stack.items, component.text, &Value::text) > 0) continue;
+    remove_from_entries(group, component.text);
+
     const Value* options = group.find(component.text);
-    const bool stays = std::ranges::count(new_stack.items, component.text, &Value::text) > 0;
-    if (!options || stays || is_partly_overridden(*options)) continue;
+    if (!options || is_partly_overridden(*options)) continue;
 
     if (&component == &old_stack.items.back()) set_application_options_aside(group, component);
     std::erase_if(group.entries, [&](const Value::Entry& entry) { return entry.key == component.text; });

@@ -124,7 +124,8 @@ bool check_window(const TimeWindow& window, const Value& entry, Draft& draft) {
 bool check_height(const std::vector<AgentRange>& chosen, const Claims& claims, Location at, Draft& draft) {
   std::size_t layers = 0;
   for (const GroupSection& group : draft.scenario.groups)
-    layers = std::max(layers, group.layers.size() + (group.disk ? 1 : 0) + (draft.section.messages ? 1 : 0));
+    layers = std::max(layers, group.layers.size() + (group.disk ? 1 : 0) + (draft.section.messages ? 1 : 0) +
+                                  (group.execution || group.per_agent ? 1 : 0));
   std::size_t behaviours = 0;
   for (const Claim& claim : claims) behaviours += in_both(claim.agents, chosen).has_value();
   if (layers + behaviours <= kLayersMax) return true;

@@ -14,7 +14,9 @@
 #include "simulator/scenario/groups/clock_drift.hpp"
 #include "simulator/scenario/groups/configured_options.hpp"
 #include "simulator/scenario/groups/disk_settings.hpp"
+#include "simulator/scenario/groups/execution_settings.hpp"
 #include "simulator/scenario/groups/host_speed.hpp"
+#include "simulator/scenario/groups/per_agent.hpp"
 #include "simulator/scenario/groups/program_group.hpp"
 #include "simulator/scenario/groups/stack_rules.hpp"
 #include "simulator/scenario/groups/stake_section.hpp"
@@ -32,10 +34,11 @@ bool is_component(std::string_view name) {
 }
 
 /// A user's protocol or layer can have the name of a key of groups. A map under that key then holds its options, unless
-/// the key takes a map itself.
+/// the key takes a map itself. `execution` and `per_agent` yield too, because components had these names first.
 bool holds_component_options(const Value& entry, const Value::Entry& key) {
   const Value* stack = entry.find("stack");
   if (!stack || !key.value.is_map() || std::ranges::count(stack->items, key.key, &Value::text) == 0) return false;
+  if (key.key == kExecutionKey || key.key == kPerAgentKey) return true;
   return !std::ranges::find(GroupSection::params().params(), key.key, &ParamTable::Param::name)->section;
 }
 
@@ -188,6 +191,9 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   complete_workload(entry, group, draft);
   read_stack(entry, group, draft);
   check_disk(group, entry, draft.diagnostics);
+  if (group.execution)
+    check_execution(group, *entry.find(kExecutionKey), fmt::format("agents.{}.{}", group.name, kExecutionKey),
+                    draft.diagnostics);
   check_access_link(group, entry, draft);
   check_host_speed(group, entry, draft);
   if (group.clock) check_may_have_clock(group.protocol.name, place_of(entry, "clock"), draft.diagnostics);
@@ -196,6 +202,7 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   if (!enrol(entry, group, draft)) return false;
   complete_stake(group, draft);
   complete_plan(entry, group, draft);
+  read_per_agent(group, draft);
   all_resolved.items.push_back(resolved(group));
   name_job_file(written, draft, all_resolved.items.back());
   if (draft.diagnostics.count() == errors_before) complete_application(written, draft, all_resolved.items.back());
@@ -247,6 +254,29 @@ void note_missing_workload(Draft& draft) {
   }
 }
 
+/// Applies the rules again for each set of the group at this position, as if all its agents had the set's options.
+void apply_rules_to_sets(const std::vector<ConfiguredGroup>& groups, std::size_t position, Draft& draft) {
+  const GroupSection& group = draft.scenario.groups[position];
+  const ConfiguredGroup& common = groups[position];
+  for (const OptionSet& set : group.per_agent->sets) {
+    const auto place = [&](std::string_view key) {
+      const Value* stated = set.protocol.written ? set.protocol.written->find(key) : nullptr;
+      return stated ? stated->at : common.place_of(key);
+    };
+    const ConfiguredGroup own{common.name, common.protocol, set.protocol.options, common.requests,
+                              place,       common.disk,     common.clock_drift,   common.percent_columns};
+    std::vector<ConfiguredGroup> with_set;
+    with_set.reserve(groups.size());
+    for (const ConfiguredGroup& each : groups) with_set.push_back(&each == &common ? own : each);
+
+    Diagnostics found;
+    Advisories bare_texts;
+    apply_group_rules(with_set, found, bare_texts);
+    for (const Advisory& warning : bare_texts.warnings) found.warn(warning.text);
+    report_for_set(found, group, set, draft);
+  }
+}
+
 }  // namespace
 
 void check_groups(Draft& draft) {
@@ -260,6 +290,9 @@ void check_groups(Draft& draft) {
                       draft.diagnostics.empty() ? largest_clock_drift(group, draft.scenario) : 0,
                       percent_columns_of(*entries, group, draft.scenario)});
   apply_group_rules(groups, draft.diagnostics, draft.scenario.advisories);
+
+  for (std::size_t i = 0; i < groups.size(); i++)
+    if (draft.scenario.groups[i].per_agent && draft.diagnostics.empty()) apply_rules_to_sets(groups, i, draft);
 }
 
 void read_agents(Draft& draft) {

@@ -5,6 +5,7 @@
 
 #include "core/text/json.hpp"
 #include "simulator/scenario/faults/fault_period.hpp"
+#include "simulator/scenario/groups/per_agent.hpp"
 #include "simulator/scenario/schema/schema_leniency.hpp"
 #include "simulator/scenario/schema/sections.hpp"
 
@@ -50,15 +51,35 @@ std::vector<ComponentInfo> components_of(std::string_view kind) {
 
 constexpr const char* kAnyMap = R"({"type":"object"})";
 
+/// Adds the options of a component that may differ to the schema of an entry of `per_agent`.
+void add_differing_options(const ComponentInfo& component, Json& entry) {
+  const Json all = parse_json<Json>(component.params->schema());
+  Json options = Json::object();
+  for (const ParamTable::Param& param : component.params->params()) {
+    if (!may_differ(component, param)) continue;
+    Json& option = options[param.name];
+    option = all.at("properties").at(param.name);
+    if (param.default_value.empty()) option = Json{{"anyOf", Json::array({option, Json{{"type", "null"}}})}};
+  }
+
+  if (options.empty()) return;
+  entry["properties"][std::string(component.name)] = {
+      {"type", "object"}, {"additionalProperties", false}, {"properties", std::move(options)}};
+}
+
 Json group_schema(DefaultText default_text) {
   Json entry = parse_json<Json>(GroupSection::params().schema());
   Json names = Json::array();
+  Json of_agents = parse_json<Json>(PerAgentEntry::params().schema());
+  of_agents["additionalProperties"] = parse_json<Json>(kAnyMap);  // It allows the components of Python files.
   for (const std::string_view kind : {LayerKind::kName, ProtocolKind::kName}) {
     for (const ComponentInfo& component : components_of(kind)) {
       names.push_back(component.name);
       entry["properties"][std::string(component.name)] = options_of(component, default_text);
+      add_differing_options(component, of_agents);
     }
   }
+  entry["properties"][kPerAgentKey]["items"] = std::move(of_agents);
   if (!names.empty()) entry["properties"]["stack"]["items"] = Json{{"enum", names}};
   entry["properties"]["stack"]["minItems"] = 1;
   const Json words = {{"type", "array"}, {"items", {{"type", "string"}}}};

@@ -8,8 +8,10 @@
 #include "simulator/scenario/groups/access_link.hpp"
 #include "simulator/scenario/groups/changes_section.hpp"
 #include "simulator/scenario/groups/disk_settings.hpp"
+#include "simulator/scenario/groups/execution_settings.hpp"
 #include "simulator/scenario/groups/host_speed.hpp"
 #include "simulator/scenario/groups/overlay_section.hpp"
+#include "simulator/scenario/groups/per_agent.hpp"
 #include "simulator/scenario/groups/places.hpp"
 #include "simulator/scenario/groups/stake_section.hpp"
 #include "simulator/scenario/schema/choices.hpp"
@@ -222,6 +224,8 @@ const ParamTable& GroupSection::params() {
           .add("overlay", &GroupSection::overlay, "graph of connections among the agents; give exactly one kind")
           .add("clock", &GroupSection::clock, "drift and offset of the agents' clocks; they are perfect if not given")
           .add("disk", &GroupSection::disk, "a disk for each agent, on which its protocol stores its state")
+          .add(kExecutionKey, &GroupSection::execution,
+               "the time in which replicas execute decided blocks, for which their replies wait")
           .add("stake", &GroupSection::stake,
                "voting weights of the agents: a list with one amount per agent, a distribution, or a column of a table")
           .add("members", &GroupSection::members, "replicas that vote at the start; by default the whole group")
@@ -237,7 +241,9 @@ const ParamTable& GroupSection::params() {
                "speed of one core of the group's hosts, or a list with one speed for each agent; it replaces the "
                "`speed` of a generated platform or a graph")
           .only_if("processors is shared or stack reads host")
-          .add("workload", &GroupSection::workload, "requests that each agent of the group is given");
+          .add("workload", &GroupSection::workload, "requests that each agent of the group is given")
+          .add(kPerAgentKey, &GroupSection::per_agent,
+               "entries that give some agents other options; a later entry wins");
   static const WithDerivedKeys keys(table, {"count"});
   return keys;
 }

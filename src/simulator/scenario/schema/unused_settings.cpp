@@ -13,6 +13,7 @@
 #include "core/text/join_text.hpp"
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/expectations/promised_checks.hpp"
+#include "simulator/scenario/groups/per_agent.hpp"
 #include "simulator/scenario/schema/sections.hpp"
 
 namespace conclave {
@@ -126,6 +127,29 @@ class UnusedSettings {
     };
     for (const LayerCatalog::Chosen& layer : group.layers) visit(LayerKind::kName, layer);
     visit(ProtocolKind::kName, group.protocol);
+
+    if (!group.per_agent) return;
+    for (const OptionSet& set : group.per_agent->sets) {
+      for (const LayerCatalog::Chosen& layer : set.layers) visit_entries(position, set, layer);
+      visit_entries(position, set, set.protocol);
+    }
+  }
+
+  /// Visits the options that the entries of a set give to one of its components.
+  template <class Chosen>
+  void visit_entries(std::size_t group, const OptionSet& set, const Chosen& chosen) {
+    const ParamTable& table = *info_of_chosen(chosen).params;
+    const SettingScope own(chosen.options, &table, &groups_[group], chosen.written.get());
+    const SettingScope* const scope = &own;
+    const GroupSection& section = scenario_.groups[group];
+
+    for (const std::size_t entry : set.entries) {
+      const Value* stated = section.per_agent->entries.items[entry].find(chosen.name);
+      if (!stated) continue;
+      const std::string prefix = fmt::format("agents.{}.{}[{}].{}.", section.name, kPerAgentKey, entry, chosen.name);
+      for (const ParamTable::Param& param : table.params())
+        if (stated->find(param.name)) visit_option(prefix, param, chosen.options, {&scope, 1});
+    }
   }
 
   /// A condition with a misspelt name always fails or always holds, so its notes would be wrong.

@@ -41,6 +41,7 @@ nlohmann::ordered_json options_value(const ParamTable& table) {
                                   {"meaning", param.meaning},
                                   {"only_if", condition_text(param)}};
     if (shown_default(param).is_derived) option["derived"] = true;
+    if (param.may_differ) option["may_differ"] = true;
     if (!param.same_as.empty()) option["same_as"] = param.same_as;
     if (param.section) option["options"] = options_value(*param.section);
     options.push_back(std::move(option));
@@ -72,6 +73,7 @@ std::vector<std::pair<std::string_view, std::string>> trait_texts(const Componen
   add("quorum", kQuorumTexts[static_cast<std::size_t>(traits.replica.quorum)]);
   if (traits.replica.counts_stake) add("stake", "quorums and leaders follow the group's `stake`");
   if (traits.replica.changes_members) add("reconfiguration", "follows the group's `members` and `changes`");
+  add("ignores lag", traits.replica.why_no_lag);
   if (traits.replica.rotates_leader) add("leaders", "change in turn, also without a fault");
   if (traits.replica.every_replica_proposes) add("proposers", "all replicas, each with the requests that it receives");
   if (!traits.replica.leader_timeout.empty()) add("leader timeout", fmt::format("`{}`", traits.replica.leader_timeout));

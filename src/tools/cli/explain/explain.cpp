@@ -69,6 +69,7 @@ std::string facts(const Param& param) {
 void print_param(const Param& param, const Style& style) {
   fmt::print("  {}  {}\n      {}\n", style.bold(param.name), style.dim(facts(param)), param.meaning);
   if (!param.condition.empty()) fmt::print("      only if {}\n", condition_text(param));
+  if (param.may_differ) fmt::print("      may differ within a group, by `per_agent`\n");
   if (param.section) fmt::print("      {}\n", style.dim(fmt::format("see `conclave explain {}`", param.name)));
 }
 

@@ -43,7 +43,8 @@ std::string markdown_table(const ParamTable& table) {
     const auto [value, is_derived] = shown_default(param);
     std::string by_default = value.empty() || value.starts_with('{') ? "" : fmt::format("`{}`", markdown_cell(value));
     if (is_derived) by_default.insert(0, by_default.empty() ? "derived" : "derived; otherwise ");
-    const std::string mode = param.condition.empty() ? "" : ". Only if " + condition_text(param);
+    std::string mode = param.condition.empty() ? "" : ". Only if " + condition_text(param);
+    if (param.may_differ) mode += ". May differ by agent";
     out += fmt::format("| `{}` | {} | {} | {} | {} |\n", param.name, markdown_cell(param.type),
                        param.required ? "required" : by_default, markdown_cell(param.limits),
                        markdown_cell(param.meaning + mode));

@@ -148,7 +148,7 @@ SummaryFigures network_figures(const Report& report, const Placement& placement,
 
   figures.new_line();
   if (!queueing.empty()) figures.add(queueing);
-  if (const ResourceUse use = report.measurements.bottleneck; use.kind != ResourceUse::Kind::disk)
+  if (const ResourceUse use = report.measurements.bottleneck; !use.is_device())
     add_bottleneck(use, report, placement, figures);
   return figures;
 }
@@ -158,6 +158,17 @@ SummaryFigures disk_figures(const DiskUse& disk, const Report& report, const Pla
   figures.add_key(disk.summary());
   figures.new_line();
   if (disk.bottleneck) add_bottleneck(disk.resource(), report, placement, figures);
+  return figures;
+}
+
+SummaryFigures execution_figures(const ExecutorUse& use, const Report& report, const Placement& placement) {
+  SummaryFigures figures;
+  if (use.busiest.utilisation >= kVeryBusy && report.measurements.bottleneck.kind == ResourceUse::Kind::executor) {
+    add_bottleneck(use.busiest, report, placement, figures);
+  } else {
+    figures.add_key(fmt::format("executors up to {:.0f}% utilised", use.busiest.utilisation * 100));
+  }
+  figures.add_key(fmt::format("ordering up to {} ahead", counted(use.lag_max, "block")));
   return figures;
 }
 
@@ -492,6 +503,8 @@ class RunSummary {
     const Metrics& metrics = report_.result.metrics;
     if (metrics.tcp) out += row("tcp", tcp_text(metrics));
     if (report_.measurements.disk) out += row("disk", disk_figures(*report_.measurements.disk, report_, placement_));
+    if (const std::optional<ExecutorUse>& executors = report_.measurements.executors)
+      out += row("execution", execution_figures(*executors, report_, placement_));
     if (!metrics.energy.empty()) out += row("energy", energy_figures(report_));
     SummaryFigures time;
     time.add_key(fmt::format("{} simulated in {:.3f} s", rounded(report_.result.simulated_until().time_since_epoch()),

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "core/catalog.hpp"
+#include "core/groups/execution.hpp"
 #include "core/layer.hpp"
 #include "core/messages/rule_stack.hpp"
 
@@ -11,7 +12,8 @@ namespace conclave {
 
 class TimerProbe::Recorder final : public Layer {
  public:
-  Recorder(TimerProbe& probe, std::size_t layers) : probe_(probe), layers_(layers) {}
+  Recorder(TimerProbe& probe, std::size_t layers, bool has_executor)
+      : probe_(probe), layers_(layers + (has_executor ? 1 : 0)), has_executor_(has_executor) {}
 
  private:
   void on_input(const View& view, const Input& input, Outbox& out) override {
@@ -20,15 +22,21 @@ class TimerProbe::Recorder final : public Layer {
   }
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
-    // Timers above the stack's layers belong to the disk and its faults.
-    if (const auto* set = std::get_if<SetTimer>(&wanted); set && (set->key.layer & ~kSecondTwin) <= layers_)
+    if (const auto* set = std::get_if<SetTimer>(&wanted); set && is_of_stack(set->key))
       probe_.set(view.self, set->key, view.now, std::clamp(set->after, Duration::zero(), kLongestDuration));
     if (const auto* cancel = std::get_if<CancelTimer>(&wanted)) probe_.end(view.self, cancel->key, view.now);
     out.put(wanted);
   }
 
+  /// Timers above the stack's layers belong to the disk and its faults. An executor is the innermost layer.
+  bool is_of_stack(TimerKey key) const {
+    const std::uint32_t depth = key.layer & ~kSecondTwin;
+    return depth <= layers_ && !(has_executor_ && depth == 1);
+  }
+
   TimerProbe& probe_;
   const std::size_t layers_;
+  const bool has_executor_;
 };
 
 void TimerProbe::attach(Scenario& scenario) {
@@ -37,8 +45,8 @@ void TimerProbe::attach(Scenario& scenario) {
     fault.behaviour.name = "timer_probe";
     fault.behaviour.options = Value::map();
     const std::size_t layers = group.layers.size() + (rule_layer_position(scenario.resolved, group.stack) ? 1 : 0);
-    fault.behaviour.make = [this, layers](const Deployment&) -> std::unique_ptr<Layer> {
-      return std::make_unique<Recorder>(*this, layers);
+    fault.behaviour.make = [this, layers](const Deployment& deployment) -> std::unique_ptr<Layer> {
+      return std::make_unique<Recorder>(*this, layers, execution_of(deployment.estimate, deployment.group).has_value());
     };
     for (const AgentId id : scenario.roster.find(group.name)->agents) fault.agents.push_back(id);
     scenario.faults.insert(scenario.faults.begin(), std::move(fault));  // inside the other behaviours

@@ -50,6 +50,7 @@ std::string wait_words(const PathWait& wait, const std::string& waiting_agent) {
     case WaitPart::computation: return fmt::format("for a computation of {}", waiting_agent);
     case WaitPart::transfer: return fmt::format("for a transfer of {}", waiting_agent);
     case WaitPart::disk: return fmt::format("for the disk of {}", waiting_agent);
+    case WaitPart::execution: return fmt::format("for {} to execute blocks", waiting_agent);
     case WaitPart::timer: return fmt::format("for the timer `{}`", wait.timer);
     case WaitPart::later_work: return "for later work to be offered";
     case WaitPart::earlier_work: return "behind earlier work";

@@ -49,7 +49,11 @@ std::optional<LatencyPart> latency_part_of(const MetricSpec& metric, const std::
       return other.name == fmt::format("{}.{}", whole, part) && other.path == fmt::format("{}.{}", path, part);
     });
   };
-  if (label.empty() || !std::ranges::all_of(kWaitPartNames, is_listed)) return std::nullopt;
+  // The stored sweeps of release 0.14.0 lack the part `execution`.
+  const auto is_covered = [&](std::string_view part) {
+    return part == name_of(WaitPart::execution) || is_listed(part);
+  };
+  if (label.empty() || !std::ranges::all_of(kWaitPartNames, is_covered)) return std::nullopt;
   return LatencyPart{whole, label, metric.path.substr(in_path + 1)};
 }
 

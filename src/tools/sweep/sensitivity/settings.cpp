@@ -11,6 +11,7 @@
 #include "core/options/quantity.hpp"
 #include "core/setting_scope.hpp"
 #include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/groups/per_agent.hpp"
 #include "simulator/scenario/schema/sections.hpp"
 
 namespace conclave {
@@ -118,6 +119,8 @@ class SettingLister {
     }
 
     visit_keys(prefix, {"count", "handling", "disk", "access_link"}, GroupSection::params(), group, scope);
+    if (std::ranges::count(stack, kExecutionKey, &Value::text) == 0)
+      visit_keys(prefix, {kExecutionKey}, GroupSection::params(), group, scope);
     if (group.derived->find("host_speed")) visit_keys(prefix, {"host_speed"}, GroupSection::params(), group, scope);
     if (const SettingForms workload = forms_below(group, "workload"); workload.derived) {
       const char* load = "requests";
@@ -129,7 +132,7 @@ class SettingLister {
       add_other_stated(prefix + "workload.", workload.written);
     }
 
-    std::vector<std::string> not_settings{"group"};
+    std::vector<std::string> not_settings{"group", kPerAgentKey};
     for (const Value& name : stack) not_settings.push_back(name.text);
     add_other_stated(prefix, group.written, not_settings);
 
@@ -137,6 +140,23 @@ class SettingLister {
       const std::string_view kind = &name == &stack.back() ? ProtocolKind::kName : LayerKind::kName;
       visit_section(prefix + name.text, *find_component(kind, name.text)->params, forms_below(group, name.text), scope);
     }
+
+    if (const Value* entries = forms_below(group, kPerAgentKey).written)
+      for (std::size_t i = 0; i < entries->items.size(); i++)
+        visit_agent_entry(fmt::format("{}{}[{}].", prefix, kPerAgentKey, i), entries->items[i], stack);
+  }
+
+  /// Takes only the options that an entry of `per_agent` states, because its agents follow the group in the others.
+  void visit_agent_entry(const std::string& prefix, const Value& entry, const std::vector<Value>& stack) {
+    for (const Value::Entry& key : entry.entries) {
+      const std::string_view kind = key.key == stack.back().text ? ProtocolKind::kName : LayerKind::kName;
+      const ComponentInfo* component = find_component(kind, key.key);
+      const ParamTable& table = component ? *component->params : ExecutionSection::params();
+      for (const ParamTable::Param& param : table.params())
+        if (const Value* value = key.value.find(param.name))
+          add_setting(fmt::format("{}{}.{}", prefix, key.key, param.name), {value, value, value}, param.type, "");
+    }
+    add_other_stated(prefix, &entry);
   }
 
   /// Takes the entry as it is written, because the loader can make several of it. A fault that is moved beyond the work

@@ -69,7 +69,14 @@ struct ClientLoad {
   Duration latency_under_open_loops{};
   /// The part of a batch with all closed loops that TCP sends in slow start.
   std::uint64_t slow_start_bytes = 0;
+  /// The costs of the group's `execution` if its `lag` makes ordering wait for them, and otherwise zero.
+  Duration wait_per_block{};
+  Duration wait_per_request{};
+  /// The most requests that can then wait for one block, also in an overload.
+  std::uint64_t backlog = 0;
 
+  /// The time for which the execution of a block with at most this many requests holds up the ordering.
+  Duration execution_wait(std::uint64_t requests_max) const;
   /// A copy of this load whose batch() includes `slow_start_bytes`.
   ClientLoad in_slow_start() const;
   /// The largest batch that a leader proposes, given its limits. Without a byte limit this is a single request or
@@ -89,7 +96,7 @@ using ViewTime = std::function<Duration(MessageEstimate batch)>;
 /// L / (1 - utilisation). A full batch does not depend on the rate: it is so large that L costs little throughput.
 class ViewBatches {
  public:
-  /// `concurrent` proposals share the load.
+  /// `concurrent` proposals share the load. Each view also waits for ClientLoad::execution_wait().
   ViewBatches(const ClientLoad& load, std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max,
               ViewTime view_time, std::uint64_t concurrent = 1);
 
@@ -119,7 +126,8 @@ class ViewBatches {
   ClientLoad load_;
   std::uint64_t requests_max_;
   std::optional<ByteCount> bytes_max_;
-  ViewTime view_time_;
+  ViewTime ordering_time_;
+  ViewTime view_time_;  ///< It adds the wait for the executor to `ordering_time_`.
   std::uint64_t concurrent_;
   MessageEstimate usual_, full_;
 };
@@ -142,7 +150,7 @@ std::uint64_t client_count(const Deployment& deployment, const Group& replicas);
 
 /// The longest wait at the leader's busiest resource that open loops without `outstanding` cause, also in an overload.
 Duration longest_backlog(const Deployment& deployment, const Group& replicas);
-/// The longest such wait at the leader's processor, where its timers wait too.
+/// The longest such wait at the leader's processor, where its timers wait too. An executor with a `lag` holds it up.
 Duration longest_processor_backlog(const Deployment& deployment, const Group& replicas);
 /// The longest such wait at the leader's link, if a permanent `bandwidth` fault limits it.
 Duration longest_limited_backlog(const Deployment& deployment, const Group& replicas);
@@ -151,7 +159,7 @@ Duration longest_limited_backlog(const Deployment& deployment, const Group& repl
 Duration duplicate_cost(const Deployment& deployment, const Group& replicas);
 
 /// Raises a limit on the requests in a batch, unless it is set, until only `batch_bytes` and the time for their
-/// signatures limit a batch. `concurrent` batches share that time.
+/// signatures and their execution limit a batch. `concurrent` batches share that time.
 void derive_request_limit(std::string_view option, std::uint32_t& limit, const Deployment& deployment,
                           const Derivation& derivation, std::uint32_t concurrent = 1);
 

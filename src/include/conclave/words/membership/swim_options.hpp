@@ -79,8 +79,10 @@ Params<Options> swim_params() {
            "`automatic` takes `lan` if the platform is fast enough, and otherwise `wan` with timers that fit")
       .add("probe_interval", &Options::probe_interval, "the protocol period, in which a member probes one other",
            {.least = 2 * kShortest})
+      .may_differ()
       .add("probe_timeout", &Options::probe_timeout, "wait for a direct ack before probing indirectly",
            {.least = kShortest})
+      .may_differ()
       .add("indirect_probes", &Options::indirect_probes, "members that are asked to ping the target")
       .add("fallback_ping", &Options::fallback_ping, "ping the target once more, beside the indirect probes")
       .add("stagger", &Options::stagger, "begin each member's periods at a random phase")
@@ -113,7 +115,7 @@ Params<Options> swim_params() {
            {.least = ByteCount{MemberUpdate::kEncodedBytes}, .most = ByteCount{1024}});
 }
 
-/// The options of the group's `swim` or `swim_layer`; nothing if it has neither.
+/// The options of the group's `swim` or `swim_layer`, with the longest timers of any member; nothing if it has neither.
 std::optional<SwimOptions> swim_options_of(const NetworkEstimate& estimate, const Group& group);
 
 /// log2(n) in units of 2^-32, rounded down. Requires n >= 1.

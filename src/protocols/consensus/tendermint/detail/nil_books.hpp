@@ -1,6 +1,7 @@
 // The books (vote_book.hpp) of Tendermint's votes for nil. A vote for a value finds its book in the proposal, but a
 // round that fails may have none. So the replicas of a group get these books from one table, which they share through
-// their options. The table saves memory and allows vote batching; no result depends on it.
+// their options. The table saves memory and allows vote batching. No result depends on it, so replicas to which
+// `per_agent` gives other options can have a table of their own.
 #pragma once
 
 #include <cstdint>

@@ -35,6 +35,11 @@ struct UndoneWork {
   bool is_incomplete() const { return !incomplete_kinds.empty(); }
 };
 
+struct ExecutorUse {
+  ResourceUse busiest{};
+  std::uint64_t lag_max = 0;  ///< The most unfinished blocks beside which a replica went on ordering.
+};
+
 struct Measurements {
   std::vector<OutcomeResult> outcomes{};
   std::vector<InstanceResult> instances{};  ///< empty unless a family has several
@@ -42,12 +47,17 @@ struct Measurements {
   UndoneWork undone{};
   /// The requests of workloads that the run did not reach, by the kind of work that they were for.
   std::map<std::string, std::uint64_t> never_offered{};
-  nlohmann::ordered_json work_timing{};  ///< by kind of work: its period, rate and latencies
-  nlohmann::ordered_json over_time{};    ///< null unless the scenario asks for it
-  nlohmann::ordered_json performance{};  ///< see run/results/work/performance.hpp; may be null
-  std::optional<DiskUse> disk{};         ///< if a group has disks
-  ResourceUse bottleneck{};              ///< the busiest resource of the whole run
+  nlohmann::ordered_json work_timing{};    ///< by kind of work: its period, rate and latencies
+  nlohmann::ordered_json over_time{};      ///< null unless the scenario asks for it
+  nlohmann::ordered_json performance{};    ///< see run/results/work/performance.hpp; may be null
+  std::optional<DiskUse> disk{};           ///< if a group has disks
+  std::optional<ExecutorUse> executors{};  ///< if a group has `execution`
+  ResourceUse bottleneck{};                ///< the busiest resource of the whole run
   Advisories advisories{};
+
+  ResourceUse busiest_device() const {
+    return busier_device(disk ? disk->resource() : ResourceUse(), executors ? executors->busiest : ResourceUse());
+  }
 };
 
 }  // namespace conclave

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "observers/ledgers/executor_ledger.hpp"
 #include "simulator/engine/platform/placement.hpp"
 #include "simulator/run/results/usage/disk_use.hpp"
 #include "simulator/trace/counters/usage_history.hpp"
@@ -12,7 +13,7 @@
 namespace conclave {
 
 std::string_view ResourceUse::kind_text() const {
-  static constexpr std::array kTexts{"uplink", "downlink", "message handling", "CPU", "core link", "disk"};
+  static constexpr std::array kTexts{"uplink", "downlink", "message handling", "CPU", "core link", "disk", "executor"};
   return kTexts.at(static_cast<std::size_t>(kind));
 }
 
@@ -30,10 +31,15 @@ bool ResourceUse::is_saturated_at_times(TimeWindow period) const {
   return is_saturated() || (utilisation >= kBusyLeast && seconds(waited) >= kQueuedPerBusy * utilisation * length);
 }
 
-ResourceUse busiest_resource(const Metrics& metrics, ResourceUse disk,
+ResourceUse busiest_executor(const ExecutorLedger& executors, const Roster& roster, TimeWindow period) {
+  const auto [replica, share] = executors.busiest(roster, period);
+  return {ResourceUse::Kind::executor, replica == kNobody ? std::string() : roster.name(replica), share};
+}
+
+ResourceUse busiest_resource(const Metrics& metrics, ResourceUse device,
                              const std::function<bool(const ResourceUse&)>& is_eligible) {
   using Kind = ResourceUse::Kind;
-  ResourceUse most = std::move(disk);
+  ResourceUse most = std::move(device);
   const auto consider = [&](Kind kind, const std::string& owner, double utilisation, Duration waited) {
     if (utilisation <= most.utilisation) return;
     ResourceUse use{kind, owner, utilisation, waited};
@@ -66,10 +72,11 @@ ResourceUse PartResources::busiest(const Roster& roster, TimeWindow period) cons
 
   Metrics metrics;
   if (usage_) usage_->measure(period, metrics);
-  return busiest_resource(
-      metrics, disks_ ? disks_->busiest(roster, period) : ResourceUse(), [&](const ResourceUse& use) {
-        return use.kind == ResourceUse::Kind::core_link ? may_cross_core : hosts.contains(use.owner);
-      });
+  const ResourceUse device = busier_device(disks_ ? disks_->busiest(roster, period) : ResourceUse(),
+                                           executors_ ? busiest_executor(*executors_, roster, period) : ResourceUse());
+  return busiest_resource(metrics, device, [&](const ResourceUse& use) {
+    return use.kind == ResourceUse::Kind::core_link ? may_cross_core : hosts.contains(use.owner);
+  });
 }
 
 std::vector<HostUse> PartResources::hosts(std::span<const Group* const> groups, TimeWindow period) const {

@@ -35,7 +35,7 @@ std::string named_by_agents(const ResourceUse& use, const Placement& placement, 
 
 std::vector<AgentId> agents_using(const ResourceUse& use, const Placement& placement) {
   std::vector<AgentId> agents;
-  if (use.kind == ResourceUse::Kind::core_link || use.kind == ResourceUse::Kind::disk) return agents;
+  if (use.kind == ResourceUse::Kind::core_link || use.is_device()) return agents;
   const auto host = static_cast<std::uint32_t>(std::ranges::find(placement.hosts, use.owner) - placement.hosts.begin());
   for (std::uint32_t i = 0; i < placement.host_of_agent.size(); i++)
     if (placement.host_of_agent[i] == host) agents.push_back(agent(i));
@@ -51,7 +51,7 @@ std::string resource_label(const ResourceUse& use, const Placement& placement, c
   return named_by_agents(use, placement, roster, " ");
 }
 
-nlohmann::ordered_json busiest_resources_value(const Metrics& metrics, ResourceUse disk, const Placement& placement,
+nlohmann::ordered_json busiest_resources_value(const Metrics& metrics, ResourceUse device, const Placement& placement,
                                                const Roster& roster) {
   constexpr std::size_t kResourcesListed = 6;
   std::set<std::pair<ResourceUse::Kind, std::string>> listed;
@@ -59,10 +59,10 @@ nlohmann::ordered_json busiest_resources_value(const Metrics& metrics, ResourceU
 
   nlohmann::ordered_json list = nlohmann::ordered_json::array();
   while (list.size() < kResourcesListed) {
-    const ResourceUse use = busiest_resource(metrics, disk, is_unlisted);
+    const ResourceUse use = busiest_resource(metrics, device, is_unlisted);
     if (use.utilisation <= 0) break;
     listed.emplace(use.kind, use.owner);
-    if (use.kind == ResourceUse::Kind::disk) disk = {};
+    if (use.is_device()) device = {};
     list.push_back({{"name", resource_label(use, placement, roster)}, {"utilisation", use.utilisation}});
   }
   return list;

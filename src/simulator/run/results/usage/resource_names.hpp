@@ -10,7 +10,7 @@
 
 namespace conclave {
 
-/// The agents on the resource's host, in ascending order. Empty for a core link or a disk.
+/// The agents on the resource's host, in ascending order. Empty for a core link, a disk or an executor.
 std::vector<AgentId> agents_using(const ResourceUse& use, const Placement& placement);
 
 /// Returns a name such as "client[0]'s uplink", or "the CPU of `member` on host-2" if agents share the host.
@@ -21,8 +21,9 @@ std::string resource_label(const ResourceUse& use, const Placement& placement, c
 /// The member of verdict.json that has the list below.
 inline constexpr const char* kBusiestResources = "busiest_resources";
 
-/// Lists the few busiest resources with `name` and `utilisation`, the bottleneck first. `disk` is the busiest disk.
-nlohmann::ordered_json busiest_resources_value(const Metrics& metrics, ResourceUse disk, const Placement& placement,
+/// Lists the few busiest resources with `name` and `utilisation`, the bottleneck first. Of the disks and
+/// executors it has only `device`, the busiest.
+nlohmann::ordered_json busiest_resources_value(const Metrics& metrics, ResourceUse device, const Placement& placement,
                                                const Roster& roster);
 
 }  // namespace conclave

@@ -41,11 +41,11 @@ Advisory incomplete_warning(const WorkCount& work, const std::optional<ServiceSt
   return warning;
 }
 
-/// True if the waits for TCP are the largest part of the latency.
-bool waits_mostly_for_tcp(const MeasuredWaits* waits, const std::string& kind) {
+/// True if this is the largest part of the latency.
+bool waits_mostly_for(WaitPart part, const MeasuredWaits* waits, const std::string& kind) {
   const KindPaths* paths = waits && waits->paths ? waits->paths->find(kind) : nullptr;
-  return paths && paths->mean.of(WaitPart::tcp) > Duration::zero() &&
-         paths->mean.of(WaitPart::tcp) == std::ranges::max(paths->mean.parts);
+  return paths && paths->mean.of(part) > Duration::zero() &&
+         paths->mean.of(part) == std::ranges::max(paths->mean.parts);
 }
 
 /// A limit of the protocol that the run has measured, or an empty text. A note names it in its value `bottleneck`.
@@ -53,7 +53,8 @@ std::string measured_limit(const WorkLedger::Entry& entry, const MeasuredWaits* 
                            std::span<const Outcome* const> outcomes, const RunEnd& end) {
   const WorkAccount& account = *entry.account;
   std::string limit;
-  if (waits_mostly_for_tcp(waits, entry.name)) limit = "TCP's congestion window";
+  if (waits_mostly_for(WaitPart::tcp, waits, entry.name)) limit = "TCP's congestion window";
+  if (waits_mostly_for(WaitPart::execution, waits, entry.name)) limit = "the wait for the executors (`execution`)";
   // A request starts when a session of its client is free.
   if (account.kind().name == kRequestsWork &&
       account.summary(WorkSpan::wait, end.at).mean > account.latency(end.at).mean / 2)

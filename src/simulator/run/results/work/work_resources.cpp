@@ -35,7 +35,7 @@ std::vector<const Group*> WorkResources::family_groups(const WorkAccount& accoun
 }
 
 Bottleneck WorkResources::named(const ResourceUse& use) const {
-  const bool has_host = use.kind != ResourceUse::Kind::core_link && use.kind != ResourceUse::Kind::disk;
+  const bool has_host = use.kind != ResourceUse::Kind::core_link && !use.is_device();
   return {resource_name(use, resources_.placement(), facts_.roster.whole()), use.utilisation,
           has_host ? use.owner : ""};
 }

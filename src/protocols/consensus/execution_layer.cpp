@@ -1,0 +1,152 @@
+// The executor of a replica with `execution`. It reads only events and roles, so it serves every protocol.
+//
+// A protocol executes a decided request and answers it in one step. This layer makes a block of the Executed events of
+// each slot, and holds each reply back until all earlier blocks have taken their time. The events keep their place, so
+// checkers see no difference.
+//
+// A step that leaves more than `lag` blocks unfinished lasts until only `lag` are. Results leave only when the layer's
+// timer fires, which overtakes the inbox. So a crash during that wait finds the blocks still unfinished.
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+
+#include "core/groups/executor_layer.hpp"
+#include "core/hosting/disk_request.hpp"
+#include "core/hosting/executor_events.hpp"
+#include "core/meaning.hpp"
+#include "core/work_events.hpp"
+#include "protocols/consensus/block_queue.hpp"
+#include "words/consensus/events.hpp"
+
+namespace conclave {
+namespace {
+
+/// The marker of Disk::send_unheld() counts too, because it must stay directly before its message.
+bool is_reply_to_client(const Effect& effect) {
+  if (const auto* send = std::get_if<Send>(&effect)) return send->body->meaning().role == MessageRole::reply;
+  const auto* marker = emitted_as<DiskRequest>(effect);
+  return marker && marker->operation == DiskRequest::Operation::send_unheld &&
+         marker->record->meaning().role == MessageRole::reply;
+}
+
+/// Returns the event that an effect emits, at once or after a sync; null for any other effect.
+const Record* event_of_effect(const Effect& effect) {
+  const auto* emit = std::get_if<Emit>(&effect);
+  const auto* request = emit ? emit->event->as<DiskRequest>() : nullptr;
+  if (request) return request->operation == DiskRequest::Operation::emit_held ? request->record.get() : nullptr;
+  return emit ? emit->event.get() : nullptr;
+}
+
+/// A replica with a workload of its own sends itself no reply.
+bool completes_own_work(const Record& event) {
+  const auto* unit = event.as<WorkUnitEnded>();
+  return event.as<RequestCompleted>() || (unit && !unit->failed);
+}
+
+class ExecutionLayer final : public Layer {
+ public:
+  explicit ExecutionLayer(const ExecutionSection& section) : section_(section) {}
+
+ protected:
+  void on_input(const View& view, const Input& input, Outbox& out) override {
+    // An outer layer can pass on several inputs in one step, whose end is not known before the last.
+    if (queued_ && (queued_->decided || view.now > queued_at_)) schedule_queued();
+
+    const bool restarts = std::holds_alternative<Restarted>(input);
+    if (restarts) blocks_.begin_again();
+    const bool has_timer = !restarts && !blocks_.empty();
+
+    has_new_block_ = false;
+    forward(view, input, out);
+    if (has_new_block_ || (restarts && !blocks_.empty())) queue_new_blocks(view, has_timer, out);
+  }
+
+  void on_effect(const View&, const Effect& wanted, Outbox& out) override {
+    const Record* event = event_of_effect(wanted);
+    if (const auto* executed = event ? event->as<Executed>() : nullptr) add_request(executed->sequence);
+
+    if (!blocks_.empty() && is_reply_to_client(wanted)) {
+      blocks_.hold_reply(wanted);
+    } else if (!blocks_.empty() && event && completes_own_work(*event)) {
+      blocks_.hold_completion(wanted);
+    } else {
+      out.put(wanted);
+    }
+  }
+
+  void on_timer(const View& view, TimerKey, Outbox& out) override {
+    if (queued_) schedule_queued();
+    if (blocks_.empty()) return;
+
+    // The first block ends even if a behaviour has shortened the timer, which it would otherwise do again and again.
+    release_first(view, out);
+    while (!blocks_.empty() && blocks_.first().end <= view.now) release_first(view, out);
+    if (!blocks_.empty()) out.set_timer(timer(kExecutorTimer), blocks_.first().end - view.now);
+  }
+
+ private:
+  /// A slot whose requests come in several steps makes several blocks, and only the first costs `per_block`.
+  void add_request(std::uint64_t slot) {
+    const bool is_same_slot = last_slot_ == slot;
+    last_slot_ = slot;
+
+    if (is_same_slot && has_new_block_) {
+      blocks_.enlarge_last(section_.per_request);
+    } else if (const Duration cost = section_.cost(is_same_slot ? 0 : 1, 1); cost > Duration::zero()) {
+      blocks_.add(slot, cost);
+      has_new_block_ = true;
+    }
+  }
+
+  void queue_new_blocks(const View& view, bool has_timer, Outbox& out) {
+    BlocksQueued queued{.sequence = blocks_.last().slot, .unfinished = blocks_.size()};
+    if (const auto wait = section_.lag ? blocks_.wait_for_lag(*section_.lag) : std::nullopt) {
+      queued.unfinished = section_.lag.value_or(0);
+      queued.ready_at = wait->ready_at;
+      queued.then = wait->then;
+      out.set_timer(timer(kExecutorTimer), Duration::zero());
+    } else if (!has_timer) {
+      out.set_timer(timer(kExecutorTimer), blocks_.first().cost);
+    }
+
+    queued_ = share(std::move(queued));
+    queued_at_ = view.now;
+    out.put(Emit{queued_});
+  }
+
+  /// The engine has not seen the event if a behaviour has dropped it.
+  void schedule_queued() {
+    blocks_.schedule(queued_->decided.value_or(queued_at_));
+    queued_.reset();
+  }
+
+  void release_first(const View& view, Outbox& out) {
+    const BlockQueue::Block block = blocks_.take_first();
+    const auto is_message = [](const Effect& effect) { return std::holds_alternative<Send>(effect); };
+    const auto messages = static_cast<std::uint64_t>(std::ranges::count_if(block.replies, is_message));
+    out.emit(BlockExecuted{.sequence = block.slot,
+                           .waited = block.end - block.cost - block.decided,
+                           .took = block.cost,
+                           .ended = std::min(block.end, view.now),
+                           .released = messages + block.completions.size(),
+                           .unfinished = blocks_.size()});
+
+    for (const Effect& reply : block.replies) out.put(reply);
+    for (const Effect& completion : block.completions) out.put(completion);
+  }
+
+  const ExecutionSection section_;
+  BlockQueue blocks_;
+  std::optional<std::uint64_t> last_slot_;
+  bool has_new_block_ = false;                  ///< The present input has added the last block.
+  std::shared_ptr<const BlocksQueued> queued_;  ///< It is null unless there are blocks to schedule.
+  Time queued_at_{};
+};
+
+const bool registered = declare_executor_layer([](const ExecutionSection& section) -> std::unique_ptr<Layer> {
+  return std::make_unique<ExecutionLayer>(section);
+});
+
+}  // namespace
+}  // namespace conclave

@@ -1,0 +1,82 @@
+#include "simulator/run/judge/execution_times.hpp"
+
+#include <algorithm>
+#include <cstdint>
+
+#include "core/faults/fault_traits.hpp"
+#include "core/groups/agent_options.hpp"
+#include "core/groups/execution.hpp"
+#include "core/groups/group_stack.hpp"
+
+namespace conclave {
+
+namespace {
+
+Duration slowest_execution(const NetworkEstimate& estimate, const Group& group, std::uint64_t blocks,
+                           std::uint64_t requests) {
+  Duration slowest{};
+  for (const Value* options : AgentOptions(estimate, group).all(kExecutionOptions))
+    slowest = std::max(slowest, execution_in(options, group).value_or(ExecutionSection()).cost(blocks, requests));
+  return slowest;
+}
+
+/// The requests of the group's own workload, and those of its clients.
+std::uint64_t requests_for_replicas(const Group& replicas, const Roster& roster, const NetworkEstimate& estimate) {
+  std::uint64_t requests = 0;
+  for (const Group* clients : estimate.groups_naming(roster, replicas))
+    requests += estimate.of(clients->agents).requests;
+  return requests;
+}
+
+/// A protocol without the option `batch` is taken to decide one request in each slot.
+std::uint64_t largest_block_of(const Group& replicas, const NetworkEstimate& estimate) {
+  std::uint64_t batch = 1;
+  for (const Value* options : AgentOptions(estimate, replicas).all(replicas.protocol))
+    batch = std::max<std::uint64_t>(batch, option_in<std::uint32_t>(options, "batch").value_or(1));
+
+  const bool all_propose = traits_of(ProtocolKind::kName, replicas.protocol).replica.every_replica_proposes;
+  return all_propose ? batch * replicas.agents.count : batch;
+}
+
+/// The time of the last planned restart of a replica within the run; zero if there is none. Any outage counts.
+Duration last_restart_of(const Group& replicas, const Scenario& scenario) {
+  Duration last{};
+  for (const OutageSection& outage : scenario.outages)
+    if (outage.host && outage.until && *outage.until < scenario.stop_at) last = std::max(last, *outage.until);
+
+  const auto is_replica = [&replicas](AgentId id) { return replicas.agents.contains(id); };
+  for (const BehaviourFault& fault : scenario.faults) {
+    const Time until = fault.behaviour.window.until;
+    if (benign_fault(fault.behaviour.name) == BenignFault::restart && until < Time(scenario.stop_at) &&
+        std::ranges::any_of(fault.agents, is_replica))
+      last = std::max(last, until - kStartOfRun);
+  }
+  return last;
+}
+
+}  // namespace
+
+Duration longest_block_execution(const Scenario& scenario, const NetworkEstimate& estimate) {
+  Duration longest{};
+  for (const Group& group : scenario.roster.groups()) {
+    if (slowest_execution(estimate, group, 1, 1) == Duration::zero()) continue;
+    const std::uint64_t requests =
+        std::min(largest_block_of(group, estimate), requests_for_replicas(group, scenario.roster, estimate));
+    longest = std::max(longest, slowest_execution(estimate, group, 1, requests));
+  }
+  return longest;
+}
+
+/// An executor that has kept up needs no longer for its log than the run has lasted.
+Duration longest_replay_execution(const Scenario& scenario, const NetworkEstimate& estimate) {
+  Duration longest{};
+  for (const Group& group : scenario.roster.groups()) {
+    if (slowest_execution(estimate, group, 1, 1) == Duration::zero()) continue;
+    const std::uint64_t requests = requests_for_replicas(group, scenario.roster, estimate);
+    const Duration whole_log = slowest_execution(estimate, group, requests, requests);
+    longest = std::max(longest, std::min(whole_log, last_restart_of(group, scenario)));
+  }
+  return longest;
+}
+
+}  // namespace conclave
