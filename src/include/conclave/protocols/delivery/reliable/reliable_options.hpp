@@ -63,9 +63,9 @@ inline bool has_adaptive_timer(const SettingScope& scope) {
   return scope.is_written("timer") ? scope.holds("timer is adaptive") : !scope.is_written("timeout");
 }
 
-/// The options that both layers have.
+/// The options that say when a message is sent again. Each sender may have its own.
 template <class Options>
-Params<Options> reliable_params() {
+Params<Options> retry_schedule_params() {
   return Params<Options>()
       .add("timer", &Options::timer,
            "fixed: always start from `timeout`; adaptive: measure round trips (RFC 6298) and use `timeout` until the "
@@ -98,7 +98,13 @@ Params<Options> reliable_params() {
            "a message is given up after this many unacknowledged attempts; timeouts while it is suspended behind a "
            "probe count as attempts until the receiver answers",
            {.least = 1, .most = 1'000'000'000})
-      .may_differ()
+      .may_differ();
+}
+
+/// The options that both layers have.
+template <class Options>
+Params<Options> reliable_params() {
+  return retry_schedule_params<Options>()
       .add("deadline", &Options::deadline, "a message expires this long after it was submitted; never if not given",
            {.least = Duration(1)})
       .add("budget", &Options::budget,
