@@ -95,7 +95,7 @@ class PbftInvestigation final : public Investigation {
   std::map<std::pair<AgentId, std::uint64_t>, PbftViewChangePtr> changes_;
 };
 
-const bool declared =
+const bool pbft_forensics_declared =
     declare_forensics("pbft", [](Court& court, AgentRange replicas) -> std::unique_ptr<Investigation> {
       return std::make_unique<PbftInvestigation>(court, replicas);
     });
