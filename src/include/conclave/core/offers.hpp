@@ -61,6 +61,7 @@ struct OfferSchedule {
 };
 
 /// The workload of a whole group, for deriving options. Only last_offer() depends on the seed. Thread-safe.
+/// A step of a profile or a row of a replay that comes after the end of the run does not count.
 class OfferedLoad {
  public:
   virtual ~OfferedLoad() = default;
@@ -75,6 +76,9 @@ class OfferedLoad {
   virtual bool open_loop() const = 0;
   /// The token counts of one agent's requests; see core/work/offered_tokens.hpp.
   virtual std::span<const RecordedTokens> tokens(std::uint32_t rank) const;
+  /// The time from the start of the workload to the end of the run, in which a backlog can form. It is negative if the
+  /// workload starts after the end.
+  virtual Duration time_until_end() const { return kLongestDuration; }
 };
 
 /// Returns an agent's schedule. It has no requests if the agent has no workload, or if the estimate is not the

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 #include "core/distribution.hpp"
-#include "simulator/scenario/workload/rate_profile.hpp"
 #include "simulator/scenario/workload/section.hpp"
 
 namespace conclave {
@@ -61,17 +61,23 @@ std::vector<std::uint32_t> sampled_sizes(const WorkloadSection& workload, const 
   return sizes;
 }
 
-std::uint64_t most_rows_within(const std::vector<Duration>& times, Duration window) {
+std::uint64_t most_rows_within(std::span<const Duration> times, Duration window) {
   std::size_t most = 0;
   for (std::size_t first = 0; first + most < times.size(); first++)
     while (first + most < times.size() && times[first + most] - times[first] <= window) most++;
   return most;
 }
 
-std::uint64_t most_generated_within(const WorkloadSection& workload, std::uint32_t agents, Duration window) {
+RateProfile offered_profile(const WorkloadSection& workload, Duration until_end) {
+  const Duration offered = std::max(std::min(until_end, workload.duration.value_or(until_end)), Duration(1));
+  return RateProfile(workload.profile).until(static_cast<double>(offered.count()));
+}
+
+std::uint64_t most_generated_within(const WorkloadSection& workload, const RateProfile& profile, std::uint32_t agents,
+                                    Duration window) {
   if (is_unpaced(workload)) return workload.requests * agents;
   const auto length = static_cast<double>(std::min(window, workload.duration.value_or(window)).count());
-  const double nominal = RateProfile(workload.profile).most_nominal_within(length);
+  const double nominal = profile.most_nominal_within(length);
 
   const double each = nominal / arrival_interval(workload);
   const double in_turn = std::floor(nominal / (arrival_interval(workload) / agents)) + 1;
@@ -95,8 +101,11 @@ GroupWorkload::GroupWorkload(const GroupSection& group, std::uint64_t seed, Time
       periodic_{Time(section_.start), section_.every, section_.requests,
                 static_cast<std::uint32_t>(section_.payload.bytes)},
       size_draws_(seed, "sizes of " + group.name),
+      until_end_(stop_at - Time(section_.start)),
+      offered_profile_(offered_profile(section_, until_end_)),
       agents_(lists_times_ || section_.sizes ? count_ : 0),
       largest_payload_bytes_(section_.payload.bytes),
+      mean_payload_bytes_(periodic_.payload),
       last_offer_(lists_times_ ? periodic_.start : periodic_.at(periodic_.requests)) {
   if (section_.replay) {
     deal_rows();
@@ -107,6 +116,7 @@ GroupWorkload::GroupWorkload(const GroupSection& group, std::uint64_t seed, Time
       agents_[rank].times = generated_times(section_, profile, draws.child(rank), rank, count_, stop_at);
   }
   if (section_.sizes) sample_sizes(stop_at);
+  if (until_end_ < Duration::zero()) largest_payload_bytes_ = 0;
 
   for (const Listed& agent : agents_)
     if (!agent.times.empty()) last_offer_ = std::max(last_offer_, agent.times.back());
@@ -154,7 +164,16 @@ void GroupWorkload::deal_rows() {
     if (!table.sizes.empty()) agent.sizes.push_back(table.sizes[row]);
     if (!table.tokens.empty()) agent.tokens.push_back(table.tokens[row]);
   }
-  if (!table.sizes.empty()) largest_payload_bytes_ = std::ranges::max(table.sizes);
+
+  if (table.sizes.empty()) return;
+  const auto sizes = std::span(table.sizes).first(std::max<std::size_t>(offered_rows().size(), 1));
+  largest_payload_bytes_ = std::ranges::max(sizes);
+  mean_payload_bytes_ = std::accumulate(sizes.begin(), sizes.end(), std::uint64_t{0}) / sizes.size();
+}
+
+std::span<const Duration> GroupWorkload::offered_rows() const {
+  const std::vector<Duration>& times = section_.replay->table.times;
+  return {times.begin(), std::ranges::upper_bound(times, until_end_)};
 }
 
 std::uint32_t GroupWorkload::sample_payload_bytes(std::uint32_t rank, std::uint64_t number) const {
@@ -185,22 +204,26 @@ std::span<const RecordedJob> GroupWorkload::jobs() const {
 
 Duration GroupWorkload::peak_interval() const {
   if (is_unpaced(section_)) return Duration(1);
-  const double interval = static_cast<double>(section_.every.count()) / RateProfile(section_.profile).peak_factor();
+  const double interval = static_cast<double>(section_.every.count()) / offered_profile_.peak_factor();
   const auto longest = static_cast<double>(kLongestDuration.count());
   return section_.profile ? Duration(std::llround(std::clamp(interval, 1.0, longest))) : section_.every;
 }
 
 std::uint64_t GroupWorkload::most_within(Duration window) const {
+  if (until_end_ < Duration::zero()) return 0;
+
   const std::scoped_lock lock(mutex_);
   const auto [known, fresh] = most_within_.try_emplace(window);
   if (fresh)
-    known->second = section_.replay ? most_rows_within(section_.replay->table.times, window)
-                                    : most_generated_within(section_, count_, window);
+    known->second = section_.replay ? most_rows_within(offered_rows(), window)
+                                    : most_generated_within(section_, offered_profile_, count_, window);
   return known->second;
 }
 
 std::uint64_t GroupWorkload::most_for_one_agent(Duration window) const {
-  return section_.replay ? (most_within(window) + count_ - 1) / count_ : most_generated_within(section_, 1, window);
+  if (until_end_ < Duration::zero()) return 0;
+  if (section_.replay) return (most_within(window) + count_ - 1) / count_;
+  return most_generated_within(section_, offered_profile_, 1, window);
 }
 
 }  // namespace conclave

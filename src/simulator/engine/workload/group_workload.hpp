@@ -8,12 +8,14 @@
 #include <cstdint>
 #include <map>
 #include <mutex>
+#include <span>
 #include <vector>
 
 #include "core/containers/prefetch.hpp"
 #include "core/work/offered_jobs.hpp"
 #include "core/work/offered_tokens.hpp"
 #include "simulator/scenario/scenario.hpp"
+#include "simulator/scenario/workload/rate_profile.hpp"
 
 namespace conclave {
 
@@ -45,16 +47,18 @@ class GroupWorkload final : public OfferedLoad, public OfferedJobs {
   /// The size of one request. An unpaced workload lists no sizes, because the number of its requests is unknown.
   std::uint32_t sample_payload_bytes(std::uint32_t rank, std::uint64_t number) const;
   /// For random sizes, the largest of a sample of up to 1,000 that does not depend on the seed.
+  /// Requests after the end of the run do not count.
   std::uint64_t largest_payload_bytes() const { return largest_payload_bytes_; }
   /// The mean time between two requests of one agent while the rate is highest.
   Duration peak_interval() const;
 
   std::uint64_t most_within(Duration window) const override;
   std::uint64_t most_for_one_agent(Duration window) const override;
-  std::uint64_t mean_payload_bytes() const override { return periodic_.payload; }
+  std::uint64_t mean_payload_bytes() const override { return mean_payload_bytes_; }
   Time last_offer() const override { return last_offer_; }
   bool open_loop() const override { return lists_times_; }
   std::span<const RecordedTokens> tokens(std::uint32_t rank) const override;
+  Duration time_until_end() const override { return until_end_; }
   std::span<const RecordedJob> jobs() const override;
 
  private:
@@ -65,6 +69,8 @@ class GroupWorkload final : public OfferedLoad, public OfferedJobs {
   };
 
   void deal_rows();
+  /// The times of a replay's rows until the end of the run.
+  std::span<const Duration> offered_rows() const;
   /// Requires the listed times.
   Duration declared_length() const;
   void sample_sizes(Time stop_at);
@@ -74,8 +80,11 @@ class GroupWorkload final : public OfferedLoad, public OfferedJobs {
   const bool lists_times_;
   const OfferSchedule periodic_;
   const Stream size_draws_;
-  std::vector<Listed> agents_;  ///< the listed requests of each rank; empty if all agents follow `periodic_`
+  const Duration until_end_;
+  const RateProfile offered_profile_;  ///< the part of the profile before the end of the workload and of the run
+  std::vector<Listed> agents_;         ///< the listed requests of each rank; empty if all agents follow `periodic_`
   std::uint64_t largest_payload_bytes_;
+  std::uint64_t mean_payload_bytes_;
   Time last_offer_;
   Time declared_end_;
 

@@ -50,7 +50,7 @@ class EstimateWithoutPeak final : public TransparentEstimate {
         times.erase(std::upper_bound(times.begin() + 1, times.end(), elapsed), times.end());
         workload.replay = replay;
       }
-      loads_.try_emplace(agents.first, group, scenario.seed, until);
+      loads_.try_emplace(agents.first, group, scenario.seed, Time(scenario.stop_at));
     }
   }
 

@@ -1,4 +1,4 @@
-// Derived timers allow for the highest load of the whole workload, so a late peak can slow down an early failover.
+// Derived timers allow for the highest load of the whole run, so a late peak can slow down an early failover.
 #pragma once
 
 #include <vector>

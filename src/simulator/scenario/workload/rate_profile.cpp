@@ -18,6 +18,21 @@ RateProfile::RateProfile(const std::optional<std::vector<RateStep>>& steps) {
   }
 }
 
+RateProfile RateProfile::until(double end) const {
+  if (end >= period_) return *this;
+
+  RateProfile part = *this;
+  std::erase_if(part.steps_, [end](const Step& step) { return step.begin >= end; });
+  part.steps_.back().length = end - part.steps_.back().begin;
+  part.period_ = end;
+  part.nominal_period_ = nominal_at(end);
+
+  part.peak_ = 0;
+  for (const Step& step : part.steps_)
+    part.peak_ = std::max({part.peak_, step.factor, step.factor + step.slope * step.length});
+  return part;
+}
+
 double RateProfile::nominal_at(double time) const {
   if (steps_.empty()) return time;
   const double rest = std::fmod(time, period_), periods = std::round((time - rest) / period_);

@@ -16,6 +16,10 @@ class RateProfile {
   /// Builds the profile. Without steps the factor is always 1. Otherwise some step must have a factor above 0.
   explicit RateProfile(const std::optional<std::vector<RateStep>>& steps);
 
+  /// Returns the profile that repeats the part before `end`, which must be positive. It may lack any positive factor,
+  /// and then has no time_of().
+  RateProfile until(double end) const;
+
   double nominal_at(double time) const;
   /// The inverse of nominal_at(). An arrival is never placed inside a pause.
   double time_of(double nominal) const;
