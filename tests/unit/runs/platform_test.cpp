@@ -159,16 +159,15 @@ TEST_CASE("what a platform file holds for others is left out, and said") {
   const std::string text =
       "\xEF\xBB\xBF<platform>\n<!-- <config>\n state_file -->\n<config id='c'><prop id='smpi/os' value='1>0'/><prop "
       "id='network/x' value='2'></prop></config>\n<host id='state_file'\n state_file = \"lan_star.xml\" speed='1'/>\n"
-      "<trace_connect kind='HOST_AVAIL'/>\n<link speed_file='nowhere'/></platform>\n";
+      "<trace_connect kind='HOST_AVAIL'/>\n<link/></platform>\n";
   const auto keep = [](const std::string& setting) { return setting == "network/x"; };
   const std::string folder = source_dir() + "/platforms";
   const PlatformText tidied = tidy_platform(text, folder, keep, KeptProfiles::without_states);
   CHECK(tidied.text ==
         "<platform>\n\n\n<config id=\"c\"><prop id=\"network/x\" value=\"2\"/></config>\n"
         "<host id=\"state_file\" speed=\"1\"/>\n\n\n<link/></platform>");
-  REQUIRE(tidied.notes.size() == 2);
+  REQUIRE(tidied.notes.size() == 1);
   CHECK(tidied.notes[0].ends_with("left out: smpi/os"));
-  CHECK(tidied.notes[1].ends_with("not there: nowhere"));
   CHECK(tidied.profiled.any);
   CHECK(tidy_platform(text, folder, keep, KeptProfiles::all).text.find("state_file=") != std::string::npos);
 }

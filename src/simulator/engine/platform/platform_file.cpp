@@ -39,16 +39,6 @@ class Tidier {
       out_.notes.push_back(fmt::format("settings of the platform file that are not about its machines are left out: {}",
                                        join_text(settings_, ", ")));
     }
-    if (!missing_.empty()) {
-      out_.notes.push_back(
-          fmt::format("profiles are left out, for their files are not there: {}", join_text(missing_, ", ")));
-    }
-    if (links_connected_) {  // SimGrid aborts on such connections.
-      out_.notes.push_back(
-          "`trace_connect` is left out for links, which SimGrid refuses: give them a `bandwidth_file`, `latency_file` "
-          "or "
-          "`state_file`");
-    }
     return std::move(out_);
   }
 
@@ -62,16 +52,23 @@ class Tidier {
   /// Returns false for an element that is left out.
   bool take_in(pugi::xml_node element) {
     const std::string_view name = name_of(element);
-    if ((name == "trace" && lacks_file(element)) || (name == "trace_connect" && !connects(element))) return false;
+    if (name == "trace_connect" && !connects(element)) return false;
+    if (name == "trace" && !value_of(element, "file").empty()) take_profile_file(element, value_of(element, "file"));
 
     const std::string id = value_of(element, "id");
     if (name == "prop" && id == kWattages) out_.profiled.wattages = true;
     if (name == "cluster" && value_of(element, "sharing_policy") == "FATPIPE") out_.fatpipe_clusters.push_back(id);
     if (name == "link") out_.bandwidths[id] = value_of(element, "bandwidth");
+    if (name == "route" && value_of(element, "src") == value_of(element, "dst"))
+      out_.routed_to_themselves.insert(value_of(element, "src"));
+    if (name == "cluster" && (element.attribute("loopback_bw") || element.attribute("loopback_lat")))
+      out_.looped_clusters.insert(id);
+    if (name == "zone" || name == "AS") out_.has_coordinates |= value_of(element, "routing") == "Vivaldi";
 
     if (name == "prop" && name_of(element.parent()) == "config") {
       const bool kept = keep_(id);
       note(kept ? out_.settings : settings_, id);
+      if (kept) out_.setting_values[id] = value_of(element, "value");
       return kept;
     }
 
@@ -79,30 +76,24 @@ class Tidier {
     return true;
   }
 
-  bool exists(const std::string& file) {
+  void take_profile_file(pugi::xml_node element, const std::string& file) {
     std::error_code failed;
-    const bool found = std::filesystem::exists(folder_ / file, failed) || std::filesystem::exists(file, failed);
-    if (found) out_.profile_files.push_back(file);
-    return found;
+    if (!std::filesystem::exists(folder_ / file, failed) && !std::filesystem::exists(file, failed))
+      document_.fail(element,
+                     fmt::format("the profile `{}` does not exist; expected it beside the platform file", file));
+    out_.profile_files.push_back(file);
   }
 
-  /// True for a trace whose file is missing. The resource that it is connected to then keeps its initial value.
-  bool lacks_file(pugi::xml_node element) {
-    const std::string file = value_of(element, "file");
-    if (file.empty() || exists(file)) return false;
-    note(missing_, file);
-    note(absent_, value_of(element, "id"));
-    return true;
-  }
-
-  /// True if this `trace_connect` is passed on to SimGrid.
+  /// True if this `trace_connect` is passed on to SimGrid, which would abort on one for a link.
   bool connects(pugi::xml_node element) {
-    if (std::find(absent_.begin(), absent_.end(), value_of(element, "trace")) != absent_.end()) return false;
     const std::string kind = value_of(element, "kind");
-    const bool of_host = kind != "BANDWIDTH" && kind != "LATENCY" && kind != "LINK_AVAIL";
-    out_.profiled.any = out_.profiled.any || of_host;
-    links_connected_ = links_connected_ || !of_host;
-    return of_host && keeps(kind == "HOST_AVAIL" ? "state_file" : "speed_file");
+    if (kind == "BANDWIDTH" || kind == "LATENCY" || kind == "LINK_AVAIL")
+      document_.fail(element, fmt::format("SimGrid cannot apply `trace_connect` to the link `{}`; expected a "
+                                          "`bandwidth_file`, `latency_file` or `state_file` of that link",
+                                          value_of(element, "element")));
+
+    out_.profiled.any = true;
+    return keeps(kind == "HOST_AVAIL" ? "state_file" : "speed_file");
   }
   bool keeps(std::string_view profile) const {
     switch (profiles_) {
@@ -113,7 +104,7 @@ class Tidier {
     return true;
   }
 
-  /// Removes the profiles that are not for SimGrid, or whose files are missing.
+  /// Removes the profiles that are not for SimGrid.
   void take_profiles(pugi::xml_node element) {
     std::vector<pugi::xml_attribute> profiles;
     for (const pugi::xml_attribute attribute : element.attributes())
@@ -121,12 +112,12 @@ class Tidier {
 
     for (pugi::xml_attribute profile : profiles) {
       const std::string name = profile.name(), file = profile.value();
-      const bool there = exists(file);
-      if (!there) note(missing_, file);
-      out_.profiled.any = out_.profiled.any || there;
-      out_.profiled.latencies = out_.profiled.latencies || (there && name == "latency_file");
+      if (file.empty()) continue;  // For SimGrid, that is no profile.
+      take_profile_file(element, file);
+      out_.profiled.any = true;
+      out_.profiled.latencies = out_.profiled.latencies || name == "latency_file";
 
-      if (!there || !keeps(name)) {
+      if (!keeps(name)) {
         element.remove_attribute(profile);
       } else if (profiles_ == KeptProfiles::latencies_as_bandwidths) {
         profile.set_name("bandwidth_file");
@@ -139,10 +130,7 @@ class Tidier {
   bool (*keep_)(const std::string&);
   const KeptProfiles profiles_;
   PlatformText out_;
-  bool links_connected_ = false;
   std::vector<std::string> settings_;
-  std::vector<std::string> missing_;  ///< The profile files that do not exist.
-  std::vector<std::string> absent_;   ///< The traces that need one of those files.
 };
 
 }  // namespace
