@@ -43,10 +43,23 @@ Duration exchange_time(const PathEstimate& path, MessageEstimate sent, std::uint
   const Duration receiving = download.bits_per_second == 0 ? downlink : time_on_link(download, bytes);
 
   const auto all_but_one = [](Duration each, std::uint64_t count) { return repeated(each, count > 0 ? count - 1 : 0); };
-  const Duration queueing = all_but_one(uplink, out) + all_but_one(std::max(receiving, processing), in);
+  const Duration queueing = std::max({all_but_one(uplink, out) + all_but_one(std::max(receiving, processing), in),
+                                      all_but_one(time_on_link(path.shared.broadcast, bytes), out),
+                                      all_but_one(time_on_link(path.shared.fan_in, bytes), in)});
 
   const Duration unlimited = std::min(sending + path.worst + crossing + processing + queueing, kLongestDuration);
   return std::min(unlimited + window_delay(path, sent.bytes) + path.hold, kLongestDuration);
+}
+
+PathEstimate::SharedRates while_all_send(PathEstimate::SharedRates rates) {
+  rates.broadcast = narrower(rates.broadcast, rates.each_sender);
+  rates.fan_in = narrower(rates.fan_in, rates.each_receiver);
+  return rates;
+}
+
+void limit_access(AgentsEstimate& agents, Bandwidth upload, Bandwidth download) {
+  if (agents.download.bits_per_second > 0) agents.download = narrower(agents.download, download);
+  agents.bandwidth = narrower(agents.bandwidth, narrower(upload, download));
 }
 
 }  // namespace
@@ -55,6 +68,10 @@ Duration repeated(Duration duration, std::uint64_t count) {
   if (duration <= Duration::zero()) return {};
   const auto most = static_cast<std::uint64_t>(kLongestDuration / duration);
   return count > most ? kLongestDuration : duration * static_cast<std::int64_t>(count);
+}
+
+Bandwidth narrower(Bandwidth a, Bandwidth b) {
+  return a.bits_per_second == 0 || (b.bits_per_second > 0 && b < a) ? b : a;
 }
 
 Duration AgentsEstimate::transmission(std::uint64_t bytes) const {
@@ -78,7 +95,9 @@ Duration PathEstimate::fan_in(MessageEstimate sent, std::optional<std::uint64_t>
 }
 
 Duration PathEstimate::all_to_all(MessageEstimate sent) const {
-  return exchange_time(*this, sent, receivers.count, senders.count);
+  PathEstimate path = *this;
+  path.shared = while_all_send(shared);
+  return exchange_time(path, sent, receivers.count, senders.count);
 }
 
 Duration PathEstimate::repair() const {
@@ -88,7 +107,26 @@ Duration PathEstimate::repair() const {
 PathEstimate PathEstimate::reversed() const {
   PathEstimate back = *this;
   std::swap(back.senders, back.receivers);
+  std::swap(back.shared, back.shared_back);
   return back;
+}
+
+PathEstimate PathEstimate::all_at_once() const {
+  PathEstimate path = *this;
+  path.shared = while_all_send(shared);
+  path.shared_back = while_all_send(shared_back);
+  path.bandwidth = narrower(bandwidth, shared.each_sender);
+  limit_access(path.senders, shared.each_sender, shared_back.each_receiver);
+  limit_access(path.receivers, shared_back.each_sender, shared.each_receiver);
+  return path;
+}
+
+Duration PathEstimate::sending(std::uint64_t bytes) const {
+  return time_on_link(narrower(senders.bandwidth, shared.broadcast), bytes);
+}
+
+Duration PathEstimate::receiving(std::uint64_t bytes) const {
+  return time_on_link(narrower(receivers.bandwidth, shared.fan_in), bytes);
 }
 
 AgentsEstimate NetworkEstimate::of(AgentRange agents) const {

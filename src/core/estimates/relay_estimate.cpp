@@ -99,8 +99,7 @@ class RelayedEstimate final : public ForwardingEstimate {
     const PathEstimate among = direct_->between(all, all);
 
     path.worst = std::max(path.worst, among.worst);
-    const std::uint64_t own = path.bandwidth.bits_per_second, others = among.bandwidth.bits_per_second;
-    if (others > 0 && (own == 0 || others < own)) path.bandwidth = among.bandwidth;
+    path.bandwidth = narrower(path.bandwidth, among.all_at_once().bandwidth);
     return path;
   }
 
@@ -160,17 +159,20 @@ PathEstimate relayed_path(const PathEstimate& direct, const RelayProfile& profil
   const Duration added = repeated(per_hop, hops) + repeated(direct.receivers.handling, hops - 1) +
                          profile.origin_delay + direct.senders.sign;
 
+  // All members relay at the same time. The bandwidths below replace the rates of shared links.
+  const Bandwidth share = direct.all_at_once().bandwidth;
   PathEstimate path = direct;
+  path.shared = path.shared_back = {};
   path.worst = std::min(repeated(direct.worst, hops) + added, kLongestDuration);
   path.typical = std::min(repeated(direct.typical, hops) + added, kLongestDuration);
 
   // PathEstimate charges a broadcast one transmission per receiver. The slowest path has this many instead.
   const std::uint64_t transmissions = serial_transmissions(profile);
-  path.senders.bandwidth = scaled_bandwidth(direct.bandwidth, std::max(direct.receivers.count, 1u), transmissions);
-  path.bandwidth.bits_per_second = std::min(direct.bandwidth.bits_per_second, path.senders.bandwidth.bits_per_second);
+  path.senders.bandwidth = scaled_bandwidth(share, std::max(direct.receivers.count, 1u), transmissions);
+  path.bandwidth.bits_per_second = std::min(share.bits_per_second, path.senders.bandwidth.bits_per_second);
 
   // Each message reaches a member several times, and occupies its uplink as often.
-  path.receivers.bandwidth = scaled_bandwidth(direct.bandwidth, 1, copies);
+  path.receivers.bandwidth = scaled_bandwidth(share, 1, copies);
   path.receivers.download = {0};
   path.receivers.handling = repeated(direct.receivers.handling, copies) + direct.receivers.verify;
   return path;

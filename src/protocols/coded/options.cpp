@@ -113,7 +113,7 @@ CodingPlan::CodingPlan(const CodedOptions& options, const Deployment& deployment
                                                           : kDefaultThresholdBytes),
       fragments_(options.relays == RelayChoice::by_stake ? options.fragments : members_.count),
       needed_(options.needed ? *options.needed : default_needed(options, stake_)),
-      hop_(direct_estimate(deployment.estimate).between(members_, members_)),
+      hop_(direct_estimate(deployment.estimate).between(members_, members_).all_at_once()),
       relays_(deployment.seed, "coded relays") {
   if (options.relays != RelayChoice::by_stake || !stake_.weighted()) return;
   for (std::uint32_t rank = 0; rank < members_.count; rank++)

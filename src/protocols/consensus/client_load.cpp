@@ -119,6 +119,14 @@ std::uint64_t transmissions_per_request(const Deployment& deployment, const Grou
   return std::max(has_spares ? most_members(*replicas.plan, replicas.agents.count) : replicas.agents.count, 2U) - 1;
 }
 
+/// The path on which requests reach all replicas. If all propose or relay them, each has only its share of the links.
+PathEstimate path_of_proposals(const Deployment& deployment, const Group& replicas) {
+  const ReplicaTraits& traits = replica_traits(replicas);
+  const bool is_relayed = traits.votes != VotePattern::to_leader && bulk_estimate(deployment.estimate, replicas);
+  const PathEstimate peers = direct_estimate(deployment.estimate).between(replicas.agents, replicas.agents);
+  return traits.every_replica_proposes || is_relayed ? peers.all_at_once() : peers;
+}
+
 /// The replicas that share the messages of these clients. For `ask: nearest` it is a lower bound, from the first
 /// client.
 std::uint32_t receiving_replicas(const Deployment& deployment, const Group& clients, Asked ask, const Group& replicas) {
@@ -134,12 +142,17 @@ std::uint32_t receiving_replicas(const Deployment& deployment, const Group& clie
 /// Describes a group as clients of the replicas. Returns nothing if the group has no requests.
 std::optional<Clients> clients_of(const Deployment& deployment, const Group& group, const Group& replicas) {
   PathEstimate path = deployment.estimate.between(group.agents, replicas.agents);
-  if (path.senders.requests == 0) return std::nullopt;
+  const OfferedLoad* offered = offered_load(deployment.estimate, group.agents);
+  if (path.senders.requests == 0 || (offered && offered->time_until_end() < Duration::zero())) return std::nullopt;
+
   const std::optional<ClientOptions> options = client_options_of(deployment.estimate, group);
   if (options && path.receivers.handling > Duration::zero() && replicas.agents.count > 1)
     path.receivers.handling /= receiving_replicas(deployment, group, options->ask.value_or(Asked::nearest), replicas);
 
-  const OfferedLoad* offered = offered_load(deployment.estimate, group.agents);
+  // Requests that go to every replica cross a shared link once for each replica behind it.
+  if (options && options->ask.value_or(usually_asked(replicas)) == Asked::all)
+    path.shared.fan_in = path.all_at_once().shared.fan_in;
+
   const std::uint64_t largest = path.senders.payload_bytes;
   const std::uint64_t bytes =
       std::min(offered ? offered->mean_payload_bytes() : largest, largest) + kRequestOverheadBytes;
@@ -147,13 +160,16 @@ std::optional<Clients> clients_of(const Deployment& deployment, const Group& gro
 
   const std::uint64_t copies = transmissions_per_request(deployment, replicas);
   const Duration processing = leader.handling + leader.verify, writing = disk_time(deployment, replicas, bytes);
+  const Duration arrival_cost = std::max({processing, path.receiving(bytes), writing});
+  const Duration proposing =
+      std::max(leader.transmission(copies * bytes), path_of_proposals(deployment, replicas).sending(copies * bytes));
 
   return Clients{.group = &group,
                  .path = path,
                  .offered = offered,
                  .mean = {.bytes = bytes, .signatures = 1},
-                 .cost = std::max({processing, leader.transmission(copies * bytes), writing}),
-                 .arrival_cost = std::max({processing, leader.transmission(bytes), writing}),
+                 .cost = std::max(arrival_cost, proposing),
+                 .arrival_cost = arrival_cost,
                  .idle_latency = idle_latency(deployment, replicas, path),
                  .outstanding = options ? options->outstanding : std::nullopt,
                  .open_loop = offered && offered->open_loop() && !(options && options->closed_loop == true)};
@@ -257,9 +273,11 @@ Duration unbounded_queue(const std::vector<Clients>& all) {
   Duration longest{};
   for (Duration window = std::chrono::milliseconds(1); window <= kLongestDuration; window += window / 4) {
     Duration work{};
-    for (const Clients& clients : all)
-      if (clients.open_loop && !clients.outstanding)
-        work = std::min(work + repeated(clients.cost, clients.offered->most_within(window)), kLongestDuration);
+    for (const Clients& clients : all) {
+      if (!clients.open_loop || clients.outstanding) continue;
+      const std::uint64_t offered = clients.offered->most_within(std::min(window, clients.offered->time_until_end()));
+      work = std::min(work + repeated(clients.cost, offered), kLongestDuration);
+    }
     longest = std::max(longest, work - window);
   }
   return longest;
@@ -324,17 +342,7 @@ std::uint64_t two_digits_down(std::uint64_t number) {
   return number / unit * unit;
 }
 
-/// The size that a leader can send to all replicas in this time while faults leave only `share` of the bandwidth.
-/// Without such faults it is the maximum.
-std::uint64_t bytes_despite_limit(const PathEstimate& peers, double share, Duration time,
-                                  const std::optional<BulkEstimate>& bulk = {}, std::uint64_t concurrent = 1) {
-  std::optional<ByteCount> limited;
-  if (share < 1)
-    derive_batch_bytes(limited, peers, std::chrono::duration_cast<Duration>(time * share), bulk, concurrent);
-  return limited ? limited->bytes : std::numeric_limits<std::uint64_t>::max();
-}
-
-/// Lowers `batch_bytes` to the size that limited or lossy links carry, with a note if the clients can fill such a
+/// Lowers `batch_bytes` to the size that lossy links carry, with a note if the clients can fill such a
 /// batch.
 void limit_batch_bytes(ByteCount& batch_bytes, std::uint64_t carried, const ClientLoad& load, Derivation& derivation) {
   if (carried >= batch_bytes.bytes) return;
@@ -344,7 +352,7 @@ void limit_batch_bytes(ByteCount& batch_bytes, std::uint64_t carried, const Clie
   if (std::max(load.sessions, load.sessions_max) <= std::max<std::uint64_t>(fitting, 1)) return;
 
   derivation.note("batch_limited_by_fault", "batch_bytes",
-                  fmt::format("is {} instead of {}, so that a batch arrives in time on links that are limited or "
+                  fmt::format("is {} instead of {}, so that a batch arrives in time on links that are "
                               "lossy during the whole run",
                               rounded_bytes(carried), rounded_bytes(wanted)),
                   {{"value_bytes", carried}, {"wanted_bytes", wanted}});
@@ -478,18 +486,6 @@ Duration longest_processor_backlog(const Deployment& deployment, const Group& re
   return unbounded_queue(all);
 }
 
-Duration longest_limited_backlog(const Deployment& deployment, const Group& replicas) {
-  const PathEstimate peers = deployment.estimate.between(replicas.agents, replicas.agents);
-  const std::uint64_t copies = transmissions_per_request(deployment, replicas);
-  std::vector<Clients> all = all_clients(deployment, replicas);
-
-  for (Clients& clients : all) {
-    const Duration unlimited = AgentsEstimate{.bandwidth = peers.bandwidth}.transmission(copies * clients.mean.bytes);
-    clients.cost = std::chrono::duration_cast<Duration>(unlimited / peers.bandwidth_share.lasting);
-  }
-  return unbounded_queue(all);
-}
-
 Duration duplicate_cost(const Deployment& deployment, const Group& replicas) {
   const AgentsEstimate replica = deployment.estimate.of(replicas.agents);
   return replica.handling +
@@ -510,9 +506,9 @@ void derive_request_limit(std::string_view option, std::uint32_t& limit, const D
     time = std::min(time, leader_timeout(deployment.estimate, replicas) / 2);
 
   // A replica verifies each request and signs its reply. A proposal carries at least its digest.
-  const Duration cost = std::max(
-      {peers.senders.verify + peers.senders.sign,
-       peers.senders.transmission(sizeof(Digest) * transmissions_per_request(deployment, replicas)), Duration(1)});
+  const Duration cost =
+      std::max({peers.senders.verify + peers.senders.sign,
+                peers.sending(sizeof(Digest) * transmissions_per_request(deployment, replicas)), Duration(1)});
 
   const std::uint64_t requests = std::min(static_cast<std::uint64_t>(time / cost) / concurrent, kRequestsMax);
   limit = std::max(limit, static_cast<std::uint32_t>(two_digits_down(requests)));
@@ -553,7 +549,8 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
   std::uint64_t bytes = bytes_within(peers.bandwidth, time) / copies;
   // A batch that is not full can be just too small to be relayed. Derived timers allow twice the time for that.
   if (bulk && bulk->least_bytes <= bytes_within(bulk->direct.bandwidth, repeated(time, 2)) / copies)
-    bytes = std::max(bytes, bytes_within(bulk->direct.bandwidth, time) / bulk->transmissions / concurrent);
+    bytes =
+        std::max(bytes, bytes_within(bulk->direct.all_at_once().bandwidth, time) / bulk->transmissions / concurrent);
 
   batch_bytes = ByteCount{two_digits_down(std::clamp<std::uint64_t>(bytes, 1, kLargest))};
 }
@@ -568,9 +565,8 @@ void derive_carried_batch_bytes(std::optional<ByteCount>& batch_bytes, const Pat
                                 double share, std::uint64_t despite_loss, const ClientLoad& load,
                                 Derivation& derivation) {
   if (batch_bytes) return;
-  derive_batch_bytes(batch_bytes, peers, time);
-  if (batch_bytes)
-    limit_batch_bytes(*batch_bytes, std::min(despite_loss, bytes_despite_limit(peers, share, time)), load, derivation);
+  derive_batch_bytes(batch_bytes, peers, share < 1 ? std::chrono::duration_cast<Duration>(time * share) : time);
+  if (batch_bytes) limit_batch_bytes(*batch_bytes, despite_loss, load, derivation);
 }
 
 void note_capped_option(std::string_view option, std::uint64_t value, std::string_view limit, std::uint64_t allowed,
@@ -657,11 +653,9 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
   // A quorum includes connections below the mean rate, so the batch gets half of the time that the timeout leaves.
   const Duration spare = (view_max - view_time_({})) / 2;
   const std::uint64_t carried = bytes_despite_loss(peers, peers.segment_loss.lasting, spare);
-  const std::uint64_t limited = std::min(carried, bytes_despite_limit(peers, peers.bandwidth_share.lasting,
-                                                                      std::max(spare, time), load_.bulk, concurrent_));
 
   if (!load_.open_loop) {
-    limit_batch_bytes(*batch_bytes, limited, load_, derivation);
+    limit_batch_bytes(*batch_bytes, carried, load_, derivation);
     return note_capped_batch("batch", requests_max_, batch_bytes, load_, derivation);
   }
 
@@ -680,10 +674,10 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
 
   // If loss has decided the size, the note compares it with the size without loss.
   batch_bytes = ByteCount{bytes < carried ? bytes : std::max({batch_bytes->bytes, plain->bytes, draining.bytes})};
-  limit_batch_bytes(*batch_bytes, limited, load_, derivation);
+  limit_batch_bytes(*batch_bytes, carried, load_, derivation);
   note_capped_batch("batch", requests_max_, batch_bytes, load_, derivation);
 
-  if (bytes < std::min(draining.bytes, limited) && draining.bytes > load_.request_bytes)
+  if (bytes < std::min(draining.bytes, carried) && draining.bytes > load_.request_bytes)
     derivation.note("batch_limited_by_timeout", "batch_bytes",
                     fmt::format("is {} instead of {}, because a larger batch would not be ordered within the timeout "
                                 "that is set, so a backlog drains slowly or not at all",

@@ -1,6 +1,5 @@
 #include "protocols/consensus/pacing.hpp"
 
-#include <cmath>
 #include <numeric>
 
 #include "core/backoff.hpp"
@@ -30,19 +29,6 @@ Duration sum_of_grown_timeouts(Duration timeout, Factor factor, std::uint64_t fa
 namespace {
 
 constexpr std::uint64_t kLeaderTimePerRelayTime = 10;
-
-/// The bandwidth that retransmissions must not overload. A permanent limit counts only if the usual requests congest
-/// it.
-Bandwidth paced_bandwidth(Duration period, const Deployment& deployment, const Group& replicas) {
-  const PathEstimate path = deployment.estimate.between(deployment.group.agents, replicas.agents);
-  if (path.bandwidth_share.lasting >= 1) return path.bandwidth;
-
-  const double bits_per_second = static_cast<double>(path.bandwidth.bits_per_second) * path.bandwidth_share.lasting;
-  const Bandwidth limited{static_cast<std::uint64_t>(std::llround(bits_per_second))};
-  const ClientLoad load = client_load(deployment, replicas);
-  const std::uint64_t bytes_per_request = bytes_within(limited, period / 2) / replicas.agents.count / load.sessions;
-  return load.mean_request_bytes > bytes_per_request ? limited : path.bandwidth;
-}
 
 bool is_recipient(const Recipients& to, AgentId peer) {
   return to.as_list() ? std::ranges::binary_search(*to.as_list(), peer) : to.as_range().contains(peer);
@@ -84,11 +70,15 @@ bool SendHistory::queued(const View& view, AgentId peer, Time sent_at, Bandwidth
 
 RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const Deployment& deployment,
                                    const Group& replicas)
-    : paced_(mode == RetransmitMode::paced),
-      replicas_(replicas.agents.count),
-      period_(period),
-      usual_bandwidth_(paced_ ? paced_bandwidth(period, deployment, replicas) : Bandwidth{0}) {
+    : paced_(mode == RetransmitMode::paced), replicas_(replicas.agents.count), period_(period) {
+  if (paced_) {
+    const PathEstimate path = deployment.estimate.between(deployment.group.agents, replicas.agents);
+    usual_bandwidth_ = path.bandwidth;
+    // Clients count the retries of all sessions themselves.
+    if (deployment.group.name == replicas.name) share_ = path.shared.each_sender;
+  }
   limit_rate({0});
+
   const ClientLoad load = client_load(deployment, replicas);
   sessions_ = load.sessions;
   sessions_max_ = std::max(load.sessions_max, load.sessions);
@@ -101,7 +91,7 @@ RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const D
 
 void RetransmitPacing::limit_rate(Bandwidth rate) {
   bandwidth_ = rate.bits_per_second > 0 ? std::min(rate, usual_bandwidth_) : usual_bandwidth_;
-  small_bytes_ = bytes_within(bandwidth_, period_ / 50) / replicas_;
+  small_bytes_ = bytes_within(narrower(bandwidth_, share_), period_ / 50) / replicas_;
   answer_bytes_ = bytes_within(bandwidth_, period_ / 2);
 }
 
@@ -138,7 +128,8 @@ void RetransmitPacing::broadcast_again(const View& view, AgentRange peers, const
 Duration RetransmitPacing::backoff(std::uint64_t attempts, std::uint64_t bytes) const {
   constexpr std::uint64_t kDoublingsMost = 30;
   const Duration doubled = backed_off(period_, attempts, kDoublingsMost);
-  return std::max(period_, std::min(doubled, repeated(transmission(bytes), 10)));
+  const Duration on_link = AgentsEstimate{.bandwidth = narrower(bandwidth_, share_)}.transmission(bytes);
+  return std::max(period_, std::min(doubled, repeated(on_link, 10)));
 }
 
 bool RetransmitPacing::relays(const View& view, std::uint64_t request_bytes) const {

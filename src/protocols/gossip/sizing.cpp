@@ -64,7 +64,7 @@ PathEstimate gossip_hop(const Deployment& deployment) {
   const GossipPeers peers(deployment);
   const AgentRange first = peers.groups().front(), last = peers.groups().back();
   const AgentRange all{first.first, index(last.first) + last.count - index(first.first)};
-  return direct_estimate(deployment.estimate).between(all, all);
+  return direct_estimate(deployment.estimate).between(all, all).all_at_once();
 }
 
 MessageEstimate gossip_envelope_estimate(const Deployment& deployment) {

@@ -154,7 +154,7 @@ void derive_gossipsub(GossipSubOptions& options, const Deployment& deployment, D
   fit_degrees(options, derivation);
   fit_cache(options, derivation);
 
-  const PathEstimate path = path_among_members(deployment);
+  const PathEstimate path = path_among_members(deployment).all_at_once();
   if (path.initial_window > 0) {  // the transport is TCP
     if (!options.outbound_queue) options.outbound_queue = kLibp2pOutboundQueue;
     if (!options.validation_queue && options.validation_delay > Duration::zero())

@@ -31,7 +31,7 @@ struct SwimDemands {
 
 SwimDemands swim_demands(const SwimOptions& options, const Deployment& deployment) {
   const AgentRange group = deployment.group.agents;
-  const PathEstimate path = deployment.estimate.between(group, group);
+  const PathEstimate path = deployment.estimate.between(group, group).all_at_once();
   const std::uint64_t list_bytes = group.count * options.entry_size.bytes;
   const MessageEstimate packet{.bytes = std::min(options.packet_size.bytes, list_bytes)};
   return {path.round_trip(packet, packet), path.senders.transmission(packet.bytes + path.header_bytes),

@@ -327,8 +327,10 @@ void ExactExecutor::begin_errand(Time at, Errand&& errand) {
   const auto* flow = std::get_if<StartFlow>(&errand.request);
   const bool local = flow && flow->from == flow->to;
   if (flow && simulation_.network.mobility) apply_distance(*simulation_.network.mobility, now_, errand);
+  const Duration looping =
+      local ? simulation_.network.loopbacks.between(asked, errand.to, flow->from).crossing(flow->bytes) : Duration();
   errands_[slot] = std::move(errand);
-  if (local) return finished(slot, at + simulation_.topology.routes.loopback, true, 0);  // never leaves the host
+  if (local) return finished(slot, at + looping, true, 0);  // never leaves the host
   queue_.push({.time = at, .agent = asked, .what = Occurrence::activity, .slot = slot, .number = number});
 }
 

@@ -13,6 +13,7 @@
 #include "core/units.hpp"
 #include "simulator/engine/agents/agent_clocks.hpp"
 #include "simulator/engine/exact.hpp"
+#include "simulator/engine/platform/declared_links.hpp"
 #include "simulator/engine/platform/ignored_declarations.hpp"
 #include "simulator/engine/platform/simgrid_engine.hpp"
 #include "simulator/engine/platform/world.hpp"
@@ -107,6 +108,7 @@ RunParts::RunParts(const Scenario& scenario, bool energy, const char* log) {
   warnings = build_platform(*engine, scenario.platform, KeptProfiles::without_states,
                             shared ? RegionLinks::shared : RegionLinks::own, HostSpeeds(scenario));
   hosts = sorted_hosts(*engine);
+  if (file && scenario.network.model == NetworkModel::message) apply_link_factors(*file, *engine, profiles);
 
   simulation = build_simulation(scenario, profiles, hosts);
   if (!has_perfect_clocks(scenario)) with_clock_faults.emplace(*simulation->plan.estimate);

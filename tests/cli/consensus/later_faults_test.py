@@ -125,13 +125,31 @@ class Explanations(ConsensusTest):
     def test_a_cause_test_names_the_options_that_a_permanent_limit_has_chosen(self) -> None:
         test = self.cause_test(NARROW | {"from": "0s"})
         self.assertIn("but with settings that were derived for the faults", test["summary"][0])
-        self.assertEqual(["agents.replica.tendermint.batch_bytes"], test["kept_options"])
+        self.assertEqual(["agents.replica"], test["kept_options"])
 
     def test_permanent_loss_under_tcp_has_a_note(self) -> None:
         for protocol, load in ("raft", {}), ("pbft", {}), ("simplex", {"rate": "20/s"}):
             with self.subTest(protocol):
                 content = scenario(protocol, {"link": "loss", "probability": "2%"}, duration="2s", **load)
                 self.assertTrue(notes(self.simulate(content | TCP), "batch_limited_by_fault"))
+
+    def test_timers_ignore_the_load_after_the_end(self) -> None:
+        def election_timeout(*groups: Document, **workload: Any) -> float:
+            content = scenario("raft", latency="1ms", payload="100B", **{"rate": "10/s", "duration": "70s", **workload})
+            content["agents"][0]["handling"] = "1ms"
+            content["agents"] += groups
+            self.simulate(content | {"stop_at": "3s"})
+            return float(self.recorded("election_timeout"))
+
+        usual = election_timeout()
+        peak = [{"for": "60s", "factor": 1}, {"for": "10s", "factor": 1000}]
+        late = {"rate": "5000/s", "start": "60s", "duration": "10s", "payload": "10MB"}
+        self.write("rows.csv", "time\n" + "".join(f"{row / 10}\n" for row in range(600)) + "60\n" * 20000)
+
+        self.assertEqual(usual, election_timeout(profile=peak))
+        self.assertEqual(usual, election_timeout({"group": "late", "stack": ["consensus_client"], "workload": late}))
+        self.assertEqual(usual, election_timeout({"group": "log", "stack": ["consensus_client"],
+                                                  "workload": {"replay": "rows.csv"}}))
 
     def test_the_note_on_a_timer_names_the_later_peak_that_has_raised_it(self) -> None:
         for stated in {}, {"election_timeout": "6s"}:

@@ -1,5 +1,6 @@
-"""Batches and retransmissions allow for a permanent fault that limits the links of every quorum, and for no other one."""
+"""Derived options allow for a permanent fault that limits the links of every quorum, and for no other one."""
 
+import re
 import unittest
 
 from consensus_protocols import PROTOCOLS
@@ -69,47 +70,44 @@ class Throughput(ConsensusTest):
                 self.assertEqual(200, result["consensus"]["requests_completed"])
 
 
-class Confinement(ConsensusTest):
-    def is_lowered(self, protocol, *faults, **more):
-        result = self.simulate(scenario(protocol, *faults, latency="20ms", duration="3s", **more))
-        return any(each["kind"] == "batch_limited_by_fault" for each in result["advisories"])
+class Derivation(ConsensusTest):
+    def derived(self, content):
+        """The groups of the run's scenario.yaml, with their derived options."""
+        self.simulate(content)
+        return re.search(r"^agents:\n(?:[ -].*\n)+", (self.out / "scenario.yaml").read_text(), re.MULTILINE)[0]
+
+    def counts(self, protocol, *faults):
+        limited, free = (scenario(protocol, *each, latency="20ms", rate="20/s", duration="1s") for each in (faults, ()))
+        return self.derived(limited) != self.derived(free)
+
+    def test_a_permanent_limit_gives_the_options_of_a_slower_platform(self):
+        for protocol in PROTOCOLS:
+            with self.subTest(protocol):
+                content = scenario(protocol, requests=5, every="20s", payload="200kB", duration="100s")
+                self.assertEqual(self.derived(content | {"platform": {"star": {"latency": "2ms", "bandwidth": "1Mbps"}}}),
+                                 self.derived(content | {"faults": [{"link": "bandwidth", "limit": "1Mbps"}]}))
 
     def test_a_limit_counts_if_no_quorum_avoids_it(self):
         one = NARROW | {"agents": "replica[3]"}
-        self.assertFalse(self.is_lowered("pbft", one))
-        self.assertTrue(self.is_lowered("pbft", one, NARROW | {"agents": "replica[2]"}))
-        self.assertFalse(self.is_lowered("pbft", one, {"behaviour": "crash", "agents": "replica[2]", "at": "0s"}))
+        self.assertFalse(self.counts("pbft", one))
+        self.assertTrue(self.counts("pbft", one, NARROW | {"agents": "replica[2]"}))
+        self.assertFalse(self.counts("pbft", one, {"behaviour": "crash", "agents": "replica[2]", "at": "0s"}))
 
     def test_a_limit_that_begins_or_ends_does_not_count(self):
-        for protocol in PROTOCOLS:
-            for period in {}, {"from": "1ms"}, {"until": "20s"}:
-                with self.subTest(protocol, period=period):
-                    self.assertEqual(not period, self.is_lowered(protocol, NARROW | period, rate="20/s"))
-
-    def test_there_is_no_note_for_a_stated_size_or_a_light_load(self):
-        self.assertTrue(self.is_lowered("pbft", NARROW))
-        self.assertFalse(self.is_lowered("pbft", NARROW, options={"batch_bytes": "100kB"}))
-        self.assertFalse(self.is_lowered("pbft", NARROW, sessions=2))
+        for period in {}, {"from": "1ms"}, {"until": "20s"}:
+            with self.subTest(period):
+                self.assertEqual(not period, self.counts("raft", NARROW | period))
 
 
-class RaisedRetry(ConsensusTest):
+class StatedRetry(ConsensusTest):
     def raft(self, *faults, payload="10kB", **client):
         content = scenario("raft", *faults, rate="10/s", payload=payload, start="1s")
         content["agents"][1]["consensus_client"] = client
         return self.simulate(content)
 
-    def notes(self, result):
-        return [each for each in result["advisories"] if each["kind"] == "retry_raised_by_fault"]
-
-    def test_the_run_reports_the_raised_value(self):
-        # Four copies take a little more than 80 ms. Three times that is rounded up to two digits.
-        self.assertEqual([250e6], [each["values"]["value_ns"] for each in self.notes(self.raft(NARROW))])
-        self.assertEqual([], self.notes(self.raft(NARROW, payload="100B")))
-
     def test_a_stated_value_stays(self):
         cut = {"link": "partition", "agents": "client", "from": "2s", "until": "2050ms"}
         short, long = (self.raft(NARROW | {"from": "15s"}, cut, retry=each, extend_retry=True) for each in ("150ms", "200ms"))
-        self.assertEqual([], self.notes(self.raft(NARROW, retry="150ms", extend_retry=True)))
         self.assertEqual(50e6, long["performance"]["latency_ns"]["max"] - short["performance"]["latency_ns"]["max"])
 
 

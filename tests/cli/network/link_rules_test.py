@@ -280,12 +280,10 @@ class PlatformFiles(LinkRules):
     def test_a_note_names_the_settings_that_a_run_ignores(self):
         self.write_zone(2, link("cable"), route(0, 1, "cable"), config="""<config>
             <prop id="network/bandwidth-factor" value="0.5"/><prop id="network/TCP-gamma" value="1000"/></config>""")
-        factor, window = "the setting `network/bandwidth-factor`", "the setting `network/TCP-gamma`"
-        for network, took_s, ignored in (("{}", 1, [factor, window]), (FLOWS, 2, [window]),
-                                         ("{ flow_above: 1kB }", 2, [f"for messages, {factor}", window])):
+        for network in "{}", FLOWS:
             result = self.simulate(sender(), RECEIVER, platform=FILE, network=network, strict="true")
-            self.assert_longest(took_s, result)
-            self.assertTrue(self.advisories(result, "ignored_by_run")[0]["text"].endswith(": " + "; ".join(ignored)))
+            self.assert_longest(2, result)
+            self.assertTrue(self.advisories(result, "ignored_by_run")[0]["text"].endswith(": the setting `network/TCP-gamma`"))
 
         result = self.simulate(sender(), RECEIVER, platform=FILE, network="{ model: flow, fluid: LV08 }")
         self.assertFalse(self.advisories(result, "ignored_by_run"))

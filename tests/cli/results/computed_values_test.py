@@ -31,7 +31,7 @@ class ComputedValues(CliTest):
                 self.assertIn("tolerates 1", fewer.stdout)
 
     def test_a_limited_batch_of_raft_comes_with_the_timeouts_that_reproduce_the_run(self):
-        file = self.scenario("raft", "faults: [{ link: bandwidth, limit: 1Mbps, agents: replica }]",
+        file = self.scenario("raft", "faults: [{ link: loss, probability: 2% }]\nnetwork: { transport: tcp }",
                              "rate: 10/s, duration: 2s, payload: 1kB")
         derived = self.run_json(file)
         note, = (each for each in derived["advisories"] if each["kind"] == "batch_limited_by_fault")

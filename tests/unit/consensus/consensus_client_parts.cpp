@@ -93,7 +93,7 @@ std::vector<RetryRow> retry_rows() {
 
 /// A guard whose session 0 has had its result from replica 0 at 150 ms, after a retry at 100 ms.
 RetryStormGuard guard_after_retry() {
-  RetryStormGuard guard(100ms, 4, 1s, {});
+  RetryStormGuard guard(100ms, 4, 1s);
   VoteSet replied;
   replied.add(0, 4);
   guard.on_retried(Time(150ms), 0, {7, Time(0ms), Time(100ms), replied}, 1, 1);
@@ -219,7 +219,7 @@ TEST_CASE("a Byzantine replica cannot choose the patience of a client, and fast 
 }
 
 TEST_CASE("two rounds of retried requests show a retry storm, and one does not") {
-  RetryStormGuard guard(100ms, 4, 1s, {});
+  RetryStormGuard guard(100ms, 4, 1s);
   for (std::uint32_t session = 0; session < 16; session++)
     guard.on_retried(Time(1s + session * 1ms), session, {1, Time(0s), Time(900ms), {}}, 16, 50);
   CHECK((guard.patience(1h) == 0ms));
@@ -227,19 +227,16 @@ TEST_CASE("two rounds of retried requests show a retry storm, and one does not")
   CHECK((guard.patience(1h) == 500ms));
 }
 
-TEST_CASE("a long stall shows a retry storm only before the first result or on limited links") {
-  const auto patience = [](Duration age, std::uint64_t sessions, bool has_had_result, Duration limited_copy) {
-    RetryStormGuard guard(100ms, 4, 1s, limited_copy);
+TEST_CASE("a long stall shows a retry storm only before the first result") {
+  const auto patience = [](Duration age, std::uint64_t sessions, bool has_had_result) {
+    RetryStormGuard guard(100ms, 4, 1s);
     guard.on_overdue(Time(age), age, sessions, has_had_result);
     return guard.patience(1h);
   };
-  CHECK((patience(2s, 10, false, {}) == 0s));
-  CHECK((patience(3s, 10, false, {}) == 1s));
-  CHECK((patience(3s, 1, false, {}) == 0s));
-  CHECK((patience(1h, 10, true, {}) == 0s));
-  CHECK((patience(4s, 10, true, 10ms) == 0s));
-  CHECK((patience(5s, 10, true, 10ms) == 800ms));
-  CHECK((patience(1h, 1000, true, 10ms) == 6400ms));
+  CHECK((patience(2s, 10, false) == 0s));
+  CHECK((patience(3s, 10, false) == 1s));
+  CHECK((patience(3s, 1, false) == 0s));
+  CHECK((patience(1h, 10, true) == 0s));
 }
 
 TEST_CASE("a client opens its sessions up to the limit, and reuses idle ones") {

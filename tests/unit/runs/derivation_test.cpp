@@ -173,7 +173,7 @@ crypto: { sign: 20us, verify: 50us }
 agents:
   - { group: near, count: 2, stack: [test_waiter], hosts: ["a*"], handling: 2us }
   - { group: far, count: 3, stack: [test_actor], hosts: ["b*"], workload: { requests: 7, every: 5ms, payload: 1kB } }
-faults: [{ link: slow, by: 1s }, { link: bandwidth, limit: 1Mbps }]
+faults: [{ link: slow, by: 1s }, { link: bandwidth, limit: 1Mbps, from: 1ms }]
 )");
   const PreparedRun run(scenario);
   const NetworkEstimate& estimate = run.estimate();

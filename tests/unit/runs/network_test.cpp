@@ -176,17 +176,17 @@ TEST_CASE("agents of one host are the loopback apart and need no link") {
       "platform: { star: { hosts: 2, latency: 500us, bandwidth: 8Mbps } }\nnetwork: { header: 0B, loopback: 30us }\n"
       "agents: [ { group: actor, count: 4, stack: [test_actor] } ]\n",
       broadcasting({1000}));
-  CHECK(arrivals(run, 2) == std::vector<Duration>{30us});
+  CHECK(arrivals(run, 2) == std::vector<Duration>{30us + 100ns});  // at 10 GB/s
   CHECK(arrivals(run, 1) == std::vector<Duration>{1ms + 1000us});
   CHECK(arrivals(run, 3) == std::vector<Duration>{1ms + 2000us});
 }
 
 TEST_CASE("agents that are all on one host need no routes") {
   const Recording run = play(
-      "platform: { star: { hosts: 1 } }\nnetwork: { loopback: 30us }\n"
+      "platform: { star: { hosts: 1 } }\nnetwork: { header: 0B, loopback: 30us }\n"
       "agents: [ { group: actor, count: 2, stack: [test_actor] } ]\n",
       broadcasting({1000}));
-  CHECK(arrivals(run, 1) == std::vector<Duration>{30us});
+  CHECK(arrivals(run, 1) == std::vector<Duration>{30us + 100ns});
 }
 
 // On idle networks `message` and `flow` with CM02 must agree. SimGrid runs once per process: each size is a case of its

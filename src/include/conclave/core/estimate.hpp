@@ -29,7 +29,7 @@ struct OfferSchedule;
 /// Costs and workload of a set of agents. Each cost is that of the slowest agent in the set.
 struct AgentsEstimate {
   std::uint32_t count = 0;
-  Bandwidth bandwidth{0};  ///< the bandwidth of an agent's access link; 0 means unlimited
+  Bandwidth bandwidth{0};  ///< the bandwidth of an agent's access link, under permanent limits; 0 means unlimited
   ComputeSpeed speed{0};   ///< the speed of one core of an agent's host; 0 means unknown
   Duration handling{};     ///< the time for handling one input
   Duration sign{};
@@ -53,8 +53,8 @@ struct MessageEstimate {
   std::uint64_t signatures = 0;
 };
 
-/// The network between two sets of agents. Times are for idle links and the worst pair, from the start of the sender's
-/// step to the end of the receiver's step. They saturate at kLongestDuration.
+/// The network between two sets of agents. Times are for the worst pair and for links that carry only this
+/// exchange, from the start of the sender's step to the end of the receiver's step. They saturate at kLongestDuration.
 struct PathEstimate {
   AgentsEstimate senders;
   AgentsEstimate receivers;
@@ -76,12 +76,22 @@ struct PathEstimate {
     double lasting = 0;  ///< the share that is lost during the whole run
     double peak = 0;     ///< equals `lasting`
   } segment_loss{};
-  /// The share of `bandwidth` that remains if permanent faults limit the agents' access links. Limits that a quorum can
-  /// avoid do not count. No time below includes it.
+  /// The share of `bandwidth` that permanent faults leave. It is 1, because `bandwidth` includes their limits.
   struct BandwidthShare {
-    double lasting = 1;  ///< the share that remains during the whole run
-    double lowest = 1;   ///< equals `lasting`
+    double lasting = 1;
+    double lowest = 1;
   } bandwidth_share{};
+
+  /// The rates that cards and core links allow where several agents share them. Each is that of one agent whose
+  /// messages are spread evenly over the other side. 0 means unlimited.
+  struct SharedRates {
+    Bandwidth broadcast{0};      ///< the rate of a sender while no other one sends
+    Bandwidth fan_in{0};         ///< the rate of a receiver while no other one receives
+    Bandwidth each_sender{0};    ///< the rate of a sender while all send
+    Bandwidth each_receiver{0};  ///< the rate of a receiver while all receive
+  };
+  SharedRates shared{};
+  SharedRates shared_back{};  ///< from the receivers to the senders
 
   /// The time of one message from one sender to one receiver.
   Duration message(MessageEstimate sent = {}) const;
@@ -97,6 +107,14 @@ struct PathEstimate {
   Duration repair() const;
   /// Returns this path with senders and receivers exchanged.
   PathEstimate reversed() const;
+  /// Returns this path for exchanges that all agents perform at the same time, as in gossip. Each agent then has only
+  /// its share of the links. If no agents share a link, all times stay the same.
+  PathEstimate all_at_once() const;
+
+  /// The time for which the busiest link is occupied while one sender sends this many bytes to the receivers.
+  Duration sending(std::uint64_t bytes) const;
+  /// The time for which the busiest link is occupied while one receiver gets this many bytes from the senders.
+  Duration receiving(std::uint64_t bytes) const;
 };
 
 /// This class itself describes an ideal network, in which nothing takes time. The engine supplies the real estimate.
@@ -137,6 +155,9 @@ class NetworkEstimate {
   /// roster. It saves each of many shards a search of all groups.
   virtual std::vector<const Group*> groups_naming(const Roster& roster, const Group& group) const;
 };
+
+/// The lower of two bandwidths, for which 0 means unlimited.
+Bandwidth narrower(Bandwidth a, Bandwidth b);
 
 /// `duration` times `count`, saturating at kLongestDuration.
 Duration repeated(Duration duration, std::uint64_t count);

@@ -148,7 +148,7 @@ void CbbaOptions::derive(CbbaOptions& options, const Deployment& deployment, Der
   const AgentRange group = deployment.group.agents;
   const std::uint32_t neighbours = estimated_graph(options.neighbours, deployment).degree;
   const MessageEstimate size = table_size(options, deployment);
-  const PathEstimate path = deployment.estimate.between(group, group);
+  const PathEstimate path = deployment.estimate.between(group, group).all_at_once();
   const Duration busy = std::max(path.broadcast(size, neighbours), path.fan_in(size, neighbours)) - path.worst;
   const Duration needed = std::max(busy, path.worst / kSilentRoundsMost);
   if (neighbours > 0)
@@ -175,7 +175,7 @@ bool CbbaOptions::continuous(const Deployment& deployment) const {
 Duration CbbaOptions::board_delay(const Deployment& deployment) const {
   const AgentRange group = deployment.group.agents;
   const std::uint32_t degree = std::max(1U, estimated_graph(neighbours, deployment).degree);
-  return deployment.estimate.between(group, group).broadcast(table_size(*this, deployment), degree);
+  return deployment.estimate.between(group, group).all_at_once().broadcast(table_size(*this, deployment), degree);
 }
 
 }  // namespace conclave

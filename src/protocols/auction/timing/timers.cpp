@@ -53,6 +53,7 @@ PathEstimate path_to_bidders(const AuctioneerOptions& options, const Deployment&
   const std::vector<AgentRange> groups = options.asked(deployment.roster);
   const std::uint32_t spanned = index(groups.back().first) + groups.back().count - index(groups.front().first);
   PathEstimate path = deployment.estimate.between(deployment.group.agents, {groups.front().first, spanned});
+  if (path.senders.count > 1) path = path.all_at_once();  // Auctioneers do not wait for each other.
   path.receivers.count = 0;
   for (const AgentRange group : groups) path.receivers.count += group.count;
   return path;
@@ -72,20 +73,22 @@ Duration queueing_time(const PathEstimate& path, MessageEstimate call, MessageEs
 /// Returns the longest queue at an auctioneer whose workload is an open loop. It is the largest amount by which the
 /// work of the auctions in a window exceeds that window. Longer windows than those tried matter only in an overload,
 /// which no timer suits.
-Duration offered_queue(const NetworkEstimate& estimate, AgentRange auctioneers, std::uint64_t bidders) {
+Duration offered_queue(const NetworkEstimate& estimate, AgentRange auctioneers, const PathEstimate& path) {
   constexpr std::uint64_t kOtherInputs = 6;  // the request, timers, the answer and the result
   constexpr std::uint64_t kWindowAuctionsMax = 1024;
   const OfferedLoad* load = offered_load(estimate, auctioneers);
   if (!load || !load->open_loop()) return {};
 
   const AgentsEstimate own = estimate.of(auctioneers);
-  const Duration cost = std::max(repeated(own.handling + own.verify, bidders + kOtherInputs),
-                                 own.transmission(bidders * kTypicalCall.bytes));
+  const std::uint64_t bidders = path.receivers.count, bytes = bidders * kTypicalCall.bytes;
+  const Duration cost = std::max({repeated(own.handling + own.verify, bidders + kOtherInputs), own.transmission(bytes),
+                                  AgentsEstimate{.bandwidth = path.shared.broadcast}.transmission(bytes)});
 
   Duration longest{};
   for (std::uint64_t auctions = 1; auctions <= kWindowAuctionsMax; auctions *= 2) {
     const Duration window = repeated(cost, auctions);
-    longest = std::max(longest, repeated(cost, load->most_for_one_agent(window)) - window);
+    longest =
+        std::max(longest, repeated(cost, load->most_for_one_agent(std::min(window, load->time_until_end()))) - window);
   }
   return longest;
 }
@@ -240,7 +243,7 @@ void report_thinking(const AuctioneerOptions& options, const Deployment& deploym
 void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Derivation& derivation) {
   const AuctioneerOptions plain = options;
   const PathEstimate path = path_to_bidders(options, deployment);
-  const Duration queue = offered_queue(deployment.estimate, deployment.group.agents, path.receivers.count);
+  const Duration queue = offered_queue(deployment.estimate, deployment.group.agents, path);
   derive_bidding(options, path, queue, longest_thinking(options, deployment.estimate), derivation);
   derive_contracts(options, deployment, path, queue, derivation);
   derive_transfers(options, deployment, path, derivation);
@@ -267,7 +270,7 @@ SaleTimes sale_times(const AuctioneerOptions& options, const Deployment& deploym
   if (!any_task_has_due(options)) return {};
   const PathEstimate path = path_to_bidders(options, deployment);
 
-  const Duration queue = offered_queue(deployment.estimate, deployment.group.agents, path.receivers.count);
+  const Duration queue = offered_queue(deployment.estimate, deployment.group.agents, path);
   const Duration queueing = queueing_time(path, call_size(options), bid_size(options.lot)) + queue;
   const Duration start = path.message(kContractMessage) + contract_commit_delay(deployment);
   const Duration bidding = first_bids_time(options, path) + queue;
@@ -289,7 +292,7 @@ void derive_timers(BidderOptions& options, const Deployment& deployment, Derivat
   Duration queue{};  // not for `margin`, which counts against a task's `within`; the auctioneer's `grace` covers it
   for (const Group& group : deployment.roster.groups())
     if (version_options(deployment.estimate, group.name, "auctioneer"))
-      queue = std::max(queue, offered_queue(deployment.estimate, group.agents, path.receivers.count));
+      queue = std::max(queue, offered_queue(deployment.estimate, group.agents, path));
 
   const Duration delays = queueing_time(path, kTypicalCall, bid_size(1)) + contract_commit_delay(deployment);
   const Duration start = path.message(kContractMessage);

@@ -26,12 +26,11 @@ bool RetrySettings::probes() const {
 
 RetryPolicy::RetryPolicy(const RetrySettings& settings)
     : settings_(settings),
-      permanent_copy_(settings.limited_copy),
       backoff_(settings.retry, settings.round_cost()),
-      storm_(settings.retry, settings.replicas, settings.leader_timeout, settings.limited_copy) {}
+      storm_(settings.retry, settings.replicas, settings.leader_timeout) {}
 
 void RetryPolicy::set_hinted_rate(Bandwidth rate, std::uint64_t request_bytes) {
-  const Duration copy = std::max(permanent_copy_, AgentsEstimate{.bandwidth = rate}.transmission(request_bytes));
+  const Duration copy = AgentsEstimate{.bandwidth = rate}.transmission(request_bytes);
   if (settings_.paced && std::exchange(settings_.limited_copy, copy) != copy)
     backoff_.set_round_cost(settings_.round_cost());
 }
@@ -79,7 +78,7 @@ std::optional<Time> RetryPolicy::queued_until(Time now, const RequestAttempt& at
 /// Each request can cross the leader's link once per replica, and the retries of all clients may take half of that
 /// link. The client asks again whenever the age has doubled, because the hint can end meanwhile.
 Duration RetryPolicy::hinted_patience(Duration age, std::size_t open) const {
-  if (settings_.limited_copy == permanent_copy_) return {};
+  if (settings_.limited_copy == Duration::zero()) return {};
   const auto active = std::min(static_cast<std::uint64_t>(std::ceil(settings_.arrivals_per_s)), settings_.clients);
   const std::uint64_t retrying = std::max({settings_.sessions, active, extends(open) ? std::uint64_t{2} : open});
   return std::min({repeated(settings_.limited_copy, 2 * retrying * settings_.replicas),

@@ -56,7 +56,7 @@ struct RetrySettings {
 
   /// The time that the busiest replica spends on unlimited links if every client retries one request.
   Duration usual_round_cost{};
-  /// The time that a request occupies a replica's limited link, or zero if the links have no limit.
+  /// The time that a request occupies a replica's limited link, or zero if no replica has reported a limit.
   Duration limited_copy{};
 
   /// The time that one request or retry occupies the leader's limited link. It is zero unless an open loop polls for
@@ -83,8 +83,8 @@ class RetryPolicy {
  public:
   explicit RetryPolicy(const RetrySettings& settings);
 
-  /// Congested replicas have reported this rate, or zero if they have not. It replaces the permanent limit of their
-  /// links in the costs of a request with so many bytes.
+  /// Congested replicas have reported this rate, or zero if they have not. It enters the costs of a request with so
+  /// many bytes.
   void set_hinted_rate(Bandwidth rate, std::uint64_t request_bytes);
   RetryDecision on_timeout(Time now, const RequestAttempt& attempt, CopyPosition position, std::size_t open);
   /// Returns the wait after a retry that the attempt already counts. `link_time` is the time for round_bytes().
@@ -131,8 +131,6 @@ class RetryPolicy {
   void update_first_tries(Time now, const RequestAttempt& completed, std::size_t open);
 
   RetrySettings settings_;
-  /// The value of `limited_copy` without a hint.
-  Duration permanent_copy_;
   RetryBackoff backoff_;
   RetryStormGuard storm_;
   /// The time of the last result.

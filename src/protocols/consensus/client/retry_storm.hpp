@@ -41,12 +41,9 @@ class RetryStormGuard {
   };
 
   /// `leader_timeout` is the time after which the replicas replace a silent leader, or zero if it is unknown.
-  /// `limited_copy` is the time that a request occupies a replica's link under a permanent limit, or else zero.
-  RetryStormGuard(Duration retry, std::uint32_t replicas, Duration leader_timeout, Duration limited_copy)
+  RetryStormGuard(Duration retry, std::uint32_t replicas, Duration leader_timeout)
       : retry_(retry),
         longest_start_(std::max(repeated(retry, kRetriesPerStart), repeated(leader_timeout, kTimeoutsPerStart))),
-        longest_failover_(retry + repeated(leader_timeout, kTimeoutsPerFailover)),
-        limited_copy_(limited_copy),
         replicas_(replicas) {}
 
   /// The age until which a copy that now has this `age` is taken to be queued. It is zero unless there has been a storm
@@ -60,7 +57,6 @@ class RetryStormGuard {
     const std::uint64_t copies = sessions * replicas_;
     if (!has_had_result && age > longest_start_)
       raise_patience(now, std::min(repeated(retry_, copies), kLongestWaitWithoutResult));
-    if (age > longest_failover_) raise_patience(now, std::min(age, repeated(limited_copy_, 2 * copies)));
   }
 
   /// A replica has answered a request that its session no longer awaits. A second answer is the answer to a retry.
@@ -118,8 +114,6 @@ class RetryStormGuard {
   /// The first result may need several retries, or two changes of the leader.
   static constexpr std::uint64_t kRetriesPerStart = 16;
   static constexpr std::uint64_t kTimeoutsPerStart = 2;
-  /// A failover may need two elections, and a random timeout can be twice as long as the shortest one.
-  static constexpr std::uint64_t kTimeoutsPerFailover = 4;
   /// An outage from the start looks like a storm, so this wait can delay the recovery from it.
   static constexpr Duration kLongestWaitWithoutResult = std::chrono::seconds(1);
 
@@ -168,9 +162,6 @@ class RetryStormGuard {
   Duration retry_;
   /// The longest wait for the first result that is no sign of a storm.
   Duration longest_start_;
-  /// The longest wait for any result that is no sign of a storm on limited links.
-  Duration longest_failover_;
-  Duration limited_copy_;
   std::uint32_t replicas_;
   /// The wait before a retry during a storm. It is zero, or else above `retry_`.
   Duration patience_{};

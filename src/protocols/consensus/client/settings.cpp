@@ -85,17 +85,9 @@ Duration retry_round_cost(const Deployment& deployment, const Group& replicas) {
   const std::uint64_t bytes = deployment.estimate.of(deployment.group.agents).payload_bytes + kRequestOverheadBytes;
   const Duration processing =
       replica.handling + replica.verify + repeated(duplicate_cost(deployment, replicas), copies - 1);
-  return repeated(std::max(processing, replica.transmission(copies * bytes)),
+  const PathEstimate path = direct_estimate(deployment.estimate).between(deployment.group.agents, replicas.agents);
+  return repeated(std::max({processing, replica.transmission(copies * bytes), path.all_at_once().receiving(bytes)}),
                   std::max<std::uint64_t>(client_count(deployment, replicas), 1));
-}
-
-/// The time that a request occupies a replica's link if a permanent fault limits it, and otherwise zero.
-Duration limited_request_time(const Deployment& deployment, AgentRange replicas) {
-  const PathEstimate peers = deployment.estimate.between(replicas, replicas);
-  if (peers.bandwidth_share.lasting >= 1) return Duration::zero();
-  const std::uint64_t bytes = deployment.estimate.of(deployment.group.agents).payload_bytes + kRequestOverheadBytes;
-  const Duration unlimited = AgentsEstimate{.bandwidth = peers.bandwidth}.transmission(bytes);
-  return std::chrono::duration_cast<Duration>(unlimited / peers.bandwidth_share.lasting);
 }
 
 /// The longest `retry` that does not dominate a failover.
@@ -138,8 +130,7 @@ RetrySettings retry_settings(const ClientOptions& options, const Deployment& dep
           .open_loop = load.open_loop,
           .utilisation = load.utilisation,
           .arrivals_per_s = load.arrivals_per_s,
-          .usual_round_cost = retry_round_cost(deployment, replicas),
-          .limited_copy = limited_request_time(deployment, replicas.agents)};
+          .usual_round_cost = retry_round_cost(deployment, replicas)};
 }
 
 RequestRouting routing_to(const Group& replicas, const RetrySettings& retries, const Deployment& deployment) {
@@ -150,27 +141,6 @@ RequestRouting routing_to(const Group& replicas, const RetrySettings& retries, c
   return RequestRouting({replicas.agents, retries.ask, first_leader_rank(deployment.estimate, replicas), replicas.plan,
                          retries.only_leader_replies},
                         std::move(choice), std::move(queues));
-}
-
-/// Raises a derived `retry` that a request or its queue could outlast on a limited link, and reports the change.
-/// A long value delays a failover, so the queue of an overload raises it only to the plain default.
-void allow_for_limited_links(ClientOptions& options, const Deployment& deployment, Derivation& derivation) {
-  const Group& replicas = *deployment.roster.find(options.replicas);
-  const RetrySettings retries = retry_settings(options, deployment, replicas);
-  const Duration cost = retries.limited_poll_cost();
-  if (cost == Duration::zero()) return;
-
-  const Duration backlog = longest_limited_backlog(deployment, replicas);
-  const Duration queued = std::min(retry_for_backlog(backlog, retries.round_cost()), ClientOptions().retry);
-  const Duration usual = options.retry;
-  derivation.at_least("retry", options.retry, std::max(repeated(cost, RetrySettings::kLatenciesPerRetry), queued));
-
-  if (options.retry == usual) return;
-  derivation.note("retry_raised_by_fault", "retry",
-                  fmt::format("is {} instead of {}, so that retries do not congest links that are limited "
-                              "during the whole run; that value can delay a failover",
-                              rounded(options.retry), rounded(usual)),
-                  {{"value_ns", options.retry}, {"usual_ns", usual}});
 }
 
 /// Warns about options of other groups that weaken this client's results or delay its requests.
@@ -260,7 +230,6 @@ void derive_client_options(ClientOptions& options, const Deployment& deployment,
   derivation.at_least("retry", options.retry, retransmission_period(loaded));
 
   if (!options.extend_retry) options.extend_retry = load.open_loop && !derivation.given("retry");
-  allow_for_limited_links(options, deployment, derivation);
 
   if (const Duration every = deployment.estimate.of(deployment.group.agents).every;
       options.closed_loop == true && derivation.given("outstanding") && repeated(every, open) > 2 * latency)

@@ -61,7 +61,7 @@ Params<Raft::Options> raft_limit_params() {
 void derive_append_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration slack,
                          const ClientLoad& load, Derivation& derivation) {
   // A new leader sends the whole backlog, and its heartbeats wait behind that in the same connection.
-  derive_carried_batch_bytes(batch_bytes, peers, slack / 4, peers.bandwidth_share.lasting,
+  derive_carried_batch_bytes(batch_bytes, peers, slack / 4, /*share=*/1,
                              bytes_despite_loss(peers, peers.segment_loss.lasting, slack / 2), load, derivation);
 }
 
@@ -81,8 +81,8 @@ void derive_raft_limits(Raft::Options& options, const Deployment& deployment, co
 
   if (options.appends_in_flight) return;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
-  const Duration each = std::max(
-      {peers.senders.handling, peers.senders.transmission(kEmptyAppendBytes + peers.header_bytes), Duration(1)});
+  const Duration each =
+      std::max({peers.senders.handling, peers.sending(kEmptyAppendBytes + peers.header_bytes), Duration(1)});
   const Duration round_trip = repeated(peers.typical + peers.hold, 2) + peers.receivers.sync;
   const std::uint32_t followers = std::max(peers.senders.count, 2U) - 1;
   const auto affordable = static_cast<std::uint64_t>(round_trip / 4 / repeated(each, followers));

@@ -16,7 +16,7 @@ Duration time_in_spare_capacity(const PathEstimate& path) {
   constexpr std::uint64_t kMessageHeaderBytes = 64;
   constexpr std::int64_t kPercentMax = 600;  // The limit on the ratio of used to unused capacity.
 
-  const AgentsEstimate& members = path.senders;
+  const AgentsEstimate members = path.all_at_once().senders;
   const std::uint64_t others = members.count - 1;
   const Duration used = members.transmission(others * (members.payload_bytes + kMessageHeaderBytes));
   if (used >= members.every) return Duration::zero();

@@ -66,8 +66,10 @@ void SimulatedNetwork::begin_transfer(std::uint32_t from, std::uint32_t to, std:
   watch(source.uploads);
   watch(target.downloads);
 
-  const Duration least = limit.bits_per_second > 0 ? transfer_time(bytes, limit) : Duration();
-  at(now_ + least, [this, transfer] { end_part(transfer); });
+  if (limit.bits_per_second == 0) return at(now_, [this, transfer] { end_part(transfer); });
+  SharedLink& core = cores_[{members_[from].machine.site, members_[to].machine.site}];
+  core.add(transfer, now_ - Time(), transfer_time(bytes, limit));
+  watch(core);
 }
 
 /// A further transfer postpones the link's next end, and the action for the earlier time then does nothing.

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <utility>
 #include <vector>
 
 #include "core/time.hpp"
@@ -12,8 +13,9 @@
 
 namespace conclave {
 
-/// Messages queue at both links, and do not wait for transfers. A transfer gets an equal share of its sender's link and
-/// of its receiver's, and ends when it has passed both. Each input then queues at the receiver's processor.
+/// Messages queue at both links, and do not wait for transfers. A transfer gets an equal share of its sender's link, of
+/// its receiver's and of a slower link between them, and ends when it has passed all. Each input then queues at the
+/// receiver's processor.
 class SimulatedNetwork {
  public:
   using Action = std::function<void()>;
@@ -67,6 +69,8 @@ class SimulatedNetwork {
   std::vector<Host> hosts_;
   /// The index in `hosts_` of each machine that members share.
   std::map<std::uint32_t, std::uint32_t> shared_hosts_;
+  /// The slower link from one site to another. All uplinks of a site's racks count as one link.
+  std::map<std::pair<std::uint32_t, std::uint32_t>, SharedLink> cores_;
   std::map<std::uint32_t, Transfer> transfers_;
   std::uint32_t last_transfer_ = 0;
   std::multimap<Time, Action> actions_;

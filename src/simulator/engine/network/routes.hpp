@@ -137,7 +137,7 @@ struct RouteTable {
   std::vector<std::vector<std::uint32_t>> trunks_between{};            ///< as core; empty if there are no trunks
   std::map<std::uint64_t, std::vector<std::uint32_t>> trunks_found{};  ///< as looked_up
   std::map<std::uint32_t, std::set<std::uint32_t>> trunks_at{};        ///< by host, those that it is at the end of
-  Duration loopback{};                                                 ///< between agents of one host
+  Duration loopback{};                                                 ///< the least between agents of one host
   Duration smallest_latency{};  ///< of any two hosts, loopback included: the lookahead
   Duration remote_lookahead{};  ///< The lookahead between agents on different hosts.
 

@@ -116,7 +116,7 @@ class WireOf {
     const Destination& destination = simulation_.topology.destinations[index(to)];
     passing_ = {departure_.id.departed, departure_.id.departed, {}};
     Copy copy = destination.host == from_.host
-                    ? Copy{departure_.id.departed + simulation_.topology.routes.loopback, std::nullopt, {}}
+                    ? Copy{loop_back(to), std::nullopt, {}}
                     : cross(to, destination);  // agents of one host need no link
     const Time undelayed = copy.tail;
     copy.tail += propagation;
@@ -172,6 +172,11 @@ class WireOf {
   }
 
  private:
+  Time loop_back(AgentId to) const {
+    return simulation_.network.loopbacks.arrival(
+        {from_.id, to, departure_.id.number, departure_.bytes, departure_.id.departed}, from_.host);
+  }
+
   /// Records the latest copy if a later one could overtake it.
   void record_if_slow(AgentId to, Time tail) const {
     const Time until = passing_.leaves + passing_.arriving + passing_.added_latency;

@@ -32,13 +32,14 @@ bool has_unshared_host_link(const std::string& cluster, const std::vector<simgri
 
 /// Describes a setting of `<config>` that the run ignores, also if only its messages do. Otherwise the text is empty.
 std::string ignored_setting(const std::string& setting, const DeclarationsInUse& declared) {
-  if (!setting.starts_with("network/")) return {};
+  const bool always_holds = setting == "network/bandwidth-factor" || setting == "network/latency-factor" ||
+                            setting.starts_with("network/loopback");
+  if (!setting.starts_with("network/") || always_holds) return {};
 
-  // Only LV08 has a TCP window and cross-traffic, and agents on one host use `network.loopback`.
+  // Only LV08 has a TCP window and cross-traffic.
   const bool needs_lv08 = setting == "network/TCP-gamma" || setting == "network/crosstraffic";
   const bool is_overridden = (needs_lv08 && declared.fluid != FluidModel::LV08) ||
-                             (setting == "network/weight-S" && declared.fluid == FluidModel::equal) ||
-                             setting.starts_with("network/loopback");
+                             (setting == "network/weight-S" && declared.fluid == FluidModel::equal);
   if (is_overridden || !declared.has_flows) return fmt::format("the setting `{}`", setting);
   return declared.has_messages ? fmt::format("for messages, the setting `{}`", setting) : std::string();
 }

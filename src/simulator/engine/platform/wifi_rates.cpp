@@ -55,4 +55,12 @@ double nominal_bandwidth(const simgrid::s4u::Link& link) {
   return is_wifi(link) ? link.extension(wifi_rate_extension())->bytes_per_second : link.get_bandwidth();
 }
 
+void scale_bandwidth(simgrid::s4u::Link& link, double factor) {
+  if (is_wifi(link)) {
+    link.extension(wifi_rate_extension())->bytes_per_second *= factor;
+  } else {
+    link.set_bandwidth(link.get_bandwidth() * factor);
+  }
+}
+
 }  // namespace conclave

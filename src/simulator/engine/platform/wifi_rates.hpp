@@ -23,4 +23,7 @@ std::vector<std::string> attach_stations(const simgrid::s4u::Engine& engine,
 /// The present bandwidth of any link in bytes per second. Requires attach_stations().
 double nominal_bandwidth(const simgrid::s4u::Link& link);
 
+/// Multiplies the nominal bandwidth of a link.
+void scale_bandwidth(simgrid::s4u::Link& link, double factor);
+
 }  // namespace conclave

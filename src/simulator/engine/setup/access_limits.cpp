@@ -4,11 +4,16 @@
 #include <memory>
 #include <set>
 
+#include "core/component.hpp"
 #include "core/groups/group_stake.hpp"
 #include "core/link_rule.hpp"
 #include "core/stake.hpp"
 
 namespace conclave {
+
+bool has_replicas(const Group& group) {
+  return !traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout.empty();
+}
 
 AccessLimits::AccessLimits(const DeploymentDescription& deployment, const std::vector<std::string>& host_names,
                            const std::vector<std::uint32_t>& placed) {
@@ -21,7 +26,15 @@ AccessLimits::AccessLimits(const DeploymentDescription& deployment, const std::v
   }
 }
 
+std::optional<Bandwidth> AccessLimits::on(AgentId id) const {
+  std::optional<Bandwidth> lowest;
+  for (const Limit& limit : limits_)
+    if (limit.scope.names(id)) lowest = std::min(lowest.value_or(limit.bandwidth), limit.bandwidth);
+  return lowest;
+}
+
 std::optional<Bandwidth> AccessLimits::unavoidable(const Group& group) const {
+  if (limits_.empty()) return std::nullopt;
   std::vector<const Limit*> slowest_first;
   for (const Limit& limit : limits_) slowest_first.push_back(&limit);
   std::ranges::stable_sort(slowest_first, {}, &Limit::bandwidth);
@@ -34,7 +47,7 @@ std::optional<Bandwidth> AccessLimits::unavoidable(const Group& group) const {
     for (const AgentId id : group.agents) {
       if (!limit->scope.names(id) || !left_out.insert(id).second) continue;
       weight += stake.weight(group.agents.rank(id));
-      if (weight > dispensable) return limit->bandwidth;
+      if (weight > dispensable || !has_replicas(group)) return limit->bandwidth;
     }
   }
   return std::nullopt;

@@ -13,15 +13,18 @@
 
 namespace conclave {
 
+/// True if the group orders requests, which it can do with any quorum of its members.
+bool has_replicas(const Group& group);
+
 class AccessLimits {
  public:
   /// `placed` gives each agent's host.
   AccessLimits(const DeploymentDescription& deployment, const std::vector<std::string>& host_names,
                const std::vector<std::uint32_t>& placed);
 
-  bool empty() const { return limits_.empty(); }
-
-  /// The limit on the slowest member of the group's fastest quorum, or nothing if that quorum has no limit.
+  /// The lowest limit on this agent.
+  std::optional<Bandwidth> on(AgentId id) const;
+  /// The limit on the slowest member that the group needs. Replicas need only their fastest quorum.
   std::optional<Bandwidth> unavoidable(const Group& group) const;
 
  private:

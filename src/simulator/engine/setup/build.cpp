@@ -16,6 +16,8 @@
 #include "core/verifying_absorber.hpp"
 #include "simulator/engine/agents/agent_behaviours.hpp"
 #include "simulator/engine/agents/agent_clocks.hpp"
+#include "simulator/engine/platform/crossed_links.hpp"
+#include "simulator/engine/platform/declared_links.hpp"
 #include "simulator/engine/platform/group_links.hpp"
 #include "simulator/engine/platform/placement.hpp"
 #include "simulator/engine/platform/platform.hpp"
@@ -234,8 +236,8 @@ std::vector<std::uint32_t> sites_of(const RouteTable& routes) {
 class HostFacts {
  public:
   HostFacts(const Scenario& scenario, const Profiles& profiles, const std::vector<sg::Host*>& hosts,
-            const std::vector<std::uint32_t>& placed, const RouteTable& routes)
-      : profiles_(profiles), hosts_(hosts), routes_(routes), sharing_(hosts.size()) {
+            const std::vector<std::string>& names, const std::vector<std::uint32_t>& placed, const RouteTable& routes)
+      : profiles_(profiles), hosts_(hosts), routes_(routes), limits_(DeploymentDescription(scenario), names, placed), sharing_(hosts.size()) {
     for (const GroupSection& section : scenario.groups)
       if (asks_of_host(section) == "machine" && sites_.empty()) sites_ = sites_of(routes);
     for (const GroupSection& section : scenario.groups)
@@ -244,10 +246,10 @@ class HostFacts {
   }
 
   /// As options of a protocol.
-  Value answer(std::string_view asked, std::uint32_t host) const {
+  Value answer(std::string_view asked, AgentId id, std::uint32_t host) const {
     Value options = Value::map();
     if (asked == "speed") tell_share(host, options);
-    if (asked == "machine") options.set("machine", machine(host));
+    if (asked == "machine") options.set("machine", machine(id, host));
     return options;
   }
 
@@ -267,7 +269,7 @@ class HostFacts {
     options.set("cores", Value::scalar(std::to_string(std::max(1u, cores / sharing))));
   }
 
-  Value machine(std::uint32_t host) const {
+  Value machine(AgentId id, std::uint32_t host) const {
     Value machine = Value::map();
     machine.set("number", Value::scalar(std::to_string(sharing_[host] > 1 ? host + 1 : 0)));
     machine.set("cores", Value::scalar(std::to_string(hosts_[host]->get_core_count())));
@@ -275,6 +277,8 @@ class HostFacts {
     const std::uint32_t zone = routes_.zone[host];
     SerialisationRate link = slower(routes_.fastest_up(host), routes_.fastest_down(host));
     if (link == SerialisationRate::instant() && zone < routes_.slowest_core.size()) link = routes_.slowest_core[zone];
+    if (const std::optional<Bandwidth> limit = limits_.on(id))
+      link = slower(link, SerialisationRate(static_cast<double>(limit->bits_per_second)));
     if (const Duration gigabyte = link.of(1'000'000'000); gigabyte.count() > 0) {
       const auto megabits = static_cast<std::uint64_t>(8000 / seconds(gigabyte) + 0.5);
       machine.set("bandwidth", Value::scalar(text(Bandwidth{std::max<std::uint64_t>(1, megabits) * 1'000'000})));
@@ -286,6 +290,7 @@ class HostFacts {
   const Profiles& profiles_;
   const std::vector<sg::Host*>& hosts_;
   const RouteTable& routes_;
+  const AccessLimits limits_;
   std::vector<std::uint32_t> sites_;    ///< by zone; empty if nobody asks
   std::vector<std::uint32_t> sharing_;  ///< by host: agents who may compute there
 };
@@ -355,7 +360,8 @@ void derive_options(const std::vector<sg::Host*>& hosts, const Placement& placem
   simulation.plan.workloads = std::make_shared<const Workloads>(simulation.scenario);
   simulation.plan.estimate = std::make_shared<const PlatformEstimate>(
       DeploymentDescription(simulation.scenario), simulation.plan.workloads, simulation.topology.routes,
-      std::move(machines), placement.hosts, placement.host_of_agent, std::move(sample),
+      simulation.network.loopbacks.declared(), std::move(machines), placement.hosts, placement.host_of_agent,
+      std::move(sample), crossed_links(hosts, simulation.topology.changing_links),
       [options](std::string_view group, std::string_view component) { return options->find(group, component); });
   simulation.plan.estimate = with_relays(simulation.plan.estimate, simulation.scenario.roster);
   simulation.plan.estimate = with_holds(simulation.plan.estimate, simulation.scenario.roster);
@@ -382,7 +388,7 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
     const std::string_view asked = asks_of_host(section);
     std::map<std::string, std::shared_ptr<const StackPlan>> plans;  // by the answer
     for (const AgentId id : group.agents) {
-      const Value answer = facts.answer(asked, placed[index(id)]);
+      const Value answer = facts.answer(asked, id, placed[index(id)]);
       std::shared_ptr<const StackPlan>& honest = plans[key_of(answer)];
       if (!honest)
         honest = std::make_shared<const StackPlan>(with_rule_layer(
@@ -447,10 +453,11 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
   if (topology.routes.on_demand()) topology.set_lookups(route_lookups(topology, scenario.network.model, hosts, uses));
   take_in_changes(uses, topology);
   topology.slow_times = slow_times_of(profiles, uses);
-  topology.routes.loopback = scenario.network.loopback;
+  simulation->network.loopbacks = read_loopbacks(scenario, profiles, hosts, placed);
+  topology.routes.loopback = simulation->network.loopbacks.least_latency();
   topology.routes.remote_lookahead = topology.routes.smallest_latency;
   if (shared_host) {
-    topology.routes.smallest_latency = std::min(topology.routes.smallest_latency, scenario.network.loopback);
+    topology.routes.smallest_latency = std::min(topology.routes.smallest_latency, topology.routes.loopback);
   }
   spread_link_outages(uses, topology.outages);
   for (const sg::Host* host : hosts) topology.core_speeds.push_back(host->get_speed());
@@ -470,7 +477,7 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
       *lookahead = std::min(*lookahead, simulation->network.tcp->core().lookahead());
   }
   derive_options(hosts, placement, *simulation);
-  add_agents(HostFacts(scenario, profiles, hosts, placed, topology.routes), placed, *simulation);
+  add_agents(HostFacts(scenario, profiles, hosts, names, placed, topology.routes), placed, *simulation);
   if (simulation->network.tcp) simulation->network.tcp->find_horizons();
   return simulation;
 }
@@ -484,6 +491,7 @@ std::unique_ptr<Simulation> rebuild_simulation(const Simulation& built, const Sc
   auto simulation = std::make_unique<Simulation>(variant);
   simulation->topology = built.topology;
   simulation->plan = built.plan;
+  simulation->network.loopbacks = built.network.loopbacks.emptied();
   simulation->agents.processors = built.agents.processors;
 
   judge_links(names, placed, *simulation);
@@ -491,7 +499,7 @@ std::unique_ptr<Simulation> rebuild_simulation(const Simulation& built, const Sc
   simulation->network.pair_orders = PairOrders(built.network.pair_orders.size());
   simulation->network.trickles = built.network.trickles || simulation->network.link_faults.cuts();
   if (built.network.tcp) simulation->network.tcp = std::make_shared<TcpNetwork>(*simulation);
-  add_agents(HostFacts(variant, profiles, hosts, placed, simulation->topology.routes), placed, *simulation);
+  add_agents(HostFacts(variant, profiles, hosts, names, placed, simulation->topology.routes), placed, *simulation);
   if (simulation->network.tcp) simulation->network.tcp->find_horizons();
   return simulation;
 }

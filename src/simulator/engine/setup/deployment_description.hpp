@@ -1,5 +1,5 @@
 // The part of a scenario that an operator knows before the run. Derived options come only from this description, so
-// they cannot depend on an event: a behaviour, an outage, a link fault that begins or ends, `heal_at` or `stop_at`.
+// they cannot depend on an event: a behaviour, an outage, a link fault that begins or ends, or `heal_at`.
 #pragma once
 
 #include <vector>

@@ -18,6 +18,8 @@ namespace {
 
 /// Where routes are looked up on demand, the estimate is made from at most this many hosts of each set of agents.
 constexpr std::size_t kSampledHostsMax = 48;
+/// Shared links are found from three hosts in each of at most so many areas.
+constexpr std::uint32_t kSampledAreasMax = 64, kSampledAreasOnDemandMax = 16;
 /// SimGrid's LV08 model multiplies latencies by this.
 constexpr double kLv08Latency = 13.01;
 
@@ -29,9 +31,9 @@ Duration scaled_by(Duration duration, double factor) {
   return capped_duration(static_cast<double>(duration.count()) * factor);
 }
 
-Bandwidth share_of(SerialisationRate rate, std::uint32_t users) {
+Bandwidth bandwidth_at(SerialisationRate rate) {
   if (rate == SerialisationRate::instant()) return {0};
-  return {std::max<std::uint64_t>(1, static_cast<std::uint64_t>(std::llround(rate.bytes_per_second() * 8 / users)))};
+  return {std::max<std::uint64_t>(1, static_cast<std::uint64_t>(std::llround(rate.bytes_per_second() * 8)))};
 }
 
 /// The smaller of two quantities for which zero means "none".
@@ -40,10 +42,12 @@ Amount least_known(Amount a, Amount b) {
   return a == Amount{} || (b != Amount{} && b < a) ? b : a;
 }
 
-/// The share of a bandwidth that remains under a limit. For both, zero means unlimited.
-double remaining_share(Bandwidth whole, Bandwidth limit) {
-  if (limit == Bandwidth{0} || limit >= whole) return 1;
-  return static_cast<double>(limit.bits_per_second) / static_cast<double>(whole.bits_per_second);
+/// Groups of replicas need nothing from each other, so they can all be busy at the same time.
+std::vector<AgentRange> shards_of(const Roster& roster) {
+  std::vector<AgentRange> shards;
+  for (const Group& group : roster.groups())
+    if (has_replicas(group)) shards.push_back(group.agents);
+  return shards;
 }
 
 /// A rate of loss on the links of a scope.
@@ -108,20 +112,24 @@ double unavoidable_loss(const std::vector<ScopedLoss>& losses, AgentRange sender
 }  // namespace
 
 PlatformEstimate::PlatformEstimate(const DeploymentDescription& deployment, std::shared_ptr<const Workloads> workloads,
-                                   const RouteTable& routes, std::vector<Host> hosts,
-                                   const std::vector<std::string>& host_names, std::vector<std::uint32_t> placed,
-                                   RouteSampler sample, OptionsFinder find_options)
+                                   const RouteTable& routes, std::map<std::uint32_t, Loopback> declared_loopbacks,
+                                   std::vector<Host> hosts, const std::vector<std::string>& host_names,
+                                   std::vector<std::uint32_t> placed, RouteSampler sample, CrossedLinks links,
+                                   OptionsFinder find_options)
     : deployment_(deployment),
       workloads_(std::move(workloads)),
       perfect_clocks_(
           std::ranges::none_of(deployment.groups, [](const GroupSection& group) { return group.clock != nullptr; })),
       routes_(routes),
+      declared_loopbacks_(std::move(declared_loopbacks)),
       hosts_(std::move(hosts)),
       placed_(std::move(placed)),
       sample_(std::move(sample)),
       find_options_(std::move(find_options)),
       agents_on_(hosts_.size()),
-      access_limits_(deployment, host_names, placed_) {
+      access_limits_(deployment, host_names, placed_),
+      sharing_(placed_, routes.zone, routes.on_demand() ? kSampledAreasOnDemandMax : kSampledAreasMax,
+               shards_of(deployment.roster), std::move(links)) {
   CONCLAVE_ASSERT(placed_.size() == deployment.roster.size());
   CONCLAVE_ASSERT(deployment.groups.size() == deployment.roster.groups().size());
   for (const std::uint32_t host : placed_) agents_on_[host]++;
@@ -179,17 +187,13 @@ PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers)
     path.typical += world->longest_propagation / 2;
   }
 
-  path.bandwidth = least_known(share_of(slower(out.slowest, back.slowest), 1),
+  path.bandwidth = least_known(bandwidth_at(slower(out.slowest, back.slowest)),
                                least_known(path.senders.bandwidth, path.receivers.bandwidth));
   path.header_bytes = network.header.bytes;
   if (network.tcp()) path.initial_window = network.initial_window;
   path.segment_loss = {.lasting = out.segment_loss, .peak = out.segment_loss};
-
-  if (!access_limits_.empty()) {
-    const Summary &from = summary(span_of(senders)), &to = summary(span_of(receivers));
-    const double share = remaining_share(path.bandwidth, least_known(from.limit, to.limit));
-    path.bandwidth_share = {.lasting = share, .lowest = share};
-  }
+  path.shared = out.shared;
+  path.shared_back = back.shared;
   return path;
 }
 
@@ -208,12 +212,18 @@ ClockBounds PlatformEstimate::clock_bounds(AgentId id) const {
 
 Duration PlatformEstimate::latency(AgentId from, AgentId to) const {
   const std::uint32_t source = placed_[index(from)], target = placed_[index(to)];
-  if (source == target || !routes_.on_demand()) return routes_.latency(source, target);
+  if (source == target) return loopback_latency(source);
+  if (!routes_.on_demand()) return routes_.latency(source, target);
 
   const std::scoped_lock lock(mutex_);
   const std::optional<SampledRoute> route = sample_(source, target);
   if (!route) return kLongestDuration;
   return routes_.access[source].up_latency + route->whole.latency + routes_.access[target].down_latency;
+}
+
+Duration PlatformEstimate::loopback_latency(std::uint32_t host) const {
+  const auto declared = declared_loopbacks_.find(host);
+  return declared == declared_loopbacks_.end() ? deployment_.network.loopback : declared->second.latency;
 }
 
 PlatformEstimate::GroupSpan PlatformEstimate::span_of(AgentRange agents) const {
@@ -234,12 +244,6 @@ AgentRange PlatformEstimate::agents_of(GroupSpan span) const {
   const AgentRange first = deployment_.roster.groups()[span.first].agents;
   const AgentRange last = deployment_.roster.groups()[span.second - 1].agents;
   return {first.first, index(last.first) + last.count - index(first.first)};
-}
-
-bool PlatformEstimate::has_workload() const {
-  for (std::size_t position = 0; position < deployment_.groups.size(); position++)
-    if (workloads_->of(position) && deployment_.groups[position].count > 0) return true;
-  return false;
 }
 
 /// Each fault counts by the share of the pairs that it covers, and a graph's edges as seen from the first sender.
@@ -268,24 +272,20 @@ const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const
   if (!fresh) return made;
 
   std::map<std::uint32_t, ZoneShare> zones;
+  Bandwidth limit{0};
   for (std::size_t position = span.first; position < span.second; position++) {
     const GroupSection& group = deployment_.groups[position];
-    if (const GroupWorkload* workload = workloads_->of(position)) {
-      made.costs.payload_bytes = std::max(made.costs.payload_bytes, workload->largest_payload_bytes());
-      const Duration every = workload->peak_interval();
-      made.costs.every = made.costs.requests == 0 ? every : std::min(made.costs.every, every);
-      made.costs.requests += group.workload->requests * group.count;
-    }
-
-    if (!access_limits_.empty() && has_workload())
-      made.limit = least_known(
-          made.limit, access_limits_.unavoidable(deployment_.roster.groups()[position]).value_or(Bandwidth{0}));
+    const Group& members = deployment_.roster.groups()[position];
+    add_workload(position, made.costs);
+    limit = narrower(limit, access_limits_.unavoidable(members).value_or(Bandwidth{0}));
+    limit = narrower(limit, sharing_.left_by_shards(members.agents));
     if (group.disk)  // a replica stores the payloads of other groups
       made.costs.sync = std::max(made.costs.sync, group.disk->slow_sync_time(workloads_->largest_payload_bytes()));
 
-    for (const AgentId id : deployment_.roster.groups()[position].agents) {
+    for (const AgentId id : members.agents) {
       const std::uint32_t host = placed_[index(id)];
       add_costs(group, host, made.costs);
+      if (declared_loopbacks_.contains(host)) made.looped_hosts.insert(host);
       const std::uint32_t zone = routes_.zone[host];
       ZoneShare& share = zones.try_emplace(zone, ZoneShare{.zone = zone, .host = host}).first->second;
       const Access& access = routes_.access[host];
@@ -298,6 +298,8 @@ const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const
     }
   }
 
+  made.costs.bandwidth = narrower(made.costs.bandwidth, limit);
+  if (made.costs.download != Bandwidth{0}) made.costs.download = narrower(made.costs.download, limit);
   if (made.costs.download == made.costs.bandwidth) made.costs.download = {0};
   const std::size_t stride = routes_.on_demand() ? zones.size() / kSampledHostsMax + 1 : 1;
   std::size_t position = 0;
@@ -305,9 +307,20 @@ const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const
     if (position++ % stride != 0) continue;
     made.zones.push_back(share);
     if (routes_.on_demand())
-      made.costs.bandwidth = least_known(made.costs.bandwidth, share_of(access_rate(share.host), 1));
+      made.costs.bandwidth = least_known(made.costs.bandwidth, bandwidth_at(access_rate(share.host)));
   }
   return made;
+}
+
+void PlatformEstimate::add_workload(std::size_t position, AgentsEstimate& costs) const {
+  const GroupWorkload* workload = workloads_->of(position);
+  if (!workload) return;
+
+  const GroupSection& group = deployment_.groups[position];
+  const Duration every = workload->peak_interval();
+  costs.payload_bytes = std::max(costs.payload_bytes, workload->largest_payload_bytes());
+  costs.every = costs.requests == 0 ? every : std::min(costs.every, every);
+  costs.requests += group.workload->requests * group.count;
 }
 
 void PlatformEstimate::add_costs(const GroupSection& group, std::uint32_t host, AgentsEstimate& costs) const {
@@ -323,12 +336,10 @@ void PlatformEstimate::add_costs(const GroupSection& group, std::uint32_t host, 
   costs.own_cores = std::max(costs.own_cores, machine.cores / agents_on_[host]);
 
   if (routes_.on_demand()) return;
-  // Flows share their host's link; messages have one link per agent.
-  const std::uint32_t users = deployment_.network.model == NetworkModel::flow ? agents_on_[host] : 1;
-  costs.bandwidth = least_known(costs.bandwidth, share_of(access_rate(host), users));
+  costs.bandwidth = least_known(costs.bandwidth, bandwidth_at(access_rate(host)));
   // In a platform file, the slower direction of a link counts for both.
   if (!std::holds_alternative<PlatformFile>(deployment_.platform))
-    costs.download = least_known(costs.download, share_of(routes_.access[host].down, users));
+    costs.download = least_known(costs.download, bandwidth_at(routes_.access[host].down));
 }
 
 SerialisationRate PlatformEstimate::access_rate(std::uint32_t host) const {
@@ -359,8 +370,8 @@ const PlatformEstimate::Delays& PlatformEstimate::delays(GroupSpan from, GroupSp
       const auto senders = static_cast<double>(a.agents), receivers = static_cast<double>(b.agents);
       if (a.one_host && b.one_host && a.host == b.host) {
         if (agents_on_[a.host] == 1) continue;  // an agent and itself
-        made.worst = std::max(made.worst, routes_.loopback);
-        made.total_ns += senders * receivers * static_cast<double>(routes_.loopback.count());
+        made.worst = std::max(made.worst, loopback_latency(a.host));
+        made.total_ns += senders * receivers * static_cast<double>(loopback_latency(a.host).count());
         made.pairs += senders * receivers;
       } else if (const std::optional<RouteTable::Core> core = route_between(a, b)) {
         made.worst = std::max(made.worst, a.worst_up + core->latency + b.worst_down);
@@ -372,7 +383,15 @@ const PlatformEstimate::Delays& PlatformEstimate::delays(GroupSpan from, GroupSp
     }
   }
 
-  if (deployment_.network.tcp() && made.pairs > 0) made.segment_loss = segment_loss(agents_of(from), agents_of(to));
+  for (const std::uint32_t host : summary(from).looped_hosts) {
+    if (!summary(to).looped_hosts.contains(host)) continue;
+    made.worst = std::max(made.worst, loopback_latency(host));
+    made.slowest = slower(made.slowest, declared_loopbacks_.at(host).rate);
+  }
+
+  if (made.pairs == 0) return made;
+  made.shared = sharing_.between(agents_of(from), agents_of(to));
+  if (deployment_.network.tcp()) made.segment_loss = segment_loss(agents_of(from), agents_of(to));
   return made;
 }
 

@@ -17,9 +17,11 @@
 #include "core/estimate.hpp"
 #include "core/offers.hpp"
 #include "simulator/engine/network/link_faults.hpp"
+#include "simulator/engine/network/loopbacks.hpp"
 #include "simulator/engine/platform/route_table.hpp"
 #include "simulator/engine/setup/access_limits.hpp"
 #include "simulator/engine/setup/deployment_description.hpp"
+#include "simulator/engine/setup/link_sharing.hpp"
 #include "simulator/engine/workload/workloads.hpp"
 
 namespace conclave {
@@ -38,8 +40,10 @@ class PlatformEstimate final : public NetworkEstimate {
   /// `placed` gives each agent's host. `sample` is used only if routes are looked up on demand. References are
   /// borrowed.
   PlatformEstimate(const DeploymentDescription& deployment, std::shared_ptr<const Workloads> workloads,
-                   const RouteTable& routes, std::vector<Host> hosts, const std::vector<std::string>& host_names,
-                   std::vector<std::uint32_t> placed, RouteSampler sample, OptionsFinder find_options);
+                   const RouteTable& routes, std::map<std::uint32_t, Loopback> declared_loopbacks,
+                   std::vector<Host> hosts, const std::vector<std::string>& host_names,
+                   std::vector<std::uint32_t> placed, RouteSampler sample, CrossedLinks links,
+                   OptionsFinder find_options);
 
   AgentsEstimate of(AgentRange agents) const override;
   PathEstimate between(AgentRange senders, AgentRange receivers) const override;
@@ -69,8 +73,8 @@ class PlatformEstimate final : public NetworkEstimate {
   struct Summary {
     AgentsEstimate costs;
     std::vector<ZoneShare> zones;
-    /// The limit that no quorum avoids. Zero means that there is none.
-    Bandwidth limit{0};
+    /// The hosts of the span that have a declared loopback.
+    std::set<std::uint32_t> looped_hosts;
   };
   struct Delays {
     Duration worst{};
@@ -78,6 +82,7 @@ class PlatformEstimate final : public NetworkEstimate {
     double pairs = 0;
     SerialisationRate slowest;
     double segment_loss = 0;
+    PathEstimate::SharedRates shared;
   };
   /// A permanent fault that loses TCP's segments independently.
   struct RandomLoss {
@@ -88,12 +93,13 @@ class PlatformEstimate final : public NetworkEstimate {
 
   GroupSpan span_of(AgentRange agents) const;
   AgentRange agents_of(GroupSpan span) const;
-  bool has_workload() const;
+  Duration loopback_latency(std::uint32_t host) const;
   double segment_loss(AgentRange senders, AgentRange receivers) const;
   // These methods require the lock.
   const Summary& summary(GroupSpan span) const;
   const Delays& delays(GroupSpan from, GroupSpan to) const;
   void add_costs(const GroupSection& group, std::uint32_t host, AgentsEstimate& costs) const;
+  void add_workload(std::size_t position, AgentsEstimate& costs) const;
   SerialisationRate access_rate(std::uint32_t host) const;
   std::optional<RouteTable::Core> route_between(const ZoneShare& from, const ZoneShare& to) const;
 
@@ -101,6 +107,7 @@ class PlatformEstimate final : public NetworkEstimate {
   const std::shared_ptr<const Workloads> workloads_;
   const bool perfect_clocks_;
   const RouteTable& routes_;
+  const std::map<std::uint32_t, Loopback> declared_loopbacks_;  ///< by host
   const std::vector<Host> hosts_;
   const std::vector<std::uint32_t> placed_;
   const RouteSampler sample_;
@@ -112,6 +119,7 @@ class PlatformEstimate final : public NetworkEstimate {
   std::map<std::string_view, std::set<std::size_t>> naming_;
 
   mutable std::mutex mutex_;  // agents that restart without state are constructed on the executor's threads
+  mutable LinkSharing sharing_;
   mutable std::map<GroupSpan, Summary> summaries_;
   mutable std::map<std::pair<GroupSpan, GroupSpan>, Delays> delays_;
 };

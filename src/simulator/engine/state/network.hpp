@@ -13,6 +13,7 @@
 #include "simulator/engine/network/duplex_load.hpp"
 #include "simulator/engine/network/link_faults.hpp"
 #include "simulator/engine/network/link_traffic.hpp"
+#include "simulator/engine/network/loopbacks.hpp"
 #include "simulator/engine/network/pair_order.hpp"
 #include "simulator/engine/network/short_arrivals.hpp"
 #include "simulator/engine/network/unsent_copies.hpp"
@@ -25,6 +26,7 @@ class TcpNetwork;
 
 struct Network {
   LinkFaults link_faults;
+  Loopbacks loopbacks;
   DepartureLog departures;
   /// The index is the sender. It is empty under TCP, and if no core link can be slower than an access link.
   std::vector<CoreQueues> core_queues;

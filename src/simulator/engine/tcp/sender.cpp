@@ -356,7 +356,7 @@ void TcpTransport::set_out(const Agent& from, Burst&& burst, const TcpPath& path
 
   if (takes > Duration::zero()) {
     simulation_.meters.long_queues.add(from.id, {start - reached, LongQueues::Place::route, from.id, index(burst.to)});
-    if (is_cut_at_fat_pipe(simulation_.topology, burst, start, burst.tail)) burst.cut();
+    if (!path.local && is_cut_at_fat_pipe(simulation_.topology, burst, start, burst.tail)) burst.cut();
   }
 
   burst.ahead = path.latency;

@@ -83,7 +83,10 @@ bool TcpNetwork::uniform_from(const Agent& from) const {
 TcpPath TcpNetwork::path(const Agent& from, AgentId to) {
   const RouteTable& routes = simulation_.topology.routes;
   const Destination& there = simulation_.topology.destinations[index(to)];
-  if (there.host == from.host) return {.latency = routes.loopback, .back = routes.loopback, .local = true};
+  if (there.host == from.host) {
+    const Loopback loopback = simulation_.network.loopbacks.between(from.id, to, from.host);
+    return {.latency = loopback.latency, .back = loopback.latency, .pace = loopback.rate, .local = true};
+  }
 
   const std::uint32_t zone = routes.zone[from.host];
   if (routes.on_demand()) {

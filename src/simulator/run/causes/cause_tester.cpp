@@ -8,6 +8,7 @@
 #include <stdexcept>
 #include <vector>
 
+#include "core/link_rule.hpp"
 #include "simulator/run/causes/cause_runs.hpp"
 #include "simulator/run/causes/fault_list.hpp"
 #include "simulator/run/causes/minimiser.hpp"
@@ -138,13 +139,30 @@ std::vector<RunCause::Fault> ruled_out_faults(const CauseJson& test, const Value
   return ruled_out;
 }
 
-/// The options that were derived for permanent faults. The repeated runs keep them, even without those faults.
-std::vector<std::string> options_chosen_by_faults(const Report& report) {
+/// True if a permanent fault gives the estimate its bandwidth for these agents.
+bool is_limited_by_fault(const Scenario& scenario, const NetworkEstimate& estimate, AgentRange agents) {
+  return std::ranges::any_of(scenario.link_faults, [&](const LinkFault& fault) {
+    return is_permanent(fault) &&
+           fault.rule.make({scenario.roster, Stream(0, "check")})->bandwidth() == estimate.of(agents).bandwidth;
+  });
+}
+
+/// The options that were derived for permanent faults. The repeated runs keep them, even without those faults. A limit
+/// enters all derived options of a group, so the group stands for them.
+std::vector<std::string> options_chosen_by_faults(const Report& report, const PreparedRun& run) {
   std::vector<std::string> options;
   if (std::ranges::none_of(report.scenario.link_faults, is_permanent)) return options;
   for (const Advisory& note : report.notes())
-    if (note.kind == "batch_limited_by_fault" || note.kind == "retry_raised_by_fault")
-      options.emplace_back(text_named(note.values, "option"));
+    if (note.kind == "batch_limited_by_fault") options.emplace_back(text_named(note.values, "option"));
+
+  const Value derived = run.resolved();
+  const std::vector<Group>& groups = report.scenario.roster.groups();
+  for (std::size_t position = 0; position < groups.size(); position++) {
+    const auto written = [&](const Value& document) { return write_yaml(document.find("agents")->items[position]); };
+    if (is_limited_by_fault(report.scenario, run.estimate(), groups[position].agents) &&
+        written(derived) != written(report.scenario.resolved))
+      options.push_back("agents." + groups[position].name);
+  }
   return options;
 }
 
@@ -199,7 +217,7 @@ std::optional<CauseTest> CauseTester::test(const Report& report, const PreparedR
   CauseTest tested;
   if (result.contains("checks")) {
     result["faults"] = tested_faults_value(report.scenario, resolved);
-    if (const auto kept = options_chosen_by_faults(report); !kept.empty()) result["kept_options"] = kept;
+    if (const auto kept = options_chosen_by_faults(report, run); !kept.empty()) result["kept_options"] = kept;
     tested.ruled_out = ruled_out_faults(result, resolved);
   }
   tested.findings = std::move(result);

@@ -139,13 +139,16 @@ Duration wait_behind_requests(const Group& replicas, const Roster& roster, const
   const ReplicaTraits& traits = traits_of(ProtocolKind::kName, replicas.protocol).replica;
   if (traits.leader_timeout.empty() || replicas.agents.count < 2) return {};
 
-  const AgentsEstimate replica = estimate.of(replicas.agents);
+  const PathEstimate peers = estimate.direct().between(replicas.agents, replicas.agents);
+  const PathEstimate proposals = traits.every_replica_proposes ? peers.all_at_once() : peers;
   Duration receiving{};
   TimeWindow offers{kNever, kStartOfRun};
   for (const Group* clients : estimate.groups_naming(roster, replicas)) {
     const OfferedLoad* load = offered_load(estimate, clients->agents);
     if (!load || !load->open_loop() || served_by(*clients) != kRequestsWork) continue;
-    const Duration each = replica.transmission(load->mean_payload_bytes() + kSignedHeaderBytes);
+    const std::uint64_t bytes = load->mean_payload_bytes() + kSignedHeaderBytes;
+    const PathEstimate requests = estimate.direct().between(clients->agents, replicas.agents);
+    const Duration each = std::max(proposals.sending(bytes), requests.all_at_once().receiving(bytes));
     receiving = std::min(receiving + repeated(each, estimate.of(clients->agents).requests), kLongestDuration);
     offers = {std::min(offers.from, estimate.offers(clients->agents.first).start),
               std::max(offers.until, load->last_offer())};
@@ -391,22 +394,27 @@ Duration LivenessBounds::network_round() const {
   const AgentRange all{AgentId{0}, scenario_.roster.size()};
   const PathEstimate path = estimate_.between(all, all);
   const std::uint32_t copies = std::min(all.count, kCopiesMost);
-  return path.broadcast({.bytes = path.senders.payload_bytes}, copies) + path.fan_in({}, copies) + path.repair();
+  Duration sending = path.broadcast({.bytes = path.senders.payload_bytes}, copies);
+
+  // All agents of a group can send their payloads at once. The timers of replicas already allow for their clients.
+  for (const Group& group : scenario_.roster.groups()) {
+    const std::uint64_t bytes = estimate_.of(group.agents).payload_bytes;
+    if (bytes == 0 || served_by(group) == kRequestsWork) continue;
+    const Bandwidth share = estimate_.between(group.agents, all).shared.each_sender;
+    sending = std::max(sending, path.worst + repeated(AgentsEstimate{.bandwidth = share}.transmission(bytes), copies));
+  }
+  return sending + path.fan_in({}, copies) + path.repair();
 }
 
-/// The connections of a broadcast run side by side, so loss limits each of them, and a limit their sum.
+/// The connections of a broadcast run side by side, so loss limits each of them.
 Duration LivenessBounds::impaired_round() const {
   const AgentRange all{AgentId{0}, scenario_.roster.size()};
   const PathEstimate path = estimate_.between(all, all);
 
-  Duration round{};
-  const double remaining_rate = static_cast<double>(path.bandwidth.bits_per_second) * path.bandwidth_share.lasting;
-  if (path.bandwidth_share.lasting < 1 && remaining_rate > 0) round = time_of_copies(path, remaining_rate);
-
   const std::uint64_t segments = segments_for(path.senders.payload_bytes);
-  if (!scenario_.network.tcp() || segments <= path.initial_window) return round;
+  if (!scenario_.network.tcp() || segments <= path.initial_window) return {};
   const double each_s = seconds_per_lossy_segment(path.worst, lasting_segment_loss(scenario_, path));
-  return std::max(round, saturated_seconds(static_cast<double>(segments) * each_s));
+  return saturated_seconds(static_cast<double>(segments) * each_s);
 }
 
 Duration LivenessBounds::round_under_limit() const {

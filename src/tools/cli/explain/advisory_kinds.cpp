@@ -18,8 +18,7 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "The scenario leaves out [values that follow from the rest](scenario-files.md#assumed-values).",
      "`options`, `shown`"},
     {"batch_limited_by_fault", AdvisoryLevels::note,
-     "A permanent `bandwidth` fault, or permanent loss under TCP, has lowered the [derived size of a "
-     "batch](timers.md#batches-on-limited-links).",
+     "Permanent loss under TCP has lowered the [derived size of a batch](timers.md#batches-on-lossy-links).",
      "`option`, `value_bytes`, `wanted_bytes`"},
     {"batch_limited_by_timeout", AdvisoryLevels::note,
      "A timeout that is set leaves no time for the batches that the load needs.",
@@ -202,10 +201,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"reserved_bidders", AdvisoryLevels::note,
      "Tasks spent much of their time waiting for idle bidders that open bids had reserved.",
      "`calls`, `most_in_a_row`, `share`, `bottleneck`"},
-    {"retry_raised_by_fault", AdvisoryLevels::note,
-     "A permanent `bandwidth` fault has raised the [derived `retry` of a "
-     "client](consensus-rules.md#retries-under-load).",
-     "`option`, `value_ns`, `usual_ns`"},
     {"retry_storm", AdvisoryLevels::note,
      "The [retries of clients](consensus-rules.md#retries-under-load) filled the bottleneck.",
      "`retries`, `share`, `utilisation`, `options`"},

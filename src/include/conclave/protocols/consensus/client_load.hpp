@@ -144,8 +144,6 @@ std::uint64_t client_count(const Deployment& deployment, const Group& replicas);
 Duration longest_backlog(const Deployment& deployment, const Group& replicas);
 /// The longest such wait at the leader's processor, where its timers wait too.
 Duration longest_processor_backlog(const Deployment& deployment, const Group& replicas);
-/// The longest such wait at the leader's link, if a permanent `bandwidth` fault limits it.
-Duration longest_limited_backlog(const Deployment& deployment, const Group& replicas);
 
 /// The time in which a replica processes a further copy of a request. A leader that alone keeps requests verifies it.
 Duration duplicate_cost(const Deployment& deployment, const Group& replicas);
@@ -171,11 +169,11 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
 /// which the layer carries `concurrent` proposals in `time`.
 void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                         const std::optional<BulkEstimate>& bulk, std::uint64_t concurrent = 1);
-/// Sets an absent `batch_bytes` for links without such a layer, of whose bandwidth faults leave only `share`. A note
-/// says if that size can limit `load`.
+/// Sets an absent `batch_bytes` for links without such a layer, of whose bandwidth a leader has only `share`.
 void derive_limited_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                                 double share, const ClientLoad& load, Derivation& derivation);
-/// Like derive_limited_batch_bytes(), if lossy connections also carry only `despite_loss` bytes in time.
+/// Like derive_limited_batch_bytes(), if lossy connections also carry only `despite_loss` bytes in time. A note says
+/// if that size can limit `load`.
 void derive_carried_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                                 double share, std::uint64_t despite_loss, const ClientLoad& load,
                                 Derivation& derivation);

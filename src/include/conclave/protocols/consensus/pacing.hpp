@@ -144,7 +144,9 @@ class RetransmitPacing {
   bool paced_;
   std::uint32_t replicas_;
   Duration period_;
-  Bandwidth usual_bandwidth_;
+  Bandwidth usual_bandwidth_{0};
+  /// The rate that shared links leave to a replica if all of them retransmit at once. 0 means unlimited.
+  Bandwidth share_{0};
   Bandwidth bandwidth_{0};
   std::uint64_t sessions_ = 1;
   std::uint64_t sessions_max_ = 1;

@@ -30,9 +30,11 @@ class LayerEstimate {
     links.senders.handling = links.receivers.handling = Duration::zero();
     return std::min(links.round_trip() + path_.receivers.handling, kLongestDuration);
   }
-  /// The time until the reply to a message that is queued with `messages` - 1 others of the largest payload.
+  /// The time until the reply to a message that is queued with `messages` - 1 others of the largest payload. The
+  /// other senders may have as many on the links that they share.
   Duration round_trip_behind(std::uint64_t messages) const {
-    return std::max(path_.broadcast(message_, messages), path_.fan_in(message_, messages)) + path_.reversed().message();
+    return std::max(path_.all_at_once().broadcast(message_, messages), path_.fan_in(message_, messages)) +
+           path_.reversed().message();
   }
   /// The time until the reply from an agent to which all others have just sent a message. The queue of a periodic
   /// workload must drain within one period, which bounds this figure if the agents do not in fact share a receiver.

@@ -33,7 +33,7 @@ class MemberNetwork {
   Link link_of(const Machine& machine, Bandwidth assumed) const;
   /// Returns the one-way latency between members on different hosts.
   Duration latency(AgentId from, AgentId to) const;
-  /// The limit on each transfer between two hosts that are this far apart, besides their own links. 0 means none.
+  /// The link that transfers share between two hosts that are this far apart, besides their own. 0 means none.
   Bandwidth core_limit(const Machine& from, const Machine& to, Duration latency) const;
 
  private:
