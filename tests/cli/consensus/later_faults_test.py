@@ -124,7 +124,7 @@ class Explanations(ConsensusTest):
 
     def test_a_cause_test_names_the_options_that_a_permanent_limit_has_chosen(self) -> None:
         test = self.cause_test(NARROW | {"from": "0s"})
-        self.assertIn("but with settings that were derived for the faults", test["summary"][0])
+        self.assertIn("as derived for the limited or lossy links", " ".join(test["summary"]))
         self.assertEqual(["agents.replica"], test["kept_options"])
 
     def test_permanent_loss_under_tcp_has_a_note(self) -> None:
@@ -144,7 +144,7 @@ class Explanations(ConsensusTest):
         usual = election_timeout()
         peak = [{"for": "60s", "factor": 1}, {"for": "10s", "factor": 1000}]
         late = {"rate": "5000/s", "start": "60s", "duration": "10s", "payload": "10MB"}
-        self.write("rows.csv", "time\n" + "".join(f"{row / 10}\n" for row in range(600)) + "60\n" * 20000)
+        self.write("rows.csv", "time (s)\n" + "".join(f"{row / 10}\n" for row in range(600)) + "60\n" * 20000)
 
         self.assertEqual(usual, election_timeout(profile=peak))
         self.assertEqual(usual, election_timeout({"group": "late", "stack": ["consensus_client"], "workload": late}))

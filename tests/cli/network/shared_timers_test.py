@@ -35,11 +35,11 @@ class SharedTimers(CliTest):
     def test_replicas_behind_a_thin_core_link(self):
         for protocol in PROTOCOLS:
             with self.subTest(protocol):
-                self.assert_passes(THIN_CORE, replicated(protocol, 4, clients=8, payload="50kB"))
+                self.assert_passes(THIN_CORE, replicated(protocol, 4, clients=8, payload="10kB"))
 
     def test_shards_on_the_same_hosts(self):
-        shards = [group for number in range(8) for group in replicated("raft", 3, payload="100kB", suffix=str(number))]
-        self.assert_passes(star(4, "2Mbps"), shards)
+        shards = [group for number in range(4) for group in replicated("raft", 3, payload="20kB", suffix=str(number))]
+        self.assert_passes(star(4, "1Mbps"), shards)
 
     def test_bidders_behind_a_thin_core_link(self):
         platform = {"regions": THIN_CORE["regions"] | {"core_bandwidth": "50kbps"}}

@@ -116,6 +116,19 @@ Duration retry_among_many(const ClientLoad& load, const Deployment& deployment, 
   return std::max(backlog, repeated(cost, static_cast<std::uint64_t>(load.arrivals_per_s * seconds(round))));
 }
 
+/// The cost of a round of retries from which a client backs off. On a slow link, only the clients that issue a request
+/// within one second count when they poll for a leader. Idle ones would let a lost request wait for many seconds.
+Duration backoff_round_cost(const ClientLoad& load, const Deployment& deployment, const Group& replicas) {
+  constexpr Duration kShortRound = std::chrono::seconds(1);
+  const Duration all = retry_round_cost(deployment, replicas);
+  if (!load.open_loop || !only_leader_replies(replicas) || all <= kShortRound) return all;
+
+  const std::uint64_t clients = std::max<std::uint64_t>(client_count(deployment, replicas), 1);
+  const std::uint64_t active = std::min(static_cast<std::uint64_t>(load.arrivals_per_s) + 1, clients);
+  const Duration processing = repeated(duplicate_cost(deployment, replicas), clients * replicas.agents.count);
+  return std::clamp(processing, repeated(all / static_cast<std::int64_t>(clients), active), all);
+}
+
 RetrySettings retry_settings(const ClientOptions& options, const Deployment& deployment, const Group& replicas) {
   const ClientLoad load = client_load(deployment, replicas);
   return {.retry = options.retry,
@@ -130,7 +143,7 @@ RetrySettings retry_settings(const ClientOptions& options, const Deployment& dep
           .open_loop = load.open_loop,
           .utilisation = load.utilisation,
           .arrivals_per_s = load.arrivals_per_s,
-          .usual_round_cost = retry_round_cost(deployment, replicas)};
+          .usual_round_cost = backoff_round_cost(load, deployment, replicas)};
 }
 
 RequestRouting routing_to(const Group& replicas, const RetrySettings& retries, const Deployment& deployment) {
