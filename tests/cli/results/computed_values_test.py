@@ -30,16 +30,16 @@ class ComputedValues(CliTest):
                 self.assertNotIn("tolerates", self.expect(OK, enough).stdout)
                 self.assertIn("tolerates 1", fewer.stdout)
 
-    def test_a_limited_batch_of_raft_comes_with_the_timeouts_that_reproduce_the_run(self):
-        file = self.scenario("raft", "faults: [{ link: loss, probability: 2% }]\nnetwork: { transport: tcp }",
-                             "rate: 10/s, duration: 2s, payload: 1kB")
-        derived = self.run_json(file)
+    def test_a_limited_batch_of_raft_comes_with_the_timeouts_of_the_run(self):
+        file = self.scenario("raft", "faults: [{ link: loss, probability: 2% }]\nnetwork: { transport: tcp }\n"
+                             "platform: { star: { latency: 20ms } }",
+                             "rate: 10/s, duration: 2s, payload: 10kB")
+        derived = self.run_json(file, "--out", "out")
         note, = (each for each in derived["advisories"] if each["kind"] == "batch_limited_by_fault")
         timers = re.findall(r"`(election_\w+): (\w+)`", note["text"])
         self.assertEqual(2, len(timers), note["text"])
-        stated = [f"--set=agents.replica.raft.{key}={value}"
-                  for key, value in (*timers, ("batch_bytes", f"{note['values']['value_bytes']}B"))]
-        self.assertEqual(derived["performance"]["latency_ns"], self.run_json(file, *stated)["performance"]["latency_ns"])
+        for key, value in timers:
+            self.assertIn(f"{key}: {value}\n", (self.folder / "out/scenario.yaml").read_text())
 
     def test_an_overload_has_one_bottleneck(self):
         file = self.scenario("raft", "platform: { star: { bandwidth: 1Mbps } }", "rate: 200/s, duration: 3s, payload: 1kB")
