@@ -74,8 +74,10 @@ JobSize largest_job(const std::vector<OwnerLoad>& owners) {
   return largest;
 }
 
-/// The time for which one more small message occupies a manager's link or processor.
-Duration cost_per_message(const PathEstimate& path) {
+/// The time for which one more small message occupies a manager's link or processor. All members exchange
+/// heartbeats at the same time, so each has only its part of a shared link.
+Duration cost_per_message(const PathEstimate& members) {
+  const PathEstimate path = members.all_at_once();
   return std::max(path.broadcast(kSmallMessage, 2), path.fan_in(kSmallMessage, 2)) - path.message(kSmallMessage);
 }
 
