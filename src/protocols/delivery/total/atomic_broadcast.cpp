@@ -61,7 +61,9 @@ AtomicBroadcast::AtomicBroadcast(const Options& options, const Deployment& deplo
     : options_(options),
       replaces_instance_(deployment.instance > 0),
       batch_bytes_(
-          bytes_within(narrower(deployment.estimate.of(deployment.group.agents).bandwidth, path_within(deployment).shared.each_sender), options.election_timeout / 3)),
+          bytes_within(narrower(deployment.estimate.of(deployment.group.agents).bandwidth,
+                                path_within(deployment).shared.each_sender),
+                       options.election_timeout / 3)),
       full_bytes_(full_bundle_bytes(options, deployment)),
       round_trip_(path_within(deployment).round_trip()),
       fetch_after_(options.election_timeout / 2 + repeated(path_within(deployment).repair(), 2)),

@@ -237,7 +237,11 @@ class HostFacts {
  public:
   HostFacts(const Scenario& scenario, const Profiles& profiles, const std::vector<sg::Host*>& hosts,
             const std::vector<std::string>& names, const std::vector<std::uint32_t>& placed, const RouteTable& routes)
-      : profiles_(profiles), hosts_(hosts), routes_(routes), limits_(DeploymentDescription(scenario), names, placed), sharing_(hosts.size()) {
+      : profiles_(profiles),
+        hosts_(hosts),
+        routes_(routes),
+        limits_(DeploymentDescription(scenario), names, placed),
+        sharing_(hosts.size()) {
     for (const GroupSection& section : scenario.groups)
       if (asks_of_host(section) == "machine" && sites_.empty()) sites_ = sites_of(routes);
     for (const GroupSection& section : scenario.groups)
