@@ -46,8 +46,8 @@ void Advisories::note(std::string_view kind, std::string text, NamedValues value
 }
 
 void Advisories::add(const Advisories& other) {
-  warnings.insert(warnings.end(), other.warnings.begin(), other.warnings.end());
-  notes.insert(notes.end(), other.notes.begin(), other.notes.end());
+  for (const Advisory& warning : other.warnings) add_advisory_once(warnings, warning);
+  for (const Advisory& note : other.notes) add_advisory_once(notes, note);
 }
 
 }  // namespace conclave

@@ -13,7 +13,6 @@
 
 #include "core/digest.hpp"
 #include "core/hash.hpp"
-#include "core/hosting/signature_count.hpp"
 #include "core/quorum.hpp"
 #include "core/random.hpp"
 
@@ -21,7 +20,6 @@ namespace conclave {
 
 namespace {
 
-constinit std::atomic<std::uint64_t> signatures_made = 0;
 
 /// Whether recent Ed25519 signatures are valid, by a digest of the signer, the signature and the signed bytes. Those
 /// that were made here are entered at once. A signature is met again in the certificates of every replica, and in every
@@ -76,10 +74,6 @@ class KnownSignatures {
 
 }  // namespace
 
-std::uint64_t ed25519_signatures_made() {
-  return signatures_made.load(std::memory_order_relaxed);
-}
-
 struct KeyRing::Keys {
   struct Pair {
     std::array<std::uint8_t, crypto_sign_PUBLICKEYBYTES> open;
@@ -116,7 +110,6 @@ struct KeyRing::Keys {
     Signature signature{.signer = signer};
     crypto_sign_detached(signature.bytes.data(), nullptr, reinterpret_cast<const unsigned char*>(bytes.data()),
                          bytes.size(), of(signer).secret.data());
-    signatures_made.fetch_add(1, std::memory_order_relaxed);
     known.add(KnownSignatures::key_of(signature, bytes), true);
     return signature;
   }

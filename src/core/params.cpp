@@ -84,6 +84,25 @@ void ParamTable::set_condition(std::string_view condition, bool (*applies)(const
   params_.back().applies = applies;
 }
 
+namespace {
+
+/// An override has no line, and may replace a value that the file gives under the option's other name.
+void report_repeated_option(const ParamTable::Param& param, const Value& map, Diagnostics& diagnostics) {
+  const Value *own = map.find(param.name), *other = map.find(param.same_as);
+  if (!own || !other) return;
+
+  const std::string text = fmt::format("`{}` and `{}` set the same option", param.name, param.same_as);
+  const bool differ = params_detail::inline_text(*own) != params_detail::inline_text(*other);
+  if (differ && (own->at.line == 0) == (other->at.line == 0)) {
+    diagnostics.error(std::max(own->at, other->at), text + " to different values", "remove one of them");
+  } else {
+    diagnostics.note("repeated_option", text + ", and the later one applies",
+                     {{"option", param.name}, {"same_as", param.same_as}});
+  }
+}
+
+}  // namespace
+
 void ParamTable::read(const Value& map, void* options, Diagnostics& diagnostics) const {
   if (!map.is_map() && map.kind != Value::Kind::null)
     return diagnostics.error(map.at, fmt::format("found {}, expected a map of options", map.describe()),
@@ -99,11 +118,7 @@ void ParamTable::read(const Value& map, void* options, Diagnostics& diagnostics)
     if (!known) diagnostics.error(entry.at, unknown_key(entry.key), suggestion(entry.key, names()));
   }
   for (const Param& param : params_) {
-    if (!param.same_as.empty() && map.find(param.name) && map.find(param.same_as))
-      diagnostics.note(
-          "repeated_option",
-          fmt::format("`{}` and `{}` set the same option, and the later one applies", param.name, param.same_as),
-          {{"option", param.name}, {"same_as", param.same_as}});
+    if (!param.same_as.empty()) report_repeated_option(param, map, diagnostics);
     if (param.required && !map.find(param.name)) {
       diagnostics.error(map.at, fmt::format("missing key `{}` ({}): {}", param.name, param.type, param.meaning));
     }

@@ -21,8 +21,8 @@ inline std::vector<ScenarioDefault>& scenario_defaults() {
 }
 
 /// Call it before main(). Returns true.
-inline bool declare_scenario_default(const ScenarioDefault& declared) {
-  scenario_defaults().push_back(declared);
+inline bool declare_scenario_default(const ScenarioDefault& added) {
+  scenario_defaults().push_back(added);
   return true;
 }
 

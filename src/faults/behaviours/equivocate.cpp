@@ -50,8 +50,9 @@ class Equivocate final : public RivalValues {
         named_kinds_(options.kinds.types),
         camps_(deployment.seed, "equivocate camps") {}
 
-  static void check(const Options& options, const Deployment& deployment, const Value&, Diagnostics& diagnostics) {
-    check_field_names(options.fields, "equivocate", deployment.roster, diagnostics);
+  static void check(const Options& options, const Deployment& deployment, const Value& written,
+                    Diagnostics& diagnostics) {
+    check_field_names(options.fields, "equivocate", deployment.roster, written.at, diagnostics);
   }
 
  protected:

@@ -36,9 +36,8 @@ class NestedFieldNames final : public codec::FieldVisitor {
   int depth_;
 };
 
-/// Warns if no kind of record has a field with this name. `subject` begins the warning. Returns whether one has.
-inline bool check_field_name(const std::string& name, std::string_view option, std::string_view subject,
-                             Diagnostics& diagnostics) {
+/// Gives an error if no kind of record has a field with this name. `subject` begins it. Returns whether one has.
+inline bool check_field_name(const std::string& name, std::string_view subject, Location at, Diagnostics& diagnostics) {
   std::vector<std::string> known;
   for (const std::string& kind : record_type_names()) {
     const RecordType& type = *find_record_type(kind);
@@ -48,25 +47,22 @@ inline bool check_field_name(const std::string& name, std::string_view option, s
   if (std::ranges::find(known, name) != known.end()) return true;
 
   const std::string near = nearest(name, known);
-  diagnostics.warn("unknown_name",
-                   fmt::format("{} changes nothing, because no message has a field `{}`{}", subject, name,
-                               near.empty() ? "" : "; did you mean `" + near + "`?"),
-                   {{"option", option}, {"name", name}, {"nearest", near}});
+  diagnostics.error(at, fmt::format("{} changes nothing, because no message has a field `{}`", subject, name),
+                    near.empty() ? "" : "did you mean `" + near + "`?");
   return false;
 }
 
 /// Checks each name, unless a protocol's messages can hold JSON, whose keys are known only during the run. That applies
 /// to Maelstrom nodes and to protocols in Python.
 inline void check_field_names(std::span<const std::string> names, std::string_view behaviour, const Roster& roster,
-                              Diagnostics& diagnostics) {
+                              Location at, Diagnostics& diagnostics) {
   for (const Group& group : roster.groups()) {
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
     if (!protocol || protocol->family == "maelstrom" || !protocol->source.empty()) return;
   }
 
   for (const std::string& name : names)
-    check_field_name(name, fmt::format("faults.{}.fields", behaviour),
-                     fmt::format("an entry of the `fields` of `{}`", behaviour), diagnostics);
+    check_field_name(name, fmt::format("an entry of the `fields` of `{}`", behaviour), at, diagnostics);
 }
 
 }  // namespace conclave

@@ -88,13 +88,12 @@ struct Alteration : Part {
   }
 };
 
-/// Warns of the first name in the path that no kind of record has as a field.
-void check_field_path(const std::string& path, Diagnostics& found) {
+/// Rejects the first name in the path that no kind of record has as a field.
+void check_field_path(const std::string& path, Location at, Diagnostics& found) {
   for (std::size_t begin = 0; begin <= path.size();) {
     const std::string name = path.substr(begin, path.find('.', begin) - begin);
     begin += name.size() + 1;
-    if (!check_field_name(name, "faults.second_self.alters", fmt::format("`alters` with `field: {}`", path), found))
-      return;
+    if (!check_field_name(name, fmt::format("`alters` with `field: {}`", path), at, found)) return;
   }
 }
 
@@ -159,7 +158,7 @@ class SecondSelf final : public TwoInstances {
                   fmt::format("`alters` has {} entries, {} at most", options.alters.size(), kAlterationsMax));
     for (const Alteration& alteration : options.alters) {
       const LeafName leaf(alteration.field);
-      check_field_path(std::string(leaf.field), found);
+      check_field_path(std::string(leaf.field), written.at, found);
       if (leaf.position && (alteration.says == FalseWord::earlier || alteration.says == FalseWord::invented))
         found.error(written.at, fmt::format("`{}` cannot say `earlier` or `invented`", alteration.field),
                     fmt::format("expected `nothing`, `one` or `next`, or else the whole field `{}`", leaf.field));

@@ -75,11 +75,9 @@ void check_job_skills(const JobSection& job, const Value& written, const Group& 
     if (const Value* skill = role.find("skill")) known.push_back(skill->text);
   const auto report = [&](const std::string& skill) {
     if (std::ranges::find(known, skill) != known.end() || sold.contains(skill)) return;
-    diagnostics.warn(
-        "unknown_name",
-        fmt::format("`{}` names the skill `{}`, which is no role of `{}`, so any worker may do those tasks: {}", path,
-                    skill, members.name, suggestion(skill, known)),
-        {{"option", path}, {"name", skill}, {"nearest", nearest(skill, known)}});
+    diagnostics.error(written.at,
+                      fmt::format("`{}` names the skill `{}`, which is no role of `{}`", path, skill, members.name),
+                      suggestion(skill, known));
   };
   for (const std::string& skill : skills.written) report(skill);
 

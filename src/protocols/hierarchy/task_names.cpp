@@ -45,8 +45,8 @@ bool is_generated_task(const Value& task) {
          ((takes && takes->at == name->at) || std::ranges::all_of(defaults.entries, is_written));
 }
 
-/// Warns once about all positions that are also the name of a different task.
-void warn_of_ambiguous_positions(const Value& graph, Diagnostics& diagnostics) {
+/// Gives one error for all positions that are also the name of a different task.
+void reject_ambiguous_positions(const Value& graph, Diagnostics& diagnostics) {
   std::map<std::string_view, std::size_t> numbered;
   for (std::size_t position = 0; position < graph.items.size(); position++) {
     const Value* name = graph.items[position].is_map() ? graph.items[position].find("name") : nullptr;
@@ -63,12 +63,12 @@ void warn_of_ambiguous_positions(const Value& graph, Diagnostics& diagnostics) {
     }
 
   if (!first) return;
-  diagnostics.warn("ambiguous_position",
-                   fmt::format("`{0}` in `after` means the task at position {0}, counted from 0, but the task named "
-                               "`{0}` is at position {1}; write `\"{0}\"` in quotes to mean the name{2}",
-                               first->text, numbered.at(first->text),
-                               count > 1 ? fmt::format(" ({} entries are ambiguous)", count) : ""),
-                   {{"count", count}});
+  diagnostics.error(first->at,
+                    fmt::format("`{0}` in `after` means the task at position {0}, counted from 0, but the task named "
+                                "`{0}` is at position {1}{2}",
+                                first->text, numbered.at(first->text),
+                                count > 1 ? fmt::format(" ({} entries are ambiguous)", count) : ""),
+                    fmt::format("write the name of the task in quotes, as in `\"{}\"`", first->text));
 }
 
 class TaskPositions {
@@ -116,7 +116,7 @@ class TaskPositions {
 
 bool read_task_list(const Value& written, void* target, Diagnostics& diagnostics) {
   using TaskList = ParamKindOf<std::vector<TaskSection>>;
-  warn_of_ambiguous_positions(written, diagnostics);
+  reject_ambiguous_positions(written, diagnostics);
   if (std::ranges::none_of(written.items, has_named_predecessor)) return TaskList::read(written, target, diagnostics);
 
   const TaskPositions positions(written);

@@ -242,7 +242,7 @@ class Exploration(_TrueIfPassed):
         return f"<Exploration of {self.schedules} schedules: {self.counterexample or 'nothing found'}>"
 
     def assert_passed(self) -> None:
-        """Raises AssertionError with the explained counterexample, or with the warnings that fail a `strict` search."""
+        """Raises AssertionError with the explained counterexample, or with the warnings that fail the search."""
         __tracebackhide__ = True
         lines = []
         if found := self.counterexample:

@@ -114,11 +114,11 @@ def run_warnings() -> list[list[str]]:
     """Call it before run_notes()."""
     _shared_variables.report()
     _reached.report()
+    _carried_files.report()
     return _warnings.run_warnings()
 
 
 def run_notes() -> list[list[str]]:
-    _carried_files.report()
     return _warnings.run_notes()
 
 

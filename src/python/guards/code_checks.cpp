@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <memory>
 #include <optional>
@@ -21,6 +22,7 @@
 #include "python/cpython/native.hpp"
 #include "python/guards/failures.hpp"
 #include "python/library.hpp"
+#include "simulator/scenario/expectations/failing_warnings.hpp"
 #include "simulator/scenario/python/python_checks.hpp"
 
 namespace conclave::python {
@@ -59,6 +61,7 @@ class CodeAdvisories {
   Advisories collect(const RunFacts& facts) const {
     if (!is_python_execution()) return {};
     Advisories found{listed(runtime("run_warnings")()), listed(runtime("run_notes")())};
+    excuse_by_faults(facts, found);
     if (!waits_ || has_raised()) return found;
 
     const FaultTimeline faults(facts);
@@ -76,6 +79,18 @@ class CodeAdvisories {
   }
 
  private:
+  /// A handler that returns nothing may intend to reply after a further message, `on_start` may wait for one, and an
+  /// attacker may alter a call. These warnings become notes if a fault can explain them.
+  void excuse_by_faults(const RunFacts& facts, Advisories& found) const {
+    const auto is_excusable = [](const Advisory& each) {
+      return each.kind == "unanswered_ask" || each.kind == "main_not_started" || each.kind == "unknown_remote_method";
+    };
+    if (std::ranges::none_of(found.warnings, is_excusable) || !may_lack_messages(facts)) return;
+
+    std::ranges::copy_if(found.warnings, std::back_inserter(found.notes), is_excusable);
+    std::erase_if(found.warnings, is_excusable);
+  }
+
   /// Each entry has a text and a kind.
   static std::vector<Advisory> listed(const Object& entries) {
     std::vector<Advisory> found;
@@ -143,21 +158,33 @@ class PythonWarnings final : public WarningSource, public CodeAdvisories {
   std::map<AgentId, std::uint64_t> requests_;
 };
 
+/// The warnings on which a check fails.
+enum class FailingWarnings : std::uint8_t { of_mistakes, of_code };
+
+template <FailingWarnings kFailing>
 class PythonWarningCheck final : public Checker, public CodeAdvisories {
  public:
-  using Options = NoOptions;
-  PythonWarningCheck(const Options&, const RunFacts& facts)
-      : facts_(facts), idle_end_(on_idle_end(facts, [this] { read_waiting_tasks(); })) {}
+  struct Options {
+    std::optional<std::vector<std::string>> except;
+    static const ParamTable& params() {
+      static const auto table =
+          Params<Options>().add(kExceptedKindsOption, &Options::except, "kinds of warnings that it accepts");
+      return table;
+    }
+  };
+
+  PythonWarningCheck(const Options& options, const RunFacts& facts)
+      : facts_(facts),
+        accepted_(options.except.value_or(std::vector<std::string>())),
+        idle_end_(on_idle_end(facts, [this] { read_waiting_tasks(); })) {}
   static void check(const Options&, const RunFacts&, const Value&, Diagnostics&) {}
 
   EventKinds interests() const override { return kInterests; }
   void observe(const Event& event) override { note_event(event); }
 
-  Verdict conclude(const RunEnd&) override {
+  Verdict conclude(const RunEnd& end) override {
     std::vector<Advisory> found = collect(facts_).warnings;
-    // A handler that returns nothing may intend to reply after a further message.
-    if (may_lack_messages(facts_))
-      std::erase_if(found, [](const Advisory& each) { return each.kind == "unanswered_ask"; });
+    std::erase_if(found, [&](const Advisory& warning) { return !fails_on(warning.kind, end); });
 
     if (found.empty()) return {.detail = "no Python code caused a warning", .judged = facts_.roster.size()};
     return {.holds = false,
@@ -168,7 +195,16 @@ class PythonWarningCheck final : public Checker, public CodeAdvisories {
   }
 
  private:
+  bool fails_on(const std::string& kind, const RunEnd& end) const {
+    if (std::ranges::count(accepted_, kind) > 0 || (end.interrupted && kind == "main_not_started")) return false;
+    if (kFailing == FailingWarnings::of_mistakes) return effect_of_warning_kind(kind) == WarningEffect::mistake;
+
+    // These two depend on earlier runs, so a failure could not be repeated.
+    return kind != "random_import" && kind != "carried_file";
+  }
+
   const RunFacts facts_;
+  const std::vector<std::string> accepted_;
   Subscription idle_end_;
 };
 
@@ -295,7 +331,16 @@ const bool registered =
 }  // namespace
 
 void declare_code_checks() {
-  declare_code_check<PythonWarningCheck>(
+  declare_code_check<PythonWarningCheck<FailingWarnings::of_mistakes>>(
+      {.name = kMistakeCheck,
+       .family = "any",
+       .summary = "Python code has no mistake that fails every run, such as a deadlock or a missing `await`",
+       .about = "It need not be listed: a run reports it if it fails, and a search applies it to every execution. A "
+                "case is an agent.",
+       .traits = {.checker = {.property = PropertyKind::safety},
+                  .idle_when_silent = true,
+                  .covers = CoveredAgents::while_honest}});
+  declare_code_check<PythonWarningCheck<FailingWarnings::of_code>>(
       {.name = kPythonWarningCheck,
        .family = "any",
        .summary = "no Python code causes a warning, such as for a deadlock or a missing `await`",
@@ -314,7 +359,7 @@ void declare_code_checks() {
 }
 
 void withdraw_code_checks() {
-  for (const std::string_view name : {kPythonWarningCheck, kMainCheck}) CheckerCatalog::withdraw(name);
+  for (const std::string_view name : {kMistakeCheck, kPythonWarningCheck, kMainCheck}) CheckerCatalog::withdraw(name);
 }
 
 }  // namespace conclave::python

@@ -32,11 +32,15 @@ AgentId existing_agent(Py object) {
   throw UserError(fmt::format("there is no such agent: the ids are 0 to {}", current_roster().size() - 1));
 }
 
-AgentRange group_named(const std::string& name) {
-  if (const Group* group = current_roster().find(name)) return group->agents;
+std::vector<std::string> names_of_groups() {
   std::vector<std::string> names;
   for (const Group& group : current_roster().groups()) names.push_back(group.name);
-  throw UserError(fmt::format("there is no group `{}`; {}", name, suggestion(name, names)));
+  return names;
+}
+
+AgentRange group_named(const std::string& name) {
+  if (const Group* group = current_roster().find(name)) return group->agents;
+  throw UserError(fmt::format("there is no group `{}`; {}", name, suggestion(name, names_of_groups())));
 }
 
 Time current_time() {
@@ -189,6 +193,7 @@ const bool registered =
     add_native<1>("detached", [](Arguments given) { return call_detached(given[0]); }) &&
     add_native<0>("in_run", [](Arguments) { return ContextScope::current() && ContextScope::current()->component; }) &&
     add_native<1>("group", [](Arguments given) { return group_named(as<std::string>(given[0])); }) &&
+    add_native<0>("group_names", [](Arguments) { return names_of_groups(); }) &&
     add_native<1>("name", [](Arguments given) { return current_roster().name(existing_agent(given[0])); }) &&
     add_native<1>("cooperative",
                   [](Arguments given) {

@@ -85,7 +85,7 @@ const ParamTable& ExploreSection::params() {
           .add("without_generator", &ExploreSection::without_generator, "generators of schedules to leave out")
           .add("step_seconds", &ExploreSection::step_seconds,
                "seconds of CPU time after which a step counts as endless", {.least = 1})
-          .add("strict", &ExploreSection::strict, "fail on warnings that no fault excuses, such as for a deadlock");
+          .add("strict", &ExploreSection::strict, "fail on every warning of the search and of Python code");
   return table;
 }
 

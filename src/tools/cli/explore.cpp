@@ -138,6 +138,7 @@ Json exploration_json(const ExploreCommand& command, const ExplorationResult& re
   json["earlier_corpus_left"] = state.inherited.size();
   json["longest_outage_s"] = seconds(state.longest_outage);
   json["not_outlasted"] = not_outlasted(result.adversary, state);
+  if (!result.untested.empty()) json["untested"] = result.untested;
   json["missed_expectations"] = expectations_json(result.missed_expectations);
 
   json["reached"] = Json::object();
@@ -238,8 +239,8 @@ void print_earlier_schedules(const SearchState& state) {
 }
 
 void print_search(const ExplorationResult& result) {
-  const auto& [adversary, state, relaxed, changed, search_s, warnings, found, advisories, missed, tried_nothing,
-               checks] = result;
+  const auto& [adversary, state, relaxed, changed, search_s, warnings, found, advisories, missed, tried_nothing, checks,
+               untested] = result;
   fmt::print("{} schedules in {:.1f} s: {} from a list of single deviations, the others with up to {}\n",
              state.schedules, search_s, state.single, kDeviationsMax);
   print_earlier_schedules(state);
@@ -324,6 +325,8 @@ void print(const ExploreCommand& command, const ExplorationResult& result) {
 
   const char* summary = searched ? "nothing found within these bounds" : "nothing was searched";
   if (interrupt_asked) return fmt::print("{} interrupted; {}\n", style.red("!"), summary);
+  if (!result.untested.empty())
+    return fmt::print("{} {}, but the scenario fails as it is written: {}\n", style.red("?"), summary, result.untested);
   if (command.strict && !result.warnings.empty())
     return fmt::print("{} {}; --strict fails on the warnings\n", style.red("✘"), summary);
   fmt::print("{} {}\n", searched ? style.green("✔") : style.red("✘"), summary);
@@ -401,7 +404,7 @@ int execute(ExploreCommand& command, const Command& line) {
 
   if (report->found) return kExitCheckFailed;
   if (interrupt_asked) return kExitInterrupted;
-  if (command.strict && !report->warnings.empty()) return kExitCheckFailed;
+  if (!report->untested.empty() || (command.strict && !report->warnings.empty())) return kExitCheckFailed;
   if (report->tried_nothing) throw UserError("--seconds ended the search before it had tried a fault; allow more time");
   return kExitOk;
 }
@@ -475,7 +478,7 @@ void add_explore(const Command& app) {
   explore.option("-o,--out,--output", command->out, "write the counterexample here (default: found.yaml)").of("FILE");
   explore.flag("--regression", command->regression,
                "write a scenario that `conclave test` fails until the bug is fixed");
-  explore.flag("--strict", command->strict, "fail on warnings that no fault excuses, such as for a deadlock");
+  explore.flag("--strict", command->strict, "fail on every warning of the search and of Python code");
   explore.flag("--json", command->json, "print one JSON object");
 
   explore.examples(R"(conclave explore scenarios/gallery/pbft.yaml --seconds 10      expect no violation

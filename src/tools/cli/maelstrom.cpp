@@ -23,6 +23,7 @@
 #include "simulator/run/judge/judged_run.hpp"
 #include "simulator/run/results/files/output_guard.hpp"
 #include "simulator/run/trials/determinism_check.hpp"
+#include "simulator/scenario/expectations/failing_warnings.hpp"
 #include "simulator/scenario/files/shipped.hpp"
 #include "simulator/scenario/maelstrom_scenario.hpp"
 #include "simulator/trace/results/run_folder.hpp"
@@ -138,6 +139,10 @@ MaelstromTest understood(const MaelstromCommand& command) {
     test.available = std::min(1.0, number("--availability", command.availability, 0));
 
   test.faults = known_items("--nemesis", "fault", command.nemesis, maelstrom_faults());
+  for (const std::string& fault : test.faults)
+    if (test.nodes < 2 && !maelstrom_link_rule(fault).empty())
+      throw UserError(
+          fmt::format("--nemesis: `{}` affects the links between nodes, and there is only one node", fault));
   test.consistency = known_items("--consistency-models", "model", command.consistency, consistency_models());
   if (test.consistency.empty()) throw UserError("--consistency-models: expected a model, such as `serializable`");
 
@@ -219,14 +224,20 @@ void warn_about_nemeses(const MaelstromTest& test, const Scenario& scenario, Rep
 
     report.amendments.warnings.push_back(
         {"idle_nemesis",
-         fmt::format(
-             "the nemesis `{}` never acted: {}; it does not affect links to clients or to services such as `lin-kv`",
-             fault,
-             test.nodes < 2 ? "there is only one node" : "no message between nodes was affected while it was active"),
+         fmt::format("the nemesis `{}` never acted: no message between nodes was affected while it was active; it does "
+                     "not affect links to clients or to services such as `lin-kv`",
+                     fault),
          {{"nemesis", fault}}});
   }
-  if (test.rate == 0)
-    report.amendments.warnings.emplace_back("no_operations", "with --rate 0 the clients start no operations");
+}
+
+/// Such a test still runs, because its logs show what the nodes do on their own, such as an election.
+void fail_without_operations(const MaelstromTest& test, Report& report) {
+  if (test.rate > 0 || !report.passed()) return;
+  report.verdicts.checks.push_back(
+      {std::string(kMistakeCheck),
+       {.holds = false, .detail = "with --rate 0 the clients start no operations", .judged = 0},
+       Vacuity::failed});
 }
 
 /// Tests of different programs have different default folders. Empty with `--out`.
@@ -266,6 +277,7 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
   recording.origin = test_origin(command, test);
   recording.amend = [&](Report& report) {
     warn_about_nemeses(test, scenario, report);
+    fail_without_operations(test, report);
     if (second) check_determinism(report, *second);
     if (report.verdict() == "fail")
       report.explanation.cause_test =

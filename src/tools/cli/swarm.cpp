@@ -81,6 +81,7 @@ class Swarm {
              {"failed", findings_},
              {"without_result", statuses_.without_result()},
              {"interrupted", interrupt_asked.load()},
+             {"idle_sampled_faults", idle_faults_},
              {"findings", shown_}};
     for (const std::string& file : std::set(command_.files.begin(), command_.files.end()))
       add_counts_json(counts_.contains(file) ? counts_.at(file) : VerdictTally(), seeded(file), all);
@@ -104,11 +105,13 @@ class Swarm {
     if (statuses_.without_result() > 0) fmt::print("; {}", statuses_.without_result_text());
     if (missed > 0) fmt::print("; {} missed an expectation", missed);
     if (warned > 0) fmt::print("; {} with warnings", warned);
+    if (idle_faults_ > 0) fmt::print("; {} never triggered", counted(idle_faults_, "sampled fault"));
     fmt::print("\n");
   }
 
   void count(const SwarmRun& run) {
     runs_++;
+    idle_faults_ += run.verdict.idle_drawn;
     statuses_.add(run.verdict.status);
     counts_[run.file].add(run.verdict, {.seed = run.seed});
   }
@@ -149,6 +152,7 @@ class Swarm {
   }
 
   const SwarmCommand& command_;
+  std::uint64_t idle_faults_ = 0;  ///< the sampled faults that never triggered
   std::uint64_t runs_ = 0;
   std::uint64_t findings_ = 0;  ///< runs that ended, and did not pass
   StatusCounts statuses_;

@@ -21,6 +21,7 @@
 #include "simulator/trace/results/own_files.hpp"
 #include "tools/explorer/execution/survey.hpp"
 #include "tools/explorer/execution/timer_survey.hpp"
+#include "tools/explorer/execution/warning_check.hpp"
 #include "tools/explorer/generation/lasting_faults.hpp"
 #include "tools/explorer/shrinking/counterexample_file.hpp"
 #include "tools/explorer/shrinking/failure_shrinker.hpp"
@@ -127,7 +128,11 @@ ExplorationOptions with_strict_checks(ExplorationOptions request) {
   const Value document = own_document(request.file, request.set);
   const Value* own = document.find("checks");
   Value checks = Value::list(own ? own->items : std::vector<Value>());
-  checks.items.push_back(Value::scalar(std::string(kPythonWarningCheck)));
+  Value& entry = checks.items.emplace_back(Value::scalar(std::string(kPythonWarningCheck)));
+  if (Value options = warning_check_options(*loaded.scenario); !options.entries.empty()) {
+    entry = Value::map();
+    entry.set(std::string(kPythonWarningCheck), std::move(options));
+  }
   request.set.push_back("checks=" + flow_text(checks));
   if (const Value* promised = loaded.scenario->resolved.find(kPromisedChecksKey))
     request.set.push_back(fmt::format("{}={}", kPromisedChecksKey, flow_text(*promised)));
@@ -344,6 +349,7 @@ class Exploration {
     if (result.found) publish(*result.found, result.warnings);
 
     result.missed_expectations = written.verdict.missed_expectations();
+    result.untested = written.untested;
     result.advisories = with_commands(std::move(outcome.advisories), context, written);
     if (!result.found) add_unreached_note(result.state.reached, result.advisories);
     return result;

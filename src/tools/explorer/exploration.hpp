@@ -73,6 +73,7 @@ struct ExplorationResult {
   std::vector<ExpectationResult> missed_expectations{};  ///< missed by the scenario as written
   bool tried_nothing = false;                            ///< see SearchResult
   std::vector<std::string> checks{};                     ///< the distinct names of the checks that the search applies
+  std::string untested{};                                ///< see WrittenRun
 };
 
 /// The file for Finding::good.

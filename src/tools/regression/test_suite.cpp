@@ -47,7 +47,7 @@ void add_variations(const fs::path& scenario, const SuiteOptions& options, Suite
   const VariationResult varied = search_variations(scenario, options);
   each.test.failure = varied.failure;
   if (varied.without_result > 0)
-    add_advisory(each.verdict->advisories, AdvisoryLevel::note,
+    add_advisory(each.verdict->advisories, AdvisoryLevel::warning,
                  {"variations_without_result", fmt::format("{} of {} variations of the faults gave no result",
                                                            varied.without_result, varied.tried)});
 }

@@ -48,16 +48,16 @@ std::vector<std::string> warning_kinds_of(const RunVerdict& verdict) {
   return kinds;
 }
 
-/// Returns the checks in this state, without `strict`, which `expect` cannot name.
+/// Returns the checks in this state, without those that `expect.warnings` accepts.
 std::vector<std::string> checks_in_state(const RunVerdict& verdict, CheckState state) {
   std::vector<std::string> names;
   for (const CheckVerdict& check : verdict.checks)
-    if (check.state == state && check.name != kStrictCheck) names.push_back(check.name);
+    if (check.state == state && !is_warning_check(check.name)) names.push_back(check.name);
   return names;
 }
 
 bool has_wrong_warnings(const RunVerdict& verdict) {
-  return verdict.violation_of(kStrictCheck) ||
+  return std::ranges::any_of(verdict.failures(), is_warning_check, &CheckVerdict::name) ||
          std::ranges::count(verdict.missed_expectations(), "warnings", &ExpectationResult::name) > 0;
 }
 
@@ -149,7 +149,7 @@ class TrialJudge {
       if (change_.is_regression()) return refused("a check fails, and `expect` does not say so");
     } else if (!wanted_) {
       return {fmt::format("{} does not mention it{}{}{}", (scenario_.parent_path() / kExpectedFile).string(),
-                          finding_lines(), trial_.verdict.violation_of(kStrictCheck) ? advice_line() : update_line(),
+                          finding_lines(), has_wrong_warnings(trial_.verdict) ? advice_line() : update_line(),
                           run_line())};
     } else if (!meets(*wanted_)) {
       return {mismatch(*wanted_)};
@@ -319,7 +319,7 @@ class TrialJudge {
   /// text.
   std::string warning_advice_line(const RunVerdict& run) const {
     const auto is_expected = [&](const CheckVerdict& check) {
-      return check.name == kStrictCheck || (expect_ && expect_->names_failure_of(check.name));
+      return is_warning_check(check.name) || (expect_ && expect_->names_failure_of(check.name));
     };
     return has_wrong_warnings(run) && std::ranges::all_of(run.failures(), is_expected) ? advice_line() : "";
   }

@@ -133,8 +133,7 @@ void report_unmatched_titles(const ConfiguredGroup& auctioneer, const Configured
   if (!is_sold) return;
 
   if (is_reordered || (taken != title && cost_index.find(costs, taken))) {
-    diagnostics.warn("unmatched_column", is_repeated ? text : fmt::format("{}; {}", text, suggestion(title, qualities)),
-                     {{"group", bidders.name}});
+    diagnostics.error(bidders.place_of("qualities"), text, is_repeated ? "" : suggestion(title, qualities));
   } else {
     diagnostics.note("unmatched_column", text, {{"group", bidders.name}});
   }

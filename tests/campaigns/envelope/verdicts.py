@@ -180,7 +180,8 @@ class Trial:
                                     "faults": [*self.failure.faults, *faults],
                                     "checks": [{self.check: self.failure.options}], **sections}))
 
-        done = self.program.run([file, "--no-trace", "--threads=1", "--cause-runs=0", "--out", file.with_suffix("")])
+        done = self.program.run([file, "--no-trace", "--threads=1", "--cause-runs=0", "--out", file.with_suffix(""),
+                                 "--set=expect.warnings=[]"])
         if done.returncode not in (0, 1):
             raise RuntimeError(f"{file.name}: {done.stderr.strip()}")
         return json.loads(done.stdout)

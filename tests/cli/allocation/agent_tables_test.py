@@ -90,8 +90,8 @@ class AgentTables(CliTest):
     def test_two_columns_of_labels_must_agree(self) -> None:
         shifts = "Shift", "early", "late", "night"
         costs, ranked = with_column(relabelled(COSTS, "name"), *shifts), relabelled(RANKED, "name")
-        warnings = self.run_json(self.scenario(costs=costs, qualities=with_column(ranked, *shifts)))["warnings"]
-        self.assertIn("`Shift` and `name` join the rows with those of costs.txt in different ways", str(warnings))
+        error = self.error(costs=costs, qualities=with_column(ranked, *shifts))
+        self.assertIn("`Shift` and `name` join the rows with those of costs.txt in different ways", error)
 
         expected = self.fingerprint(costs=COSTS, qualities=QUALITIES)
         self.assertEqual(expected, self.fingerprint(costs=costs, qualities=ranked))
@@ -104,9 +104,9 @@ class AgentTables(CliTest):
 
     def test_numbers_that_may_be_labels_are_not_joined_in_silence(self) -> None:
         numbers = "Supplier", "101", "205", "309"
-        for qualities, warnings in (QUALITIES, 0), (RANKED, 1):
-            result = self.run_json(self.scenario(costs=relabelled(COSTS, *numbers), qualities=relabelled(qualities, *numbers)))
-            self.assertEqual(warnings, str(result["warnings"]).count("`Supplier` has the same numbers in another order"))
+        self.fingerprint(costs=relabelled(COSTS, *numbers), qualities=relabelled(QUALITIES, *numbers))
+        error = self.error(costs=relabelled(COSTS, *numbers), qualities=relabelled(RANKED, *numbers))
+        self.assertIn("`Supplier` has the same numbers in another order", error)
 
     def test_such_numbers_are_reported_under_different_titles_too(self) -> None:
         identifiers, ranks = ("101", "205", "309"), ("1", "2", "3")
@@ -124,8 +124,8 @@ class AgentTables(CliTest):
             numbers = title, "101", "205", "309"
             return {"costs": with_index(relabelled(COSTS, *numbers)), "qualities": with_labels_last(relabelled(RANKED, *numbers))}
 
-        warnings = self.run_json(self.scenario(**tables("Supplier ID")))["warnings"]
-        self.assertRegex(str(warnings), "`Supplier ID` has the same numbers in another order.*agent: TITLE")
+        error = self.error(**tables("Supplier ID"))
+        self.assertRegex(error, "(?s)`Supplier ID` has the same numbers in another order.*agent: TITLE")
         self.assertEqual(self.fingerprint(costs=COSTS, qualities=QUALITIES), self.fingerprint(**tables("id")))
 
     def test_a_percent_sign_in_a_title_is_noted_as_not_applied(self) -> None:

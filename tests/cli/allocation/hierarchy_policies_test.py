@@ -414,12 +414,10 @@ class ExpiredJobs(PolicyTest):
         named = [each["values"]["jobs"] for each in notes(report, "expired_within_bound")]
         return named, outcome(report)["job_ends"].get("expired")
 
-    def test_a_bound_that_expired_jobs_would_have_missed_gets_a_warning(self):
+    def test_a_job_that_expires_at_the_bound_is_late(self):
         checks = [{"completion": {"within": "3.2s"}}]
-        named, expired = self.advice(checks)
-        self.assertEqual([expired], named)
-        self.advice(checks, "3.2s", "--strict", code=CHECK_FAILED)
-        self.assertEqual([], self.advice(checks, expire=False, code=CHECK_FAILED)[0])
+        for expire in True, False:
+            self.assertEqual([], self.advice(checks, expire=expire, code=CHECK_FAILED)[0])
 
     def test_a_later_bound_gets_a_note(self):
         named, expired = self.advice([{"completion": {"within": "4s"}}], "3.2s", "--strict")

@@ -2,7 +2,7 @@
 
 import unittest
 
-from support import CliTest
+from support import USAGE, CliTest
 
 TEAM = """\
 agents:
@@ -16,9 +16,10 @@ class NumberedTasks(CliTest):
     def job(self, job: str) -> dict:
         return self.run_json(self.write("s.yaml", TEAM.replace("JOB", job)), "--out", "out")
 
-    def test_a_position_that_names_another_task_is_a_warning(self) -> None:
+    def test_a_position_that_names_another_task_is_refused(self) -> None:
         for job in (NUMBERED, NUMBERED.replace("name: 1", "name: '1'").replace("name: 3", "name: '3'")):
-            self.assertIn("the task named `1` is at position 0", str(self.job(job.replace("AFTER", "[1]"))["warnings"]))
+            file = self.write("s.yaml", TEAM.replace("JOB", job.replace("AFTER", "[1]")))
+            self.assertIn("the task named `1` is at position 0", self.expect(USAGE, self.conclave("run", file)).stderr)
 
     def test_quoted_names_and_generated_positions_are_not_ambiguous(self) -> None:
         self.assertEqual([], self.job(NUMBERED.replace("AFTER", "['2']"))["warnings"])

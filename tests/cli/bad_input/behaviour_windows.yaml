@@ -2,7 +2,7 @@ seed: 1
 platform: { star: { hosts: 2 } }
 agents:
   - { group: replica, count: 4, stack: [pbft] }
-  - { group: client, count: 1, stack: [consensus_client] }
+  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 1 } }
 faults:
   - { behaviour: silent, agents: "replica[0]", from: 2s, until: 1s }   #! 65: over at 1s, before it begins at 2s
   - { behaviour: silent, agents: "replica[0]", from: 2s, until: 2s }   #! 65: over at 2s, before it begins at 2s

@@ -128,7 +128,9 @@ class FirstInputs(CliTest):
 
     def test_a_fault_after_the_work_is_named(self):
         crash = PBFT + 'faults: [{ behaviour: crash, agents: "replica[3]", at: %s }]\n'
-        self.assertEqual([0, 1], [len(self.notes(crash % at, "fault_after_work")) for at in ("1s", "3s")])
+        self.assertEqual([], self.notes(crash % "1s", "fault_after_work"))
+        late = self.run_json(self.write("s.yaml", crash % "3s"), code=CHECK_FAILED)
+        self.assertIn("after all work had ended", late["warnings"][0])
 
     def test_lost_electors_are_named_as_the_cause(self):
         self.write("s.yaml", """\

@@ -169,14 +169,19 @@ class SameResult(Commands):
 
     @only_in_full
     def test_deadlocked(self):
-        self.compare_passing("deadlocked", warnings=["deadlocked_tasks"])
+        self.compare("deadlocked", states=["violated"], warnings=["deadlocked_tasks"])
         for command in ("run", "run --seeds 2", "swarm --seeds 1", "test", "explore"):
-            self.assertIn("deadlock: ", self.expect(CHECK_FAILED, self.conclave(*command.split(), "s.yaml", "--strict")).stdout)
+            self.assertIn("deadlock: ", self.expect(CHECK_FAILED, self.conclave(*command.split(), "s.yaml")).stdout)
 
     def test_off_target(self):
-        self.compare_passing("off_target", missed=["values.performance.latency_ns.p99"])
-        self.assertIn("PASS   2 of 2 runs passed, 2 missed an expectation",
-                      self.expect(OK, self.conclave("run", "s.yaml", "--seeds", 2)).stdout)
+        self.write("s.yaml", SCENARIOS["off_target"])
+        (name, missed), = self.by_run().missed
+        self.assertEqual("values.performance.latency_ns.p99", name)
+        for command in self.by_run, self.by_seeds, self.by_python:
+            self.assertEqual(([("expect", "violated", missed)], [], [(name, missed)]), command())
+        for command in self.by_swarm, self.by_test, self.by_sweep, self.by_journal:
+            self.assertEqual(([], [], [(name, missed)]), command())
+
         self.assertIn("1 passed, 0 failed; 1 missed an", self.expect(OK, self.conclave("swarm", "s.yaml", "--seeds", 1)).stdout)
         self.expect(OK, self.conclave("report", "sweep.yaml", "-o", "page.html"))
         self.assertIn("all passed, 1 missed an expectation", (self.folder / "page.html").read_text())

@@ -46,7 +46,7 @@ class Remedies(CliTest):
                 self.assertIn(remedy, self.said(GOOD.replace(right, wrong)))
 
     def test_a_client_without_a_workload(self):
-        self.assertIn("`client` issues no requests", self.said(GOOD.replace("workload", "# workload"), OK))
+        self.assertIn("`client` issues no requests", self.said(GOOD.replace("workload", "# workload")))
         self.assertEqual("", self.said(GOOD, OK))
 
     def test_validate_rejects_what_only_the_platform_shows(self):

@@ -46,11 +46,9 @@ class ExitCode(CliTest):
         self.assertIn("nothing was judged", report["checks"][0]["detail"])
         self.run_json(self.write("small.yaml", scenario.replace("validity: pass, ", "")), code=CHECK_FAILED)
 
-    def test_nobody_whom_a_checker_is_about_is_a_warning(self):
+    def test_a_checker_that_is_about_nobody_fails_the_run(self):
         scenario = SMALL.replace("progress: { within: 1s }", "progress: { within: 1s } }, { fifo_order: {}")
-        report = self.run_json(self.write("small.yaml", scenario))
-        self.assertEqual(("pass", 0), (report["checks"][4]["verdict"], report["checks"][4]["judged"]))
-        [warning] = report["warnings"]
+        [warning] = self.run_json(self.write("small.yaml", scenario), code=CHECK_FAILED)["warnings"]
         self.assertIn("`fifo_order` judged nothing", warning)
 
     def test_a_failed_check_leaves_a_whole_folder(self):
@@ -117,9 +115,9 @@ class Seeds(CliTest):
 class FaultsThatNeverStrike(CliTest):
     """A fault that hits nothing has tested nothing: the verdict names it, and what is sent instead."""
 
-    def warnings(self, fault, protocol="pbft"):
+    def warnings(self, fault, protocol="pbft", code=CHECK_FAILED):
         scenario = SMALL.replace("stack: [pbft]", f"stack: [{protocol}]") + f"faults: [{fault}]\n"
-        return self.run_json(self.write("small.yaml", scenario))["warnings"]
+        return self.run_json(self.write("small.yaml", scenario), code=code)["warnings"]
 
     def test_a_link_fault_about_another_protocols_votes(self):
         [warning] = self.warnings("{ link: loss, kinds: [prepare] }", "tendermint")
@@ -132,13 +130,13 @@ class FaultsThatNeverStrike(CliTest):
     def test_two_instances_trigger_when_their_period_begins(self):
         for behaviour in ("twins", "two_faced"):
             with self.subTest(behaviour):
-                self.assertEqual([], self.warnings(f"{{ behaviour: {behaviour}, agents: 'replica[3]', from: 1ms }}"))
+                self.assertEqual([], self.warnings(f"{{ behaviour: {behaviour}, agents: 'replica[3]', from: 1ms }}", code=OK))
                 [warning] = self.warnings(f"{{ behaviour: {behaviour}, agents: 'replica[3]', from: 9s }}")
                 self.assertIn("never triggered", warning)
 
     def test_a_fault_that_strikes_is_not_named(self):
-        self.assertEqual([], self.warnings("{ behaviour: silent, agents: 'replica[3]' }"))
-        self.assertEqual([], self.warnings("{ link: reorder, spread: 1ms, kinds: [prepare] }"))
+        self.assertEqual([], self.warnings("{ behaviour: silent, agents: 'replica[3]' }", code=OK))
+        self.assertEqual([], self.warnings("{ link: reorder, spread: 1ms, kinds: [prepare] }", code=OK))
 
 
 class RunFolder(CliTest):

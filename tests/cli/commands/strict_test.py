@@ -69,7 +69,7 @@ class Strict(CliTest):
         self.said(OK, text + line, command)
 
     def test_an_earlier_record_of_a_strict_failure_holds(self):
-        self.said(OK, SOUND + faults(IDLE), "test --update")
+        self.said(OK, SOUND + faults(IDLE) + "expect: { warnings: [idle_link_fault] }", "test --update")
         entry = (self.folder / "expected.txt").read_text().splitlines()[-1]
         self.write("expected.txt", "# s.yaml fails: strict\n" + entry.replace(" pass ", " fail "))
         for stated in ("", "expect: { verdict: fail, because: x }", "expect: { warnings: [idle_link_fault] }",
@@ -88,8 +88,7 @@ class Strict(CliTest):
     def test_only_a_sampled_fault_may_be_idle(self):
         command = "swarm --seeds 1 --strict --json"
         outage = "outages: [{ host: host-3, at: 50ms, until: 60ms }]\n"
-        notes = json.loads(self.said(OK, SOUND + outage + swarm(IDLE), command))["notes"]
-        self.assertIn("idle_sampled_fault", [each["kind"] for each in notes])
+        self.assertEqual(1, json.loads(self.said(OK, SOUND + outage + swarm(IDLE), command))["idle_sampled_faults"])
         self.said(CHECK_FAILED, SOUND + faults(IDLE) + swarm("{ link: jitter, mean: 1ms }"), command)
 
 

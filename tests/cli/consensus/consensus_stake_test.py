@@ -258,10 +258,11 @@ class Selections(StakeTest):
         self.assertGreater(len(weights), 1)
         self.assertLess(max(weights), 30)
 
-    def test_a_selection_of_nobody_warns_unless_its_share_is_zero(self):
-        for term, code in (("stake < 1%", CHECK_FAILED), ("stake <= 0%", OK)):
+    def test_a_selection_of_nobody_is_refused_unless_its_share_is_zero(self):
+        for term, code in (("stake < 1%", USAGE), ("stake <= 0%", OK)):
             content = staked("tendermint", self.STAKE, 1, faults=[crash(f"replica[{term}]")], strict=True)
-            self.assertIn("selects no member", json.dumps(self.simulate(content, code)))
+            said = self.expect(code, self.conclave("run", self.write("nobody.yaml", json.dumps(content))))
+            self.assertIn("selects no member", said.stdout + said.stderr)
 
     def test_members_without_stake_count_one_each(self):
         result = self.complete(scenario("pbft", 9, {"requests": 1}, faults=[crash("replica[stake < 1/3]", "1s")]))

@@ -249,10 +249,12 @@ class Tables(BoardTest):
 
     def mismatches(self, title: str, cells: str, condition: str, code: int) -> str:
         self.write("p.csv", f"name,{title}\n" + "".join(f"p{row},{cell}\n" for row, cell in enumerate(cells.split("|"))))
-        result = self.simulate(f"{CLIENT}.proposals=p.csv", f"{CONTEXT}={{facts: {{x: '{condition}'}}}}", code=code)
-        return " ".join(each["text"] for each in notes(result, "mismatched_condition"))
+        settings = f"{CLIENT}.proposals=p.csv", f"{CONTEXT}={{facts: {{x: '{condition}'}}}}"
+        if code == USAGE:
+            return self.error(*settings)
+        return " ".join(each["text"] for each in notes(self.simulate(*settings), "mismatched_condition"))
 
-    def test_another_unit_or_type_is_a_warning(self) -> None:
+    def test_another_unit_or_type_is_refused(self) -> None:
         for *case, advice in (("X (%)", "0.5|3|20", "<= 1", "both with `%`"), ("X (%)", "0.5|3|20", "<= 2", "both with `%`"),
                               ("X (%)", "0.2|3|60", "<= 0.5", "both with `%`"), ("x", "3%|20%", "<= 5", "both with `%`"),
                               ("x", "5 kg|50 kg", "<= 10", "plain numbers"),
@@ -261,7 +263,7 @@ class Tables(BoardTest):
                               ("x", "5 kg|20|3", "<= 10", "plain numbers"), ("x", "5 kg|20 kg", "≤ 10 kg", "`<=`"),
                               ("x", "2025-01-10|2026-01-01", "2025-01-01..2025-06-30", "20250630")):
             with self.subTest(case):
-                self.assertIn(advice, self.mismatches(*case, CHECK_FAILED))
+                self.assertIn(advice, self.mismatches(*case, USAGE))
 
     def test_a_sound_condition_is_no_warning(self) -> None:
         for case in (("X (%)", "0.5|20", "<= 1%"), ("X (%)", "0|20", "> 0"), ("X (kg)", "5|50", "<= 10"), ("x", "20|30", "<= 10"),

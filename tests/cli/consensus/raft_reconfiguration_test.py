@@ -50,8 +50,9 @@ class Loader(ConsensusTest):
                 result = self.expect(USAGE, self.conclave("validate", self.write("s.yaml", json.dumps(content))))
                 self.assertIn(message, result.stderr)
 
-    def test_a_change_after_the_end_of_the_run_is_a_warning(self):
-        self.assertIn("changes[0]` has no effect", " ".join(self.complete(planned([{**REPLACE_TWO, "at": "10s"}]))["warnings"]))
+    def test_a_change_after_the_end_of_the_run_is_refused(self):
+        file = self.write("late.yaml", json.dumps(planned([{**REPLACE_TWO, "at": "10s"}])))
+        self.assertIn("changes[0]` is due at 10s", self.expect(USAGE, self.conclave("run", file)).stderr)
 
     def test_amounts_have_the_scale_of_the_group_and_the_resolved_scenario_repeats_the_run(self):
         result = self.complete(planned([{"at": "1s", "stake": {"replica[0..1]": 2.5}}], protocol="tendermint",

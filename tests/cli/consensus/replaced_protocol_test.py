@@ -5,7 +5,7 @@ import unittest
 
 from allocation_support import notes
 from consensus_protocols import with_option
-from support import CHECK_FAILED, OK, CliTest
+from support import OK, USAGE, CliTest
 
 BOARD = """
 agents:
@@ -17,7 +17,10 @@ agents:
 """
 SWEEP = """
 scenario: board.yaml
-designs: { PBFT: {}, HotStuff: { agents.board.stack: [hotstuff] }, Raft: { agents.board.stack: [raft] } }
+designs:
+  PBFT: {}
+  HotStuff: { agents.board.stack: [hotstuff] }
+  Raft: { agents.board.stack: [raft], agents.board.pbft: null }
 metrics: { refused: outcome.consensus.proposals_refused }
 """
 
@@ -30,9 +33,9 @@ class ReplacedProtocol(CliTest):
     def edited(self, *settings, code=OK):
         return self.run_json("board.yaml", "--strict", *(f"--set=agents.board.{each}" for each in settings), code=code)
 
-    def included(self, protocol, code=OK):
-        file = self.write("other.yaml", f"include: board.yaml\nagents: [{{ group: board, stack: [{protocol}] }}]")
-        return self.run_json(file, "--strict", code=code)
+    def included(self, protocol, more=""):
+        file = self.write("other.yaml", f"include: board.yaml\nagents: [{{ group: board, stack: [{protocol}]{more} }}]")
+        return self.run_json(file, "--strict")
 
     def test_an_edit_gives_the_run_of_the_rewritten_file(self):
         for protocol in set(with_option("context")) - {"pbft"}:
@@ -53,19 +56,19 @@ class ReplacedProtocol(CliTest):
             report = self.edited("stack=[hotstuff]", f"hotstuff.context.facts.size={size}")
             self.assertEqual(count, len(notes(report, "lost_option")))
 
-    def test_a_protocol_without_the_option_warns(self):
-        for report in self.edited("stack=[raft]", code=CHECK_FAILED), self.included("raft", CHECK_FAILED):
-            self.assertEqual(["agents.board.pbft.context", "agents.board.pbft.reply"],
-                             [each["values"]["option"] for each in notes(report, "lost_option")])
+    def test_a_protocol_without_the_option_is_refused_until_the_options_are_removed(self):
+        error = self.expect(USAGE, self.conclave("run", "board.yaml", "--set=agents.board.stack=[raft]")).stderr
+        self.assertRegex(error, "(?s)without the `context`.*`agents.board.pbft` to `null`")
+        self.edited("stack=[raft]", "pbft=null")
+        self.edited("pbft=null", "stack=[raft]")
+        self.included("raft", ", pbft: null")
 
         self.write("board.yaml", BOARD.replace("{ facts: { size: 1 } }, reply: 2kB", "any, state: 1MB"))
         self.run_json("board.yaml", "--strict", "--set=agents.board.stack=[raft]", "--out=run")
         self.assertIn("state: 1MB", (self.folder / "run/scenario.yaml").read_text())
 
     def test_a_sweep(self):
-        said = self.expect(OK, self.conclave("sweep", "run", self.write("sweep.yaml", SWEEP)))
-        self.assertIn("runs without the `context`", " ".join((said.stdout + said.stderr).split()))
-
+        self.expect(OK, self.conclave("sweep", "run", self.write("sweep.yaml", SWEEP)))
         rows = self.expect(OK, self.conclave("sweep", "export", "sweep.yaml", "--format=jsonl")).stdout.splitlines()
         self.assertEqual([1, 1, 0], [json.loads(row)["metrics"]["refused"]["value"] for row in rows])
 

@@ -428,7 +428,8 @@ faults: [{ behaviour: withhold_votes, agents: "replica[1]" }]
         self.assertEqual(2, len({event["record"]["conversation"] for event in self.events("message_selected")
                                  if event["record"]["rule"] == 1}))
 
-        result = self.run_json(self.write("program.yaml", PROGRAM % "{ when: { phase: share }, conversation: abuot.shard }"))
+        result = self.run_json(self.write("program.yaml", PROGRAM % "{ when: { phase: share }, conversation: abuot.shard }"),
+                               code=CHECK_FAILED)
         self.assertRegex(self.advice(result, "warning", "unknown_name")[0], r"`messages\[0\].conversation`.*did you mean `about`")
 
     def test_faults_see_neither_labels_nor_optional_fields(self):
@@ -521,12 +522,12 @@ class DiagnosticsTest(RulesTest):
         self.assertRegex(self.advice(result, "warning", "unused_rule")[0], "did you mean `commit`")
 
     def test_a_field_that_no_selected_message_has_warns(self):
-        result = self.run_json(self.scenario("{ conversation: job }"))
+        result = self.run_json(self.scenario("{ conversation: job }"), code=CHECK_FAILED)
         self.assertRegex(self.advice(result, "warning", "unknown_name")[0], "the field `job`, which none of its 9 messages had")
 
     def test_an_unknown_dependency_warns(self):
         result = self.run_json(self.scenario(f"{{ when: {{ fields: {{ number: 1 }} }}, order: none }}, {STEPS}",
-                                             "exactly_once, dag, witness, steps", requests=4))
+                                             "exactly_once, dag, witness, steps", requests=4), code=CHECK_FAILED)
         self.assertRegex(self.advice(result, "warning", "unknown_dependency")[0], r"ignored 2 dependencies.*named `1` at 0.01")
 
     def test_a_layer_notes_that_nothing_tells_its_messages_apart(self):

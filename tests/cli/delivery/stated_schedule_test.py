@@ -1,4 +1,4 @@
-"""A stated retry schedule is followed exactly, or a note names the defaults that altered it."""
+"""A stated retry schedule is followed exactly."""
 
 import collections
 import itertools
@@ -43,10 +43,6 @@ class StatedSchedule(CliTest):
         messages = self.simulate(*arguments, **keys)["work"]["messages"]
         return messages["offered"] - messages["completed"]
 
-    def named_defaults(self):
-        return [name for each in self.report["advisories"] if each["kind"] == "altered_schedule"
-                for name in each["values"]["defaults"]]
-
     def retries_ms(self):
         """The times of the retransmissions of each message, by its position in the workload."""
         times = collections.defaultdict(list)
@@ -54,11 +50,6 @@ class StatedSchedule(CliTest):
             if event.get("event") == "emitted" and event["record"]["name"] == "retransmitted":
                 times[event["record"]["token"] - 1].append(event["t"] / MS)
         return times
-
-    def test_the_cap_of_an_adaptive_timer_is_named_if_it_limited_a_stated_factor(self):
-        for options, seconds, named in (({"factor": 4}, 60, ["cap"]), ({"factor": 4}, 1, []), ({}, 60, [])):
-            self.simulate(options, outage(seconds))
-            self.assertEqual(named, self.named_defaults())
 
     @in_both_sizes
     def test_attempts_and_losses_in_an_outage_equal_the_calculation(self):
@@ -76,7 +67,7 @@ class StatedSchedule(CliTest):
             with self.subTest(options, seconds=seconds):
                 self.assertEqual(losses, self.lost(options, outage(seconds), layers=[layer], trace="--trace"))
                 self.assertEqual(retries, self.retries_ms())
-                self.assertEqual(("pass", []), (self.report["verdict"], self.named_defaults()))
+                self.assertEqual("pass", self.report["verdict"])
 
     def test_a_gap_in_an_order_does_not_advance_an_attempt(self):
         cut = [{"link": "partition", "agents": "endpoint", "from": "2900ms", "until": "3100ms"}]
@@ -90,14 +81,13 @@ class StatedSchedule(CliTest):
                                          ("jitter", {"timeout": "2s", "attempts": 4, "pace": False}, 100 - 14),
                                          ("attempts", {**plain, "timeout": "500ms", "factor": 1, "deadline": "2min"}, 0)):
             with self.subTest(default):
-                self.assertEqual((losses, []), (self.lost(options, outage(100)), self.named_defaults()))
+                self.assertEqual(losses, self.lost(options, outage(100)))
                 self.assertEqual(self.report["fingerprint"], self.run_json("run/scenario.yaml")["fingerprint"])
 
-    def test_congestion_control_is_named_if_a_stated_window_in_bytes_keeps_it(self):
+    def test_a_stated_window_in_bytes_keeps_congestion_control(self):
         options = {**FULL_SCHEDULE, "window_bytes": "1MB"}
         self.assertNotEqual(100 - 13, self.lost(options, outage(100)))
-        self.assertEqual(["congestion_control"], self.named_defaults())
-        self.assertEqual((0, []), (self.lost(options, []), self.named_defaults()))
+        self.assertEqual(0, self.lost(options, []))
 
     def test_a_stated_congestion_control_applies_and_a_timeout_alone_keeps_it(self):
         def retransmissions(options):
@@ -106,7 +96,6 @@ class StatedSchedule(CliTest):
         for options in {**FULL_SCHEDULE, "congestion_control": True}, {"timeout": "1s"}:
             uncontrolled = retransmissions({**options, "congestion_control": False})
             self.assertLess(retransmissions(options), uncontrolled / 2)
-            self.assertEqual([], self.named_defaults())
 
     def test_no_default_window_delays_attempts(self):
         workload = {"rate": "100/s", "start": "29s", "duration": "22s"}

@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from support import CliTest
+from support import OK, USAGE, CliTest
 
 SCENARIO = """\
 seed: 1
@@ -38,11 +38,11 @@ class Alterations(CliTest):
         altered = self.proposals("{ kinds: [pre_prepare], field: proposal.digest, says: invented }")[0]["proposal"]
         self.assertEqual({"digest", "signature"}, {key for key in honest if honest[key] != altered[key]})
 
-    def test_a_misspelt_field_is_a_warning(self):
-        for field, warns in (("proposal.digest", False), ("proposal.digets", True), ("proposl.digest", True)):
+    def test_a_misspelt_field_is_refused(self):
+        for field, is_wrong in (("proposal.digest", False), ("proposal.digets", True), ("proposl.digest", True)):
             scenario = SCENARIO.format(protocol="pbft", alteration=f"{{ field: {field}, says: invented }}", more="")
-            warnings = self.run_json(self.write("s.yaml", scenario), "--no-trace")["warnings"]
-            self.assertEqual(warns, "did you mean" in "".join(warnings), warnings)
+            said = self.expect(USAGE if is_wrong else OK, self.conclave("validate", self.write("s.yaml", scenario)))
+            self.assertEqual(is_wrong, "did you mean" in said.stderr)
 
     def test_a_request_in_the_name_of_a_byzantine_validator_is_valid(self):
         alteration = "{ kinds: [mysticeti_block], field: requests.client, says: one }"  # the validator's own number

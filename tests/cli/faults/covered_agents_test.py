@@ -51,8 +51,8 @@ class OthersClaim(conclave.Checker):
     def claimed(self, agent, claim):
         self.require(agent != 0, "the first agent claims")
 
-@conclave.checker("others_claim_in_full", traits=conclave.Traits(covers="while_honest"))
-class OthersClaimInFull(OthersClaim):
+@conclave.checker("benign_others_claim", traits=conclave.Traits(covers="benign_only"))
+class BenignOthersClaim(OthersClaim):
     pass
 """
 
@@ -161,15 +161,13 @@ class LaterAttacks(ScopeTest):
 
 
 class UsersCheckers(ScopeTest):
-    def test_invariants_cover_such_agents_and_handlers_opt_in(self):
+    def test_your_checkers_cover_such_agents_unless_they_opt_out(self):
         self.write("lock.py", LOCK)
         for fault in ("omit, sends: 50%", "replay, from: 5s"):
             report = self.fails("  - { group: node, count: 3, stack: [lock], workload: { requests: 10, every: 1s } }\n",
                                 f"agents: 'node[0]', behaviour: {fault}",
-                                more="stop_at: 11s\npython: [lock.py]\nchecks: [one_holder, others_claim, others_claim_in_full]")
-            self.assertEqual(["one_holder", "others_claim_in_full"], violated(report))
-            self.assertEqual([{"component": "others_claim", "agents": 1}],
-                             [each["values"] for each in report["advisories"] if each["kind"] == "uncovered_agents"])
+                                more="stop_at: 11s\npython: [lock.py]\nchecks: [one_holder, others_claim, benign_others_claim]")
+            self.assertEqual(["one_holder", "others_claim"], violated(report))
 
 
 class LeftOutWork(ScopeTest):

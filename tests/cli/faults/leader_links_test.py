@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from support import OK, USAGE, CliTest
+from support import CHECK_FAILED, OK, USAGE, CliTest
 
 GROUPS = """\
 agents:
@@ -52,9 +52,9 @@ class LeaderLinks(CliTest):
                 leader, = json.loads((self.folder / "out/metrics.json").read_text())["faults"][0]["leaders"]
                 self.assertRegex(summary, r"\n +faults +" + re.escape(row.format(leader)))
 
-    def test_without_a_leader_the_fault_does_not_apply_and_the_run_warns(self):
+    def test_without_a_leader_the_fault_does_not_apply_and_the_run_fails(self):
         for fault in (LIMIT, '{ link: loss, agents: "node[leader]", from: 1s }'):
-            result = self.run_json(self.scenario(fault.replace("1s", "1ms")))
+            result = self.run_json(self.scenario(fault.replace("1s", "1ms")), code=CHECK_FAILED)
             self.assertIn("there was no leader at 1 ms", json.dumps(result["advisories"]))
             self.assertEqual(self.run_json(self.scenario())["performance"]["latency_ns"], result["performance"]["latency_ns"])
 
@@ -77,7 +77,7 @@ class LeaderLinks(CliTest):
         crash = '{ behaviour: crash, agents: "node[0]", at: 1s }'
         for agents, warns in ('"node[leader]"', True), ('["node[leader]", client]', False):
             loss = f"{{ link: loss, probability: 10%, agents: {agents}, from: 2s }}"
-            result = self.run_json(self.scenario(crash, loss, protocol="pbft"))
+            result = self.run_json(self.scenario(crash, loss, protocol="pbft"), code=CHECK_FAILED if warns else OK)
             self.assertEqual(warns, "the latest leader at 2 s was node[0], which had crashed" in json.dumps(result["advisories"]))
 
     def test_a_wait_is_not_blamed_on_the_loss_of_messages_to_a_crashed_leader(self):

@@ -97,6 +97,7 @@ class Way(NamedTuple):
             groups[-1]["count"] = 2  # a fork needs two different requests
         return {"agents": groups + (system.groups("other_") if self.beside_healthy else []),
                 "faults": [{**fault, "agents": servers.get(fault["agents"], fault["agents"])} for fault in faults],
+                **({"expect": {"warnings": ["idle_link_fault"]}} if IDLE in faults else {}),
                 **({"checks": [system.check]} if self.listed else {}),
                 **({"stop_at": "2h" if system is MODELS else "3min"} if self.late_end else {})}
 

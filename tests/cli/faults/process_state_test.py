@@ -78,9 +78,9 @@ class Stops(PythonTest):
     def test_a_permanent_crash_is_final(self):
         restart = stop("crash_recover", at="2500ms", lasts="1s", state="lost")
         for crash in (stop("crash", when="{nth: 2}"), stop("crash", at="1500ms")):
-            self.assertEqual(["1 1.0"], self.answers(crash, restart))
+            self.assertEqual(["1 1.0"], self.answers(crash, restart, settings=["expect.warnings=[idle_behaviour]"]))
         self.assertIn("`behaviour: crash_recover` of server never triggered", " ".join(
-            self.simulate("--set", f"faults=[{stop('crash', at='1500ms')}, {restart}]")["warnings"]))
+            self.simulate("--set", f"faults=[{stop('crash', at='1500ms')}, {restart}]", code=CHECK_FAILED)["warnings"]))
 
     def test_a_trigger_outlives_a_restart(self):
         restart = stop("crash_recover", at="1500ms", lasts="1ms", state="lost")

@@ -77,9 +77,9 @@ class LifeCycle(FidelityTest):
                 self.assertTrue(all(0 < count < nodes / 2 for count in unheard), unheard)
 
     def test_a_nemesis_that_never_acted_is_a_warning(self):
-        for workload, nodes in (("unique-ids", 2), ("broadcast", 1)):
-            warnings = self.report(workload, "none", "--nemesis", "partition", "--node-count", nodes)["warnings"]
-            self.assertEqual([warning.split(":")[0] for warning in warnings], ["the nemesis `partition` never acted"])
+        warnings = self.report("unique-ids", "none", "--nemesis", "partition")["warnings"]
+        self.assertEqual([warning.split(":")[0] for warning in warnings], ["the nemesis `partition` never acted"])
+        self.expect(USAGE, self.command("broadcast", "none", "--nemesis", "partition", "--node-count", 1))
         self.assertEqual(self.report("broadcast", "none", "--nemesis", "partition", code=CHECK_FAILED)["warnings"], [])
 
     def test_messages_are_counted_until_the_final_reads(self):
@@ -250,7 +250,7 @@ class Options(FidelityTest):
             self.assertIn(words, self.expect(USAGE, self.command("broadcast", "none", "--nodes", names)).stderr)
 
     def test_rate_zero(self):
-        self.assertEqual(self.report("lin-kv", "none", "--rate", 0)["work"], {})
+        self.assertEqual(self.report("lin-kv", "none", "--rate", 0, code=CHECK_FAILED)["work"], {})
 
     def test_a_test_that_happens_to_make_no_operation_fails(self):
         report = self.report("echo", "echo", "--rate", 0.01, node=WORKLOADS, code=CHECK_FAILED)

@@ -122,18 +122,20 @@ class LaterAttackers(CliTest):
         self.assertEqual(2, len(notes(report, "remembered_attacker")))
 
     def test_an_invariant_that_holds_runs_once_for_each_change(self):
-        self.assertEqual([], notes(self.simulate("checks=[logged]", OK), "repeated_invariants"))
+        self.simulate("checks=[logged]", OK)
         self.assertEqual(4 + 2 * 12 + 5 + 9, len((self.folder / "calls.txt").read_text().splitlines()))
 
     def test_further_instances_see_the_times_of_the_past_changes(self):
-        note, = notes(self.simulate("checks=[timely]", OK), "repeated_invariants")
-        self.assertIn("Timely has failed after an attack began, so 4 further instances", note["text"])
+        self.assertNotEqual([], notes(self.simulate("checks=[timely]", OK), "remembered_attacker"))
 
     def test_a_long_history_is_not_kept(self):
         limit = "from conclave._components import _successors\n_successors.HISTORY_BYTES_MAX = 5000\n"
         for culprit, code in (3, OK), (0, CHECK_FAILED):
-            report = self.simulate(f"agents.node.counter={{culprit: {culprit}, forgets_at: 7}}", code, source=CODE + limit)
-            self.assertIn("too long a history", notes(report, "repeated_invariants")[0]["text"])
+            self.simulate(f"agents.node.counter={{culprit: {culprit}, forgets_at: 7}}", code, source=CODE + limit)
+
+        # The further instances are made although nothing fails, so they repeat the calls of the invariant.
+        self.simulate("checks=[logged]", OK, source=CODE + limit)
+        self.assertGreater(len((self.folder / "calls.txt").read_text().splitlines()), 4 + 2 * 12 + 5 + 9)
 
     def test_a_violation_is_found_before_between_and_after_the_attacks(self):
         for culprit, request in (3, 3), (2, 7), (0, 6), (0, 11):

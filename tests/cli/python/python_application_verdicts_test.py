@@ -51,7 +51,7 @@ class VerdictTest(ApplicationTest):
         """The level of each kind of advisory. `failures` then has the detail of each check that fails."""
         self.report = self.run_json(file, "--no-trace", "--cause-runs=0", *arguments, code=code, environment=self.environment)
         self.failures = {each["name"]: each["detail"] for each in self.report["checks"] if each["verdict"] != "pass"}
-        return {each["kind"]: each["level"] for each in self.report["advisories"]}
+        return {each["kind"]: each["level"] for each in self.report["advisories"] if each["kind"] != "unstated_warnings"}
 
 
 class FinalStates(VerdictTest):
@@ -105,7 +105,7 @@ class CaughtErrors(VerdictTest):
         self.judge(CHECK_FAILED)
         self.assertRegex(self.failures["no_exceptions"], r"server\[0\].*AssertionError: negative")
         self.serve("{}['table']", server)
-        self.assertEqual("warning", self.judge()["logged_exception"])
+        self.assertEqual("warning", self.judge(CHECK_FAILED)["logged_exception"])
 
     def test_an_assertion_fails_and_another_exception_warns(self):
         self.check_server("socketserver")
@@ -123,7 +123,7 @@ class CaughtErrors(VerdictTest):
                                      {"logged_exception": "warning"}),
                                     ("link.makefile().read() and {}['table']", {"logged_exception": "warning"})):
             self.serve(statement, more=kill)
-            self.assertEqual(expected, self.judge())
+            self.assertEqual(expected, self.judge(CHECK_FAILED if "logged_exception" in expected else OK))
 
     @only_in_full
     def test_a_search_finds_an_assertion_that_needs_a_fault(self):
@@ -150,7 +150,7 @@ class CaughtErrors(VerdictTest):
         self.judge(CHECK_FAILED)
         self.assertRegex(self.failures["no_exceptions"], r"AssertionError: unread(?s:.*)and 1 more")
 
-    def test_the_user_may_catch_anything_but_a_refusal_is_reported(self):
+    def test_the_user_may_catch_anything_but_a_refusal(self):
         self.write("site-packages/retry.py", "import logging\ndef call(f):\n    try: f()\n    finally: logging.exception('once')")
         self.environment["PYTHONPATH"] = str(self.folder / "site-packages")
         self.application("""
@@ -164,7 +164,7 @@ class CaughtErrors(VerdictTest):
                     logging.exception("mine")
                     traceback.print_exc()
             """)
-        self.assertEqual({"refused_operation": "note"}, self.judge())
+        self.assertEqual({"refused_operation": "warning"}, self.judge(CHECK_FAILED))
 
 
 class Output(ApplicationTest):

@@ -193,7 +193,7 @@ class Interface(PythonTest):
         self.define(code.replace("DELAY", "2"))
         self.assertEqual(["2.0"], self.notes(agent=0))
         self.define(code.replace("DELAY", "20"))
-        self.assertIn("Mine.on_start() has not returned, so main() has not begun", str(self.simulate()["notes"]))
+        self.assertIn("Mine.on_start() has not returned, so main() has not begun", self.failure(check="no_mistakes"))
 
     def test_a_cancelled_reader_loses_no_message(self):
         self.define("""
@@ -277,8 +277,7 @@ class Waiting(PythonTest):
         silent = "    @conclave.on(Noted)\n    async def answer(self, sender, question):\n        await asyncio.Event().wait()\n"
         for waiting in ("self.ask(0, Noted(''))", "asyncio.gather(self.spawn(self.ask(0, Noted(''))))"):
             self.define(in_main(f"if self.id: await {waiting}") + "\n" + silent, "faults: [{ link: slow, by: 1ms }]")
-            warning, _, _ = (each for each in self.simulate("--strict", code=CHECK_FAILED)["advisories"]
-                             if each["kind"] != "no_promises")
+            warning, _, _ = self.simulate("--strict", code=CHECK_FAILED)["advisories"]
             self.assertEqual(("warning", "stuck_main"), (warning["level"], warning["kind"]))
             self.assertRegex(warning["text"], r"main\(\) cannot return: .* 2 tasks wait, the first of peer\[1\], in Agent.ask")
         for fault in ("link: loss", *(f'behaviour: {each}, agents: "peer[0]"' for each in ("crash, at: 1s", "isolate"))):
@@ -295,7 +294,7 @@ class Waiting(PythonTest):
                         await wait()
                 {waiting}
                 """))
-            self.assertIn(".acquire()", str(self.simulate()["warnings" if "lambda" in waiting else "notes"]))
+            self.assertIn(".acquire()", self.failure(check="no_mistakes") if "lambda" in waiting else str(self.simulate()["notes"]))
 
     def test_waking_another_agent_is_an_error(self):
         self.define("LIMIT = asyncio.Semaphore(1)\n" + in_main("async with LIMIT:\n    await asyncio.sleep(1)"),

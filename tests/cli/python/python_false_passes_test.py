@@ -35,8 +35,8 @@ class FalsePasses(PythonTest):
         checker = '\n@conclave.checker("mine")\nclass Check(conclave.Checker):\n' + textwrap.indent(body, "    ")
         self.define(FAILING + in_main("self.note(1)") + checker, more)
 
-    def kinds(self):
-        return [each["kind"] for each in self.simulate()["advisories"] if each["kind"] != "no_promises"]
+    def kinds(self, code=OK):
+        return [each["kind"] for each in self.simulate(code=code)["advisories"] if each["kind"] != "unstated_warnings"]
 
     def test_an_exception_that_nobody_takes_fails_the_run(self):
         for body in ("task = asyncio.create_task(later()); await asyncio.sleep(1); task.cancel()",
@@ -48,7 +48,7 @@ class FalsePasses(PythonTest):
                 self.define(FAILING + in_main(body))
                 self.assertIn("broken", self.failure())
 
-    def test_a_discarded_exception_and_an_unhandled_timer_are_noted(self):
+    def test_a_discarded_exception_and_an_unhandled_timer_are_reported(self):
         self.define(FAILING + in_main("""
             self.set_timer(0, 1)
             try:
@@ -60,7 +60,7 @@ class FalsePasses(PythonTest):
             awaited.cancel()
             await asyncio.gather(awaited, return_exceptions=True)
             task.cancel()"""))
-        self.assertEqual(["unhandled_timer", "discarded_exception"], self.kinds())
+        self.assertEqual(["unhandled_timer", "discarded_exception"], self.kinds(CHECK_FAILED))
 
     def test_gather_loses_no_exception_and_invents_no_failure(self):
         second = ("tasks = [asyncio.create_task(later(error)) for error in (KeyError, {})]\n"
@@ -94,6 +94,9 @@ class FalsePasses(PythonTest):
         for body, text in (("return False", "returned False"), ("pass\ndef conclude(self): return False", "returned False"),
                            ("self.require((False for _ in 'a'), 'x')", "always true"),
                            ("import numpy; return numpy.int8(1) < 0", "returned False"),
+                           ("self.require(event.text.isalpha, 'x')", "always true"),
+                           ("return agent < 0 and self.require(False, 'x')", "returned False"),
+                           ("pass\ndef finish(self): self.require(True, 'x')", "has no @on"),
                            ("self.require('x', False)", "the condition first")):
             with self.subTest(body):
                 self.define_checker(HANDLER + body)
@@ -107,21 +110,19 @@ class FalsePasses(PythonTest):
                 self.assertIn("would never run", self.rejection())
 
     def test_checks_that_did_not_run_are_reported(self):
-        helper = "\ndef finish(self): self.require(True, 'x')"
-        for body, kinds in ((HANDLER + "pass" + helper, ["ignored_check"]), (HANDLER + "self.finish()" + helper, []),
-                            (HANDLER + "self.require(event.text.isalpha, 'x')", ["ignored_check"]),
-                            (HANDLER + "return agent < 0 and self.require(False, 'x')", ["ignored_check"]),
-                            ("def conclude(self): self.require(True, 'x')", ["ignored_check"]),
-                            (HANDLER + "pass\ndef conclude(self): later()", ["never_awaited"])):
+        for body, kinds, code in ((HANDLER + "self.finish()\ndef finish(self): self.require(True, 'x')", [], OK),
+                                  ("def conclude(self): self.require(True, 'x')", ["ignored_check"], OK),
+                                  (HANDLER + "pass\ndef conclude(self): later()", ["never_awaited"], CHECK_FAILED)):
             with self.subTest(body):
                 self.define_checker(body)
-                self.assertEqual(kinds, self.kinds())
-        self.define_checker(HANDLER + "pass", more="")
+                self.assertEqual(kinds, self.kinds(code))
+        self.define_checker(HANDLER + "pass", more="promised_checks: false")
         self.assertEqual(["unlisted_checkers"], self.kinds())
 
     def test_a_swarm_shows_that_a_check_judged_nothing(self):
         self.define(in_main("pass"), "checks: [agreement]\n" + SWARM)
-        self.assertIn("`agreement` judged nothing", self.expect(OK, self.conclave("swarm", "mine.yaml", "--seeds", 2)).stdout)
+        said = self.expect(CHECK_FAILED, self.conclave("swarm", "mine.yaml", "--seeds", 2))
+        self.assertIn("`agreement` judged nothing", said.stdout)
 
     def test_a_broken_checker_is_not_the_expected_failure(self):
         for body, code in (("assert False", OK), ("misspelt", CHECK_FAILED)):

@@ -110,8 +110,7 @@ class Failures(PythonTest):
 class Warnings(PythonTest):
     def warning(self, code):
         self.define(code)
-        self.simulate("--strict", code=CHECK_FAILED)
-        warning, = self.simulate()["warnings"]
+        warning, = self.simulate(code=CHECK_FAILED)["warnings"]
         return warning
 
     def test_an_ask_without_an_answer(self):

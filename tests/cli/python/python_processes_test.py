@@ -105,7 +105,7 @@ class Notes(ProcessTest):
         for change, scenario, more, name in cases:
             with self.subTest(change):
                 self.main(f"time.sleep(1)\n{change}\n", before, scenario=scenario, more=more)
-                note = self.advice("shared_variable", "--strict")
+                note = self.advice("shared_variable", "--strict", "--set=expect.warnings=[optional shared_variable]")
                 self.assertIn(name, note) if name else self.assertIsNone(note)
 
     def test_a_file_that_an_earlier_run_has_written(self):
@@ -116,7 +116,7 @@ class Notes(ProcessTest):
             file.write_text(file.read_text() + "1" if file.exists() else "")
             """, scenario=ALONE)
         self.assertIsNone(self.advice("carried_file"))
-        self.assertIn("has read `count.txt`, which", self.advice("carried_file", "--strict"))
+        self.assertIn("has read `count.txt`, which", self.advice("carried_file"))
 
 
 class CompiledCode(ProcessTest):

@@ -120,7 +120,7 @@ class Mine(Base):
             self.write(f"site-packages/table{number}.py", f"import numpy, random\nVALUE = {draw}\n")
         self.write("site-packages/installed.py", INSTALLED + "VALUE = random.random(), numpy.random.rand()\n")
         self.define(IMPORTS + "import table0, table1, table2, table3, table4\nclass Mine(Base):\n    def on_start(self): pass")
-        notes = self.simulate("--strict", environment=self.environment)["notes"]
+        notes = self.simulate(environment=self.environment)["warnings"]
         self.assertEqual([f"table{number}" for number in range(5)], [note.split("`")[1] for note in notes if "every seed" in note])
 
     def test_a_mechanism_follows_the_seed(self):

@@ -48,15 +48,15 @@ class Mistakes(PythonTest):
         self.assertEqual("", self.advice(PING + HANDLER + "self.emit(message)" + checker, "ignored_check"))
 
     def test_checks_that_nothing_calls(self):
-        self.assertRegex(self.advice(PING + CHECKER + WATCH + "pass\n    def finish(self): assert False", "ignored_check"),
-                         r"^warning: .*Check.finish\(\) has an `assert`")
+        self.define(PING + CHECKER + WATCH + "pass\n    def finish(self): assert False")
+        self.assertRegex(self.failure(), r"Check.finish\(\) has an `assert`")
         misplaced = PING + "    @conclave.invariant(Base, 'busy')\n    def watch(self, states): assert False"
         self.assertRegex(self.advice(misplaced, "ignored_check"), "^warning: .*must be a method of a checker")
 
     def test_a_container_of_the_class(self):
         code = PING + "    items = set()\n" + HANDLER
         self.assertRegex(self.advice(code + "self.items.add(self.id)", "shared_variable"), "^warning: .*`mine.Mine.items`")
-        self.assertRegex(self.advice(code + "Mine.items.add(self.id)", "shared_variable"), "^note")
+        self.assertRegex(self.advice(code + "Mine.items.add(self.id)", "shared_variable"), "^warning: agents have changed")
 
     def test_an_assertion_among_the_results_of_gather(self):
         code = in_main("async def part(): raise ERROR\nawait asyncio.gather(part(), return_exceptions=True)")
@@ -112,7 +112,7 @@ class Reached(PythonTest):
                     pass
             """))
         self.assertEqual(["this run never reached Mine.on_request(), the counter `retry`, the counter `never`"],
-                         [note for note in self.simulate("--strict")["notes"] if "no promises" not in note])
+                         self.simulate("--strict")["notes"])
         search = ("explore", "mine.yaml", "--jobs=1", "--strict", "--state=state")
         console = self.expect(OK, self.conclave(*search, "--schedules=30")).stdout
         self.assertRegex(console, r"reached, by executions: never in 0, retry in [1-9]")

@@ -195,7 +195,7 @@ class StoppedStreams(PythonTest):
         for links in ('between: ["peer[0]", "peer[1]"]', 'senders: "peer[1]"'):
             said = self.notes("--strict", "--set", f"faults=[{{link: reset, at: 3s, {links}}}]")
             self.assertEqual(["0 reset 3", "1 connected 3", "1 reset 3"], sorted(said))
-        idle = self.simulate("--set", 'faults=[{link: reset, at: 3s, between: ["peer[1]", "peer[2]"]}]')
+        idle = self.simulate("--set", 'faults=[{link: reset, at: 3s, between: ["peer[1]", "peer[2]"]}]', code=CHECK_FAILED)
         self.assertIn("never triggered", " ".join(idle["warnings"]))
         self.define("class Mine(Base): pass", "faults: [{link: reset, at: 3s, lasts: 1s}]")
         self.assertIn("`until` has no effect on a reset", self.rejection())

@@ -105,7 +105,7 @@ class AssessedWork(CliTest):
 
     def test_a_history_needs_one_final_read(self):
         reads = "first, second = history.read_set(final=True), history.read_set(final=True); first.unknown(); second."
-        self.assertEqual([{}], values(self.history(reads + "unknown()"), "no_final_read"))
+        self.assertEqual([{}], values(self.history(reads + "unknown()", code=CHECK_FAILED), "no_final_read"))
         self.assertEqual([], values(self.history(reads + "ok([])"), "no_final_read"))
 
     def test_the_result_of_a_transaction_repeats_its_steps(self):

@@ -38,6 +38,7 @@ class Lines(Console):
 
     def test_a_passing_run_names_the_faults_that_triggered(self):
         document = cluster("pbft", {"link": "loss", "kinds": ["new_view"]}, {"behaviour": "silent", "agents": "replica[3]"})
+        document["expect"] = {"warnings": ["idle_link_fault"]}
         self.assertRegex(self.summary(document), r"\n    faults +silent: replica\[3\], 21 messages\n")
         self.assertIn("warning in 2 runs, first with seed 1: `link: loss`", self.summary(document, "--seeds", 2))
 
@@ -82,7 +83,7 @@ class Leaders(Console):
                 self.summary(cluster("pbft", {**fault, "when": {"view": "0..2"}}, count=10), "--strict", "--out", "run")
                 self.expect(OK, self.conclave("run", "run/scenario.yaml"))
                 unreached = cluster("pbft", {**fault, "when": {"view": "1..3"}}, count=10)
-                self.assertEqual(1, self.summary(unreached).count("never triggered"))
+                self.assertEqual(1, self.summary(unreached, code=CHECK_FAILED).count("never triggered"))
 
 
 if __name__ == "__main__":

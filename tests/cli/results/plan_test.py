@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from support import CHECK_FAILED, OK, CliTest
+from support import CHECK_FAILED, OK, USAGE, CliTest
 
 REGIONS = {"regions": {"names": ["us", "eu", "asia"], "hosts": 5,
                        "round_trips": [["2ms", "80ms", "160ms"], ["80ms", "2ms", "220ms"], ["160ms", "220ms", "2ms"]]}}
@@ -32,8 +32,8 @@ class Plan(CliTest):
         scenario = {"seed": 1, "platform": {"star": {"hosts": 7}}, "agents": agents, "stop_at": "10s", **keys}
         return self.run_json(self.write("s.yaml", json.dumps(scenario)), "--no-trace", code=code)
 
-    def never_began(self, agents, **keys):
-        return [(each["option"], each["due_ns"] / 1e9) for each in found(self.result(agents, **keys), "warning", "never_began")]
+    def never_began(self, agents, level="warning", **keys):
+        return [(each["option"], each["due_ns"] / 1e9) for each in found(self.result(agents, **keys), level, "never_began")]
 
     def test_offered_and_never_offered_requests_add_up_to_those_of_a_longer_run(self):
         self.write("rows.csv", "time_s\n1\n2\n11\n12\n13\n")
@@ -41,41 +41,45 @@ class Plan(CliTest):
                          {"rate": 4, "duration": "20s"}, {"every": "1s", "arrivals": "periodic", "duration": "20s"},
                          {"replay": "rows.csv"}):
             with self.subTest(workload):
-                whole, cut = (self.result(service(workload, 3), stop_at=end, strict=True) for end in ("60s", "10s"))
+                whole, cut = (self.result(service(workload, 3), stop_at=end) for end in ("60s", "10s"))
                 planned, offered = (report["work"]["requests"]["offered"] for report in (whole, cut))
                 self.assertEqual([], found(whole, "note", "shortened_workload"))
                 self.assertEqual([{"group": "client", "offered": offered, "never_offered": planned - offered}],
-                                 found(cut, "note", "shortened_workload"))
+                                 found(cut, "warning" if "requests" in workload and 2 * offered < planned else "note",
+                                       "shortened_workload"))
         self.assertRegex(self.conclave("run", "s.yaml").stdout, r" 2 of 2 .*\n +3 requests never offered")
 
-    def test_a_part_that_never_begins_is_a_warning(self):
-        late = service({"requests": 2, "start": "11s"})
-        self.assertEqual([("agents.client.workload", 11)], self.never_began(late, code=CHECK_FAILED))
+    def test_a_part_that_never_begins_is_refused_or_fails(self):
+        late = json.dumps({"agents": service({"requests": 2, "start": "11s"}), "stop_at": "10s"})
+        self.assertIn("begins at 11s", self.expect(USAGE, self.conclave("run", self.write("s.yaml", late))).stderr)
+
         agents = service({"requests": 2}, stack=["raft"], changes=[{"at": "9s", "remove": "replica[3]"}])
         outages = [{"host": "host-3", "at": "8s"}]
         self.assertEqual([], self.never_began(agents, outages=outages))
-        self.assertEqual([("outages[0]", 8)], self.never_began(service({"requests": 2}), outages=outages, stop_after_work="1s"))
+        self.assertEqual([("outages[0]", 8)],
+                         self.never_began(service({"requests": 2}), outages=outages, stop_after_work="1s", code=CHECK_FAILED))
+
         self.write("ender.py", ENDER)
-        self.assertEqual([("agents.replica.changes[0]", 9)],
-                         self.never_began(agents + [{"group": "ender", "count": 1, "stack": ["ender"]}], python=["ender.py"]))
+        agents.append({"group": "ender", "count": 1, "stack": ["ender"]})
+        self.assertEqual([("agents.replica.changes[0]", 9)], self.never_began(agents, python=["ender.py"], code=CHECK_FAILED))
 
     def test_a_closed_loop_reports_the_requests_that_it_did_not_reach(self):
         agents = service({"requests": 1000})
         agents[1]["consensus_client"] = {"closed_loop": True}
-        report = self.result(agents, stop_at="100ms", strict=True)
-        [note] = found(report, "note", "shortened_workload")
+        report = self.result(agents, stop_at="100ms")
+        [note] = found(report, "warning", "shortened_workload")
         self.assertEqual(1000, report["work"]["requests"]["offered"] + note["never_offered"])
 
     def test_a_fault_after_a_stated_end_gives_that_reason(self):
         faults = [{"behaviour": "crash", "agents": "replica[0]", "at": "8s"}, {"link": "loss", "probability": "9%", "at": "8s"}]
-        report = self.result(service({"requests": 2}), faults=faults, stop_after_work="1s")
+        report = self.result(service({"requests": 2}), faults=faults, stop_after_work="1s", code=CHECK_FAILED)
         self.assertEqual(2, "".join(report["warnings"]).count("never triggered: it was due at 8 s"))
 
-    def test_a_track_that_never_begins_is_a_warning(self):
+    def test_a_track_that_never_begins_gets_a_note(self):
         cars = [{"group": "car", "count": 1, "stack": ["flood", "gossip_peer"], "places": {"file": "track.csv"}}]
         for begins, expected in ((0, []), (9, []), (50, [("agents.car.places", 50)])):
             self.write("track.csv", f"agent,time_s,x,y\n0,{begins},0,0\n0,60,30,40\n")
-            self.assertEqual(expected, self.never_began(cars, promised_checks=False))
+            self.assertEqual(expected, self.never_began(cars, "note", promised_checks=False))
 
     def test_a_probable_column_of_cores_is_a_warning(self):
         for title, cell, keys, warns in (("processors_req", 3, {}, True), ("pe", 64, {}, True), ("memory", 64, {}, False),

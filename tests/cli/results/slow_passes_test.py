@@ -2,7 +2,7 @@
 
 import unittest
 
-from support import CliTest
+from support import CHECK_FAILED, CliTest
 
 PERIODIC_STALL = """\
 agents:
@@ -91,7 +91,8 @@ class Causes(PassingRun):
         for path in "performance.latency_ns.mean", "median(outcome.consensus.rounds[].latency_ns)":
             with self.subTest(path):
                 scenario = SLOW_DISKS + f'expect: {{ values: {{ "{path}": "< 10ms" }} }}\n'
-                self.assertIn("(`disk`)", " ".join(self.simulate(scenario)["causes"]))
+                missed = self.run_json(self.write("s.yaml", scenario), "--no-trace", code=CHECK_FAILED)
+                self.assertIn("(`disk`)", " ".join(missed["causes"]))
                 after = self.simulate(scenario, "agents.replica.disk.sync=1ms")
                 self.assertEqual(([], []), (notes(after, "unmet_expectation"), after["causes"]))
 

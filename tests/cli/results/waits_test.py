@@ -283,7 +283,8 @@ class Causes(WaitsTest):
         self.assertRegex(self.first_cause(document, "250ms"), r"of which 300 ms was travel on the platform's routes$")
 
     def test_a_missed_latency_of_expect_has_the_same_cause(self):
-        report = self.report({**LATE_BATCHES, "expect": {"values": {"performance.latency_ns.p99": "<= 80ms"}}})
+        report = self.report({**LATE_BATCHES, "expect": {"values": {"performance.latency_ns.p99": "<= 80ms"}}},
+                             code=CHECK_FAILED)
         self.assertRegex(report["causes"][0], r"^the 10 late requests .* `agents.replica.pbft.batch_delay`$")
 
     def test_a_stalled_disk_is_not_blamed_on_the_retry(self):

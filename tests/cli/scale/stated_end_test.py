@@ -61,10 +61,11 @@ class StatedEnd(ScaleTest):
         scenario["faults"].append({"behaviour": "crash", "agents": "replica[0..2]", "at": "3s"})
         self.assertNotIn("stopped_at_ns", self.simulate(scenario, stop_at="60s", code=CHECK_FAILED))
 
-    def test_a_fault_after_the_end_is_a_warning(self):
+    def test_a_fault_after_the_end_fails_the_run(self):
         scenario = raft(requests=3)
         scenario["faults"].append({"behaviour": "crash", "agents": "replica[0]", "at": "50s"})
-        self.assertTrue(any("`behaviour: crash`" in text and "never" in text for text in self.simulate(scenario)["warnings"]))
+        warnings = self.simulate(scenario, code=CHECK_FAILED)["warnings"]
+        self.assertTrue(any("`behaviour: crash`" in text and "never" in text for text in warnings))
 
     def test_a_setting_without_an_effect_is_reported(self):
         idle = raft() | {"checks": [], "stop_at": "5s"}
@@ -89,10 +90,6 @@ class Notes(ScaleTest):
 
     def test_a_run_that_ends_early_has_no_such_note(self):
         self.assertEqual([], advisories(self.simulate(hierarchy(100), faults=[]), "events_after_work"))
-
-    def test_a_long_wait_names_the_heartbeat(self):
-        (note,) = advisories(self.simulate(hierarchy(100, work="190Gf"), stop_after_work="1s"), "events_while_waiting")
-        self.assertEqual(["agents.member.hierarchy_member.heartbeat"], note["values"]["options"])
 
 
 if __name__ == "__main__":

@@ -143,12 +143,14 @@ class DerivedEnd(CliTest):
         agents[1].update(count=1, workload={"rate": "1000/s", "duration": "3s"}, consensus_client={"outstanding": 1})
         self.assertNotIn("work had been open", str(self.simulate(agents, stop_at="3s")["notes"]))
 
-    def test_a_note_says_that_stop_at_has_limited_the_bound(self):
+    def test_a_bound_that_stop_at_has_shortened_decides_nothing(self):
         agents = replicas("hotstuff", 10, hotstuff={"backoff": 4, "timeout_max": "1h"})
         agents[1]["workload"] = {"rate": "1/s", "duration": "100s"}
         crash = {"behaviour": "crash", "agents": "member[0..2]", "at": "2s"}
         result = self.simulate(agents, crash, stop_at="100s", code=CHECK_FAILED)
-        self.assertIn("limits their share of the bound of `progress` to 50 s", str(result["notes"]))
+        progress, = (check for check in result["checks"] if check["verdict"] != "pass")
+        self.assertEqual("vacuous", progress["state"])
+        self.assertRegex(progress["detail"], r"`stop_at` has shortened .* `stop_at: \d+s` would decide")
         self.assertEqual([], failed(self.simulate(agents, crash, stop_at="200s")))
 
     def test_too_few_honest_views_do_not_end_a_row(self):

@@ -184,7 +184,6 @@ class UsersProtocols(PromisesTest):
     def test_an_empty_declaration_declines_it(self):
         report = self.voters("promises=[]", 2)
         self.assertEqual(["no_exceptions"], list(states(report)))
-        self.assertNotIn("no_promises", kinds(report))
 
     def test_refusals_are_no_service_with_or_without_the_trait_serves(self):
         agents = [group("peer", "refuser", count=3, workload={"requests": 30, "every": "100ms"})]

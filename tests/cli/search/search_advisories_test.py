@@ -83,7 +83,7 @@ class Search(PythonTest):
 
 class Advisories(Search):
     def test_warnings_are_counted_by_kind_and_can_be_reproduced(self):
-        self.define(DEADLOCK, scenario=PAIR)
+        self.define(DEADLOCK, "expect: { warnings: [optional deadlocked_tasks] }", scenario=PAIR)
         self.assertEqual([], self.simulate()["warnings"])
         seen = {each["kind"]: each for each in self.explore(schedules=100)["advisories"]}
         for kind in ("deadlocked_tasks", "waiting_tasks"):
@@ -111,11 +111,13 @@ class Advisories(Search):
         kinds = {each["kind"] for each in self.explore("--strict")["advisories"]}
         self.assertLessEqual({"waiting_tasks", "unanswered_ask"}, kinds)
 
-    def test_a_variable_that_changes_only_under_faults_is_noted(self):
-        self.define("RETRIES = []\n" + textwrap.dedent(PATIENT).replace("pass", "RETRIES.append(1)"), scenario=PAIR)
-        seen, = (each for each in self.explore(schedules=100)["advisories"] if each["executions"] > 0)
+    def test_a_variable_that_changes_only_under_faults_is_reported(self):
+        self.define("RETRIES = []\n" + textwrap.dedent(PATIENT).replace("pass", "RETRIES.append(1)"),
+                    "expect: { warnings: [optional shared_variable] }", scenario=PAIR)
+        seen, = (each for each in self.explore(schedules=100)["advisories"]
+                 if each["executions"] > 0 and each["level"] == "warning")
         self.assertEqual("shared_variable", seen["kind"])
-        self.assertIn(seen["text"], self.run_json(*shlex.split(seen["repeat"])[2:])["notes"])
+        self.assertIn(seen["text"], [each["text"] for each in self.run_json(*shlex.split(seen["repeat"])[2:])["advisories"]])
 
     @in_both_sizes
     def test_mistakes_without_any_fault(self):

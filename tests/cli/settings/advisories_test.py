@@ -33,6 +33,10 @@ class Advised(CliTest):
         return [(each["level"], each["values"]) for each in self.report(document, *arguments, code=code)["advisories"]
                 if each["kind"] == kind]
 
+    def error(self, document):
+        self.write("s.yaml", document if isinstance(document, str) else json.dumps(document))
+        return self.expect(USAGE, self.conclave("run", "s.yaml")).stderr
+
 
 class Source(unittest.TestCase):
     def test_no_built_in_warning_or_note_is_a_bare_text(self):
@@ -71,37 +75,37 @@ class Names(Advised):
         for job in ({"tasks": 2, "review": {"skill": "reveiw"}}, {"graph": [task]}, {"graph": [{"review": {"skill": "reveiw"}}]},
                     {"tasks": 1, "creates": [{"type": "t"}], "types": [{**task, "creates": []}]}):
             with self.subTest(job):
-                self.assertEqual([("warning", {"option": "agents.owner.job_owner.job", "name": "reveiw", "nearest": "review"})],
-                                 self.advice("unknown_name", hierarchy(job, {"roles": ROLES})))
+                self.assertRegex(self.error(hierarchy(job, {"roles": ROLES})), "(?s)skill `reveiw`.*did you mean `review`")
         self.assertEqual([], self.report(hierarchy({"tasks": 2, "review": {"skill": "review"}}, {"roles": ROLES}))["advisories"])
         self.assertEqual([("note", {"option": "agents.owner.job_owner.job"})],
                          self.advice("no_effect", hierarchy({"graph": [task]})))
 
     def test_a_workflow_may_have_skills_without_roles_but_no_misspelt_role(self):
         self.write("w.dax", '<adag><job id="a" name="build" runtime="0.01"/><job id="b" name="review" runtime="0.01"/></adag>')
-        for roles, names in ((["build"], []), (["build", "reveiw"], ["review"])):
-            found = self.advice("unknown_name", hierarchy({"file": "w.dax"}, {"roles": [{"skill": role} for role in roles]}))
-            self.assertEqual(names, [values["name"] for _, values in found])
+        self.report(hierarchy({"file": "w.dax"}, {"roles": [{"skill": "build"}]}))
+        self.assertIn("skill `review`", self.error(hierarchy({"file": "w.dax"}, {"roles": [ROLES[0], {"skill": "reveiw"}]})))
 
     def test_exclusive_roles(self):
         for role, nearest in (("review", []), ("reveiw", ["review"])):
             document = hierarchy({"tasks": 4, "kinds": 2}, {"roles": ROLES},
                                  checks=[{"capacity": {"exclusive": [["build", role]]}}])
-            self.assertEqual([("warning", name) for name in nearest],
-                             [(level, values["nearest"]) for level, values in self.advice("unknown_name", document)])
+            found = self.advice("unknown_name", document, code=CHECK_FAILED if nearest else OK)
+            self.assertEqual([("warning", name) for name in nearest], [(level, values["nearest"]) for level, values in found])
 
     def test_keys_in_the_messages_of_programs_are_no_fields(self):
         result = self.expect(OK, self.conclave("validate", PROJECT / "scenarios/programs/liar.yaml"))
         self.assertEqual("", result.stderr)
 
     def test_fields_and_phases_of_faults(self):
-        for fault, wrong, right in (('behaviour: equivocate, agents: "replica[3]", fields: [view, NAME]', "digset", "digest"),
-                                    ('behaviour: second_self, agents: "replica[3]", misses: [{ when: { phase: NAME } }]',
+        fields = SMALL + 'faults: [{ behaviour: equivocate, agents: "replica[3]", fields: [view, digset] }]\n'
+        self.assertRegex(self.error(fields), "(?s)field `digset`.*did you mean `digest`")
+
+        for fault, wrong, right in (('behaviour: second_self, agents: "replica[3]", misses: [{ when: { phase: NAME } }]',
                                      "comit", "commit"),
                                     ("link: loss, probability: 1%, when: { phase: NAME }", "prepar", "prepare")):
             with self.subTest(fault):
                 document = SMALL + f"faults: [{{ {fault} }}]\n"
-                [(level, values)] = self.advice("unknown_name", document.replace("NAME", wrong))
+                [(level, values)] = self.advice("unknown_name", document.replace("NAME", wrong), code=CHECK_FAILED)
                 self.assertEqual(("warning", wrong, right), (level, values["name"], values["nearest"]))
                 self.assertEqual([], self.advice("unknown_name", document.replace("NAME", right)))
 

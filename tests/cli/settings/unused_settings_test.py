@@ -116,14 +116,14 @@ class UnusedSettingsTest(CliTest):
         result = json.loads(self.conclave(*command, "--json").stdout)
         self.assertEqual([(2, True)], [(each["runs"], "pbft.mac" in each["note"]) for each in result["notes"]])
 
-    def test_a_misspelt_condition_is_a_warning(self):
+    def test_a_misspelt_condition_is_refused(self):
         content = scenario([group("peer", 1, "own")], python=["own.py"])
         for condition, hints in (("mode is safe and handling is not 0s", []), ("modee is safe", ["`mode`?"]),
                                  ("depth exceeds 1 or mode is not fast|saffe", ["`safe`?"])):
             with self.subTest(condition):
                 self.write("own.py", OWN_PROTOCOL % condition)
-                warnings = [each for each in self.simulate(content)["warnings"] if "`own.depth`" in each]
-                self.assertEqual(hints, [each.split()[-1] for each in warnings])
+                said = self.expect(USAGE if hints else OK, self.conclave("run", *self.arguments(content, [])))
+                self.assertEqual(hints, [line.split()[-1] for line in said.stderr.splitlines() if "`own.depth`" in line])
 
     def test_a_recorded_scenario_gets_no_note_for_its_defaults(self):
         self.assertEqual([], self.simulate(consensus("raft"))["notes"])
@@ -148,7 +148,7 @@ class UnusedSettingsTest(CliTest):
 
     def test_a_checker_of_an_absent_family_says_that_it_judged_nothing(self):
         checks = ["unique_ids", "programs", "bounded_buffers", "accountability"]
-        warnings = self.simulate({**bundles(), "checks": checks})["warnings"]
+        warnings = self.simulate({**bundles(), "checks": checks}, code=CHECK_FAILED)["warnings"]
         self.assertEqual([f"`{name}` judged nothing" for name in checks], [warning.split(":")[0] for warning in warnings])
 
     def test_a_checker_of_another_workload_is_vacuous(self):

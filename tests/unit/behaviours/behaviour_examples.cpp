@@ -20,7 +20,7 @@ TEST_CASE("every behaviour says what it is for, and its example loads") {
         "seed: 1\nplatform: { star: { hosts: 2 } }\nagents:\n"
         "  - { group: replica, count: 7, stack: [pbft], disk: { sync: 1ms } }\n"
         "  - { group: peer, count: 30, stack: [flood, gossip_peer] }\n"
-        "  - { group: client, count: 2, stack: [consensus_client] }\n"
+        "  - { group: client, count: 2, stack: [consensus_client], workload: { requests: 1 } }\n"
         "  - { group: auctioneer, count: 1, stack: [auctioneer] }\n"
         "  - { group: bidder, count: 4, stack: [bidder] }\n"
         "  - { group: member, count: 21, stack: [hierarchy_member] }\n"

@@ -25,8 +25,9 @@ class Renege final : public Behaviour {
   Renege(const Options& options, const Deployment& deployment)
       : Behaviour("renege", deployment, options), fields_(options.fields) {}
 
-  static void check(const Options& options, const Deployment& deployment, const Value&, Diagnostics& diagnostics) {
-    check_field_names(options.fields, "renege", deployment.roster, diagnostics);
+  static void check(const Options& options, const Deployment& deployment, const Value& written,
+                    Diagnostics& diagnostics) {
+    check_field_names(options.fields, "renege", deployment.roster, written.at, diagnostics);
   }
 
  protected:

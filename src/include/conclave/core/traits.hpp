@@ -233,7 +233,7 @@ struct Assumption {
 
 /// The agents that are truthful in the roster of a checker or outcome.
 enum class CoveredAgents : std::uint8_t {
-  undeclared,    ///< this means `while_honest` for a built-in component, and `benign_only` for a user's
+  undeclared,    ///< this means `while_honest`
   while_honest,  ///< every agent, until it begins a behaviour that does more than drop or delay messages
   benign_only,   ///< only the agents that have nothing but benign behaviours in the whole run
 };

@@ -32,6 +32,7 @@
 #include "observers/ledgers/older_work.hpp"
 #include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/served_work.hpp"
+#include "observers/ledgers/starved_owner.hpp"
 #include "observers/ledgers/user_work.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 
@@ -78,6 +79,7 @@ class Progress final : public Checker, public EndDemand {
         changes_(facts),
         bundling_(facts.roster.size()),
         marking_(facts.roster.size()),
+        served_(facts.roster.size()),
         demand_(hold_open(facts, *this)) {
     for (const Group& group : roster_.groups()) {
       const bool bundles = bundles_its_work(group) && offered_load(facts.estimate, group.agents);
@@ -128,11 +130,7 @@ class Progress final : public Checker, public EndDemand {
 
   Advisories advisories() const override {
     Advisories all = tally_.advisories();
-    // A queue that is served makes completed requests slow too, so only a much longer wait suggests starvation.
-    constexpr std::int64_t kWaitPerLatency = 4;
-    const bool may_starve =
-        longest_unjudged_ > std::chrono::seconds(1) && longest_unjudged_ / kWaitPerLatency > longest_latency_;
-    if (may_starve && !violation_ && tally_.cases().unserved_since == kNever)
+    if (may_starve() && starved_owner() == kNobody)
       all.note("unjudged_cases",
                fmt::format("work had been open for {} when the run ended, which is within the bound of {}; a later "
                            "`stop_at` would show whether it is ever served",
@@ -143,10 +141,27 @@ class Progress final : public Checker, public EndDemand {
 
   Verdict conclude(const RunEnd& end) override {
     const std::string kinds = judge_all(end.at);
-    return with_cases(worded_verdict(kinds), tally_.cases());
+    Verdict verdict = with_cases(worded_verdict(kinds), tally_.cases());
+    if (const AgentId owner = starved_owner(); owner != kNobody)
+      verdict.values.emplace_back(kStarvedOwner, roster_.name(owner));
+    return verdict;
   }
 
  private:
+  bool may_starve() const {
+    // A queue that is served makes completed requests slow too, so only a much longer wait suggests starvation.
+    constexpr std::int64_t kWaitPerLatency = 4;
+    return longest_unjudged_ > std::chrono::seconds(1) && longest_unjudged_ / kWaitPerLatency > longest_latency_ &&
+           !violation_ && tally_.cases().unserved_since == kNever;
+  }
+
+  /// Returns kNobody unless the longest wait has taken most of the run, or its owner was never served. A shorter wait
+  /// at the end can be that of a single lost message.
+  AgentId starved_owner() const {
+    if (!may_starve() || longest_waiter_ == kNobody) return kNobody;
+    return has_waited_most_of_run_ || !served_[index(longest_waiter_)] ? longest_waiter_ : kNobody;
+  }
+
   Verdict worded_verdict(const std::string& kinds) const {
     if (delta_ > Duration::zero() && slowest_ > delta_)
       return {false,
@@ -240,11 +255,16 @@ class Progress final : public Checker, public EndDemand {
     if (due == kNever) return;
     if (timeliness == Timeliness::not_due) {
       unjudged_ += unit.count;
-      if (end - unit.offered < within_) longest_unjudged_ = std::max(longest_unjudged_, end - unit.offered);
+      if (const Duration wait = end - unit.offered; wait < within_ && wait > longest_unjudged_) {
+        longest_unjudged_ = wait;
+        longest_waiter_ = unit.owner;
+        has_waited_most_of_run_ = 2 * wait > end - kStartOfRun;
+      }
       return;
     }
     const bool open = timeliness == Timeliness::overdue;
     judged_ += unit.count;
+    if (!open && unit.owner != kNobody) served_[index(unit.owner)] = true;
     if (!open) longest_latency_ = std::max(longest_latency_, unit.ended - unit.offered);
     if (unit.state == WorkState::failed || unit.answered) refused_ += unit.count;
     worst_ = std::max(worst_, (open ? end : unit.ended) - (due - within_));
@@ -321,6 +341,7 @@ class Progress final : public Checker, public EndDemand {
   WorkView<MemberChanges> changes_;
   std::vector<bool> bundling_;  ///< by agent: its requests are bundles of its own workload
   std::vector<bool> marking_;   ///< by agent: all units that it marks are judged
+  std::vector<bool> served_;    ///< by agent: one of its units has ended
   std::set<std::string_view> bundled_kinds_;
   std::optional<WorkView<UserWork>> marked_;  ///< if some agent bundles or marks
   bool has_queued_ = false;
@@ -332,6 +353,8 @@ class Progress final : public Checker, public EndDemand {
   std::uint64_t unjudged_ = 0;
   /// The longest wait of an open unit that is shorter than the bound.
   Duration longest_unjudged_{};
+  AgentId longest_waiter_ = kNobody;
+  bool has_waited_most_of_run_ = false;
   Duration longest_latency_{};
   /// The first late unit in the order of the accounts, which list completed units as they ended. It is the subject.
   Violation violation_;

@@ -202,28 +202,14 @@ class AbandonedJobs {
   Time last_service_ = kStartOfRun;
 };
 
-/// A job that expires can no longer miss a stated `within`, so the check passes however slow the hierarchy is.
-class ExpiredJobs {
- public:
-  /// `is_due` is true if the job has expired just at its bound, which it would therefore have missed.
-  void add(bool is_due) { (is_due ? at_bound_ : earlier_)++; }
-
-  void advise(Duration within, Advisories& advisories) const {
-    const std::uint64_t jobs = at_bound_ + earlier_;
-    if (jobs == 0) return;
-    std::string text = fmt::format(
-        "{} expired at the owner's `deadline`, which counts as an end within {} for `completion`; set `expire: false` "
-        "to check that jobs complete in that time",
-        counted(jobs, "job"), rounded(within));
-    NamedValues values{{"jobs", jobs}, {"within_ns", within}};
-    at_bound_ > 0 ? advisories.warn("expired_within_bound", std::move(text), std::move(values))
-                  : advisories.note("expired_within_bound", std::move(text), std::move(values));
-  }
-
- private:
-  std::uint64_t at_bound_ = 0;
-  std::uint64_t earlier_ = 0;
-};
+/// A job that expires early can no longer miss a stated `within`, so the check passes however slow the hierarchy is.
+Advisory expired_jobs_note(std::uint64_t jobs, Duration within) {
+  return {"expired_within_bound",
+          fmt::format("{} expired at the owner's `deadline`, which counts as an end within {} for `completion`; set "
+                      "`expire: false` to check that jobs complete in that time",
+                      counted(jobs, "job"), rounded(within)),
+          {{"jobs", jobs}, {"within_ns", within}}};
+}
 
 /// A worker that replaces a failed one has to start first, which no prediction foresees.
 Duration longest_start_up(const RunFacts& facts) {
@@ -325,7 +311,7 @@ class Completion final : public Checker, public EndDemand {
 
   Advisories advisories() const override {
     Advisories all = tally_.advisories();
-    if (within_ && !violation_) expired_.advise(*within_, all);
+    if (within_ && !violation_ && expired_ > 0) all.notes.push_back(expired_jobs_note(expired_, *within_));
     if (const std::uint64_t jobs = unsubmitted_.size(); jobs > 0)
       all.note("unjudged_cases",
                fmt::format("the root ended {} whose number names the wrong owner; `completion` allows that, because a "
@@ -600,17 +586,18 @@ class Completion final : public Checker, public EndDemand {
                        finished.completed + finished.failed, job->second.tasks + growth.tasks));
   }
 
-  /// A job that was overdue before it was stopped is still a violation.
+  /// A job that was overdue before it was stopped is still a violation, and so is one that expires at a stated bound.
   void on_stopped(const Event& event, const JobStopped& stopped) {
     const auto job = jobs_.find(stopped.job);
     if (job == jobs_.end() || job->second.accepted)
       return fail(event, stopped.job, fmt::format("stops {}, which is not open", job_name(roster_, stopped.job)));
     const Time due = deadline(job->first, job->second, event.time);
-    if (due < event.time) return;
+    const bool has_expired = stopped.reason == JobStopped::kExpired;
+    if (due < event.time || (within_ && has_expired && due == event.time)) return;
     tally_.add(work_->job(stopped.job), due, event.time);
     job->second.accepted = true;
     stopped_++;
-    if (stopped.reason == JobStopped::kExpired) expired_.add(due == event.time);
+    expired_ += has_expired;
     note_end(job->second, event.time);
   }
 
@@ -665,7 +652,7 @@ class Completion final : public Checker, public EndDemand {
   std::map<std::pair<std::uint64_t, std::uint64_t>, Growth> growth_;  ///< by job and term
   std::set<std::uint64_t> unsubmitted_;  ///< the ended jobs that a Byzantine owner may have sent
   AbandonedJobs abandoned_;
-  ExpiredJobs expired_;
+  std::uint64_t expired_ = 0;
   CancelledJobs cancelled_{*work_};
   std::uint64_t accepted_ = 0;
   std::uint64_t stopped_ = 0;

@@ -64,9 +64,10 @@ ProposalFact with_percent_toggled(const ProposalFact& fact) {
   return proposal_fact({}, fact.text.substr(0, fact.text.find_first_of(" %")));
 }
 
-/// `5%` may stand for 0.05, so a comparison whose digits alone would give another answer gets only a note. It gets a
-/// warning if the unit is in a title, or if a bound without `%` would mean more than 100%.
-void check_percent_fit(const FactCondition& condition, std::span<const OfferedFact> values, Advisories& found) {
+/// `5%` may stand for 0.05, so a comparison whose digits alone would give another answer gets only a note. It is an
+/// error if the unit is in a title, or if a bound without `%` would mean more than 100%.
+void check_percent_fit(const FactCondition& condition, std::span<const OfferedFact> values, Location at,
+                       Diagnostics& diagnostics, Advisories& found) {
   const OfferedFact* example = nullptr;
   bool is_mistake = false;
   for (const OfferedFact& value : values) {
@@ -83,7 +84,7 @@ void check_percent_fit(const FactCondition& condition, std::span<const OfferedFa
       "{}, which {} `{}`, because 1 means 100%; write both with `%`, or both without it", offered_fact_text(*example),
       condition.allows(*example->fact) ? "meets" : "does not meet", condition.text());
   if (is_mistake) {
-    found.warn("mismatched_condition", text, {{"fact", condition.fact()}});
+    diagnostics.error(at, text);
   } else {
     found.note("mismatched_condition", text, {{"fact", condition.fact()}});
   }
@@ -108,9 +109,9 @@ Advisories check_condition_fit(const FactCondition& condition, std::span<const O
 
   Advisories found;
   if (const std::string problem = fact_type_problem(condition, values); !problem.empty()) {
-    found.warn("mismatched_condition", problem, {{"fact", condition.fact()}});
+    diagnostics.error(at, problem);
   } else {
-    check_percent_fit(condition, values, found);
+    check_percent_fit(condition, values, at, diagnostics, found);
   }
   return found;
 }

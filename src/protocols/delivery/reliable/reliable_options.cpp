@@ -38,8 +38,7 @@ void derive_exact_schedule(ReliableOptions& options, const Derivation& derivatio
   if (!given("congestion_control") && !given("pace") && !given("window_bytes")) options.congestion_control = false;
 
   if (!given("factor")) return;
-  // Liveness bounds are multiples of `cap`, so it is no longer than the schedule needs. A run that reaches one of these
-  // limits has the note `altered_schedule`.
+  // Liveness bounds are multiples of `cap`, so it is no longer than the schedule needs.
   constexpr Duration kFiniteScheduleCap = std::chrono::hours(100), kEndlessScheduleCap = std::chrono::hours(1);
   const Duration limit = options.deadline.value_or(given("attempts") ? kFiniteScheduleCap : kEndlessScheduleCap);
   derivation.at_least("cap", options.cap,

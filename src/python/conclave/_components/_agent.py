@@ -5,7 +5,7 @@ import types
 from typing import TYPE_CHECKING, Any, Callable, Coroutine, Hashable, Mapping, TypeVar
 
 from .._declarations import _registry
-from .._interpreter import _shared_variables, _warnings
+from .._interpreter import _shared_variables, _source_facts, _warnings
 from .._loop import _threads
 from . import _reached, _state_values
 from ._asks import Answer, Ask
@@ -221,9 +221,13 @@ def _may_block(cls: type[Agent]) -> bool:
 def _warn_of_no_handler(agent: Agent) -> None:
     if agent._conclave_served:
         return
-    _warnings.note("no_handler",
-                   f"the protocol class {type(agent).__name__} has no handler, so its agents do nothing: expected a method with "
-                   f"@conclave.on, or one of {', '.join(_HANDLERS)}")
+
+    # A class without methods of its own is a valid sink.
+    uncalled = [name for name, member in vars(type(agent)).items()
+                if isinstance(member, types.FunctionType) and not name.startswith("_") and name not in _source_facts.facts().words]
+    report = _warnings.note if uncalled else _warnings.remark
+    report("no_handler", f"the protocol class {type(agent).__name__} has no handler, so its agents do nothing: expected a method "
+                         f"with @conclave.on, or one of {', '.join(_HANDLERS)}")
 
 
 def _verifying(handler: Hook | None) -> Hook:

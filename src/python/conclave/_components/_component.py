@@ -4,7 +4,7 @@ import functools
 import importlib
 from typing import TYPE_CHECKING, Any, Callable, Hashable, Iterable, Mapping, TypeVar
 
-from .._interpreter._warnings import remark
+from .._interpreter._warnings import note
 from .._native import PACKAGE, native
 from .._net._addresses import address_of, agent_at
 from ._movement import Mobile
@@ -228,7 +228,7 @@ class Participant(Component, Mobile):
     def on_timer(self, key: Any) -> Any:
         """Called when a timer of set_timer() expires."""
         if not overrides(type(self), "on_timer"):
-            remark("unhandled_timer", f"a timer of {type(self).__name__} expired, but the class has no on_timer()")
+            note("unhandled_timer", f"a timer of {type(self).__name__} expired, but the class has no on_timer()")
 
     def set_timer(self, key: Hashable, seconds: float) -> None:
         """Starts a timer, which replaces a pending one with the same key."""

@@ -7,8 +7,8 @@ from typing import Any, Callable, Literal, Mapping, NamedTuple
 from .._declarations import _registry
 from .._declarations._registry import ClassT
 from .._declarations._traits import Traits
-from .._interpreter._source_facts import has_assertion, is_of_package
-from .._interpreter._warnings import note, remark
+from .._interpreter._source_facts import facts, has_assertion, is_of_package
+from .._interpreter._warnings import remark
 from .._native import native
 from . import _reached
 from ._component import Component, Entry, Hook, place_of, require_method
@@ -17,19 +17,12 @@ from ._invariants import WatchedStates, invariants_of
 EventPlace = tuple[int, int, int]
 SUMMARY_VALUES_MAX = 8
 _LAZY = (types.GeneratorType, types.CoroutineType, map, filter)
+_LOOKUPS = {"getattr", "vars", "dir", "__dict__", "getmembers", "methodcaller"}
 _FUNCTIONS = (types.FunctionType, types.MethodType, types.BuiltinMethodType)
 
 
-def _with_scope(traits: Traits | None, byzantine: bool, cls: type) -> Traits:
-    """Only invariants cover more agents by default. A handler or conclude() may await an event that a faulty agent never emits."""
-    own = traits or Traits()
-    if own.covers:
-        return own
-    if byzantine:
-        return own._replace(covers="benign_only")  # it gets all events anyway
-    if getattr(cls, "conclude", None) is Checker.conclude and invariants_of(cls) and not _registry.handlers_of(cls):
-        return own._replace(covers="while_honest")
-    return own
+def _has_only_invariants(cls: type) -> bool:
+    return getattr(cls, "conclude", None) is Checker.conclude and bool(invariants_of(cls)) and not _registry.handlers_of(cls)
 
 
 def checker(name: str, *, family: str = "any", byzantine: bool = False,
@@ -39,9 +32,8 @@ def checker(name: str, *, family: str = "any", byzantine: bool = False,
     declare(traits)  # rejects wrong arguments, also if the decorator has no parentheses
 
     def declare_with_invariants(cls: ClassT) -> ClassT:
-        scoped = _with_scope(traits, byzantine, cls)
-        is_widened = scoped.covers == "while_honest" and not (traits and traits.covers)
-        declare(scoped, invariants=bool(invariants_of(cls)), successors=is_widened)(cls)
+        has_successors = _has_only_invariants(cls) and not byzantine and not (traits and traits.covers)
+        declare(traits, invariants=bool(invariants_of(cls)), successors=has_successors)(cls)
         return cls
     return declare_with_invariants
 
@@ -60,7 +52,7 @@ def outcome(name: str, *, family: str = "any", byzantine: bool = False,
         raise ValueError(f'figures={figures!r}: expected "lower" or "higher" for each key, as in {{"stale_reads": "lower"}}')
 
     def declare_with_figures(cls: ClassT) -> ClassT:
-        declare(_with_scope(traits, byzantine, cls))(cls)
+        declare(traits)(cls)
         setattr(cls, "_conclave_figures", dict(main))
         return cls
     return declare_with_figures
@@ -155,7 +147,7 @@ def _check_condition(condition: object, problem: object) -> None:
     if isinstance(condition, _LAZY):
         raise TypeError(f"the condition of require() is a {type(condition).__name__}, which is always true: use all() or any()")
     if isinstance(condition, _FUNCTIONS):
-        remark("ignored_check", f"a condition of require() is the function {condition.__name__}, which is true without a call")
+        raise TypeError(f"the condition of require() is the function {condition.__name__}, which is always true: call it")
     if isinstance(condition, str) and not isinstance(problem, str):
         raise TypeError("require() takes the condition first, and then the text")
 
@@ -172,11 +164,7 @@ def _report_ignored_code(instance: Checker, handled: int) -> None:
     """Reports the parts of a checker that cannot have affected its verdict."""
     cls = type(instance)
     if (method := instance._conclave_returned_false) and not instance._conclave_violation:
-        text = f"{place_of(method)} returned False, which fails no check: call self.require(condition, text)"
-        requires = "require" in getattr(getattr(method, "__code__", None), "co_names", ())
-        if not requires and (method is cls.conclude or not instance._conclave_required):
-            raise TypeError(text)
-        remark("ignored_check", text)
+        raise TypeError(f"{place_of(method)} returned False, which fails no check: call self.require(condition, text)")
 
     if not handled and instance._conclave_required:
         remark("ignored_check", f"the checker {cls.__name__} handled no event: @on needs a kind that an agent passes to emit()")
@@ -187,17 +175,17 @@ def _report_ignored_code(instance: Checker, handled: int) -> None:
     for unused in instance._conclave_states.unused():
         remark("ignored_check", f"an invariant of {cls.__name__} watches {unused.__name__}, which no agent runs")
 
-    # It is a warning if the checker has certainly checked nothing. Code can also reach a method through getattr() or a table,
-    # which an execution without events cannot show.
+    # Code can also reach a method through getattr(), a table or another object, so only a name that occurs nowhere is certain.
     own = [each for each in methods if not is_of_package(each)]
-    may_require = any(_names_in(each.__code__) & {"require", "getattr"} for each in methods if each.__name__ in used)
-    may_assert = any(has_assertion(each.__code__) for each in own if each.__name__ in used)
-    report = remark if instance._conclave_required or may_require or may_assert or not handled else note
+    has_lookup = any(_names_in(each.__code__) & _LOOKUPS for each in own)
     for each in own:
-        if each.__name__ not in used and ("require" in each.__code__.co_names or has_assertion(each.__code__)):
-            checks = "calls require()" if "require" in each.__code__.co_names else "has an `assert`"
-            report("ignored_check", f"{place_of(each)} {checks}, but it has no @on, is not named conclude(), and no "
-                                    "other method calls it")
+        if each.__name__ in used or not ("require" in each.__code__.co_names or has_assertion(each.__code__)):
+            continue
+        checks = "calls require()" if "require" in each.__code__.co_names else "has an `assert`"
+        text = f"{place_of(each)} {checks}, but it has no @on, is not named conclude(), and no other method calls it"
+        if handled and not has_lookup and each.__name__ not in facts().words and not each.__name__.startswith("__"):
+            raise TypeError(text)
+        remark("ignored_check", text)
 
 
 def _names_in(code: types.CodeType) -> set[str]:

@@ -1,6 +1,6 @@
 """Counts the calls of handlers and invariants, and reports the code that never ran and the messages that no code took.
 
-A sound run must pass `--strict`. So a mistake is a warning only if the source shows that the code can never work. Otherwise it
+A warning fails the run. So a mistake is a warning only if the source shows that the code can never work. Otherwise it
 could be meant, and is a note.
 """
 

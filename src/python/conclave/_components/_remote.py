@@ -7,7 +7,7 @@ from typing import Any, Callable, NoReturn
 from .._declarations._records import message
 from .._declarations._types import Json
 from .._declarations._values import Malformed, decode, encode, makers
-from .._interpreter._warnings import remark, violation
+from .._interpreter._warnings import note, remark, violation
 from .._loop import _threads
 from .._native import native
 
@@ -74,7 +74,9 @@ def take_call(agent: Any, caller: int, call: RemoteCall) -> Any:
         lack = f"the {type(served[call.target]).__name__} has no such method" if call.target in served else (
             f"it serves no object named `{call.target}`" if call.target else "it has not called serve()")
         text = f"{type(agent).__name__} got a remote call of {call.method}(), but {lack}"
-        remark("unknown_remote_method", text)  # gather() may swallow the exception
+        # gather() may swallow the exception. An object may be served only later, but a missing method is always a mistake.
+        report = note if call.target in served else remark
+        report("unknown_remote_method", text)
         return RemoteFailure(call.method, RemoteError(text))
 
     try:

@@ -118,11 +118,6 @@ class Succession:
         assert self._further and self._further[0].hidden
         self._further = [_Instance(control), *self._further, _Instance(twin)]
 
-        reason = "too long a history" if self._history_bytes > HISTORY_BYTES_MAX else "failed after an attack began"
-        remark("repeated_invariants",
-               f"{type(self._first.checker).__name__} has {reason}, so {len(self._further)} further instances of it have run its "
-               'invariants from the start; declare `covers="while_honest"` to keep one instance')
-
     def forget(self, agent: int) -> None:
         if agent in self._forgotten:
             return

@@ -4,7 +4,7 @@ import contextlib
 import os
 from typing import NamedTuple
 
-from ._warnings import remark
+from ._warnings import note
 
 NAMES_MAX = 5  # in the note
 _MARK = "user.conclave.written"  # an extended attribute, with the state in which a run has left the file
@@ -46,8 +46,8 @@ def report() -> None:
     if carried:
         names = ", ".join(f"`{name}`" for name in carried[:NAMES_MAX])
         more = f" and {len(carried) - NAMES_MAX} more files" if len(carried) > NAMES_MAX else ""
-        remark("carried_file", f"this run has read {names}{more}, which runs write, so it depends on the run before it: remove "
-               "such files first, or keep them in the working directory of a `python_application`, which is new in each run")
+        note("carried_file", f"this run has read {names}{more}, which runs write, so it depends on the run before it: remove "
+             "such files first, or keep them in the working directory of a `python_application`, which is new in each run")
 
 
 def end_execution() -> None:

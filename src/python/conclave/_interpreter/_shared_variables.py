@@ -243,9 +243,14 @@ def report() -> None:
     if mistaken:
         note("shared_variable", f"several agents have changed {_listed(mistaken)} through `self`, but a container in the body of a "
              "class is one object for all agents: create it in `__init__`")
-    if names := [name for name, authors in _authors.items() if _is_shared(authors) and name not in mistaken]:
-        remark("shared_variable", f"agents have changed {_listed(names)}, which all agents share and which no restart resets, "
-               "unlike the memory of a process: keep such state in the agent, or run the code as a `python_application`")
+
+    shared = [name for name, authors in _authors.items() if _is_shared(authors) and name not in mistaken]
+    of_several = [name for name in shared if len({author.agent for author in _authors[name] if author}) > 1]
+    for report_as, names in ((note, of_several), (remark, [name for name in shared if name not in of_several])):
+        if names:
+            report_as("shared_variable", f"agents have changed {_listed(names)}, which all agents share and which no restart "
+                      "resets, unlike the memory of a process: keep such state in the agent, or run the code as a "
+                      "`python_application`")
 
     changed: dict[str, list[str]] = collections.defaultdict(list)
     for module, earlier in _installed.items():

@@ -2,11 +2,12 @@
 
 import gc
 import sys
+import traceback
 import warnings
 from typing import Any, Callable, NamedTuple
 
 from .._declarations import _registry
-from .._native import native
+from .._native import PACKAGE, native
 
 
 class SetupError(Exception):
@@ -80,13 +81,31 @@ def violation(text: str) -> RuntimeError:
 
 
 def refused(text: str) -> RuntimeError:
-    """The error for an operation that is not simulated. The run also gets a note, because the code may catch the error."""
+    """The error for an operation that is not simulated. The run reports it too, because the code may catch the error.
+
+    The user's code then takes a path that the real program never takes. An installed package has usually only probed its system.
+    """
     if native.in_run() and not _collecting:
-        remark("refused_operation", f"refused: {text}")
+        report = note if _is_called_by_user() else remark
+        report("refused_operation", f"refused: {text}")
     return RuntimeError(text)
 
 
+def _is_called_by_user() -> bool:
+    """True if only this package and the standard library stand between the caller and the user's code."""
+    from ._imports import is_installed
+
+    for frame, _ in traceback.walk_stack(sys._getframe()):
+        if not is_installed(frame.f_code.co_filename) and not frame.f_code.co_filename.startswith("<"):
+            return True
+        package = str(frame.f_globals.get("__name__")).partition(".")[0]
+        if package != PACKAGE and package not in sys.stdlib_module_names:
+            return False
+    return False
+
+
 def note(kind: str, text: str) -> None:
+    """It becomes a warning of the run."""
     _noted[text] = kind
 
 
@@ -109,19 +128,20 @@ def checkpoint() -> Callable[[], None]:
 
 def run_notes() -> list[list[str]]:
     """Returns each note as its text and its kind."""
-    mains = {f"{place} has not returned, so main() has not begun: start a task that never ends with self.spawn()"
-             for place in delayed_mains.values()}
-    draws = {f"the installed module `{name}` draws random numbers while it is imported, and they are the same for every seed: "
-             "draw them in a function, or install the package with `pip install -e`" for name in drawing_modules}
     numbers = {text for each in _registry.declared if isinstance(each, _registry.Kind) for text in each.ignored_numbers}
 
     kinds = {text: kind for text, kind in (_remarks | import_remarks).items() if text not in _noted}
-    kinds |= dict.fromkeys(mains, "main_not_started") | dict.fromkeys(draws, "random_import")
     kinds |= dict.fromkeys(numbers, "unknown_name")
     return sorted([text, kind] for text, kind in kinds.items())
 
 
 def run_warnings() -> list[list[str]]:
     """Returns each warning as its text and its kind. They are sorted, so that both executors give the same list."""
+    mains = {f"{place} has not returned, so main() has not begun: start a task that never ends with self.spawn()"
+             for place in delayed_mains.values()}
+    draws = {f"the installed module `{name}` draws random numbers while it is imported, and they are the same for every seed: "
+             "draw them in a function, or install the package with `pip install -e`" for name in drawing_modules}
+
     kinds = _noted | dict.fromkeys(native.ask_warnings(), "unanswered_ask")
+    kinds |= dict.fromkeys(mains, "main_not_started") | dict.fromkeys(draws, "random_import")
     return sorted([text, kind] for text, kind in kinds.items())

@@ -1,13 +1,16 @@
 """The resolver of the module `socket`. It knows only the agents, and asks no real one."""
 
 import functools
+import re
 import socket
 from typing import Any, Callable
 
 from .._interpreter import _outside
-from .._interpreter._warnings import remark
+from .._interpreter._warnings import note, remark
 from .._native import native
 from .._net._addresses import LOCAL_HOSTS, address_of, agent_at, host_name_of, member_for
+
+SIMILARITY_LEAST = 0.8  # One wrong letter in five.
 
 
 def resolve(host: Any, asker: int | None) -> int:
@@ -21,8 +24,21 @@ def resolve(host: Any, asker: int | None) -> int:
 
     text = (f"{name!r} is outside the simulation: expected the name of a group, or the name or the address of an agent, such as "
             f"{host_name_of(0)!r} or {address_of(0)!r}")
-    remark("unknown_host", f"the host {text}")  # a client's retries hide the error
+    if meant := _misspelt_group(str(name)):  # a client's retries hide the error
+        note("unknown_host", f"the host {text}; did you mean the group {meant!r}?")
+    else:
+        remark("unknown_host", f"the host {text}")
     raise socket.gaierror(socket.EAI_NONAME, text)
+
+
+def _misspelt_group(host: str) -> str | None:
+    """A rank beyond a group is no misspelling, because a program can count its peers in that way."""
+    import difflib
+
+    group, groups = re.sub(r"-\d+$|\[\d+\]$", "", host), native.group_names()
+    if group in groups:
+        return None
+    return next(iter(difflib.get_close_matches(group, groups, 1, cutoff=SIMILARITY_LEAST)), None)
 
 
 def address_info(address: str, port: int, socket_type: int) -> list[tuple[Any, ...]]:

@@ -12,24 +12,9 @@ namespace conclave {
 
 namespace {
 
-/// This many signatures take about a second of CPU time.
-constexpr std::uint64_t kSignaturesNoted = 100'000;
-/// A signature takes about as long as this many messages of an ordinary run.
-constexpr std::uint64_t kMessagesPerSignature = 10;
 constexpr std::uintmax_t kTraceBytesNoted = 100'000'000;
 
 }  // namespace
-
-std::optional<Advisory> signing_note(const RunResult& result, std::uint64_t signatures) {
-  if (signatures < kSignaturesNoted || signatures * kMessagesPerSignature < result.metrics.messages_sent)
-    return std::nullopt;
-  return Advisory(kSigningCost,
-                  fmt::format("making {} Ed25519 signatures is a large part of this run's CPU time; `crypto: {{ "
-                              "signatures: modelled }}` has "
-                              "the same simulated costs and is faster, but changes the fingerprint",
-                              rounded_count(signatures)),
-                  {{"signatures", signatures}});
-}
 
 std::optional<Advisory> trace_size_note(const Report& report) {
   std::error_code missing;

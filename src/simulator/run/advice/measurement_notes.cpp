@@ -75,30 +75,6 @@ std::optional<Advisory> warm_up_note(const Scenario& scenario, const WorkLedger:
                   {{"work", entry.name}, {"after_ns", after}});
 }
 
-/// A fault that never triggered has a warning instead.
-std::optional<Advisory> fault_after_work_note(const WorkLedger& ledger, const std::vector<TriggeredFault>& faults) {
-  const auto has_other_work = [](const WorkLedger::Entry& entry) {
-    return entry.left_out.byzantine + entry.count.excused > 0;
-  };
-  if (faults.empty() || std::ranges::any_of(ledger.entries(), has_other_work)) return {};
-
-  Time last = kStartOfRun;
-  for (const WorkLedger::Entry& entry : ledger.entries())
-    if (entry.account->kind().role != WorkRole::auxiliary)
-      last = std::max(last, entry.account->active_until(ledger.end()));
-
-  for (const auto& [fault, first_effect] : faults) {
-    if (last == kStartOfRun || first_effect <= last) continue;
-    const std::string start =
-        fault.window.from > last ? "began" : fmt::format("first acted at {},", rounded(first_effect - kStartOfRun));
-    return Advisory("fault_after_work",
-                    fmt::format("{}{} {} after all work had ended, at {}, so no latency or throughput shows it",
-                                fault.what, fault.when, start, rounded(last - kStartOfRun)),
-                    {{"option", fault.entry}, {"time_ns", last}});
-  }
-  return {};
-}
-
 /// A deadline or an admission limit improves the latency by dropping work, which is no failure of the run.
 std::optional<Advisory> dropped_work_note(const WorkCount& work) {
   const std::uint64_t dropped = work.expired + work.refused;
@@ -111,12 +87,11 @@ std::optional<Advisory> dropped_work_note(const WorkCount& work) {
 
 }  // namespace
 
-std::vector<Advisory> measurement_notes(const RunEvidence& evidence, const std::vector<TriggeredFault>& triggered) {
+std::vector<Advisory> measurement_notes(const RunEvidence& evidence) {
   const auto& [run, verdicts, measurements, ledger] = evidence;
   std::vector<Advisory> notes;
   if (run.result.end.interrupted) return notes;
 
-  if (auto note = fault_after_work_note(ledger, triggered)) notes.push_back(std::move(*note));
   for (const WorkCount& work : measurements.work)
     if (auto note = dropped_work_note(work)) notes.push_back(std::move(*note));
 

@@ -4,13 +4,12 @@
 #include <vector>
 
 #include "core/advisory.hpp"
-#include "simulator/run/judge/fault_coverage.hpp"
 #include "simulator/run/results/phases/run_evidence.hpp"
 
 namespace conclave {
 
-/// Returns a note `warm_up` if the start of the run distorts `performance`, `fault_after_work` for faults that met no
-/// work, and `dropped_work` for work that expired or was refused.
-std::vector<Advisory> measurement_notes(const RunEvidence& evidence, const std::vector<TriggeredFault>& triggered);
+/// Returns a note `warm_up` if the start of the run distorts `performance`, and `dropped_work` for work that expired or
+/// was refused.
+std::vector<Advisory> measurement_notes(const RunEvidence& evidence);
 
 }  // namespace conclave

@@ -3,21 +3,18 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/hosting/signature_count.hpp"
-#include "simulator/run/advice/cost_notes.hpp"
 #include "simulator/run/advice/later_peak.hpp"
 #include "simulator/run/advice/load_generator.hpp"
 #include "simulator/run/advice/long_timers.hpp"
 #include "simulator/run/advice/lossy_auctions.hpp"
 #include "simulator/run/advice/measurement_notes.hpp"
 #include "simulator/run/advice/retry_load.hpp"
-#include "simulator/run/advice/session_limit.hpp"
 #include "simulator/run/advice/suspicion_timeouts.hpp"
 
 namespace conclave {
 
 RunAdvice::RunAdvice(const Scenario& scenario, const RunFacts& facts, RunOptions& options)
-    : stall_(scenario, facts), heartbeats_(scenario, options.observers), signed_before_(ed25519_signatures_made()) {
+    : stall_(scenario, facts), heartbeats_(scenario, options.observers) {
   options.observers.push_back(&stall_);
   options.link_rates = &stall_;
 }
@@ -33,8 +30,7 @@ std::vector<std::string> RunAdvice::conclude(const PreparedRun& run, const RunEv
   if (auto note = lossy_auction_note(evidence, run.estimate())) notes.insert(notes.begin(), *note);
   add_sufficient_timeouts(evidence.run, run.estimate(), advice);
 
-  if (auto note = signing_note(result, ed25519_signatures_made() - signed_before_)) notes.push_back(*note);
-  for (Advisory& note : measurement_notes(evidence, faults)) notes.push_back(std::move(note));
+  for (Advisory& note : measurement_notes(evidence)) notes.push_back(std::move(note));
   if (auto note = load_generator_note(run, evidence)) notes.push_back(*note);
 
   std::vector<std::string> long_timers = advise_on_long_timers(run.resolved(), evidence, advice);
@@ -43,7 +39,6 @@ std::vector<std::string> RunAdvice::conclude(const PreparedRun& run, const RunEv
   for (const TriggeredFault& fault : faults) first_fault = std::min(first_fault, fault.listed.window.from);
   if (first_fault != kNever) explain_timers_by_later_peak(scenario, run.estimate(), first_fault, advice);
 
-  for (Advisory& note : session_limit_notes(ledger, scenario, run.estimate())) notes.push_back(std::move(note));
   if (auto note = retry_load_note(result.metrics, scenario.roster, run.estimate())) notes.push_back(*note);
   if (auto note = heartbeats_.note(result.metrics.messages_sent)) notes.push_back(*note);
   if (auto note = stall_.note(ledger, result)) notes.push_back(*note);

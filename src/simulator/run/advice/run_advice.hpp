@@ -24,7 +24,6 @@ class RunAdvice {
  private:
   StallTraffic stall_;
   HeartbeatShare heartbeats_;
-  std::uint64_t signed_before_;
 };
 
 }  // namespace conclave

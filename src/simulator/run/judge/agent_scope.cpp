@@ -1,13 +1,10 @@
 #include "simulator/run/judge/agent_scope.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "core/faults/fault_events.hpp"
 #include "core/messages/message_rule.hpp"
 #include "core/setting_scope.hpp"
-#include "core/text/wording.hpp"
 #include "simulator/scenario/groups/stack_components.hpp"
 
 namespace conclave {
@@ -207,20 +204,6 @@ void AgentScope::observe(const Event& event) {
 
 void AgentScope::finish(Time end) {
   if (observed_) observed_->advance(end);
-}
-
-std::optional<Advisory> AgentScope::narrower_scope_note(const ComponentInfo& component) const {
-  if (!observed_ || component.built_in || component.traits.covers != CoveredAgents::undeclared) return std::nullopt;
-
-  std::uint64_t unseen = 0;
-  for (const AgentId id : AgentRange{agent(0), scenario_.roster.size()})
-    unseen += !scenario_.roster.truthful(id) && observed_->truthful_at(id, kStartOfRun);
-  if (unseen == 0) return std::nullopt;
-  return Advisory("uncovered_agents",
-                  fmt::format("`{}` takes {} for Byzantine that only lost or delayed messages, or attacked later; set "
-                              "its trait `covers` to `while_honest` to include such agents",
-                              component.name, counted(unseen, "agent")),
-                  {{"component", component.name}, {"agents", unseen}});
 }
 
 }  // namespace conclave

@@ -47,9 +47,6 @@ class AgentScope final : public Observer {
   /// Applies the behaviours that began after the last event.
   void finish(Time end);
 
-  /// A note if this user's checker or outcome leaves out agents that roster() covers, and has not declared that.
-  std::optional<Advisory> narrower_scope_note(const ComponentInfo& component) const;
-
  private:
   /// The standing and the excuse that a behaviour can give an agent.
   struct PossibleFault {

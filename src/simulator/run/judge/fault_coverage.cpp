@@ -9,16 +9,19 @@
 
 #include "core/diagnostics.hpp"
 #include "core/faults/fault_events.hpp"
-#include "core/faults/fault_options.hpp"
 #include "core/faults/fault_traits.hpp"
 #include "core/faults/moment.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/link_rule.hpp"
 #include "core/meaning.hpp"
 #include "core/record.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
+#include "simulator/run/judge/fault_origin.hpp"
 #include "simulator/run/judge/found_leaders.hpp"
+#include "simulator/run/judge/spared_faults.hpp"
+#include "simulator/scenario/expectations/failing_warnings.hpp"
 #include "simulator/scenario/faults/link_leaders.hpp"
 
 namespace conclave {
@@ -45,24 +48,23 @@ std::string counterpart(const std::string& kind, const SentKinds& sent) {
   return alike.size() == 1 ? alike.front() : nearest(kind, alike.empty() ? names : alike);
 }
 
-/// Says why a fault about these kinds of messages, or about all if there are none, never triggered.
-std::string reason(const std::vector<std::string>& kinds, const SentKinds& sent, std::string_view no_such_message) {
+/// Names the kinds of a fault if no agent has sent any of them, and otherwise returns an empty text.
+std::string unsent_kinds_text(const std::vector<std::string>& kinds, const SentKinds& sent) {
   // The kinds inside envelopes are not counted, so any of them may have been sent.
   if (std::any_of(sent.begin(), sent.end(), [](const auto& kind) { return find_record_type(kind.first)->enclosed; }))
-    return std::string(no_such_message);
+    return {};
 
   std::string why;
   bool suggested = false;
   for (const std::string& kind : kinds) {
-    if (sent.contains(kind)) return std::string(no_such_message);
+    if (sent.contains(kind)) return {};
     const std::string other = counterpart(kind, sent);
     suggested = suggested || !other.empty();
     why += fmt::format("{}no agent sent `{}`{}", why.empty() ? "" : ", ", kind,
                        other.empty() ? "" : fmt::format(" (here that is `{}`)", other));
   }
 
-  if (why.empty()) return std::string(no_such_message);
-  if (suggested) return why;
+  if (why.empty() || suggested) return why;
 
   std::string spoken;
   for (const auto& [name, count] : sent) spoken += fmt::format("{}`{}`", spoken.empty() ? "" : ", ", name);
@@ -89,13 +91,11 @@ bool slows_beyond(const BehaviourCatalog::Chosen& behaviour, Time end) {
   return behaviour.window.from <= end && behaviour.window.from + report_delay(behaviour) > end;
 }
 
-/// Says why a fault that recurs at intervals has never acted. Returns `otherwise` for any other fault.
-std::string no_failure_text(std::string_view kind, const std::string& fault, std::string_view otherwise) {
-  const std::vector<std::string> intervals = fault_options_of(kind, fault).interval_names();
-  if (intervals.empty()) return std::string(otherwise);
-  const bool restarts = traits_of(kind, fault).fault.kind == BenignFault::restart;
-  return fmt::format("{} while it was active; lower `{}`, or lengthen the workload",
-                     restarts ? "no agent left" : "it affected no message", join_text(intervals, "` or `"));
+/// TCP's receiver discards a duplicate.
+bool only_duplicates_under_tcp(const LinkFault& fault, const Scenario& scenario) {
+  if (!scenario.network.tcp()) return false;
+  const std::unique_ptr<const LinkRule> rule = fault.rule.make({scenario.roster, Stream(0, "check")});
+  return rule->doubles() && !rule->loses();
 }
 
 std::uint64_t affected_messages(const FaultInjected& fault) {
@@ -115,6 +115,17 @@ std::string due_after_end(Time due, Time end) {
                      rounded(end - kStartOfRun));
 }
 
+/// `failure` says why the fault could not act, and is used unless it was spared.
+Advisory idle_fault_warning(Advisory warning, const std::string& failure, const std::optional<Sparing>& sparing,
+                            const CandidateCounts& candidates) {
+  warning.text += " never triggered: " + (sparing ? sparing->text : failure);
+  if (!sparing) return warning;
+
+  warning.values.emplace_back(kSparedBy, sparing->cause);
+  if (candidates.is_complete) warning.values.emplace_back("candidates", candidates.during);
+  return warning;
+}
+
 }  // namespace
 
 Advisory never_began_warning(std::string_view option, std::string_view what, Time due, Time end) {
@@ -123,8 +134,10 @@ Advisory never_began_warning(std::string_view option, std::string_view what, Tim
           {{"option", option}, {"due_ns", due}, {"end_ns", end}}};
 }
 
-FaultCoverage::FaultCoverage(const Scenario& scenario, const ResultDetail& detail)
+FaultCoverage::FaultCoverage(const Scenario& scenario, const ResultDetail& detail, const Placement& placement,
+                             RunOptions& options)
     : scenario_(scenario),
+      candidates_(scenario, placement, options),
       counts_deliveries_(detail.asks_for(kDeliveriesKey)),
       first_reports_(scenario.fault_wholes.size()),
       counts_(first_reports_.size()) {
@@ -151,7 +164,7 @@ Advisories FaultCoverage::unknown_phases() const {
     const std::string problem =
         fmt::format("a fault names the phase `{}`, which no message had: {}", phase, suggestion(phase, sent));
     const NamedValues values{{"option", "faults.when.phase"}, {"name", phase}, {"nearest", near}};
-    if (near.empty()) {
+    if (near.empty() || has_generated_faults(scenario_)) {
       found.note("unknown_name", problem, values);
     } else {
       found.warn("unknown_name", problem, values);
@@ -271,6 +284,7 @@ std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResu
     const std::string name = entry < counts_.size() ? scenario_.fault_wholes[entry] : "";
     const std::vector<std::string> leaders =
         found_leader_names(static_cast<std::uint32_t>(entry), result, scenario_.roster);
+    const CandidateCounts candidates = candidates_.of(static_cast<std::uint32_t>(entry));
     const Counts own = entry < counts_.size() ? counts_[entry++] : Counts();
 
     auto whole = name.empty() ? wholes.end() : std::ranges::find(wholes, name, &WholeFault::name);
@@ -279,6 +293,7 @@ std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResu
     whole->counts.messages += own.messages;
     whole->counts.crashes += own.crashes;
     whole->counts.deliveries += own.deliveries;
+    whole->candidates.add(candidates);
     whole->leaders.insert(whole->leaders.end(), leaders.begin(), leaders.end());
   }
 
@@ -314,25 +329,35 @@ Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult&
   std::vector<std::string> kinds;
   if (const Value* named = fault.behaviour.options.find("kinds"))
     for (const Value& kind : named->items) kinds.push_back(kind.text);
-  const std::string_view unmet = kinds.empty() ? "nothing that it applies to happened while it was active"
-                                               : "no such message was sent by these agents while it was active";
-
-  std::string why = reason(kinds, result.metrics.sent_by_kind.by_name(),
-                           no_failure_text(BehaviourKind::kName, fault.behaviour.name, unmet));
-  if (!first_reports_.at(fault.entry).empty()) why = "its agents did just what they would have done without it";
-  if (fault.leader_only && !result.leaders_found.contains(fault.entry))
-    why = no_leader_text(fault.behaviour.window.from);
-  if (!fault.has_suspects && standing_under(fault.behaviour.name) == Standing::byzantine)
-    why += "; its agents still count as Byzantine";
-  if (const Time due = whole.first.window.from; due > result.end.at) why = due_after_end(due, result.end.at);
 
   const std::string& selection = whole.name.empty() ? fault.written : whole.name;
-  const std::string finding = slows_beyond(fault.behaviour, result.end.at)
-                                  ? "outlasts the run: an agent that it slows is stalled until the end; lower `by`"
-                                  : "never triggered: " + why;
-  return {kIdleBehaviour,
-          fmt::format("`behaviour: {}` of {} {}", fault.behaviour.name, selection, finding),
-          {{"behaviour", fault.behaviour.name}, {"selection", selection}}};
+  Advisory warning{kIdleBehaviour,
+                   fmt::format("`behaviour: {}` of {}", fault.behaviour.name, selection),
+                   {{"behaviour", fault.behaviour.name}, {"selection", selection}}};
+  if (slows_beyond(fault.behaviour, result.end.at)) {
+    warning.text += " outlasts the run: an agent that it slows is stalled until the end; lower `by`";
+    warning.values.emplace_back(kSparedBy, "timing");
+    return warning;
+  }
+
+  if (const Time due = whole.first.window.from; due > result.end.at)
+    return idle_fault_warning(std::move(warning), due_after_end(due, result.end.at), std::nullopt, {});
+
+  const bool has_reported = !first_reports_.at(fault.entry).empty();
+  std::string why = has_reported ? "" : unsent_kinds_text(kinds, result.metrics.sent_by_kind.by_name());
+  if (fault.leader_only && !result.leaders_found.contains(fault.entry))
+    why = no_leader_text(fault.behaviour.window.from);
+  const std::optional<Sparing> sparing =
+      why.empty() ? sparing_of(fault, whole.candidates, has_reported, scenario_) : std::nullopt;
+
+  if (why.empty() && has_reported) why = "its agents did just what they would have done without it";
+  if (why.empty())
+    why = kinds.empty() ? "nothing that it applies to happened while it was active"
+                        : "no such message was sent by these agents while it was active";
+  warning = idle_fault_warning(std::move(warning), why, sparing, whole.candidates);
+  if (!fault.has_suspects && standing_under(fault.behaviour.name) == Standing::byzantine)
+    warning.text += "; its agents still count as Byzantine";
+  return warning;
 }
 
 Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult& result) const {
@@ -340,19 +365,24 @@ Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult
   std::vector<std::string> kinds;
   kinds.reserve(fault.kinds.size());
   for (const RecordType* kind : fault.kinds) kinds.emplace_back(kind->name);
-  const std::string unmet =
-      no_failure_text(LinkKind::kName, fault.rule.name, "it selected no message while it was active");
-  std::string why = reason(kinds, result.metrics.sent_by_kind.by_name(), unmet);
+
+  std::string why = unsent_kinds_text(kinds, result.metrics.sent_by_kind.by_name());
   if (result.leaders_found.count(fault.entry) < groups_with_unnamed_leader(fault).size())
     why = no_leader_text(fault.from);
   if (selects_only_stopped_leaders(fault, result))
     why = fmt::format("the latest leader at {} was {}, which had crashed", rounded(fault.from - kStartOfRun),
                       join_text(found_leader_names(fault.entry, result, scenario_.roster), " and "));
-  return {kIdleLinkFault,
-          fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
-                      fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
-                      fault.from > result.end.at ? due_after_end(fault.from, result.end.at) : why),
-          {{"link", fault.rule.name}, {"line", fault.line}}};
+  if (only_duplicates_under_tcp(fault, scenario_))
+    why = "with `transport: tcp`, the receiver discards duplicates; remove the rule";
+  if (fault.from > result.end.at) why = due_after_end(fault.from, result.end.at);
+  const std::optional<Sparing> sparing = why.empty() ? sparing_of(fault, whole.candidates, scenario_) : std::nullopt;
+
+  const std::string line = fault.line > 0 ? fmt::format(" of line {}", fault.line) : "";
+  return idle_fault_warning({kIdleLinkFault,
+                             fmt::format("`link: {}`{}", fault.rule.name, line),
+                             {{"link", fault.rule.name}, {"line", fault.line}}},
+                            why.empty() ? "it selected no message while it was active" : why, sparing,
+                            whole.candidates);
 }
 
 std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {
@@ -365,18 +395,18 @@ std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {
       others.push_back(never_began_warning(fault.entry, "the " + fault.what, fault.window.from, result.end.at));
   }
   behaviours.insert(behaviours.end(), others.begin(), others.end());
+
+  if (has_generated_faults(scenario_))
+    for (Advisory& warning : behaviours)
+      if (effect_of_warning(warning) != WarningEffect::none) warning.values.emplace_back(kSparedBy, "generator");
   return behaviours;
 }
 
-std::vector<Advisory> FaultCoverage::idle_samples(const RunResult& result) const {
-  std::vector<Advisory> notes;
-  for (const WholeFault& whole : whole_faults(result)) {
-    if (whole.triggered || !whole.sampled || has_zero_probability(whole)) continue;
-    const bool is_link = whole.first.type == ListedFault::Type::link;
-    const Advisory idle = is_link ? idle_link_fault(whole, result) : idle_behaviour(whole, result);
-    notes.push_back({"idle_sampled_fault", "the sampled " + idle.text, {{"fault", whole.first.name}}});
-  }
-  return notes;
+std::uint64_t FaultCoverage::idle_sample_count(const RunResult& result) const {
+  std::uint64_t count = 0;
+  for (const WholeFault& whole : whole_faults(result))
+    count += whole.sampled && !whole.triggered && !has_zero_probability(whole);
+  return count;
 }
 
 std::vector<TriggeredFault> FaultCoverage::triggered_entries(const RunResult& result) const {
@@ -388,7 +418,7 @@ std::vector<TriggeredFault> FaultCoverage::triggered_entries(const RunResult& re
 
 std::vector<std::string> FaultCoverage::injected(const RunResult& result) const {
   std::vector<std::string> all;
-  for (const auto& [first, position, name, triggered, sampled, counts, leaders] : whole_faults(result)) {
+  for (const auto& [first, position, name, triggered, sampled, counts, candidates, leaders] : whole_faults(result)) {
     std::string what = name.empty() ? first.what : fmt::format("{}: {}", first.name, name);
     if (what.starts_with(first.name + " of ")) what.replace(first.name.size(), 3, ":");
     if (first.type != ListedFault::Type::outage) {

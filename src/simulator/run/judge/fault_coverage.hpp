@@ -11,6 +11,7 @@
 #include "core/results/result_detail.hpp"
 #include "simulator/engine/run.hpp"
 #include "simulator/run/causes/fault_list.hpp"
+#include "simulator/run/judge/fault_candidates.hpp"
 #include "simulator/scenario/scenario.hpp"
 
 namespace conclave {
@@ -37,16 +38,18 @@ struct TriggeredFault {
 
 class FaultCoverage final : public Observer {
  public:
-  FaultCoverage(const Scenario& scenario, const ResultDetail& detail);
+  /// Subscribes the observer that counts the candidates of the faults.
+  FaultCoverage(const Scenario& scenario, const ResultDetail& detail, const Placement& placement, RunOptions& options);
 
   EventKinds interests() const override;
   bool reads_record(const RecordType& kind) const override;
   void observe(const Event& event) override;
 
-  /// A warning for each entry of `faults` and `outages` that never triggered. It suggests kinds of sent messages.
+  /// A warning for each entry of `faults` and `outages` that never triggered. It suggests kinds of sent messages, and
+  /// has the value kSparedBy if the fault could have acted.
   std::vector<Advisory> missed(const RunResult& result) const;
-  /// Returns a note for each fault of a swarm's sample that never triggered. It is no warning, because that is random.
-  std::vector<Advisory> idle_samples(const RunResult& result) const;
+  /// The number of faults of a swarm's sample that never triggered.
+  std::uint64_t idle_sample_count(const RunResult& result) const;
   /// The faults that triggered and the outages that began, in words.
   std::vector<std::string> injected(const RunResult& result) const;
   /// Returns these faults and outages as values, except for the faults that consist of several entries.
@@ -70,6 +73,7 @@ class FaultCoverage final : public Observer {
     bool triggered;
     bool sampled = false;
     Counts counts{};
+    CandidateCounts candidates{};
     std::vector<std::string> leaders{};  ///< The names of the agents that `[leader]` has selected.
   };
   std::vector<WholeFault> whole_faults(const RunResult& result) const;
@@ -86,6 +90,7 @@ class FaultCoverage final : public Observer {
   Advisory idle_link_fault(const WholeFault& whole, const RunResult& result) const;
 
   const Scenario& scenario_;
+  FaultCandidates candidates_;
   const bool counts_deliveries_;  ///< It is set only on request, because an event for each delivery slows a run.
   /// For each entry of `faults`, each agent's first FaultInjected.
   std::vector<std::map<AgentId, Time>> first_reports_;

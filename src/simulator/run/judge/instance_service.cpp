@@ -11,6 +11,7 @@
 #include "simulator/run/judge/evidence.hpp"
 #include "simulator/run/results/instance_outcomes.hpp"
 #include "simulator/run/results/work/work_summary.hpp"
+#include "simulator/scenario/workload/section.hpp"
 
 namespace conclave {
 
@@ -54,8 +55,16 @@ bool lacks_copy_between_others(const WorkAccount& copies, const AgentExcuses& wi
   return found;
 }
 
+/// Requires that no work was counted. True if chance is the cause, because no owner's work is left out.
+bool lacks_random_arrivals(const OwedService& owed, const Scenario& scenario) {
+  const auto& workload = scenario.groups[owed.owner].workload;
+  const AgentRange owners = scenario.roster.groups()[owed.owner].agents;
+  return workload && workload->arrivals == ArrivalPattern::poisson &&
+         std::all_of(owners.begin(), owners.end(), [&](AgentId id) { return scenario.roster.truthful(id); });
+}
+
 void count_service_stop(const OwedService& owed, std::span<const FaultOnset> onsets, const WorkAccount& all,
-                        const Roster& roster, Time end, Verdict& verdict) {
+                        const Scenario& scenario, const Roster& roster, Time end, Verdict& verdict) {
   const FaultTimeline& faults = all.faults();
   const AgentExcuses withholding(faults.roster(), Standing::withholding);
   const bool do_others_wait = lacks_copy_between_others(all, withholding, end);
@@ -83,8 +92,13 @@ void count_service_stop(const OwedService& owed, std::span<const FaultOnset> ons
   if (owed.has_liveness && cases.held > count.completed) facts.partly_served = cases.held - count.completed;
 
   if (count.offered == 0 && all.kind().declared && all.count(end).offered == 0) {
-    verdict.detail =
-        fmt::format("no {} were counted, and those of Byzantine agents never are", kind_in_words(all.kind().name));
+    const std::string work = kind_in_words(all.kind().name);
+    verdict.detail = lacks_random_arrivals(owed, scenario)
+                         ? fmt::format(
+                               "no {} were offered, because the random arrivals of this seed have none; raise "
+                               "the workload's `rate` or its `duration`",
+                               work)
+                         : fmt::format("no {} were counted, and those of Byzantine agents never are", work);
     verdict.values.emplace_back(kNothingCounted, count.offered);
     cases.unserved_since = all.kind().declared->from;
   } else if (const auto stop = count.completed < count.offered ? service_stop(account, end, facts) : std::nullopt) {
@@ -117,14 +131,14 @@ Verdict InstanceService::with_stop(Verdict verdict, std::size_t check, const Ros
     if (owed.kind.empty()) {
       for (const WorkAccount* account : totals_)
         if (is_undeclared_service(*account, part.whole(), end))
-          count_service_stop(owed, onsets_, *account, part.whole(), end, verdict);
+          count_service_stop(owed, onsets_, *account, scenario_, part.whole(), end, verdict);
       continue;
     }
 
     std::vector<const WorkAccount*> accounts = instances_.accounts(owed.family, owed.groups.front());
     accounts.insert(accounts.end(), totals_.begin(), totals_.end());
     const auto own = std::ranges::find_if(accounts, [&](const auto* each) { return each->kind().name == owed.kind; });
-    if (own != accounts.end()) count_service_stop(owed, onsets_, **own, part.whole(), end, verdict);
+    if (own != accounts.end()) count_service_stop(owed, onsets_, **own, scenario_, part.whole(), end, verdict);
   }
   return verdict;
 }

@@ -18,16 +18,21 @@ class InstanceOutcomes;
 
 class InstanceService {
  public:
-  /// Borrows the instances, and the accounts of the whole run.
+  /// Borrows the scenario, the instances, and the accounts of the whole run.
   InstanceService(const Scenario& scenario, const InstanceOutcomes& instances, std::vector<const WorkAccount*> totals,
                   std::vector<FaultOnset> onsets)
-      : owed_(owed_services(scenario)), instances_(instances), totals_(std::move(totals)), onsets_(std::move(onsets)) {}
+      : scenario_(scenario),
+        owed_(owed_services(scenario)),
+        instances_(instances),
+        totals_(std::move(totals)),
+        onsets_(std::move(onsets)) {}
 
   /// Adds a stop of service to the verdict of the check at this position, for one part of the run. Call it before the
   /// check's state is derived from the verdict.
   Verdict with_stop(Verdict verdict, std::size_t check, const Roster& part, Time end) const;
 
  private:
+  const Scenario& scenario_;
   std::vector<OwedService> owed_;
   const InstanceOutcomes& instances_;
   std::vector<const WorkAccount*> totals_;

@@ -10,6 +10,7 @@
 #include "simulator/run/judge/liveness_bounds.hpp"
 #include "simulator/run/judge/run_observers.hpp"
 #include "simulator/run/judge/strict_check.hpp"
+#include "simulator/run/judge/undecided_checks.hpp"
 #include "simulator/run/results/files/kept_outputs.hpp"
 #include "simulator/run/results/files/outage_agents.hpp"
 #include "simulator/run/results/files/trace_recorder.hpp"
@@ -60,10 +61,11 @@ Report judge_into(PreparedRun& run, RunOptions options, ResultDetail& detail, co
   FinishedRun finished = observers.close(execute(run, options), detail, std::move(expect));
   Verdicts verdicts = observers.conclude_checks(finished);
   MeasuredWork measured = observers.measure(finished, verdicts, files);
+  withdraw_unjudged_passes(finished, measured.figures, verdicts);
   RunExplanation explanation = observers.explain(finished, verdicts, measured);
 
   Report report{std::move(finished), std::move(verdicts), std::move(measured.figures), std::move(explanation)};
-  if (scenario.strict) add_strict_check(report);
+  add_warning_check(report);
   return report;
 }
 

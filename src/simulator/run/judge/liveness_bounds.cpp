@@ -290,18 +290,20 @@ Duration LivenessBounds::lasting_fault_watch() const {
   return watch;
 }
 
-std::optional<Advisory> LivenessBounds::limit_note(std::size_t position) const {
+std::optional<ShortenedBound> LivenessBounds::shortened_bound(std::size_t position) const {
   const CheckerCatalog::Chosen& check = scenario_.checks.at(position);
-  const bool is_derived = bounded_options(check).find("within") && !option_in<Duration>(check.written.get(), "within");
-  if (!is_derived) return std::nullopt;
+  const Value options = bounded_options(check);
+  const std::optional<Duration> allowed = option_in<Duration>(&options, "within");
+  if (!allowed) return std::nullopt;
 
-  const Duration allowed = leader_changes(), needed = leader_changes(kLongestDuration);
-  if (allowed == needed) return std::nullopt;
-  return Advisory("bound_limited_by_end",
-                  fmt::format("faulty leaders can cost {}, but `stop_at` limits their share of the bound of `{}` to "
-                              "{}; raise `stop_at` or leave it out",
-                              rounded(needed), check.name, rounded(allowed)),
-                  {{"check", check.name}, {"allowed_ns", allowed}, {"needed_ns", needed}});
+  // A stored scenario states the bound that its run has derived.
+  const std::string_view family = family_of_timers(check, scenario_.roster);
+  if (option_in<Duration>(check.written.get(), "within") && *allowed != of_family(family)) return std::nullopt;
+
+  LivenessBounds without_end = *this;
+  without_end.ignores_end_ = true;
+  const Duration needed = without_end.of_family(family);
+  return needed > *allowed ? std::optional(ShortenedBound{*allowed, needed}) : std::nullopt;
 }
 
 Duration LivenessBounds::catch_up() const {
@@ -355,7 +357,7 @@ Duration LivenessBounds::with_tcp_backoff(Duration waits) const {
   for (const Group& group : scenario_.roster.groups())
     batch = std::max(batch, batch_time_in_lossy_quorum(group, scenario_, estimate_));
   total = std::min(total + repeated(batch, kWaitsPerFault), kLongestDuration);
-  return has_derived_end(scenario_) ? total : std::min(total, scenario_.stop_at / 2);
+  return std::min(total, backoff_most());
 }
 
 Duration LivenessBounds::of_family(std::string_view family) const {
@@ -422,12 +424,12 @@ Duration LivenessBounds::round_under_limit() const {
   return longest;
 }
 
-/// Like TCP's backoff, a timeout that grows by more than doubling is excused for at most half of a stated run.
-Duration LivenessBounds::leader_changes() const {
-  return leader_changes(has_derived_end(scenario_) ? kLongestDuration : scenario_.stop_at / 2);
+Duration LivenessBounds::backoff_most() const {
+  return ignores_end_ || has_derived_end(scenario_) ? kLongestDuration : scenario_.stop_at / 2;
 }
 
-Duration LivenessBounds::leader_changes(Duration declared_most) const {
+/// Like TCP's backoff, a timeout that grows by more than doubling is excused for at most half of a stated run.
+Duration LivenessBounds::leader_changes() const {
   Duration worst{};
   for (std::size_t i = 0; i < scenario_.groups.size(); i++) {
     const Group& group = scenario_.roster.groups()[i];
@@ -438,7 +440,7 @@ Duration LivenessBounds::leader_changes(Duration declared_most) const {
     const FailedViews views = views_of_faulty_leaders(scenario_, i);
     worst = std::max(worst, repeated(timer_option(options, option), views.timeouts));
     const auto failed_views = promises_of(group.protocol).failed_views;
-    if (failed_views && options) worst = std::max(worst, std::min(failed_views(*options, views.count), declared_most));
+    if (failed_views && options) worst = std::max(worst, std::min(failed_views(*options, views.count), backoff_most()));
   }
   return worst;
 }

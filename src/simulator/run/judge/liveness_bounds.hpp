@@ -13,13 +13,17 @@
 #include <optional>
 #include <string_view>
 
-#include "core/advisory.hpp"
 #include "core/estimate.hpp"
 #include "simulator/scenario/scenario.hpp"
 
 namespace conclave {
 
 struct RunTimes;
+
+struct ShortenedBound {
+  Duration allowed;
+  Duration needed;  ///< the bound of a run without `stop_at`
+};
 
 class LivenessBounds {
  public:
@@ -42,8 +46,8 @@ class LivenessBounds {
   Duration lasting_fault_watch() const;
   /// The time for which the lowest limit of any fault can hold a broadcast of the largest payload; 0 without a limit.
   Duration round_under_limit() const;
-  /// Returns a note if `stop_at` has limited the time that a violated check's derived bound gives to faulty leaders.
-  std::optional<Advisory> limit_note(std::size_t position) const;
+  /// Returns nothing unless the check at this position has a derived bound, and `stop_at` has shortened it.
+  std::optional<ShortenedBound> shortened_bound(std::size_t position) const;
 
  private:
   /// The longest Promises::longest_bound of the family.
@@ -65,8 +69,8 @@ class LivenessBounds {
   Duration impaired_round() const;
   /// The timeouts that faulty replicas cost if they lead in a row.
   Duration leader_changes() const;
-  /// In this overload, the time that a protocol declares counts only up to `declared_most`.
-  Duration leader_changes(Duration declared_most) const;
+  /// The longest time that timeouts which grow are excused for.
+  Duration backoff_most() const;
   /// The time for the messages of those changes, if one takes longer than a timeout.
   Duration slow_leader_changes() const;
   /// The options of a promised check as written, and its derived bounds.
@@ -77,6 +81,7 @@ class LivenessBounds {
 
   const Scenario& scenario_;
   const NetworkEstimate& estimate_;
+  bool ignores_end_ = false;
 };
 
 }  // namespace conclave

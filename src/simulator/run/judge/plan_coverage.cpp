@@ -15,6 +15,8 @@
 #include "core/units.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "simulator/run/judge/fault_coverage.hpp"
+#include "simulator/run/judge/fault_origin.hpp"
+#include "simulator/scenario/expectations/failing_warnings.hpp"
 #include "simulator/scenario/workload/rate_profile.hpp"
 #include "simulator/scenario/workload/section.hpp"
 
@@ -106,13 +108,17 @@ void apply_unpaced_duration(const WorkloadSection& workload, AgentRange agents, 
 
 void warn_never_began(const std::string& option, std::string_view what, Time due, const FinishedRun& run,
                       Advisories& advisories) {
-  advisories.warnings.push_back(never_began_warning(option, what, due, run.result.end.at));
+  Advisory& warning = advisories.warnings.emplace_back(never_began_warning(option, what, due, run.result.end.at));
+  if (has_generated_faults(run.scenario)) warning.values.emplace_back(kSparedBy, "generator");
 }
 
-void compare_workload(const Group& group, const WorkloadReach& reach, const FinishedRun& run, Advisories& advisories) {
+void compare_workload(const Group& group, const WorkloadSection& workload, const WorkloadReach& reach,
+                      const FinishedRun& run, Advisories& advisories) {
   if (reach.left == 0) return;
 
-  if (reach.offered == 0 && !reach.is_closed_loop)
+  // Random arrivals can have begun without offering anything.
+  const bool has_begun = workload.arrivals == ArrivalPattern::poisson && Time(workload.start) < run.result.end.at;
+  if (reach.offered == 0 && !reach.is_closed_loop && !has_begun)
     return warn_never_began(fmt::format("agents.{}.workload", group.name),
                             fmt::format("the workload of `{}`", group.name), reach.next, run, advisories);
 
@@ -120,10 +126,12 @@ void compare_workload(const Group& group, const WorkloadReach& reach, const Fini
   const std::string which = reach.is_closed_loop         ? "that its closed loop did not reach"
                             : end < run.scenario.stop_at ? "after the end at " + rounded(end)
                                                          : "after `stop_at`";
-  advisories.notes.push_back({"shortened_workload",
-                              fmt::format("`{}`: requests {} are not offered: {}{} of {}", group.name, which,
-                                          reach.is_estimate ? "about " : "", reach.left, reach.offered + reach.left),
-                              {{"group", group.name}, {"offered", reach.offered}, {"never_offered", reach.left}}});
+  const bool loses_most = workload.requests_max && !reach.is_estimate && reach.left > reach.offered;
+  std::vector<Advisory>& findings = loses_most ? advisories.warnings : advisories.notes;
+  findings.push_back({"shortened_workload",
+                      fmt::format("`{}`: requests {} are not offered: {}{} of {}", group.name, which,
+                                  reach.is_estimate ? "about " : "", reach.left, reach.offered + reach.left),
+                      {{"group", group.name}, {"offered", reach.offered}, {"never_offered", reach.left}}});
 }
 
 /// The loader has reported the changes from `stop_at` on, as it rejects such faults.
@@ -146,10 +154,12 @@ void compare_tracks(const Group& group, const GroupPlaces& places, const Finishe
     first = std::min(first, points[1].time);
   }
 
+  // A recording is often longer than the run, so this is no mistake in the scenario.
   if (late > 0)
-    warn_never_began(fmt::format("agents.{}.places", group.name),
-                     fmt::format("the movement on {} of {} tracks of `{}`", late, places.given.size(), group.name),
-                     first, run, advisories);
+    advisories.notes.push_back(never_began_warning(
+        fmt::format("agents.{}.places", group.name),
+        fmt::format("the movement on {} of {} tracks of `{}`", late, places.given.size(), group.name), first,
+        run.result.end.at));
 }
 
 }  // namespace
@@ -168,7 +178,7 @@ std::map<std::string, std::uint64_t> compare_plan_with_run(const WorkLedger& led
       WorkloadReach reach = workload_reach(*workload, group.agents, estimate, run.result.end.at);
       apply_closed_loop(group, roster, requests, reach);
       apply_unpaced_duration(*workload, group.agents, run.result.end.at, reach);
-      compare_workload(group, reach, run, advisories);
+      compare_workload(group, *workload, reach, run, advisories);
       if (reach.left > 0) never_offered[std::string(served_by(group))] += reach.left;
     }
 

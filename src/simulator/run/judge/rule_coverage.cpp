@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/faults/fault_traits.hpp"
 #include "core/messages/message_selected.hpp"
 #include "core/messages/record_path.hpp"
 #include "core/messages/rule_stack.hpp"
@@ -78,12 +79,18 @@ Advisories RuleCoverage::advisories() const {
                  {{"option", path}});
 
     warn_of_missing_fields(i, found);
-    if (use.unknown > 0)
-      found.warn("unknown_dependency",
-                 fmt::format("`{}.after` ignored {} on an `id` that no earlier ordered message of the same sender and "
-                             "conversation had; first, {}",
-                             path, counted(use.unknown, "dependency", "dependencies"), use.first_unknown),
-                 {{"option", path + ".after"}, {"count", use.unknown}});
+    if (use.unknown == 0) continue;
+
+    // A sender that has restarted may have forgotten its earlier messages.
+    const auto restarts = [](const BehaviourFault& fault) { return restart_state(fault.behaviour).has_value(); };
+    const bool is_explained = !scenario_.outages.empty() || std::ranges::any_of(scenario_.faults, restarts);
+    std::vector<Advisory>& findings = is_explained ? found.notes : found.warnings;
+    findings.push_back(
+        {"unknown_dependency",
+         fmt::format("`{}.after` ignored {} on an `id` that no earlier ordered message of the same sender and "
+                     "conversation had; first, {}",
+                     path, counted(use.unknown, "dependency", "dependencies"), use.first_unknown),
+         {{"option", path + ".after"}, {"count", use.unknown}}});
   }
   return found;
 }

@@ -27,8 +27,8 @@ ObserverFacts::ObserverFacts(const RunFacts& facts, const Roster& planned)
 const RunFacts& ObserverFacts::of(std::string_view kind, std::string_view name) const {
   const ComponentInfo* component = find_component(kind, name);
   const CoveredAgents covers = component ? component->traits.covers : CoveredAgents::undeclared;
-  if (component && component->built_in && covers != CoveredAgents::benign_only) return shared_;
-  return covers == CoveredAgents::while_honest ? for_users_ : with_planned_roster_;
+  if (covers == CoveredAgents::benign_only) return with_planned_roster_;
+  return component && component->built_in ? shared_ : for_users_;
 }
 
 RunPart::RunPart(const ObserverFacts& run, const FamilyInstance* instance, std::span<const std::size_t> groups)

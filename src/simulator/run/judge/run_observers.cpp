@@ -11,9 +11,11 @@
 #include "simulator/import/file_report.hpp"
 #include "simulator/run/causes/run_causes.hpp"
 #include "simulator/run/judge/application_warnings.hpp"
+#include "simulator/run/judge/faults_after_work.hpp"
 #include "simulator/run/judge/instance_service.hpp"
 #include "simulator/run/judge/liveness_bounds.hpp"
 #include "simulator/run/judge/plan_coverage.hpp"
+#include "simulator/run/judge/undecided_checks.hpp"
 #include "simulator/run/results/usage/group_zones.hpp"
 #include "simulator/run/results/usage/measurement_period.hpp"
 #include "simulator/run/results/work/unknown_latencies.hpp"
@@ -54,28 +56,13 @@ void add_vacuity_warnings(const Scenario& scenario, std::span<const CheckResult>
     }
 }
 
-void add_scope_notes(const AgentScope& scope, std::span<const CheckResult> checks, const NamedOutcomes& outcomes,
-                     Advisories& advisories) {
-  const auto add = [&](std::string_view kind, const std::string& name) {
-    const ComponentInfo* component = find_component(kind, name);
-    if (auto note = component ? scope.narrower_scope_note(*component) : std::nullopt) advisories.notes.push_back(*note);
-  };
-  for (const CheckResult& check : checks) add(CheckerKind::kName, check.name);
-  for (const auto& [name, outcome] : outcomes) add(OutcomeKind::kName, name);
-}
-
-void note_limited_bounds(const LivenessBounds& bounds, std::span<const CheckResult> checks, Advisories& advisories) {
-  for (std::size_t i = 0; i < checks.size(); i++)
-    if (auto note = checks[i].violated() ? bounds.limit_note(i) : std::nullopt) advisories.notes.push_back(*note);
-}
-
 }  // namespace
 
 RunObservers::RunObservers(const Scenario& scenario, PreparedRun& run, ResultDetail& detail, RunOptions& options)
     : scenario_(scenario),
       run_(run),
       scope_(scenario),
-      coverage_(scenario, detail),
+      coverage_(scenario, detail, run.placement(), options),
       faults_(scope_.roster()),
       facts_{scope_.roster(),
              scenario.seed,
@@ -128,11 +115,11 @@ FinishedRun RunObservers::close(RunResult result, const ResultDetail& detail, Ex
   advisories.add(run_.advisories());
   advisories.add({coverage_.missed(result), result.advisories.notes});
   PlacementSummary placement = summarise_placement(scenario_, run_.placement());
-  advisories.add({.notes = coverage_.idle_samples(result)});
   advisories.add(coverage_.unknown_phases());
   if (!result.end.interrupted) advisories.add(rule_coverage_->advisories());
 
   std::vector<std::string> injected_faults = coverage_.injected(result);
+  const std::uint64_t idle_samples = coverage_.idle_sample_count(result);
   nlohmann::ordered_json fault_counts = coverage_.counts_value(result);
   return {.scenario = scenario_,
           .plan = run_.plan(),
@@ -141,6 +128,7 @@ FinishedRun RunObservers::close(RunResult result, const ResultDetail& detail, Ex
           .expect = std::move(expect),
           .injected_faults = std::move(injected_faults),
           .fault_counts = std::move(fault_counts),
+          .idle_samples = idle_samples,
           .placement = std::move(placement),
           .setup_advisories = std::move(advisories)};
 }
@@ -152,13 +140,12 @@ Verdicts RunObservers::conclude_checks(const FinishedRun& finished) {
   const InstanceService service(scenario_, instances_, all_accounts(outcomes_, *user_work_),
                                 coverage_.onsets(finished.result));
   std::vector<CheckResult> checks = checkers_.conclude(end, &service);
+  withdraw_shortened_bounds(LivenessBounds(scenario_, run_.estimate()), finished, checks);
 
   Advisories advisories;
   warning_sources_->advise(facts_, advisories);
   promote_application_notes(faults_.timeline(), finished, advisories);
-  note_limited_bounds(LivenessBounds(scenario_, run_.estimate()), checks, advisories);
   add_vacuity_warnings(scenario_, checks, advisories);
-  add_scope_notes(scope_, checks, outcomes_, advisories);
   add_checker_advisories(checkers_, checks, advisories);
   return {std::move(checks), std::move(advisories)};
 }
@@ -208,8 +195,9 @@ RunExplanation RunObservers::explain(const FinishedRun& finished, const Verdicts
 
   RunExplanation explanation{.advisories = {.notes = measured.outcome_notes}};
   explanation.causes = find_run_causes(facts_, evidence, outcomes, explanation.advisories);
-  explanation.long_timers =
-      advice_->conclude(run_, evidence, coverage_.triggered_entries(finished.result), explanation.advisories);
+  const std::vector<TriggeredFault> triggered = coverage_.triggered_entries(finished.result);
+  explanation.advisories.add(find_faults_after_work(evidence, triggered));
+  explanation.long_timers = advice_->conclude(run_, evidence, triggered, explanation.advisories);
   early_ends_->add_notes(measured.ledger, finished.result, explanation.advisories);
   return explanation;
 }

@@ -3,11 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "core/text/wording.hpp"
+#include "observers/ledgers/starved_owner.hpp"
 #include "simulator/run/results/report.hpp"
 #include "simulator/scenario/expectations/expect_advice.hpp"
+#include "simulator/scenario/expectations/failing_warnings.hpp"
 #include "simulator/scenario/expectations/stated_warnings.hpp"
 
 namespace conclave {
@@ -18,7 +21,12 @@ std::string warning_count_text(std::uint64_t count) {
   return count == 1 ? "1 warning" : fmt::format("{} warnings, the first", count);
 }
 
-Advisory unstated_warnings_note(const Report& report) {
+bool is_undecided_for_open_work(const CheckResult& check) {
+  return std::ranges::count(check.verdict.values, kUnjudgedWork, &NamedValue::name) > 0;
+}
+
+/// Gives the line of `expect` that accepts the run.
+Advisory unstated_warnings_note(const Report& report, std::string_view reason) {
   std::vector<std::vector<std::string>> runs(1);
   for (const Advisory& warning : report.all_warnings()) runs.front().push_back(warning.kind);
   if (!report.scenario.drawn.empty()) {  // the line must also fit the run without sampled faults
@@ -28,32 +36,77 @@ Advisory unstated_warnings_note(const Report& report) {
 
   const std::vector<std::string> entries = warnings_to_state(report.expect, runs);
   ExpectAdvice advice(report.scenario.resolved);
-  advice.set_warnings(entries);
-  return {kUnstatedWarnings, "a warning fails `strict`; " + advice.text(), {{"warnings", entries}}};
+  if (!entries.empty()) advice.set_warnings(entries);
+
+  // The warning about open work accepts an undecided check too, but a single starved agent need not cause it.
+  std::vector<std::string> undecided;
+  for (const CheckResult& check : report.verdicts.checks)
+    if (is_undecided_for_open_work(check) && !contains(runs.front(), "incomplete_work"))
+      undecided.push_back(check.name);
+  if (!undecided.empty()) advice.set_checks({}, undecided);
+
+  return {kUnstatedWarnings, fmt::format("{}; {}", reason, advice.text()), {{"warnings", entries}}};
+}
+
+Verdict failure_on_warnings(const std::vector<Advisory>& warnings) {
+  return {.holds = false,
+          .detail = fmt::format("{}: {}", warning_count_text(warnings.size()), warnings.front().text),
+          .judged = 1,
+          .kind = "warnings",
+          .values = {{"warnings", warnings.size()}, {"first", warnings.front().kind}}};
+}
+
+CheckResult strict_result(const std::vector<Advisory>& unstated, std::size_t stated) {
+  if (!unstated.empty()) return {std::string(kStrictCheck), failure_on_warnings(unstated)};
+  const std::string detail = stated == 0 ? "no warnings" : counted(stated, "expected warning") + ", and no others";
+  return {std::string(kStrictCheck), {.detail = detail, .judged = 1}};
+}
+
+/// Another failure can explain why a task waits or a fault has met nothing, so it takes precedence.
+std::optional<CheckResult> mistake_result(std::vector<Advisory> unstated, const Report& report) {
+  if (report.result.end.interrupted || std::ranges::any_of(report.verdicts.checks, &CheckResult::violated))
+    return std::nullopt;
+
+  WarningEffect worst = WarningEffect::none;
+  for (const Advisory& warning : unstated) worst = std::max(worst, effect_of_warning(warning));
+  if (worst == WarningEffect::none || (worst == WarningEffect::untested && !report.passed())) return std::nullopt;
+
+  std::erase_if(unstated, [worst](const Advisory& warning) { return effect_of_warning(warning) != worst; });
+  CheckResult result{std::string(kMistakeCheck), failure_on_warnings(unstated)};
+  if (worst == WarningEffect::untested) {
+    result.vacuity = Vacuity::failed;
+    result.verdict.judged = 0;
+  }
+  return result;
 }
 
 }  // namespace
 
-void add_strict_check(Report& report) {
+bool is_warning_check(std::string_view name) {
+  return name == kStrictCheck || name == kMistakeCheck;
+}
+
+void add_warning_check(Report& report) {
   std::vector<Advisory> unstated = report.result.advisories.warnings;
   for (Advisory& warning : report.warnings()) unstated.push_back(std::move(warning));
   const std::size_t stated =
       std::erase_if(unstated, [&](const Advisory& warning) { return states_warning(report.expect, warning.kind); });
-  if (unstated.empty()) {
-    const std::string detail = stated == 0 ? "no warnings" : counted(stated, "expected warning") + ", and no others";
-    report.verdicts.checks.push_back({std::string(kStrictCheck), {.detail = detail, .judged = 1}});
-    return;
+
+  std::vector<CheckResult>& checks = report.verdicts.checks;
+  if (report.scenario.strict) {
+    checks.push_back(strict_result(unstated, stated));
+  } else if (std::optional<CheckResult> result = mistake_result(unstated, report)) {
+    checks.push_back(std::move(*result));
   }
 
-  if (report.passed()) report.amendments.notes.push_back(unstated_warnings_note(report));
+  const auto is_acceptable = [](const CheckResult& check) {
+    return check.verdict.holds || is_warning_check(check.name) || is_undecided_for_open_work(check);
+  };
+  if (report.passed() || !std::ranges::all_of(checks, is_acceptable)) return;
 
-  report.verdicts.checks.push_back(
-      {std::string(kStrictCheck),
-       {.holds = false,
-        .detail = fmt::format("{}: {}", warning_count_text(unstated.size()), unstated.front().text),
-        .judged = 1,
-        .kind = "warnings",
-        .values = {{"warnings", unstated.size()}, {"first", unstated.front().kind}}}});
+  const bool fails_strict = report.scenario.strict && !unstated.empty();
+  report.amendments.notes.push_back(
+      unstated_warnings_note(report, fails_strict ? "a warning fails `strict`" : "`expect` can accept this failure"));
 }
 
 std::string strict_reference(const Verdict& verdict) {

@@ -10,11 +10,9 @@
 #include "core/estimate.hpp"
 #include "core/faults/fault_traits.hpp"
 #include "core/offers.hpp"
-#include "core/text/join_text.hpp"
 #include "core/units.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observers/ledgers/served_work.hpp"
-#include "simulator/run/advice/stall_traffic.hpp"
 #include "simulator/run/causes/fault_list.hpp"
 
 namespace conclave {
@@ -26,7 +24,6 @@ namespace {
 constexpr std::int64_t kSamplesPerElapsed = 4, kSamplesPerRun = 4096;
 /// Fewer events take less than about half a second.
 constexpr std::uint64_t kWorklessEventsNoted = 500'000;
-constexpr std::string_view kHeartbeatOption = "heartbeat";
 
 bool are_most_events(std::uint64_t events, const RunResult& result) {
   return events >= kWorklessEventsNoted && 2 * events > result.events;
@@ -54,7 +51,6 @@ const Group* group_without_declared_work(const Scenario& scenario) {
 
 WorkEnd::WorkEnd(const Scenario& scenario, const NetworkEstimate& estimate, LastWork last_work, EndRule* early)
     : scenario_(scenario),
-      estimate_(estimate),
       last_work_(std::move(last_work)),
       early_(early),
       early_look_(early ? early->first_look() : kNever) {
@@ -140,9 +136,8 @@ std::optional<Advisory> WorkEnd::note(const WorkLedger& ledger, const RunResult&
                                 unmarked->name),
                     {{"option", "stop_after_work"}});
 
-  // Both notes need passes over all work, and can count only the events after the first sample.
+  // The note needs a pass over all work, and can count only the events after the first sample.
   if (!are_most_events(events_in({kStartOfRun, kNever}, result), result)) return std::nullopt;
-  if (std::optional<Advisory> waiting = idle_wait_note(longest_stall(ledger), result)) return waiting;
   if (moves_end() || result.settled.at != kNever) return std::nullopt;  // other notes cover a run that could end early
   const std::optional<Time> last_work = last_work_();
   return last_work ? idle_tail_note(*last_work, result) : std::nullopt;
@@ -160,26 +155,6 @@ std::optional<Advisory> WorkEnd::idle_tail_note(Time last_work, const RunResult&
                               "`stop_after_work: 2s` ends the run that long after its work",
                               100 * idle / result.events, rounded(last_work - kStartOfRun), cause),
                   {{"time_ns", last_work}, {"events", idle}, {"fault", lasting ? lasting->entry : std::string()}});
-}
-
-std::optional<Advisory> WorkEnd::idle_wait_note(TimeWindow stall, const RunResult& result) const {
-  const std::uint64_t idle = events_in(stall, result);
-  if (!are_most_events(idle, result)) return std::nullopt;
-
-  std::vector<std::string> paths;
-  for (const GroupSection& group : scenario_.groups)
-    for (const std::string& component : group.stack)
-      if (const Value* options = estimate_.options(group.name, component); options && options->find(kHeartbeatOption))
-        paths.push_back(fmt::format("agents.{}.{}.{}", group.name, component, kHeartbeatOption));
-  if (paths.empty()) return std::nullopt;
-
-  return Advisory(
-      "events_while_waiting",
-      fmt::format("at least {}% of the events came while no work ended, for {} from {} on; if they are "
-                  "heartbeats, a longer `{}` makes the run faster",
-                  100 * idle / result.events, rounded(stall.until - stall.from), rounded(stall.from - kStartOfRun),
-                  join_text(paths, "` or `")),
-      {{"from_ns", stall.from}, {"stall_ns", stall.until - stall.from}, {"events", idle}, {"options", paths}});
 }
 
 }  // namespace conclave

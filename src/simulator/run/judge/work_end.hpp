@@ -24,7 +24,7 @@ class WorkEnd final : public Observer, public EndRule {
   /// Returns when the last unit of work ended; nothing if there was none, or if some is open or still to come.
   using LastWork = std::function<std::optional<Time>()>;
 
-  /// Borrows the scenario, the estimate, and the rule of `stop_early`. That rule may be null, and must be with
+  /// Borrows the scenario and the rule of `stop_early`. That rule may be null, and must be with
   /// `stop_after_work`. It gets its looks at the times that it asks for.
   WorkEnd(const Scenario& scenario, const NetworkEstimate& estimate, LastWork last_work, EndRule* early);
 
@@ -49,10 +49,8 @@ class WorkEnd final : public Observer, public EndRule {
   /// Returns a lower bound, because only the samples within the window count.
   std::uint64_t events_in(TimeWindow window, const RunResult& result) const;
   std::optional<Advisory> idle_tail_note(Time last_work, const RunResult& result) const;
-  std::optional<Advisory> idle_wait_note(TimeWindow stall, const RunResult& result) const;
 
   const Scenario& scenario_;
-  const NetworkEstimate& estimate_;
   const LastWork last_work_;
   EndRule* const early_;
   Time early_look_;    ///< The time of the next look that `early_` has asked for.

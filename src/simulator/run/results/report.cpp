@@ -199,7 +199,8 @@ RunVerdict verdict_of(const Report& report) {
                      .decisions_fingerprint = report.result.decisions_fingerprint.text(),
                      .advisories = listed_advisories(report.all_warnings(), report.notes()),
                      .expectations = report.expectations,
-                     .drawn = report.scenario.drawn};
+                     .drawn = report.scenario.drawn,
+                     .idle_drawn = report.idle_samples};
 
   // It describes the file and gives no advice, so commands with many runs do not count it.
   std::erase_if(verdict.advisories, [](const RunAdvisory& advisory) { return advisory.kind == kAssumedValues; });

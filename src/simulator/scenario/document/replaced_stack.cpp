@@ -85,8 +85,8 @@ void restore_application_option(Value& group, const ApplicationOption& option, c
     options.set(std::string(option.name), value);
     group.set(protocol, std::move(options));
   } else {
-    diagnostics.warn("lost_option", fmt::format("{}, because `{}` has no such option", loss, protocol),
-                     {{"option", path}, {"protocol", protocol}});
+    diagnostics.error(value.at, fmt::format("{}, because `{}` has no such option", loss, protocol),
+                      fmt::format("if this is intended, also set `agents.{}.{}` to `null`", name->text, old_protocol));
   }
 }
 
@@ -96,7 +96,7 @@ void remove_replaced_options(Value& group, const Value& old_stack, const Value& 
   for (const Value& component : old_stack.items) {
     const Value* options = group.find(component.text);
     const bool stays = std::ranges::count(new_stack.items, component.text, &Value::text) > 0;
-    if (!options || stays || is_partly_overridden(*options)) continue;
+    if (!options || stays || (options->kind != Value::Kind::null && is_partly_overridden(*options))) continue;
 
     if (&component == &old_stack.items.back()) set_application_options_aside(group, component);
     std::erase_if(group.entries, [&](const Value::Entry& entry) { return entry.key == component.text; });
@@ -113,9 +113,19 @@ void restore_application_options(Value& document, Diagnostics& diagnostics) {
     const Value set_aside = std::move(entry->value);
     group.entries.erase(entry);
 
-    for (const ApplicationOption& option : application_options())
-      if (const Value* kept = set_aside.find(option.name); kept && kept->items.size() == 2)
-        restore_application_option(group, option, kept->items[0].text, kept->items[1], diagnostics);
+    std::string removed;  // The old protocol, if its options were set to `null` after the stack was replaced.
+    for (const ApplicationOption& option : application_options()) {
+      const Value* kept = set_aside.find(option.name);
+      if (!kept || kept->items.size() != 2) continue;
+
+      const std::string& old_protocol = kept->items[0].text;
+      if (const Value* options = group.find(old_protocol); options && options->kind == Value::Kind::null) {
+        removed = old_protocol;
+      } else {
+        restore_application_option(group, option, old_protocol, kept->items[1], diagnostics);
+      }
+    }
+    std::erase_if(group.entries, [&](const Value::Entry& each) { return each.key == removed; });
   }
 }
 

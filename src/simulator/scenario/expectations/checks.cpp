@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "core/checker.hpp"
@@ -9,6 +10,7 @@
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/expectations/merged_checks.hpp"
 #include "simulator/scenario/expectations/promised_checks.hpp"
+#include "simulator/scenario/groups/stack_components.hpp"
 #include "simulator/scenario/schema/component_hint.hpp"
 
 namespace conclave {
@@ -60,6 +62,34 @@ void read_check(const Value& entry, Draft& draft) {
   draft.scenario.checks.push_back(std::move(chosen));
 }
 
+/// True if a component belongs to the family, or to none.
+bool may_run_family(const Scenario& scenario, std::string_view family) {
+  for (const GroupSection& group : scenario.groups) {
+    if (find_component(ProtocolKind::kName, group.protocol.name)->family == "any") return true;
+    for (const StackComponent& component : stack_components(group))
+      if (component.info->family == family) return true;
+  }
+  return family == "any";
+}
+
+/// Adds the checkers of the Python files that need no options. A scenario that lists any of them has made a choice,
+/// and so has one with `checks: []`.
+void add_own_checkers(const Value& listed, Value& promised, const Draft& draft) {
+  std::vector<std::string> own = CheckerCatalog::names();
+  std::erase_if(own, [](const std::string& name) { return find_component(CheckerKind::kName, name)->source.empty(); });
+  const auto is_own = [&own](const Value& entry) { return contains(own, name_of_check_entry(entry)); };
+  if (listed.items.empty() ? draft.document.find("checks") != nullptr : std::ranges::any_of(listed.items, is_own))
+    return;
+
+  for (const std::string& name : own) {
+    Diagnostics found;
+    CheckerCatalog::configure(name, Value::map(), found);
+    if (found.empty() && may_run_family(draft.scenario, find_component(CheckerKind::kName, name)->family) &&
+        std::ranges::count(promised.items, name, name_of_check_entry) == 0)
+      promised.items.push_back(Value::scalar(name));
+  }
+}
+
 }  // namespace
 
 // An entry whose bounds are derived later stays as written, because a default would look like a stated bound.
@@ -67,8 +97,11 @@ void read_checks(Draft& draft) {
   ScenarioSection& section = draft.section;
   Value& listed = section.checks.written;
   Value& promised = section.promised_checks.entries;
-  if (std::exchange(section.promised_checks.of_stacks, false) && draft.roster_complete && draft.diagnostics.empty())
+  const bool has_valid_groups = draft.roster_complete && draft.diagnostics.empty();
+  if (std::exchange(section.promised_checks.of_stacks, false) && has_valid_groups) {
     promised = promised_entries(draft);
+    add_own_checkers(listed, promised, draft);
+  }
   merge_check_entries(listed, promised);
 
   for (const Value& entry : listed.items) read_check(entry, draft);

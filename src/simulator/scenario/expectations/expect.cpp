@@ -7,6 +7,7 @@
 #include <iterator>
 
 #include "simulator/scenario/document/include.hpp"
+#include "simulator/scenario/expectations/failing_warnings.hpp"
 #include "simulator/scenario/expectations/known_results.hpp"
 #include "simulator/scenario/schema/choices.hpp"
 
@@ -60,8 +61,8 @@ const ParamTable& ExpectSection::params() {
                "expected results as `PATH: VALUE`, where VALUE is a number, a quantity, a text, a bound such as "
                "`\"< 3s\"`, a range such as `1ms..2ms` or `10..`, or `{ value: 1450, tolerance: 2% }`")
           .add("warnings", &ExpectSection::warnings,
-               "the kinds of all warnings of the run, which `strict` then accepts; `optional KIND` need not occur, and "
-               "`[]` expects none")
+               "the kinds of all warnings of the run, which then fail neither it nor `strict`; `optional KIND` need "
+               "not occur, and `[]` expects none")
           .add("lost_from", &ExpectSection::lost_from,
                "point of no return of a failing run; `conclave explore` writes it, and reports show the events at that "
                "time")
@@ -90,7 +91,7 @@ void check_expect(Draft& draft) {
   for (const ExpectedCheck& check : expect.checks) {
     fails = fails || !check.holds;
     if (check.holds) draft.scenario.expected_to_pass.push_back(check.name);
-    if (std::find(names.begin(), names.end(), check.name) != names.end()) continue;
+    if (contains(names, check.name) || (check.name == kMistakeCheck && !check.holds)) continue;
     draft.diagnostics.error(place_of(*written.find("checks"), check.name),
                             fmt::format("`{}` is not among the checks of this scenario", check.name),
                             suggestion(check.name, names));

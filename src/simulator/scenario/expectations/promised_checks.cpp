@@ -14,7 +14,6 @@
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
 #include "core/variants.hpp"
-#include "simulator/import/file_report.hpp"
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/expectations/merged_checks.hpp"
 #include "simulator/scenario/groups/stack_components.hpp"
@@ -88,14 +87,10 @@ class PromiseTable {
     return list;
   }
 
-  /// Returns the names of the users' components that declare no promises.
-  const std::vector<std::string>& undeclared() const { return undeclared_; }
-
  private:
   void add(const ComponentInfo& component, const SettingScope& scope, std::size_t group) {
     const std::vector<PromisedCheck> checks =
         declares_checks(component) ? promised_checks(promises_of(component.name)) : default_checks_of(component);
-    if (!declares_checks(component) && !contains(undeclared_, component.name)) undeclared_.emplace_back(component.name);
 
     for (const PromisedCheck& check : checks) {
       if (!CheckerCatalog::has(check.name)) {
@@ -124,7 +119,7 @@ class PromiseTable {
       chosen.check({draft_.scenario.roster, section.seed, Time(section.heal_at), Time(section.stop_at)}, found);
     if (found.empty()) return true;
 
-    draft_.diagnostics.note("unchecked_promise",
+    draft_.diagnostics.warn("unchecked_promise",
                             fmt::format("the promised check `{}` does not run: {}", name, found.all().front().message),
                             {{"check", name}});
     return false;
@@ -134,7 +129,6 @@ class PromiseTable {
   std::vector<const ComponentInfo*> checkers_;  ///< in the order of their first promise
   std::map<std::string_view, std::set<std::size_t>> groups_by_check_;
   std::map<std::string_view, std::set<std::size_t>> groups_by_family_;
-  std::vector<std::string> undeclared_;
 };
 
 std::span<const Value> resolved_entries(const Scenario& scenario, std::string_view key) {
@@ -149,13 +143,7 @@ bool has_same_check(std::span<const Value> entries, const Value& entry) {
 }  // namespace
 
 Value promised_entries(Draft& draft) {
-  const PromiseTable table(draft);
-  if (!table.undeclared().empty() && draft.section.checks.written.items.empty())
-    draft.diagnostics.note("no_promises",
-                           fmt::format("no promises are declared by {}; list `checks`, or declare the trait `promises`",
-                                       listed_names(table.undeclared())),
-                           {{"components", table.undeclared()}});
-  return table.entries();
+  return PromiseTable(draft).entries();
 }
 
 std::optional<std::size_t> promised_position(const Scenario& scenario, std::size_t check) {

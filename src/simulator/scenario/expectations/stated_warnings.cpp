@@ -10,6 +10,13 @@ bool states_warning(const Expect& expect, const std::string& kind) {
          (contains(*expect.warnings, kind) || contains(*expect.warnings, std::string(kOptionalWarning) + kind));
 }
 
+std::vector<std::string> stated_warning_kinds(const Expect& expect) {
+  std::vector<std::string> kinds = expect.warnings.value_or(std::vector<std::string>());
+  for (std::string& kind : kinds)
+    if (kind.starts_with(kOptionalWarning)) kind.erase(0, kOptionalWarning.size());
+  return kinds;
+}
+
 std::vector<std::string> warnings_to_state(const Expect& expect, const std::vector<std::vector<std::string>>& runs) {
   std::set<std::string> kinds, entries;
   for (const std::string& entry : expect.warnings.value_or(std::vector<std::string>()))

@@ -85,10 +85,9 @@ std::optional<Value> VictimSampler::with_victims(Value entry) {
     diagnostics.error(written.at,
                       fmt::format("`count` is {}, and `agents` names only {}", count, counted(order.size(), "agent")));
   if (count == 0 && wanted->share && wanted->share->numerator > 0)
-    diagnostics.warn("empty_selection",
-                     fmt::format("{} of {} is less than one, and a fault without agents is left out", written.text,
-                                 counted(order.size(), "agent")),
-                     {{"selection", written.text}});
+    diagnostics.error(written.at,
+                      fmt::format("{} of {} is less than one", written.text, counted(order.size(), "agent")),
+                      "write `count: 1`, or `count: 0` to leave the fault out");
   if (count == 0 || count > order.size()) return std::nullopt;
 
   std::ranges::sort(order);

@@ -46,6 +46,11 @@ void check_times(Draft& draft) {
   const Value* steps = draft.document.find("stop_at") ? draft.document.find("over_time") : nullptr;
   if (ends && steps && steps->is_map() && section.over_time)
     check_steps(*section.over_time, *steps, section.stop_at, draft.diagnostics);
+  for (const GroupSection& group : draft.scenario.groups)
+    if (ends && group.workload && group.count > 0 && group.workload->start > section.stop_at)
+      draft.diagnostics.error(place_of(draft.document, "stop_at"),
+                              fmt::format("the workload of `{}` begins at {}, when the run is over at {}", group.name,
+                                          text(group.workload->start), text(section.stop_at)));
   const Value* written = draft.document.find("outages");
   for (std::size_t i = 0; i < section.outages.size(); i++)
     if (written->items[i].is_map())

@@ -56,17 +56,16 @@ void note_reading(const LabelledTable& table, const std::string& join, Diagnosti
                    {{"file", table.file}});
 }
 
-void warn_of_unused_column(const LabelledTable& table, const LabelledTable& earlier, Diagnostics& diagnostics) {
+void reject_unused_column(const LabelledTable& table, const LabelledTable& earlier, Diagnostics& diagnostics) {
   const std::optional<std::string> title = table.labels.unused_shared_column(earlier.labels);
   if (!title) return;
 
-  diagnostics.warn(
-      "input_file",
-      fmt::format("{}: the rows are joined with those of {} by position, but the column `{}` has the same numbers in "
-                  "another order; declare the labels of both tables with `columns: {{ agent: TITLE }}`, or with `none` "
-                  "if a matrix has no labels",
-                  table.file, earlier.file, *title),
-      {{"file", table.file}});
+  diagnostics.error(
+      table.rows.front().at,
+      fmt::format("the rows could be joined with those of {} by position, but the column `{}` has the same numbers in "
+                  "another order",
+                  earlier.file, *title),
+      "declare the labels of both tables with `columns: { agent: TITLE }`, or with `none` if a matrix has no labels");
 }
 
 void report_disagreeing_labels(const LabelledTable& table, const LabelledTable& earlier, Diagnostics& diagnostics) {
@@ -74,16 +73,19 @@ void report_disagreeing_labels(const LabelledTable& table, const LabelledTable& 
   if (!titles) return;
 
   const auto& [first, second] = *titles;
-  const std::string text = fmt::format(
-      "{}: the columns `{}` and `{}` join the rows with those of {} in different ways, and the former is used; remove "
-      "the one that does not identify the agents",
-      table.file, first, second, earlier.file);
+  const std::string text = fmt::format("the columns `{}` and `{}` join the rows with those of {} in different ways",
+                                       first, second, earlier.file);
 
   // A later column such as `tier` may well differ between sound tables.
-  if (is_label_title(second) && !is_label_title(first))
-    diagnostics.warn("input_file", text, {{"file", table.file}});
-  else
-    diagnostics.note("input_file", text, {{"file", table.file}});
+  if (is_label_title(second) && !is_label_title(first)) {
+    diagnostics.error(table.rows.front().at, text,
+                      "name the one that identifies the agents with `columns: { agent: TITLE }`, or remove the other");
+  } else {
+    diagnostics.note("input_file",
+                     fmt::format("{}: {}, and the former is used; remove the one that does not identify the agents",
+                                 table.file, text),
+                     {{"file", table.file}});
+  }
 }
 
 }  // namespace
@@ -114,7 +116,7 @@ void join_agent_tables(std::span<LabelledTable> tables, std::string_view group, 
     }
 
     for (const LabelledTable* earlier : ordered) {
-      if (best.kind < RowMatch::Kind::conflict) warn_of_unused_column(*table, *earlier, diagnostics);
+      if (best.kind < RowMatch::Kind::conflict) reject_unused_column(*table, *earlier, diagnostics);
       if (best.kind == RowMatch::Kind::matched) report_disagreeing_labels(*table, *earlier, diagnostics);
     }
 

@@ -7,6 +7,7 @@
 #include "core/group_rules.hpp"
 #include "core/host/clock_options.hpp"
 #include "core/options/scenario_defaults.hpp"
+#include "simulator/scenario/groups/stack_components.hpp"
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/files/job_file.hpp"
 #include "simulator/scenario/groups/access_link.hpp"
@@ -233,17 +234,23 @@ std::set<std::string> percent_columns_of(const Value& entries, const GroupSectio
   return names;
 }
 
-void note_missing_workload(Draft& draft) {
+/// A user's component can make requests of its own, so it needs a workload only if no group has one.
+void reject_missing_workloads(const Value& entries, Draft& draft) {
   const std::vector<GroupSection>& groups = draft.scenario.groups;
-  if (std::ranges::any_of(groups, [](const GroupSection& group) { return group.workload.has_value(); })) return;
-  for (const GroupSection& group : groups) {
+  const bool has_any =
+      std::ranges::any_of(groups, [](const GroupSection& group) { return group.workload.has_value(); });
+  const auto is_built_in = [](const StackComponent& component) { return component.info->built_in; };
+
+  for (std::size_t i = 0; i < groups.size(); i++) {
+    const GroupSection& group = groups[i];
     const Traits& traits = traits_of(ProtocolKind::kName, group.protocol.name);
-    if ((traits.client || traits.submits_jobs) && traits.reads.find("workload") != std::string_view::npos)
-      draft.diagnostics.note("no_workload",
-                             fmt::format("`{}` issues no requests, because it has no `workload`; add one to the group, "
-                                         "such as `workload: {{ requests: 10 }}`",
-                                         group.name),
-                             {{"group", group.name}});
+    const bool is_client = (traits.client || traits.submits_jobs) && traits.reads.find("workload") != traits.reads.npos;
+    if (!is_client || group.workload || group.count == 0) continue;
+
+    if (!has_any || std::ranges::all_of(stack_components(group), is_built_in))
+      draft.diagnostics.error(entries.items.at(i).at,
+                              fmt::format("`{}` issues no requests, because it has no `workload`", group.name),
+                              "add one, such as `workload: { requests: 10 }`, or remove the group");
   }
 }
 
@@ -272,7 +279,7 @@ void read_agents(Draft& draft) {
   draft.roster_complete = complete;
   if (draft.diagnostics.empty()) check_receiver_stacks(draft.scenario.groups, draft.diagnostics);
   if (draft.diagnostics.empty()) note_replaced_platform_keys(draft);
-  if (draft.diagnostics.empty()) note_missing_workload(draft);
+  if (draft.diagnostics.empty()) reject_missing_workloads(*written, draft);
   draft.section.agents.written = std::move(all_resolved);
 }
 

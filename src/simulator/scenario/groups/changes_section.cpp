@@ -182,15 +182,13 @@ class PlanBuilder {
   std::vector<PlannedConfiguration> configurations_;
 };
 
-void warn_of_late_changes(const std::string& group, const std::vector<ChangeSection>& changes, Draft& draft) {
+void reject_late_changes(const std::string& group, const std::vector<ChangeSection>& changes, Draft& draft) {
   const Duration stop_at = draft.section.stop_at;
   const auto late = std::ranges::lower_bound(changes, stop_at, {}, &ChangeSection::at);
   if (late == changes.end()) return;
-  const std::string option = fmt::format("agents.{}.changes[{}]", group, late - changes.begin());
-  draft.diagnostics.warn(
-      kNoEffect,
-      fmt::format("`{}` has no effect: it is due at {}, and the run ends at {}", option, text(late->at), text(stop_at)),
-      {{"option", option}});
+  draft.diagnostics.error(place_of(draft.document, "stop_at"),
+                          fmt::format("`agents.{}.changes[{}]` is due at {}, when the run is over at {}", group,
+                                      late - changes.begin(), text(late->at), text(stop_at)));
 }
 
 }  // namespace
@@ -241,7 +239,7 @@ void complete_plan(const Value& entry, GroupSection& group, Draft& draft) {
 
   if (const Value* options = entry.find(group.protocol.name))
     check_options_with_plan(*options, roster.groups().back(), draft.diagnostics);
-  warn_of_late_changes(group.name, changes.entries, draft);
+  reject_late_changes(group.name, changes.entries, draft);
   if (group.changes) group.changes = std::make_shared<const ChangeList>(std::move(changes));
 }
 

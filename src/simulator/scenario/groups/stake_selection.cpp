@@ -247,12 +247,12 @@ class StakeSelector {
               const std::vector<std::string>& names) {
     constexpr std::size_t kNamesListed = 4;
     if (names.empty()) {
-      std::string text = fmt::format("`{}` selects no member, and a fault without agents is left out", term.text);
-      const NamedValues values{{"selection", term.text}};
+      const std::string text = fmt::format("`{}` selects no member", term.text);
       if (asks_for_nobody_) {
-        draft_.diagnostics.note("empty_selection", std::move(text), values);
+        draft_.diagnostics.note("empty_selection", text + ", and a fault without agents is left out",
+                                {{"selection", term.text}});
       } else {
-        draft_.diagnostics.warn("empty_selection", std::move(text), values);
+        draft_.diagnostics.error(term.at, text, "write another share, or add `count: 0` to leave the fault out");
       }
       return;
     }

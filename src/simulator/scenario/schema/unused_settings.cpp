@@ -119,7 +119,7 @@ class UnusedSettings {
 
     // The resolved entry names a job's file, where the options hold its content.
     const auto visit = [&](std::string_view kind, const auto& chosen) {
-      check_conditions(*find_component(kind, chosen.name), group);
+      check_conditions(*find_component(kind, chosen.name), group, chosen.written ? chosen.written->at : Location());
       if (const Value* options = entry_of(position).find(chosen.name))
         visit_section(prefix + chosen.name + ".", *find_component(kind, chosen.name)->params, *options, {&scope, 1},
                       chosen.written.get());
@@ -129,16 +129,14 @@ class UnusedSettings {
   }
 
   /// A condition with a misspelt name always fails or always holds, so its notes would be wrong.
-  void check_conditions(const ComponentInfo& component, const GroupSection& group) {
+  void check_conditions(const ComponentInfo& component, const GroupSection& group, Location at) {
     for (const ParamTable::Param& option : component.params->params()) {
       if (option.applies || option.condition.empty()) continue;
       for (const std::string& alternative : split_text(option.condition, " or "))
         for (const std::string& test : split_text(alternative, " and "))
           if (const std::string unknown = unknown_name_in(test, *component.params, group.stack); !unknown.empty())
-            diagnostics_.warn(
-                "invalid_condition",
-                fmt::format("the condition of `{}.{}` names the unknown {}", component.name, option.name, unknown),
-                {{"option", fmt::format("{}.{}", component.name, option.name)}});
+            diagnostics_.error(
+                at, fmt::format("the condition of `{}.{}` names the unknown {}", component.name, option.name, unknown));
     }
   }
 

@@ -2,15 +2,13 @@
 
 #include <fmt/format.h>
 
+#include "simulator/scenario/expectations/failing_warnings.hpp"
+
 namespace conclave {
 
 namespace {
 
 constexpr AdvisoryKind kAdvisoryKinds[] = {
-    {"altered_schedule", AdvisoryLevels::note, "Defaults changed a retry schedule that the scenario states.",
-     "`option`, `defaults`"},
-    {"ambiguous_position", AdvisoryLevels::warning, "A position in `after` is also the name of another task.",
-     "`count`"},
     {"application_files", AdvisoryLevels::note,
      "Applications wrote files, which [the result folder keeps](application-rules.md#kept-files).",
      "`kept`, `discarded`"},
@@ -39,15 +37,12 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"bound_from_heal_at", AdvisoryLevels::note,
      "Most cases of a liveness check exceeded its `within`, and held because that counts from `heal_at`.",
      "`cases`, `within_ns`"},
-    {"bound_limited_by_end", AdvisoryLevels::note,
-     "A check failed whose derived bound would be longer with a later `stop_at`, because leaders' timeouts grow.",
-     "`check`, `allowed_ns`, `needed_ns`"},
     {"busy_wait", AdvisoryLevels::note,
      "Time has passed for a [loop that reads the clock or keeps "
      "yielding](python-api.md#differences-from-a-python-program)."},
     {"byzantine_group", AdvisoryLevels::note, "Every agent of a group has become Byzantine, so checks can lack cases.",
      "`group`, `behaviour`"},
-    {"carried_file", AdvisoryLevels::note, "The run read a file that an earlier run may have written."},
+    {"carried_file", AdvisoryLevels::warning, "The run read a file that an earlier run may have written."},
     {"causal_algorithm", AdvisoryLevels::note,
      "The group is too large for the matrix, so messages [can wait](delivery-rules.md#causal-order) before they leave.",
      "`option`, `algorithm`, `count`, `wait_ns`"},
@@ -69,34 +64,33 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"dropped_work", AdvisoryLevels::note, "Work expired or was refused, so the latency omits it.",
      "`work`, `dropped`, `offered`"},
     {"empty_period", AdvisoryLevels::warning, "`over_time.after` is beyond the work.", "`after_ns`"},
-    {"empty_selection", AdvisoryLevels::either, "A share selects no agent.", "`selection`"},
+    {"empty_selection", AdvisoryLevels::note, "A share of zero selects no agent.", "`selection`"},
     {"ended_by_agent", AdvisoryLevels::note, "An agent ended the run.", "`agents`, `time_ns`"},
     {"endless_tcp_stall", AdvisoryLevels::note, "A link fault blocks TCP connections until their timeout.",
      "`link`, `line`"},
     {"events_after_work", AdvisoryLevels::note,
      "Most events came after the last work, so `stop_after_work` would save them.", "`time_ns`, `events`, `fault`"},
-    {"events_while_waiting", AdvisoryLevels::note, "Most events came while open work made no progress.",
-     "`from_ns`, `stall_ns`, `events`, `options`"},
     {"excused_duplicates", AdvisoryLevels::warning,
      "Messages were delivered again to a receiver that had lost its state.", "`cases`"},
-    {"expired_within_bound", AdvisoryLevels::either,
-     "Jobs expired, so they could not miss the `within` of `completion`. It warns if they expired just at that bound.",
-     "`jobs`, `within_ns`"},
+    {"expired_within_bound", AdvisoryLevels::note,
+     "Jobs expired before the `within` of `completion`, so they could not miss it.", "`jobs`, `within_ns`"},
     {"false_suspicions", AdvisoryLevels::note, "Members of a hierarchy often suspected others that were up.",
      "`option`, `group`, `value_ns`, `suspicions`; `needed_ns`"},
     {"family_absent", AdvisoryLevels::warning, "No agent runs a protocol of a checker's family.",
      "`family`, `applicable`"},
-    {"fault_after_work", AdvisoryLevels::note, "A fault first acted after all work had ended.", "`option`, `time_ns`"},
+    {"fault_after_work", AdvisoryLevels::either,
+     "A fault first acted after all work had ended. It warns if the fault tested nothing.", "`option`, `time_ns`"},
     {"fewer_rivals", AdvisoryLevels::note, "Auctions had fewer bids than the strategy `equilibrium` assumes.",
      "`group`, `auctions`, `bids_mean`, `assumed_mean`"},
     {"fewer_victims", AdvisoryLevels::note, "A swarm's share of stake allows fewer victims than it wanted.",
      "`victims`, `wanted`"},
-    {"idle_behaviour", AdvisoryLevels::warning, "A behaviour never triggered.", "`behaviour`, `selection`"},
-    {"idle_link_fault", AdvisoryLevels::warning, "A link fault affected no message.", "`link`, `line`"},
+    {"idle_behaviour", AdvisoryLevels::warning, "A behaviour [never triggered](#faults-that-never-act).",
+     "`behaviour`, `selection`; `spared_by`, `candidates`"},
+    {"idle_link_fault", AdvisoryLevels::warning, "A link fault [affected no message](#faults-that-never-act).",
+     "`link`, `line`; `spared_by`, `candidates`"},
     {"idle_nemesis", AdvisoryLevels::warning, "A Maelstrom nemesis never acted.", "`nemesis`"},
     {"idle_run", AdvisoryLevels::note, "A long idle run could [end early](run-length.md#early-end).",
      "`components`, `time_ns`"},
-    {"idle_sampled_fault", AdvisoryLevels::note, "A fault that a swarm sampled never triggered.", "`fault`"},
     {"ignored_by_run", AdvisoryLevels::note,
      "A platform file declares disks, power states, properties, settings or fat pipes, which a run "
      "[does not use](network-rules.md#ignored-declarations).",
@@ -112,8 +106,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "`file`"},
     {"invalid_api_request", AdvisoryLevels::note,
      "A [gateway](python-api.md#chat-completions-gateway) refused a request."},
-    {"invalid_condition", AdvisoryLevels::warning,
-     "The [condition](traits.md#conditions) of an option names an unknown key or choice.", "`option`"},
     {"invalid_wattages", AdvisoryLevels::note, "SimGrid has rejected the wattages, so no energy is reported."},
     {"large_trace", AdvisoryLevels::note, "The trace takes much space.", "`bytes`"},
     {"late_calls", AdvisoryLevels::note, "The cost per task includes conversations that began after their task's end.",
@@ -134,20 +126,21 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"lossy_auction", AdvisoryLevels::note,
      "Auctions were slow while the network lost messages that no layer retransmits.",
      "`lost`, `mean_ns`, `fastest_ns`"},
-    {"lost_option", AdvisoryLevels::either, "A replaced protocol's option of the application no longer applies.",
+    {"lost_option", AdvisoryLevels::note, "An option of the application replaces that of the group's former protocol.",
      "`option`, `protocol`"},
-    {"main_not_started", AdvisoryLevels::warning, "`on_start` has not returned, so `main` never ran."},
+    {"main_not_started", AdvisoryLevels::either,
+     "`on_start` has not returned, so `main` never ran. It is a note if a fault can explain that."},
     {"merged_losses", AdvisoryLevels::note, "Coded fragments were lost together.", "`messages`"},
-    {"mismatched_condition", AdvisoryLevels::either, "A condition and its fact differ in their type or their unit.",
-     "`fact`"},
+    {"mismatched_condition", AdvisoryLevels::note, "Only one of a condition and its fact is a percentage.", "`fact`"},
     {"mixed_figure", AdvisoryLevels::warning, "A sweep's figure can be drawn only if its list has a single entry."},
     {"mostly_excused", AdvisoryLevels::note, "The range excused most receipts of `coverage`.", "`cases`"},
     {"mostly_heartbeats", AdvisoryLevels::note,
      "Most messages were heartbeats or replies to them, judging by a sample.", "`heartbeats`, `options`"},
     {"never_awaited", AdvisoryLevels::warning, "A Python coroutine was never awaited."},
-    {"never_began", AdvisoryLevels::warning,
-     "An outage, a group's workload, a change of members or a recorded track was due after the end of the run.",
-     "`option`, `due_ns`, `end_ns`"},
+    {"never_began", AdvisoryLevels::either,
+     "An outage, a group's workload or a change of members was due after the end of the run. For a recorded track it "
+     "is a note.",
+     "`option`, `due_ns`, `end_ns`; `spared_by`"},
     {"no_dependencies", AdvisoryLevels::note, "No message had a dependency that could test a partial order."},
     {"no_effect", AdvisoryLevels::either, "A setting [cannot have an effect](results.md#settings-without-an-effect).",
      "`option`, `model`, `layer`"},
@@ -155,12 +148,8 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "No equivocating replica made honest ones choose between two valid values, or quorums for both led to no fork.",
      "`replicas`"},
     {"no_final_read", AdvisoryLevels::warning, "No final read of a Maelstrom history succeeded."},
-    {"no_handler", AdvisoryLevels::warning, "A Python protocol has no handler."},
-    {"no_operations", AdvisoryLevels::warning, "A Maelstrom test started no operation."},
-    {"no_promises", AdvisoryLevels::note,
-     "Your protocol or layer [promises](checks.md#promised-checks) no check, and the scenario lists none.",
-     "`components`"},
-    {"no_workload", AdvisoryLevels::note, "Clients lack a workload.", "`group`"},
+    {"no_handler", AdvisoryLevels::either,
+     "A Python protocol has no handler. It warns if the class has methods that nothing calls."},
     {"not_counted", AdvisoryLevels::note,
      "The metrics of a sweep's run [leave out work](results.md#work-that-is-not-counted).", "`work`, `not_counted`"},
     {"one_instance", AdvisoryLevels::note,
@@ -188,13 +177,15 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "Bidders have a quality outside the stated range of the criterion. It warns if that excludes the better ones.",
      "`group`, `bidders`"},
     {"random_import", AdvisoryLevels::warning, "A module drew random numbers during its import."},
-    {"refused_operation", AdvisoryLevels::note, "The simulation refused an operation of Python code."},
+    {"refused_operation", AdvisoryLevels::either,
+     "The simulation refused an operation of Python code. It warns if your own code needed something that is not "
+     "simulated."},
     {"remembered_attacker", AdvisoryLevels::note, "An invariant fails only if it remembers an agent that now attacks."},
     {"renamed_unit", AdvisoryLevels::warning, "The `unit` of a sweep's metric renames it without a conversion."},
     {"repeated_handler", AdvisoryLevels::note,
      "A durable layer has [run a waiting handler again](delivery-rules.md#transactions-and-restarts)."},
-    {"repeated_invariants", AdvisoryLevels::note, "Further instances of a checker have run its invariants again."},
-    {"repeated_option", AdvisoryLevels::note, "Two keys set the same option.", "`option`, `same_as`"},
+    {"repeated_option", AdvisoryLevels::note, "An override and the file set one option by two keys.",
+     "`option`, `same_as`"},
     {"repeated_tool_call", AdvisoryLevels::note, "A gateway keeps generating the same tool call."},
     {"replica_behind", AdvisoryLevels::note,
      "A live, honest replica [lacks executed requests](consensus-rules.md#catching-up) when the run ends.",
@@ -216,8 +207,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"scaled_stake", AdvisoryLevels::note, "Amounts of stake were scaled to integer weights.",
      "`group`, `exponent`, `vanished`"},
     {"sent_after_crash", AdvisoryLevels::note, "A crashed agent had a long queue.", "`agents`, `queued_ns`"},
-    {"session_limit", AdvisoryLevels::note, "Much of the latency is the wait for one of a client's default sessions.",
-     "`group`, `outstanding`, `share`"},
     {"shadowed_checker", AdvisoryLevels::note, "A user's checker has the name of a built-in one.",
      "`check`, `built_in`"},
     {"shadowed_component", AdvisoryLevels::note, "A user's component or record has the name of a built-in one.",
@@ -227,11 +216,11 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"shared_file", AdvisoryLevels::note, "An application changed a file outside its own folder."},
     {"shared_library", AdvisoryLevels::note, "Applications share the state of an installed package."},
     {"shared_variable", AdvisoryLevels::either,
-     "Agents [share a variable](python-api.md#shared-state) that real processes would not."},
-    {"shortened_workload", AdvisoryLevels::note,
-     "The run ended before a workload did. With a `duration`, the rest can be an estimate.",
+     "Agents [share a variable](python-api.md#shared-state) that real processes would not. It warns if several change "
+     "it."},
+    {"shortened_workload", AdvisoryLevels::either,
+     "The run ended before a workload did. It warns if most of a stated `requests` is cut off.",
      "`group`, `offered`, `never_offered`"},
-    {"signing_cost", AdvisoryLevels::note, "Real signatures take most of the run's CPU time.", "`signatures`"},
     {"silent_bidders", AdvisoryLevels::note,
      "Tasks that found only busy bidders were called again, because another bidder was silent.", "`tasks`"},
     {"slow_start", AdvisoryLevels::note, "TCP's slow start would delay a message noticeably.",
@@ -268,34 +257,35 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "`option`"},
     {"unaltered_http", AdvisoryLevels::note,
      "A [behaviour](python-api.md#behaviours-on-http) has not seen an HTTP message that cannot be held back."},
-    {"unanswered_ask", AdvisoryLevels::warning, "An `ask` got no answer."},
+    {"unanswered_ask", AdvisoryLevels::either, "An `ask` got no answer. It is a note if a fault can explain that."},
     {"unattributed_calls", AdvisoryLevels::note,
      "The [cost per task](python-api.md#tasks-on-several-hosts) leaves out conversations.", "`count`"},
-    {"unchecked_promise", AdvisoryLevels::note, "A promised checker cannot run in this scenario.", "`check`"},
+    {"unchecked_promise", AdvisoryLevels::warning, "A promised checker cannot run in this scenario.", "`check`"},
     {"unchecked_violation", AdvisoryLevels::warning,
      "Honest replicas made conflicting decisions, and no check examines that.", "`count`, `checks`"},
-    {"uncovered_agents", AdvisoryLevels::note,
-     "Your checker or outcome [leaves out agents](fault-rules.md#your-own-checkers) that the built-in ones cover.",
-     "`component`, `agents`"},
     {"unfitting_reply", AdvisoryLevels::note, "A gateway's reply may not fit the requested JSON schema."},
     {"unguarded_code", AdvisoryLevels::note,
      "This system cannot guard the [compiled code](application-rules.md#compiled-code) of applications."},
     {"unhandled_message", AdvisoryLevels::either, "A message had no Python handler."},
-    {"unhandled_timer", AdvisoryLevels::note, "A timer expired in a class without `on_timer`."},
+    {"unhandled_timer", AdvisoryLevels::warning, "A timer expired in a class without `on_timer`."},
     {"unjudged_cases", AdvisoryLevels::either, "A checker could not decide some cases.", "`cases`"},
-    {"unknown_dependency", AdvisoryLevels::warning,
-     "`after` of a [rule](delivery-rules.md#message-rules) named no earlier message, and was ignored.",
+    {"unknown_dependency", AdvisoryLevels::either,
+     "`after` of a [rule](delivery-rules.md#message-rules) named no earlier message, and was ignored. It is a note if "
+     "agents restart.",
      "`option`, `count`"},
-    {"unknown_host", AdvisoryLevels::note, "A host name belongs to no agent."},
+    {"unknown_host", AdvisoryLevels::either,
+     "A host name belongs to no agent. It warns if the name is close to a group's."},
     {"unknown_name", AdvisoryLevels::either, "A name refers to nothing.", "`option`, `name`, `nearest`"},
-    {"unknown_remote_method", AdvisoryLevels::note,
-     "An agent got a [remote call](python-api.md#remote-objects) for an object or a method that it does not serve."},
+    {"unknown_remote_method", AdvisoryLevels::either,
+     "An agent got a [remote call](python-api.md#remote-objects) for something that it does not serve. It warns of an "
+     "unknown method."},
     {"unknown_request", AdvisoryLevels::warning,
      "Units name a request that their agent was not given, so their latency counts from their start.", "`units`"},
     {"unlisted_checkers", AdvisoryLevels::note, "`checks` lists no checker of the Python files.", "`checks`"},
-    {"unmatched_column", AdvisoryLevels::either, "A title of `costs` has no match in `qualities`.", "`group`"},
+    {"unmatched_column", AdvisoryLevels::note, "A title of `costs` has no match in `qualities`.", "`group`"},
     {"unmeasured_work", AdvisoryLevels::warning, "The run has no work of the kind in `measure`.", "`work`"},
-    {"unmet_expectation", AdvisoryLevels::note, "A result differs from `expect.values`.", "`path`"},
+    {"unmet_expectation", AdvisoryLevels::note,
+     "A result differs from `expect.values` in a run that a flag has changed, or that fails anyway.", "`path`"},
     {"unmetered_hosts", AdvisoryLevels::note, "The energy leaves out hosts without wattages.", "`count`"},
     {"unmodelled_limit", AdvisoryLevels::warning, "Flows cannot obey an agent's limit on a Wi-Fi link or a fat pipe.",
      "`links`"},
@@ -308,8 +298,7 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"unsimulated_api_feature", AdvisoryLevels::note, "A gateway does not simulate a part of a request."},
     {"unsimulated_behaviour", AdvisoryLevels::note,
      "A [socket](python-api.md#streams-and-datagrams) or SQLite has behaved differently from the real one."},
-    {"unstated_warnings", AdvisoryLevels::note, "The line of `expect` with which `--strict` accepts the run.",
-     "`warnings`"},
+    {"unstated_warnings", AdvisoryLevels::note, "The line of `expect` that accepts the run.", "`warnings`"},
     {"unsuitable_option", AdvisoryLevels::warning, "An option does not suit the deployment or the other options.",
      "`option`"},
     {"untested_check", AdvisoryLevels::warning,
@@ -317,7 +306,7 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"unused_columns", AdvisoryLevels::warning, "A column of `costs` or `qualities` belongs to no task.", "`group`"},
     {"unused_rule", AdvisoryLevels::warning, "A [rule](delivery-rules.md#message-rules) selected no message.",
      "`option`"},
-    {"variations_without_result", AdvisoryLevels::note,
+    {"variations_without_result", AdvisoryLevels::warning,
      "Some [variations of a regression test](search-rules.md#variations-of-a-regression-test) gave no result."},
     {"waiting_tasks", AdvisoryLevels::note, "Python tasks still waited at the end."},
     {"warm_up", AdvisoryLevels::note,
@@ -341,8 +330,12 @@ std::string AdvisoryKind::description() const {
     text.erase(text.rfind('[', middle - 1), 1);
   }
 
-  text += levels == AdvisoryLevels::note ? " A note never fails a run."
-                                         : " A warning fails `--strict`, unless `expect.warnings` lists its kind.";
+  if (levels == AdvisoryLevels::note) {
+    text += " A note never fails a run.";
+  } else {
+    text += fmt::format(" A warning fails {}, unless `expect.warnings` lists its kind.",
+                        effect_of_warning_kind(name) == WarningEffect::none ? "`--strict`" : "the run");
+  }
   if (!values.empty()) text += fmt::format(" Its values in `--json`: {}.", values);
   return text + links;
 }
@@ -352,9 +345,13 @@ std::span<const AdvisoryKind> advisory_kinds() {
 }
 
 std::string advisory_kinds_reference() {
-  std::string table = "| kind | level | meaning | values |\n|---|---|---|---|\n";
-  for (const AdvisoryKind& kind : advisory_kinds())
-    table += fmt::format("| `{}` | {} | {} | {} |\n", kind.name, kind.level_text(), kind.meaning, kind.values);
+  std::string table = "| kind | level | fails | meaning | values |\n|---|---|---|---|---|\n";
+  for (const AdvisoryKind& kind : advisory_kinds()) {
+    const WarningEffect effect = effect_of_warning_kind(kind.name);
+    const std::string_view mark = effect == WarningEffect::none ? "" : effect == WarningEffect::mistake ? "`✘`" : "`?`";
+    table +=
+        fmt::format("| `{}` | {} | {} | {} | {} |\n", kind.name, kind.level_text(), mark, kind.meaning, kind.values);
+  }
   return table;
 }
 

@@ -13,6 +13,7 @@
 #include <limits>
 #include <optional>
 
+#include "core/estimate.hpp"
 #include "core/estimates/protocol_growth.hpp"
 #include "core/hash.hpp"
 #include "core/text/join_text.hpp"
@@ -98,8 +99,21 @@ void add_cost_note(const RunCommand& command, Report& report) {
   if (std::optional<Advisory> note = trace_size_note(report)) report.amendments.notes.push_back(std::move(*note));
 }
 
-/// Only `conclave test` fails on these, because a run may have another seed or other settings than they assume.
-void note_unmet_values(std::ifstream& outcome, Report& report) {
+/// False if a flag has changed the scenario, so that its `expect.values` may assume another run.
+bool has_stated_settings(const RunCommand& command) {
+  return !command.swarm && command.set.size() == (command.strict ? 1U : 0U);
+}
+
+bool is_stated_run(const RunCommand& command, const GivenScenario& given) {
+  if (!has_stated_settings(command)) return false;
+  if (!command.seed) return true;
+
+  const Value document = given.parsed().stated({});
+  return *command.seed == option_in<std::uint64_t>(&document, "seed").value_or(ScenarioSection().seed);
+}
+
+/// Judges the scenario's `expect`. A missed value fails the stated run, and gives any other a note.
+void judge_expected_values(std::ifstream& outcome, bool is_stated, Report& report) {
   nlohmann::json results;
   if (!report.expect.values.empty() && !report.result.end.interrupted) {
     results = report_value(report);
@@ -108,6 +122,14 @@ void note_unmet_values(std::ifstream& outcome, Report& report) {
     outcome.seekg(0);
   }
   report.expectations = judge_expectations(report, results);
+
+  const std::string missed = missed_values_text(report.expectations);
+  if (is_stated && report.passed() && !missed.empty()) {
+    report.verdicts.checks.push_back(
+        {std::string(kExpectCheck), {.holds = false, .detail = missed, .judged = report.expect.values.size()}});
+    return;
+  }
+
   for (const ExpectationResult& each : report.expectations)
     if (!each.met() && each.name.starts_with(kValueExpectation))
       report.amendments.notes.push_back({"unmet_expectation",
@@ -171,6 +193,7 @@ RunOptions run_options_of(const RunCommand& command, const RunPlan& plan, const 
 struct RecordedRunParts {
   CauseTester& causes;
   NodeLogs& logs;
+  bool is_stated_run;
   std::optional<std::string> second{};  ///< With `--twice`, this is the fingerprint of the other run.
   std::ifstream outcome{};
 };
@@ -189,6 +212,7 @@ Report record_with_progress(const RunCommand& command, const Scenario& scenario,
   recording.causes = &parts.causes;
   recording.amend = [&](Report& report) {
     if (parts.second) check_determinism(report, *parts.second);
+    judge_expected_values(parts.outcome, parts.is_stated_run, report);
     progress.finish(report.result.end.at);
     if (parts.causes.will_repeat(report, run)) preview.show(report);
   };
@@ -220,7 +244,7 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   PreparedRun run(scenario);
   announce_growth(command, run);
 
-  RecordedRunParts parts{causes, logs};
+  RecordedRunParts parts{causes, logs, is_stated_run(command, given)};
   if (command.twice) {
     parts.second = second_fingerprint(scenario.seed, given.input());
     if (!parts.second) return kExitInterrupted;
@@ -231,7 +255,6 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   const std::chrono::duration<double> wall_time = std::chrono::steady_clock::now() - wall_start;
   report.provenance.wall_time_s = wall_time.count() - causes.wall_time_s();
   report.provenance.command = repeat_command(command, scenario);
-  note_unmet_values(parts.outcome, report);
   add_cost_note(command, report);
 
   print_report(command, report, run, parts.outcome);
@@ -299,6 +322,7 @@ int execute(const RunCommand& command) {
     return run_seeds({.scenario = {command.file, command.set, command.swarm},
                       .json = command.json,
                       .verbose = command.verbose,
+                      .requires_values = has_stated_settings(command),
                       .first = loaded.scenario->seed,
                       .count = command.seeds,
                       .jobs = command.jobs,

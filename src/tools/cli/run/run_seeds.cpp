@@ -38,6 +38,14 @@ std::vector<CheckVerdict> listed_failures(const RunVerdict& verdict) {
   return verdict.has_result() ? verdict.failures() : std::vector{CheckVerdict{"crash", verdict.reason}};
 }
 
+void fail_on_missed_values(RunVerdict& verdict) {
+  const std::string missed = missed_values_text(verdict.expectations);
+  if (verdict.status != RunStatus::passed || missed.empty()) return;
+
+  verdict.status = RunStatus::failed;
+  verdict.checks.push_back({std::string(kExpectCheck), missed, CheckState::violated, "violation"});
+}
+
 MetricSamples seed_samples(const std::string& path, const std::vector<double>& values) {
   MetricSamples samples;
   samples.name = samples.label = path;
@@ -207,11 +215,13 @@ int run_seeds(const SeedsCommand& command, const GivenScenario& given) {
   hear_interrupts();
   Progress progress;
   const Overrides first{.set = command.scenario.set, .seed = command.first, .swarm = command.scenario.swarm};
-  const SeedResults results =
+  SeedResults results =
       run_seed_range(given, first, command.count, command.jobs, command.time_limit, [&](std::uint64_t done) {
         progress.show([&] { return fmt::format("{} of {} seeds done", done, command.count); });
       });
   progress.clear();
+  if (command.requires_values)
+    for (auto& [seed, run] : results.runs) fail_on_missed_values(run.verdict);
 
   const SeedsPrinter printer(command, results);
   fmt::print("{}", command.json ? json_line(printer.value()) + "\n" : printer.text());

@@ -373,12 +373,15 @@ class RunSummary {
 
   /// An exception in a checker fails two checks with one text, and `strict` quotes a warning that has its own line.
   std::string without_repetition(const CheckVerdict& listed, std::size_t position) const {
+    if (is_warning_check(listed.name) && listed.state != CheckState::holds) {
+      const std::string reference = strict_reference(report_.verdicts.checks[position].verdict);
+      if (!reference.empty()) return listed.state == CheckState::vacuous ? "untested: " + reference : reference;
+    }
+
     if (listed.state != CheckState::violated) return listed.shown();
     for (const CheckResult& earlier : std::span(report_.verdicts.checks).first(position))
       if (earlier.verdict.detail == listed.detail) return fmt::format("the same as `{}`", earlier.name);
-    const std::string reference =
-        listed.name == kStrictCheck ? strict_reference(report_.verdicts.checks[position].verdict) : "";
-    return reference.empty() ? listed.shown() : reference;
+    return listed.shown();
   }
 
   std::string deadline_remark(const CheckResult& check, std::size_t position) const {
@@ -399,7 +402,8 @@ class RunSummary {
         fmt::format("  {} {:<{}}  ", mark, check.name, width_), width_ + 6,
         without_repetition(listed, position) + deadline_remark(check, position) + (cases.empty() ? "" : " · " + cases),
         has_tick ? LineBreaks::between_items : LineBreaks::between_words);
-    const std::string required = verdict.holds ? "" : requirement_text(scenario_.resolved, position);
+    const bool is_of_scenario = position < scenario_.checks.size();
+    const std::string required = verdict.holds || !is_of_scenario ? "" : requirement_text(scenario_.resolved, position);
     if (required.empty()) return out;
     return out + lines_.prose(std::string(width_ + 6, ' ') + "required: ", required);
   }

@@ -10,14 +10,17 @@
 #include "core/member_plan.hpp"
 #include "core/options/liveness_options.hpp"
 #include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/expectations/failing_warnings.hpp"
 #include "simulator/scenario/expectations/promised_checks.hpp"
 #include "simulator/scenario/faults/link_loss.hpp"
 #include "simulator/scenario/load.hpp"
 #include "simulator/scenario/planned_times.hpp"
+#include "simulator/scenario/python/python_checks.hpp"
 #include "simulator/scenario/python/python_files.hpp"
 #include "simulator/scenario/workload/section.hpp"
 #include "tools/explorer/adversary.hpp"
 #include "tools/explorer/deviation.hpp"
+#include "tools/explorer/execution/warning_check.hpp"
 
 namespace conclave {
 
@@ -46,6 +49,19 @@ Scenario loaded_with(const std::string& file, const std::vector<std::string>& se
   Loaded loaded = load_scenario(file, {.set = set});
   if (!loaded.scenario) throw InvalidScenario(loaded.errors);
   return std::move(*loaded.scenario);
+}
+
+/// A run finds the mistakes of Python code among its warnings. An execution has only checks, so it gets one for them.
+Scenario loaded_for_executions(const std::string& file, const std::vector<std::string>& set) {
+  Scenario scenario = loaded_with(file, set);
+  const auto reads_warnings = [](const CheckerCatalog::Chosen& check) {
+    return check.name == kMistakeCheck || check.name == kPythonWarningCheck;
+  };
+  if (scenario.python.empty() || std::ranges::any_of(scenario.checks, reads_warnings)) return scenario;
+
+  Diagnostics none;
+  scenario.checks.push_back(CheckerCatalog::configure(kMistakeCheck, warning_check_options(scenario), none));
+  return scenario;
 }
 
 void require_searchable(const Scenario& scenario, const std::string& file) {
@@ -353,7 +369,7 @@ SearchVariant::SearchVariant(std::string file, Scenario given, Duration heal_at,
   // Faults that end at `heal_at` need time to recover from, unless only safety is checked.
   const Duration least = std::ranges::all_of(given_.checks, is_safety) ? heal_at / 2 * 3 : 5 * heal_at;
   const Duration stop_at = std::min(std::max(given_.stop_at, recovery ? heal_at + *recovery : least), kLongestDuration);
-  quick = loaded_with(file_, overrides(stop_at));
+  quick = loaded_for_executions(file_, overrides(stop_at));
   extended_stop = std::min(stop_at * kExtension, kLongestDuration);
   lasting(extended_stop);  // loads it once for all processes of the search
 }
@@ -377,7 +393,7 @@ std::vector<std::string> SearchVariant::overrides(Duration heal_at, Duration sto
 
 const Scenario& SearchVariant::lasting(Duration stop_at) const {
   auto known = loaded_.find(stop_at);
-  if (known == loaded_.end()) known = loaded_.emplace(stop_at, loaded_with(file_, overrides(stop_at))).first;
+  if (known == loaded_.end()) known = loaded_.emplace(stop_at, loaded_for_executions(file_, overrides(stop_at))).first;
   return known->second;
 }
 

@@ -14,6 +14,7 @@
 #include "simulator/run/judge/checker_set.hpp"
 #include "simulator/run/judge/fault_coverage.hpp"
 #include "simulator/run/trials/trial.hpp"
+#include "simulator/scenario/expectations/failing_warnings.hpp"
 #include "simulator/scenario/expectations/stated_warnings.hpp"
 #include "simulator/scenario/python/python_files.hpp"
 #include "tools/explorer/shrinking/named_faults.hpp"
@@ -160,7 +161,13 @@ std::optional<WrittenRun> run_as_written(const Scenario& scenario, const SearchC
   for (const CheckVerdict& check : verdict->checks) {
     if (check.state == CheckState::violated && (written.violated.empty() || check.name == kExceptionCheck))
       written.violated = check.name;
-    if (check.state == CheckState::vacuous && verdict->has_result()) written.vacuous.push_back(check.name);
+    if (check.state != CheckState::vacuous || !verdict->has_result()) continue;
+
+    if (check.name == kMistakeCheck) {
+      written.untested = check.text();
+    } else {
+      written.vacuous.push_back(check.name);
+    }
   }
   return written;
 }

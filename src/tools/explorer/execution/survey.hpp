@@ -20,6 +20,8 @@ struct WrittenRun {
   std::string violated{};               ///< the first check that fails, other than as vacuous; empty if none does
   std::vector<std::string> vacuous{};   ///< the checks that fail as vacuous
   std::vector<std::string> warnings{};  ///< the run's warnings, and a further one if it was not complete
+  /// The failure of a run whose warnings show that it has not tested what it states; otherwise empty.
+  std::string untested{};
 };
 
 /// Stops the run after kExecutionEventsMax messages and timers, or after half of the time limit. Returns nothing after

@@ -11,6 +11,8 @@
 #include "simulator/scenario/document/override.hpp"
 #include "simulator/scenario/document/replaced_stack.hpp"
 #include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/expectations/failing_warnings.hpp"
+#include "simulator/scenario/expectations/stated_warnings.hpp"
 #include "simulator/scenario/explore_section.hpp"
 #include "simulator/scenario/files/named_file.hpp"
 #include "simulator/scenario/python/python_application.hpp"
@@ -37,6 +39,24 @@ Value* program_path(Value& group) {
   Value* program = group.is_map() ? group.find("program") : nullptr;
   if (program && !program->items.empty()) program = &program->items.front();
   return program && program->text.find('/') != std::string::npos ? program : nullptr;
+}
+
+/// Returns a section `expect` that still accepts the document's warnings, if any of them is a mistake in code. The
+/// faults of a search can add those about themselves and about open work.
+Value accepted_warnings_of(const Value& document) {
+  std::vector<std::string> kinds = stated_warning_kinds(expect_in(document).value_or(Expect()));
+  const auto is_mistake = [](const std::string& kind) {
+    return effect_of_warning_kind(kind) == WarningEffect::mistake;
+  };
+  Value expect = Value::map();
+  if (std::ranges::none_of(kinds, is_mistake)) return expect;
+
+  for (const char* kind : {"idle_behaviour", "idle_link_fault", "incomplete_work"})
+    if (!contains(kinds, kind)) kinds.emplace_back(kind);
+  Value entries = Value::list();
+  for (const std::string& kind : kinds) entries.items.push_back(Value::scalar(std::string(kOptionalWarning) + kind));
+  expect.set("warnings", std::move(entries));
+  return expect;
 }
 
 }  // namespace
@@ -91,10 +111,15 @@ std::vector<Value> faults_in(const Value& document) {
 }
 
 void expect_no_violation(Value& document, const std::string& check) {
+  Value expect = accepted_warnings_of(document);
   Value checks = Value::map();
   checks.set(check, Value::scalar("pass"));
-  Value expect = Value::map();
-  expect.set("checks", std::move(checks));
+  if (check != kMistakeCheck) expect.set("checks", std::move(checks));
+
+  // The key also tells a run that these faults need not act.
+  const Value cause = Value::scalar("The run passes with this fault.", true);
+  if (const std::size_t faults = faults_in(document).size(); faults > 0)
+    expect.set("causes", Value::list(std::vector(faults, cause)));
   document.set("expect", std::move(expect));
 }
 
@@ -102,7 +127,7 @@ void expect_failure(Value& document, const std::string& check, const std::string
                     const std::vector<std::vector<std::string>>& causes) {
   Value checks = Value::map();
   checks.set(check, Value::scalar("fail"));
-  Value expect = Value::map();
+  Value expect = accepted_warnings_of(document);
   expect.set("verdict", Value::scalar("fail"));
   expect.set("because", Value::scalar(detail, true));
   expect.set("checks", std::move(checks));
@@ -125,8 +150,9 @@ Value expect_pass(Value document) {
       may_be_vacuous.set(check.is_map() ? check.entries.front().key : check.text, Value::scalar("pass"));
 
   Value& expect = *document.find("expect");
-  std::erase_if(expect.entries,
-                [](const Value::Entry& entry) { return entry.key != "verdict" && entry.key != "causes"; });
+  std::erase_if(expect.entries, [](const Value::Entry& entry) {
+    return entry.key != "verdict" && entry.key != "causes" && entry.key != "warnings";
+  });
   expect.set("verdict", Value::scalar("pass"));
   if (!may_be_vacuous.entries.empty()) expect.set("checks", std::move(may_be_vacuous));
   if (!faults_in(document).empty()) expect.set("variations", Value::scalar(std::to_string(kKeptVariations)));

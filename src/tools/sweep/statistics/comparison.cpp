@@ -30,8 +30,6 @@ class CaveatMarks {
   /// `complete` is false if some runs of the point are not done. Only a duration omits incomplete work.
   std::string of(const PointCaveats& caveats, const PointEstimate& estimate, bool complete, bool is_duration) {
     std::string found;
-    if (caveats.session_limited > 0)
-      found += use('C', "client: much of the latency is the wait for one of a client's default sessions");
     if (caveats.incomplete > 0 && is_duration)
       found += use('I', "incomplete: a run has failed, dropped or overdue work, which its latency omits");
     if ((estimate.values < caveats.with_results && estimate.absence.empty()) || !complete)
@@ -298,7 +296,7 @@ class SweepComparison {
     return std::ranges::all_of(designs_, [&](const std::string& design) {
       const auto cell = cells_.find({group, design, column});
       const PointCaveats caveats = cell == cells_.end() ? PointCaveats() : statistics_.caveats(cell->second);
-      return caveats.failed + caveats.saturated + caveats.incomplete + caveats.session_limited == 0;
+      return caveats.failed + caveats.saturated + caveats.incomplete == 0;
     });
   }
 

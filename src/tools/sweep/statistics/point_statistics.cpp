@@ -165,7 +165,6 @@ void PointCaveats::add(const RunVerdict& verdict) {
   saturated += verdict.has_advisory(AdvisoryLevel::note, "saturated");
   incomplete += verdict.has_advisory(AdvisoryLevel::warning, "incomplete_work") ||
                 verdict.has_advisory(AdvisoryLevel::note, "dropped_work");
-  session_limited += verdict.has_advisory(AdvisoryLevel::note, "session_limit");
   partly_counted += verdict.has_advisory(AdvisoryLevel::note, "not_counted");
 }
 

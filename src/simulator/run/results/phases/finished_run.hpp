@@ -22,6 +22,7 @@ struct FinishedRun {
   Expect expect{};                             ///< the scenario's
   std::vector<std::string> injected_faults{};  ///< those that triggered, in words
   nlohmann::ordered_json fault_counts{};       ///< the list `faults` of the metrics
+  std::uint64_t idle_samples = 0;              ///< the faults of a swarm that never triggered
   PlacementSummary placement{};
   Advisories setup_advisories{};  ///< They concern the scenario, its options, the placement and the faults.
 };

@@ -68,6 +68,13 @@ std::string ExpectationResult::detail() const {
   return join_text(problems, "; ");
 }
 
+std::string missed_values_text(const std::vector<ExpectationResult>& expectations) {
+  std::vector<std::string> missed;
+  for (const ExpectationResult& each : expectations)
+    if (!each.met() && each.name.starts_with(kValueExpectation)) missed.push_back(each.detail());
+  return join_text(missed, "; ");
+}
+
 std::vector<CheckVerdict> RunVerdict::failures() const {
   std::vector<CheckVerdict> failed;
   for (const CheckState state : {CheckState::violated, CheckState::vacuous})

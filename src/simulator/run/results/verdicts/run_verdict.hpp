@@ -74,6 +74,11 @@ struct ExpectationResult {
 };
 inline constexpr std::string_view kValueExpectation = "values.";
 
+/// The check with which `conclave run` reports missed values.
+inline constexpr std::string_view kExpectCheck = "expect";
+/// The problems of the entries of `expect.values` in one line, which is empty if all are met.
+std::string missed_values_text(const std::vector<ExpectationResult>& expectations);
+
 /// A run passes, fails, or has no result for one of the other reasons.
 enum class RunStatus : std::uint8_t { passed, failed, invalid, crashed, timed_out, out_of_memory, interrupted };
 /// Returns a name such as "timed out".
@@ -89,6 +94,7 @@ struct RunVerdict {
   std::vector<RunAdvisory> advisories{};
   std::vector<ExpectationResult> expectations{};
   std::vector<std::string> drawn{};  ///< the faults that a swarm has sampled
+  std::uint64_t idle_drawn = 0;      ///< how many of them never triggered
 
   bool has_result() const { return status == RunStatus::passed || status == RunStatus::failed; }
   /// The checks that do not hold. Violations come first, because a vacuous check is usually their consequence.
@@ -99,7 +105,8 @@ struct RunVerdict {
   bool has_advisory(AdvisoryLevel level, std::string_view kind) const;
 
   auto members() {
-    return std::tie(status, reason, seed, fingerprint, decisions_fingerprint, checks, advisories, expectations, drawn);
+    return std::tie(status, reason, seed, fingerprint, decisions_fingerprint, checks, advisories, expectations, drawn,
+                    idle_drawn);
   }
 };
 

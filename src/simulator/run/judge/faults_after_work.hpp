@@ -1,0 +1,15 @@
+// Finds a fault that acted only when all work had ended.
+#pragma once
+
+#include <span>
+
+#include "simulator/run/judge/fault_coverage.hpp"
+#include "simulator/run/results/phases/run_evidence.hpp"
+
+namespace conclave {
+
+/// Gives a warning for a fault that has tested nothing. It gives only a note if a check can have examined the fault's
+/// effect, or if the fault could meet work with another seed.
+Advisories find_faults_after_work(const RunEvidence& evidence, std::span<const TriggeredFault> faults);
+
+}  // namespace conclave

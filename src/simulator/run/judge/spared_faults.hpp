@@ -1,0 +1,25 @@
+// Decides whether a fault that never triggered could have acted. Such a fault only warns, because the same scenario
+// tests it with another seed.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "simulator/run/judge/fault_candidates.hpp"
+#include "simulator/scenario/scenario.hpp"
+
+namespace conclave {
+
+struct Sparing {
+  std::string_view cause;  ///< the value kSparedBy of the warning
+  std::string text;
+};
+
+/// Both return nothing if the fault could not have acted. `has_reported` is true if the behaviour has met its occasion,
+/// and has changed nothing.
+std::optional<Sparing> sparing_of(const BehaviourFault& fault, const CandidateCounts& candidates, bool has_reported,
+                                  const Scenario& scenario);
+std::optional<Sparing> sparing_of(const LinkFault& fault, const CandidateCounts& candidates, const Scenario& scenario);
+
+}  // namespace conclave

@@ -1,0 +1,214 @@
+"""A run that shows a mistake, or tests nothing, is refused or fails without any option. Sound runs pass on every seed."""
+
+import json
+import re
+import unittest
+
+from python_support import PythonTest
+from support import CHECK_FAILED, OK, USAGE, CliTest
+
+PBFT = """
+agents:
+  - { group: replica, count: 4, stack: [pbft] }
+  - { group: client, stack: [consensus_client], workload: { requests: 10, every: 100ms } }
+"""
+JOBS = """
+agents:
+  - { group: member, count: 3, stack: [hierarchy_member] }
+  - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 4, work: 2Gf } }, workload: { requests: 10, every: 100ms } }
+"""
+MARKET = """
+agents:
+  - { group: bidder, count: 4, stack: [bidder] }
+  - { group: buyer, stack: [auctioneer], workload: { rate: 0.5/s, duration: 60s, arrivals: poisson } }
+"""
+NEVER_SENT = PBFT + "faults: [{ link: loss, probability: 100%, kinds: [view_change] }]\n"
+
+
+def failures(report):
+    return {check["name"]: check["state"] for check in report["checks"] if check["verdict"] == "fail"}
+
+
+def warnings(report):
+    return {each["kind"]: each for each in report["advisories"] if each["level"] == "warning"}
+
+
+def line_to_copy(report):
+    note, = (each["text"] for each in report["advisories"] if each["kind"] == "unstated_warnings")
+    return re.search("expect: .*", note)[0]
+
+
+class RunTest(CliTest):
+    def simulate(self, scenario, *arguments, code=OK):
+        return self.run_json(self.write("run.yaml", scenario), *arguments, code=code)
+
+
+class Refusals(RunTest):
+    def test_input_that_selects_nothing(self):
+        skills = JOBS.replace("[hierarchy_member]", "[hierarchy_member], hierarchy_member: { roles: [{ skill: review }] }")
+        for scenario, message in (
+                (PBFT + "faults: [{ behaviour: crash, agents: replica, count: 10%, at: 1s }]", "10% of 4 agents is less than one"),
+                (PBFT + "  - { group: reader, stack: [consensus_client] }", "`reader` issues no requests"),
+                (PBFT.replace("every", "start: 9s, every") + "stop_at: 5s", "begins at 9s, when the run is over at 5s"),
+                (PBFT + 'faults: [{ behaviour: equivocate, agents: "replica[0]", fields: [digets] }]', "did you mean `digest`"),
+                (skills.replace("tasks: 4, work: 2Gf", "graph: [{ work: 1Gf, skill: reveiw }]"), "did you mean `review`"),
+                (JOBS.replace("tasks: 4, work: 2Gf", "graph: [{ name: 1, work: 1Gf }, { name: 2, work: 1Gf }, "
+                                                     "{ name: 3, work: 1Gf, after: [1] }]"), "in quotes")):
+            with self.subTest(message):
+                self.assertIn(message, self.expect(USAGE, self.conclave("run", self.write("run.yaml", scenario))).stderr)
+
+
+class IdleFaults(RunTest):
+    def test_a_fault_that_tests_nothing_fails_until_the_printed_line_accepts_it(self):
+        for scenario, kind in (
+                (NEVER_SENT, "idle_link_fault"),
+                (PBFT + "checks: [fifo_order]\n", "family_absent"),
+                (PBFT + 'faults: [{ behaviour: crash, agents: "replica[0]", when: { phase: comit } }]\n', "unknown_name"),
+                (PBFT + 'faults: [{ behaviour: crash, agents: "replica[0..2]", at: 20s }]\n', "fault_after_work"),
+                (MARKET + 'faults: [{ link: partition, between: ["bidder[0]", "bidder[1]"] }]\n', "idle_link_fault")):
+            with self.subTest(scenario):
+                report = self.simulate(scenario, code=CHECK_FAILED)
+                self.assertEqual({"no_mistakes": "vacuous"}, failures(report))
+                self.assertIn(kind, warnings(report))
+                self.simulate(scenario + line_to_copy(report))
+
+    def test_all_commands_agree(self):
+        self.write("tests/run.yaml", NEVER_SENT)
+        self.expect(CHECK_FAILED, self.conclave("run", "tests/run.yaml", "--seeds", 2))
+        self.expect(CHECK_FAILED, self.conclave("explore", "tests/run.yaml", "--schedules", 3))
+        self.assertIn("warnings: [idle_link_fault]", self.expect(CHECK_FAILED, self.conclave("test", "tests")).stdout)
+
+        self.write("sweep.yaml", "scenario: tests/run.yaml\nrepetitions: 2\nmetrics: [verdict]")
+        self.conclave("sweep", "run", "sweep.yaml")
+        rows = self.expect(OK, self.conclave("sweep", "export", "sweep.yaml", "--format=jsonl")).stdout.splitlines()
+        self.assertEqual({"fail"}, {json.loads(row)["verdict"] for row in rows})
+
+    def test_a_fault_that_chance_has_spared_passes_and_counts_its_candidates(self):
+        for fault in "{ behaviour: omit, sends: 0.001%, agents: client }", "{ link: loss, probability: 0.001%, senders: client }":
+            warning, = warnings(self.simulate(f"{PBFT}faults: [{fault}]")).values()
+            self.assertEqual("chance", warning["values"]["spared_by"])
+            self.assertGreaterEqual(warning["values"]["candidates"], 10)
+            self.assertIn(f"{warning['values']['candidates']} messages", warning["text"])
+
+    def test_a_short_fault_between_two_messages_passes_on_every_seed(self):
+        for fault in "link: partition", "behaviour: pause":
+            scenario = f'{MARKET}faults: [{{ {fault}, agents: "bidder[1]", at: 20s, lasts: 100ms }}]'
+            self.assertIn("never triggered", str(self.simulate(scenario, "--seeds", 4)["warnings"]))
+
+    def test_duplicates_under_tcp_name_the_transport(self):
+        report = self.simulate(PBFT + "network: { transport: tcp }\nfaults: [{ link: duplicate }]", code=CHECK_FAILED)
+        self.assertIn("`transport: tcp`", warnings(report)["idle_link_fault"]["text"])
+
+    def test_the_faults_of_a_search_need_not_act(self):
+        report = self.simulate(NEVER_SENT + "expect: { causes: [It loses the view change.] }")
+        self.assertEqual("generator", warnings(report)["idle_link_fault"]["values"]["spared_by"])
+
+
+class UndoneWork(RunTest):
+    def test_most_work_open_is_undecided(self):
+        report = self.simulate(JOBS + "stop_at: 10s\n", code=CHECK_FAILED)
+        self.assertEqual({"completion": "vacuous"}, failures(report))
+        self.simulate(JOBS + "stop_at: 10s\n" + line_to_copy(report))
+        self.simulate(JOBS + re.search(r"stop_at: \d+s", str(report["checks"]))[0])
+
+    def test_a_client_that_is_never_served_is_undecided(self):
+        steady = PBFT.replace("requests: 10, ", "") + "  - { group: far, stack: [consensus_client], workload: { every: 1s } }\n"
+        self.simulate(steady + "stop_at: 5s")
+
+        starved = steady + "stop_at: 5s\nfaults: [{ link: partition, between: [far, replica] }]\n"
+        report = self.simulate(starved, code=CHECK_FAILED)
+        self.assertEqual({"progress": "vacuous"}, failures(report))
+        self.simulate(starved + line_to_copy(report))
+
+    def test_a_job_that_expires_at_its_bound_is_late(self):
+        jobs = JOBS.replace("2Gf } }", "2Gf }, deadline: 6s }") + "checks: [{ completion: { within: 6s } }]"
+        self.assertEqual("violated", failures(self.simulate(jobs, code=CHECK_FAILED))["completion"])
+
+    def test_random_arrivals_without_an_offer_are_named(self):
+        report = self.simulate(MARKET.replace("0.5/s, duration: 60s", "0.01/s, duration: 1s"), code=CHECK_FAILED)
+        self.assertIn("the random arrivals of this seed", str(report["checks"]))
+
+    def test_missed_values_fail_only_the_stated_run(self):
+        scenario = PBFT + 'expect: { values: { performance.latency_ns.p99: "< 1us" } }'
+        for arguments in (), ("--seed", 1), ("--strict",):
+            self.assertEqual({"expect": "violated"}, failures(self.simulate(scenario, *arguments, code=CHECK_FAILED)))
+        self.simulate(scenario, "--seeds", 2, code=CHECK_FAILED)
+        self.simulate(scenario, "--seed", 2)
+        self.simulate(scenario, "--set", "agents.replica.count=7")
+
+
+class MistakesInPython(PythonTest):
+    BALANCE = """
+        class Mine(Base):
+            def on_start(self):
+                self.broadcast(Ping(1))
+                self.note("poor" if self.id == 0 else "rich")
+
+            def on_message(self, sender, message):
+                pass
+
+        @conclave.message
+        class Ping:
+            number: int
+
+        @conclave.checker("solvent")
+        class Solvent(conclave.Checker):
+            @conclave.on(Noted)
+            def noted(self, agent, event):
+                self.require(event.text == "rich", "overdrawn")
+        """
+
+    def test_each_fails_until_the_printed_line_accepts_it(self):
+        for kind, code in (
+                ("never_awaited", "class Mine(Base):\n async def main(self): asyncio.sleep(1)"),
+                ("unhandled_timer", "class Mine(Base):\n def on_start(self): self.set_timer(1, 1)"),
+                ("shared_variable", "SEEN = set()\nclass Mine(Base):\n def on_start(self): SEEN.add(self.id)"),
+                ("main_not_started", "class Mine(Base):\n async def on_start(self): await asyncio.Event().wait()\n"
+                                     " async def main(self): pass"),
+                ("refused_operation", "import subprocess\nclass Mine(Base):\n def on_start(self):\n"
+                                      "  try: subprocess.run(['true'])\n  except Exception: pass"),
+                ("unknown_host", "class Mine(Base):\n async def main(self):\n"
+                                 "  try: await asyncio.open_connection('peers-0', 80)\n  except OSError: pass")):
+            with self.subTest(kind):
+                self.define(code)
+                report = self.simulate(code=CHECK_FAILED)
+                self.assertEqual({"no_mistakes": "violated"}, failures(report))
+                self.assertIn(kind, warnings(report))
+                self.define(code, line_to_copy(report))
+                self.simulate()
+
+    def test_a_search_finds_a_mistake_that_only_a_fault_reaches(self):
+        self.define("""
+            @conclave.message
+            class Ping:
+                number: int
+
+            class Mine(Base):
+                def on_start(self):
+                    self.broadcast(Ping(1))
+
+                def on_message(self, sender, message):
+                    if self.now > 0.1:
+                        asyncio.sleep(1)
+            """)
+        said = self.expect(CHECK_FAILED, self.conclave("explore", "mine.yaml", "--schedules", 100, "--json", "--out", "found.yaml"))
+        self.assertEqual("no_mistakes", json.loads(said.stdout)["found"]["check"])
+        self.assertEqual({"no_mistakes": "violated"}, failures(self.run_json("found.yaml", code=CHECK_FAILED)))
+
+    def test_a_checker_runs_unlisted_and_covers_a_delayed_agent(self):
+        self.define(self.BALANCE, 'faults: [{ behaviour: delay, agents: "peer[0]", by: 1ms }]')
+        self.assertIn("overdrawn", self.failure(check="solvent"))
+        self.simulate("--set", "promised_checks=false")
+
+    def test_a_condition_that_cannot_fail_is_an_error(self):
+        stated = 'self.require(event.text == "rich", "overdrawn")'
+        for wrong, message in (('self.require(event.text.isupper, "overdrawn")', "always true"),
+                               ('self.require(True, ""); return event.text == "rich"', "returned False"),
+                               (f'self.require(True, "")\n            def forgotten(self, agent, event): {stated}', "has no @on")):
+            with self.subTest(message):
+                self.define(self.BALANCE.replace(stated, wrong))
+                self.assertIn(message, self.failure())
+
+
+if __name__ == "__main__":
+    unittest.main()
