@@ -90,8 +90,7 @@ class Strict(CliTest):
     def test_only_a_sampled_fault_may_be_idle(self):
         command = "swarm --seeds 1 --strict --json"
         outage = "outages: [{ host: host-3, at: 50ms, until: 60ms }]\n"
-        notes = json.loads(self.said(OK, SOUND + outage + swarm(IDLE), command))["notes"]
-        self.assertIn("idle_sampled_fault", [each["kind"] for each in notes])
+        self.assertEqual(1, json.loads(self.said(OK, SOUND + outage + swarm(IDLE), command))["idle_sampled_faults"])
         self.said(CHECK_FAILED, SOUND + faults(IDLE) + swarm("{ link: jitter, mean: 1ms }"), command)
 
 
