@@ -112,13 +112,13 @@ Trial trial_of(const std::map<std::size_t, JobResult>& runs, const TrialPlan& pl
     trial.failure = missing_result_text(trial.verdict, kWithTrace, plan.time_limit);
     return trial;
   }
-  require_same_run(trial, untraced, plan.update ? kInNewProcess : kWithoutTrace, plan.time_limit);
+  require_same_run(trial, untraced, kWithoutTrace, plan.time_limit);
   // The traced run also has notes about its folder, which is gone.
   if (trial.failure.empty()) trial.verdict.advisories = std::move(untraced.advisories);
   return trial;
 }
 
-/// Takes the run in a new process that has followed a mismatch.
+/// Takes the run in a new process that follows a mismatch or precedes an update.
 void add_repetition(Trial& trial, const JobResult& ended, Duration limit) {
   const TrialResult<RunFigures> repeated = read_trial<RunFigures>(ended);
   trial.wall_time_s += ended.wall_time_s;
@@ -184,8 +184,7 @@ class TrialRunner {
     const std::size_t position = number % positions_;
     const fs::path& scenario = scenarios_[number / positions_];
     ::setenv("TMPDIR", scratch_.path().c_str(), 1);  // a job that is killed cannot remove its own files
-    if (position == repetition_ || (position == kUntracedRun && plan_.update))
-      return reexecute(scenario.native(), {}).value_or("");
+    if (position == repetition_) return reexecute(scenario.native(), {}).value_or("");
 
     if (position != kTracedRun) return run_once(scenario, plan_, position - kUntracedRun, std::nullopt);
 
@@ -209,7 +208,7 @@ class TrialRunner {
     if (state.runs.size() < repetition_ - first_position_) return;
     state.trial = trial_of(std::exchange(state.runs, {}), plan_);
 
-    if (!plan_.update && state.trial.failure.empty() && handlers_.is_mismatch(scenarios_[index], state.trial)) {
+    if (state.trial.failure.empty() && (plan_.update || handlers_.is_mismatch(scenarios_[index], state.trial))) {
       repetitions_.push_back(index * positions_ + repetition_);
     } else {
       state.is_complete = true;
@@ -220,7 +219,7 @@ class TrialRunner {
   const TrialPlan& plan_;
   const TrialHandlers& handlers_;
   const std::size_t first_position_;
-  const std::size_t repetition_;  ///< the position of the run that follows a mismatch, which is the last
+  const std::size_t repetition_;  ///< the position of the run in a new process, which is the last
   const std::size_t positions_;
   const Scratch scratch_;
   std::vector<State> states_;

@@ -30,7 +30,7 @@ struct TrialPlan {
   /// It replaces the own seed of each scenario. All seeds then run once, and a trial has no `failure`.
   std::optional<std::uint64_t> first_seed;
   unsigned jobs = 1;
-  bool update = false;  ///< the results will be recorded, so the second run takes place in a newly loaded process
+  bool update = false;  ///< the results will be recorded, so each run is repeated in a newly loaded process
   Duration time_limit = std::chrono::minutes(5);  ///< of each run
 };
 

@@ -95,7 +95,11 @@ class OtherCommands(CliTest):
         self.write("shop.py", STACK + OUTCOME.replace("ADDRESS", "3"))
         self.expect(OK, self.conclave("test", "--update", "."))
         self.write("shop.py", STACK + OUTCOME.replace("ADDRESS", "ADDRESS % 999983"))
-        self.assertRegex(self.expect(CHECK_FAILED, self.conclave("test", ".")).stdout, r"two runs differ\s+in this process +profit")
+        before = (self.folder / "expected.txt").read_text()
+        for options in ([], ["--update"]):
+            said = self.expect(CHECK_FAILED, self.conclave("test", ".", *options)).stdout
+            self.assertRegex(said, r"two runs differ\s+in this process +profit")
+        self.assertEqual(before, (self.folder / "expected.txt").read_text())
 
 
 if __name__ == "__main__":
