@@ -53,5 +53,5 @@ checks:
 expect:
   verdict: fail
   because: what the network loses must be noticed and asked for by the protocols themselves, which takes longer than the job may
-  checks: { completion: fail }
+  checks: { completion: fail, progress: fail }
   warnings: [incomplete_work]

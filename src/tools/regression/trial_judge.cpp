@@ -202,9 +202,19 @@ class TrialJudge {
 
   /// Whether the run fails in a way that `expect` does not state, whatever the record says.
   bool has_unstated_failure() const {
+    // Once `expect` names a failing check, `verdict: fail` states no other.
+    if (expect_ && !std::ranges::all_of(expect_->checks, &ExpectedCheck::holds) && !unnamed_violations().empty())
+      return true;
+
     // A recorded failure shows that a bare `verdict: fail` was not written for a warning.
     const bool may_stand_for_warning = options_.strict && !(wanted_ && wanted_->verdict == "fail");
     return VerdictChange(nullptr, found_, expect_, may_stand_for_warning).is_regression();
+  }
+
+  std::vector<std::string> unnamed_violations() const {
+    std::vector<std::string> names = checks_in_state(trial_.verdict, CheckState::violated);
+    std::erase_if(names, [&](const std::string& name) { return expect_ && expect_->names_failure_of(name); });
+    return names;
   }
 
   bool meets(const Expectation& wanted) const {
@@ -258,11 +268,14 @@ class TrialJudge {
   /// Says where a passing test has shown less than it seems to.
   std::vector<std::string> warnings() const {
     std::vector<std::string> all;
-    if (has_unstated_failure()) {
+    if (wanted_ && has_unstated_failure()) {
       all.push_back("only the record accepts this failure, and --update will not; " + advice_line().substr(1));
     } else if (trial_.verdict.violation_of(kStrictCheck)) {
       all.push_back("an expected failure covers the warnings of this run; " + advice_line().substr(1));
     }
+    if (!wanted_)
+      for (const std::string& check : unnamed_violations())
+        all.push_back(fmt::format("`{}` fails, and `expect.checks` does not name it", check));
     if (options_.tolerance && !lacks_baseline())
       if (std::string noisy = noise_warning(figures_, *options_.tolerance, options_.seeds); !noisy.empty())
         all.push_back(std::move(noisy));
@@ -279,9 +292,6 @@ class TrialJudge {
     if (lacks_baseline()) all.push_back(missing_baseline() + "; record them with --update" + seeds_option());
     if (options_.tolerance && has_partial_record() && !is_same_run())
       all.push_back("the record has only some of the main figures; add the others with --update" + seeds_option());
-    for (const std::string& check : checks_in_state(trial_.verdict, CheckState::violated))
-      if (!wanted_ && expect_ && !expect_->names_failure_of(check))
-        all.push_back(fmt::format("`{}` fails, and `expect.checks` does not name it", check));
     return all;
   }
 

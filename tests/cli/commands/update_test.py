@@ -121,6 +121,12 @@ class Updating(CliTest):
         self.update(SOUND + FORK + refusal.split("add to the scenario: ")[1].splitlines()[0])
         self.assertIn("s.yaml fail", self.recorded())
 
+    def test_a_new_scenario_that_names_one_failure_states_no_other(self):
+        refusal = self.update(LATE + FORK + STATED.replace("because", "verdict: fail, because"), code=CHECK_FAILED)
+        self.assertIn("agreement: fail", refusal.split("replace `expect` in the scenario: ")[1])
+        self.assertEqual(["s.yaml"], self.files())
+        self.assertIn("warning: `agreement` fails", self.update(LATE + FORK + "expect: { verdict: fail, because: any }"))
+
     def test_an_old_record_of_an_unstated_failure_holds_until_an_update(self):
         self.update(LATE + STATED)
         self.write("s.yaml", LATE)
