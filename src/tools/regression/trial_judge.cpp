@@ -324,12 +324,22 @@ class TrialJudge {
       is_rare = is_rare && figure.noise.rests_on_few_pairs();
     }
 
+    if (const std::string lost = lost_figures(); labels.empty() && !lost.empty()) return "no longer measured: " + lost;
     if (labels.empty()) return possible_regressions(figures_, tolerance, options_.seeds, options_.strict);
     return fmt::format(
         "{} got more than {:g}% worse{}", join_text(labels, ", "), 100 * tolerance,
         is_rare
             ? ", through only a few seeds; if the edit changed the draws of a rare fault, record and compare more seeds"
             : "");
+  }
+
+  /// Names the figures that each recorded seed had and that none has now. A rarer one can be absent by chance.
+  std::string lost_figures() const {
+    std::vector<std::string> labels;
+    for (const FigureChange& figure : figures_)
+      if (!figure.after && wanted_->figures.at(compared_seeds_).samples.at(figure.name).runs == compared_seeds_)
+        labels.push_back(figure.label());
+    return join_text(labels, ", ");
   }
 
   Expectation new_record() const {

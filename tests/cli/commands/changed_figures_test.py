@@ -117,6 +117,27 @@ class Recorded(CliTest):
         self.assertIn("figures of 3 seeds were outdated", self.check(SLOW + JITTER, "--update"))
 
 
+class OutcomeFigures(CliTest):
+    """The outcome changes no event, so only the figures can show an edit."""
+    SHOP = """\
+import conclave
+
+@conclave.outcome("shop", figures={"profit": "higher"})
+class Shop(conclave.Outcome):
+    def results(self):
+        return {"profit": %s}
+"""
+
+    def check(self, code, profit, *options):
+        self.write("s.yaml", SMALL + "python: [shop.py]\n")
+        self.write("shop.py", self.SHOP % profit)
+        return self.expect(code, self.conclave("test", "s.yaml", *options)).stdout
+
+    def test_a_lost_figure_is_beyond_any_tolerance(self):
+        self.check(OK, 100, "--update")
+        self.assertIn("no longer measured: outcome.shop.profit", self.check(CHECK_FAILED, None, "--tolerance", "10%"))
+
+
 class Noise(CliTest):
     TEST = ("test", "--seeds", 20, "--tolerance", "10%", "--jobs", 1)
 
