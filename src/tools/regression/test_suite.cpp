@@ -130,7 +130,9 @@ std::optional<std::vector<fs::path>> write_folders(const std::map<fs::path, Fold
     for (const auto& [name, found] : folder.found) {
       Expectation& record = expectations[name];
       const Expectation other = std::exchange(record, found);
-      if (other.fingerprint == found.fingerprint) record.figures.insert(other.figures.begin(), other.figures.end());
+      const bool is_of_other_command = !folder.expected.contains(name) || other != folder.expected.at(name);
+      if (is_of_other_command && other.fingerprint == found.fingerprint)
+        record.figures.insert(other.figures.begin(), other.figures.end());
     }
 
     const bool needed = !expectations.empty() || fs::exists(path / kExpectedFile);

@@ -281,7 +281,7 @@ class TrialJudge {
         all.push_back(std::move(noisy));
 
     if (options_.update) {
-      if (!wanted_ || is_same_run()) return all;
+      if (!wanted_ || has_recorded_results()) return all;
       for (const auto& [seeds, figures] : wanted_->figures)
         if (!measured_.contains(seeds))
           all.push_back(fmt::format(
@@ -302,6 +302,7 @@ class TrialJudge {
       return wanted_->figures.at(compared_seeds_).samples.contains(change.name);
     });
   }
+  bool has_recorded_results() const { return is_same_run() && !has_other_figures(); }
   bool has_partial_record() const {
     return compared_seeds_ > 0 &&
            (wanted_->figures.at(compared_seeds_).partial || std::ranges::any_of(figures_, is_unrecorded));
@@ -346,7 +347,7 @@ class TrialJudge {
     Expectation record = found_;
     record.release = CONCLAVE_VERSION;
     record.figures = measured_;
-    if (is_same_run()) record.figures.insert(wanted_->figures.begin(), wanted_->figures.end());
+    if (has_recorded_results()) record.figures.insert(wanted_->figures.begin(), wanted_->figures.end());
     return record;
   }
 

@@ -137,6 +137,11 @@ class Shop(conclave.Outcome):
         self.check(OK, 100, "--update")
         self.assertIn("no longer measured: outcome.shop.profit", self.check(CHECK_FAILED, None, "--tolerance", "10%"))
 
+    def test_an_update_of_fewer_seeds_keeps_no_outdated_mean(self):
+        self.check(OK, 5, "--update", "--seeds", 2)
+        self.assertIn("figures of 2 seeds were outdated", self.check(OK, 100, "--update"))
+        self.check(CHECK_FAILED, 10, "--seeds", 2, "--tolerance", "10%")
+
 
 class Noise(CliTest):
     TEST = ("test", "--seeds", 20, "--tolerance", "10%", "--jobs", 1)
