@@ -169,7 +169,7 @@ class TrialJudge {
                           warning_advice_line(trial_.verdict) + suite_line("reproduce", "test")};
 
     const bool same_verdicts = !wanted_ || (change_.text().empty() && !change_.is_unknown());
-    if (same_verdicts && !has_unstated_failure() && excess().empty()) judged.record = new_record();
+    if (same_verdicts && !has_unstated_failure() && excess().empty() && !has_unjudged_change()) judged.record = new_record();
     return judged;
   }
 
@@ -177,6 +177,8 @@ class TrialJudge {
     if (wanted_ && change_.is_regression()) return refused("not recorded: " + change_.text());
     if (has_unstated_failure()) return refused("not recorded: a check fails, and `expect` does not say so");
     if (!excess().empty()) return {"not recorded: " + excess() + record_lines() + update_line() + run_line()};
+    if (has_unjudged_change())
+      return {"not recorded: the results changed, and " + missing_baseline() + record_lines() + update_line()};
 
     std::string what = wanted_ ? change_.text() : "";
     if (change_.is_unknown() && !found_.failed.empty()) what = "its failed checks are recorded for the first time";
@@ -308,6 +310,7 @@ class TrialJudge {
            (wanted_->figures.at(compared_seeds_).partial || std::ranges::any_of(figures_, is_unrecorded));
   }
   bool lacks_baseline() const { return options_.tolerance && compared_seeds_ != options_.seeds; }
+  bool has_unjudged_change() const { return wanted_ && lacks_baseline() && !has_recorded_results(); }
   std::string missing_baseline() const {
     return fmt::format("--tolerance has no figures{} to compare",
                        options_.seeds > 1 ? " of " + counted(options_.seeds, "seed") : "");

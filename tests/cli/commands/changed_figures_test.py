@@ -80,6 +80,13 @@ class Recorded(CliTest):
         self.assertIn("warning: --tolerance has no figures", self.check(SMALL, "--tolerance", "50%"))
         self.assertIn("has no figures", self.check(SLOW, "--tolerance", "50%", code=CHECK_FAILED))
 
+    def test_an_update_with_other_seeds_does_not_escape_the_tolerance(self):
+        self.check(SMALL, "--update")
+        before, options = self.record(), ("--update", "--tolerance", "10%", "--seeds", 2)
+        self.assertIn("not recorded: the results changed", self.check(SLOW, *options, code=CHECK_FAILED))
+        self.assertEqual(before, self.record())
+        self.check(SMALL, *options)
+
     def test_damaged_figures_are_an_error(self):
         self.check(SMALL, "--update")
         whole = self.record()
