@@ -262,6 +262,28 @@ std::vector<FigureChange> changed_figures(const TestFigures& before, const TestF
   return changes;
 }
 
+std::string changed_seed_value(const TestFigures& recorded, const std::vector<std::vector<FigureValue>>& runs,
+                               std::uint64_t first_seed) {
+  if (recorded.first_seed != first_seed) return {};
+
+  std::vector<TestFigures> measured;
+  for (std::size_t run = 0; run < runs.size() && run < recorded.seeds; run++)
+    measured.push_back(summarise_test_figures({runs[run]}));
+
+  for (const auto& [name, sample] : recorded.samples) {
+    const std::vector<double> values = values_by_seed(sample, recorded.seeds);
+    for (std::size_t run = 0; run < measured.size() && run < values.size(); run++) {
+      FigureChange change{name, sample.figure, values[run]};
+      if (const auto now = sample_in(measured[run], name, sample.figure)) change.after = now->mean;
+      if (change.before == change.after) continue;
+
+      const auto [from, to] = change.shown_values();
+      return fmt::format("{} with seed {}: {} → {}", change.label(), first_seed + run, from, to);
+    }
+  }
+  return {};
+}
+
 std::string possible_regressions(const std::vector<FigureChange>& changes, double tolerance, std::uint64_t seeds,
                                  bool strict) {
   std::vector<std::string> described;

@@ -78,6 +78,11 @@ struct FigureChange {
 /// The figures that differ, the largest relative change first.
 std::vector<FigureChange> changed_figures(const TestFigures& before, const TestFigures& after);
 
+/// Describes the first value of these runs, which begin at `first_seed`, that differs from the one recorded for its
+/// seed. The text is empty if there is none.
+std::string changed_seed_value(const TestFigures& recorded, const std::vector<std::vector<FigureValue>>& runs,
+                               std::uint64_t first_seed);
+
 /// Describes the means that are beyond the tolerance although the seeds are too few to judge them, and says how many
 /// would do. Unless `strict`, only those count that are at least twice as bad. The text is empty if there are none.
 std::string possible_regressions(const std::vector<FigureChange>& changes, double tolerance, std::uint64_t seeds,

@@ -120,7 +120,11 @@ class TrialJudge {
       compared_seeds_ = seeds;
       figures_ = changed_figures(wanted_->figures.at(seeds), figures);
     }
-    if (is_same_run()) std::erase_if(figures_, is_unrecorded);
+    if (!is_same_run()) return;
+
+    std::erase_if(figures_, is_unrecorded);
+    for (const auto& [seeds, figures] : wanted_->figures)
+      if (seed_change_.empty()) seed_change_ = changed_seed_value(figures, trial.figures, trial.verdict.seed);
   }
   TrialJudge(const TrialJudge&) = delete;
   TrialJudge& operator=(const TrialJudge&) = delete;
@@ -300,6 +304,7 @@ class TrialJudge {
   bool is_same_run() const { return wanted_ && wanted_->fingerprint == found_.fingerprint; }
   /// Whether a figure that the record has is now different. The fingerprint covers neither outcomes nor further seeds.
   bool has_other_figures() const {
+    if (!seed_change_.empty()) return true;
     return std::ranges::any_of(figures_, [&](const FigureChange& change) {
       return wanted_->figures.at(compared_seeds_).samples.contains(change.name);
     });
@@ -355,12 +360,13 @@ class TrialJudge {
   }
 
   std::string accepted_change() const {
-    if (!wanted_ || (is_same_run() && figures_.empty())) return {};
+    if (!wanted_ || (is_same_run() && figures_.empty() && seed_change_.empty())) return {};
     return (is_same_run() ? "the figures changed" : "the fingerprint changed") + record_lines();
   }
 
   std::string figure_lines() const {
     if (!wanted_) return {};
+    if (figures_.empty() && !seed_change_.empty()) return "\n  " + seed_change_;
     if (compared_seeds_ == 0) return is_same_run() ? "" : "\n  the old record has no figures to compare";
     std::string lines = compared_seeds_ > 1 ? fmt::format("\n  as means of {} seeds:", compared_seeds_) : "";
     for (const FigureChange& figure : figures_) lines += "\n  " + figure.text();
@@ -370,7 +376,7 @@ class TrialJudge {
   /// Names the release of a record that the run differs from, unless it is this one.
   std::string release_line() const {
     if (!wanted_ || wanted_->release == CONCLAVE_VERSION) return {};
-    if (is_same_run() && change_.text().empty() && figures_.empty()) return {};
+    if (is_same_run() && change_.text().empty() && figures_.empty() && seed_change_.empty()) return {};
 
     const std::string& release = wanted_->release;
     const bool is_later = ::strverscmp(release.c_str(), CONCLAVE_VERSION) > 0;
@@ -428,6 +434,7 @@ class TrialJudge {
   /// the largest number of seeds for which both the record and the trial have figures
   std::uint64_t compared_seeds_ = 0;
   std::vector<FigureChange> figures_;
+  std::string seed_change_;  ///< describes a changed value of one seed, if the fingerprint is equal
 };
 
 }  // namespace

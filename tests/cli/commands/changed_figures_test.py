@@ -105,6 +105,13 @@ class Recorded(CliTest):
         self.check(SMALL + JITTER, "--seeds", 4, "--update")
         self.check(SMALL + JITTER, "--seeds", 3)
 
+    def test_the_exact_test_compares_the_values_in_a_record_of_more_seeds(self):
+        self.check(SMALL + JITTER, "--update", "--seeds", 3)
+        self.check(SMALL + JITTER, "--seeds", 2)
+        self.write("expected.txt", re.sub(r'(values of.*mean_ns": \[\d+), \d+', r"\1, 5", self.record()))
+        self.check(SMALL + JITTER)
+        self.assertIn("mean latency of requests with seed 8: 5 ns → ", self.check(SMALL + JITTER, "--seeds", 2, code=CHECK_FAILED))
+
     def test_strict_accepts_no_mean_beyond_the_tolerance(self):
         self.check(SMALL, "--update", "--seeds", 3)
         self.write("expected.txt", self.record().replace("[87, 0, 3]", "[70, 40, 3]"))
