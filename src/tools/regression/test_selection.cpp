@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 
-#include "core/text/join_text.hpp"
 #include "core/user_error.hpp"
 #include "simulator/run/trials/given_scenario.hpp"
 #include "simulator/scenario/document/include.hpp"
@@ -169,14 +169,16 @@ ScenarioSelection select_scenarios(const std::vector<std::string>& paths, const 
 }
 
 void filter_scenarios(ScenarioSelection& selection, const std::vector<std::string>& texts) {
-  std::erase_if(selection.scenarios, [&](const fs::path& scenario) {
-    const auto is_in_path = [&](const std::string& text) { return scenario.native().find(text) != std::string::npos; };
-    return std::ranges::none_of(texts, is_in_path);
-  });
-  selection.searched.clear();  // so that the records of the other scenarios are not taken for stale ones
+  std::set<fs::path> kept;
+  for (const std::string& text : texts) {
+    const auto has_text = [&](const fs::path& scenario) { return scenario.native().find(text) != std::string::npos; };
+    if (std::ranges::none_of(selection.scenarios, has_text))
+      throw UserError(fmt::format("--filter: no scenario has `{}` in its path", text));
+    std::ranges::copy_if(selection.scenarios, std::inserter(kept, kept.end()), has_text);
+  }
 
-  if (selection.scenarios.empty())
-    throw UserError(fmt::format("--filter: no scenario has `{}` in its path", join_text(texts, "` or `")));
+  selection.scenarios.assign(kept.begin(), kept.end());
+  selection.searched.clear();  // so that the records of the other scenarios are not taken for stale ones
 }
 
 void leave_out_expected_failures(ScenarioSelection& selection) {

@@ -27,7 +27,7 @@ struct ScenarioSelection {
 /// `found_folder` and in the default folder.
 ScenarioSelection select_scenarios(const std::vector<std::string>& paths, const std::filesystem::path& found_folder);
 
-/// Keeps the scenarios whose path contains one of the texts. Throws UserError if there is none.
+/// Keeps the scenarios whose path contains one of the texts. Throws UserError if a text is in no path.
 void filter_scenarios(ScenarioSelection& selection, const std::vector<std::string>& texts);
 
 /// Leaves out the scenarios whose `expect` or record says that they fail, because they often need their own seed.

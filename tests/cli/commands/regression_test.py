@@ -298,6 +298,7 @@ class Selection(Regression):
         self.assertIn("2 passed, 0 failed", self.expect(OK, self.run_tests("--update", "-k", "a.y", "--filter", "c.y")).stdout)
         self.assertEqual(whole, self.expected_bc.read_text())
         self.assertIn("no scenario has `raft` in its path", self.expect(USAGE, self.run_tests("-k", "raft")).stderr)
+        self.assertIn("no scenario has `raft`", self.expect(USAGE, self.run_tests("-k", "a.y", "-k", "raft")).stderr)
 
     def test_ends_at_the_first_failure_on_request(self):
         self.update()
