@@ -4,13 +4,16 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <charconv>
 #include <fstream>
 #include <iterator>
 #include <sstream>
+#include <system_error>
 
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
+#include "core/user_error.hpp"
 #include "simulator/trace/output.hpp"
 
 namespace conclave {
@@ -87,7 +90,14 @@ bool read_figures(std::string_view comment, std::string_view mark, Expectations&
 }
 
 std::string read_all(const std::filesystem::path& file) {
+  std::error_code ignored;
+  if (!std::filesystem::exists(std::filesystem::symlink_status(file, ignored))) return {};
+
   std::ifstream stream(file, std::ios::binary);
+  if (!stream || std::filesystem::is_directory(file, ignored))
+    throw UserError(fmt::format("{}: cannot be read: {}", file.string(),
+                                std::generic_category().message(stream ? EISDIR : errno)));
+
   std::string text{std::istreambuf_iterator<char>(stream), {}};
   if (text.find('\n') == std::string::npos) std::ranges::replace(text, '\r', '\n');
   return text;

@@ -42,7 +42,7 @@ struct Expectation {
 using Expectations = std::map<std::string, Expectation>;
 
 /// Reads a folder's file; nothing is expected if there is none. Lines that say nothing are left out and described in
-/// `problems`.
+/// `problems`. Throws UserError if the file cannot be read.
 Expectations read_expectations(const std::filesystem::path& folder, std::vector<std::string>& problems);
 
 /// Writes a folder's file unless it says so already; true if it did. Throws OutputError.

@@ -96,6 +96,11 @@ class Updating(CliTest):
             self.assertIn("must not contain a line break", self.expect(USAGE, self.conclave(*arguments)).stderr)
         self.assertEqual(["a\nb.yaml"], self.files())
 
+    def test_records_that_cannot_be_read_are_not_taken_for_none(self):
+        self.write("s.yaml", SOUND + "expect: { verdict: pass }")
+        (self.folder / "expected.txt").symlink_to("moved.txt")
+        self.assertIn("expected.txt: cannot be read: No such file", self.expect(USAGE, self.conclave("test", ".")).stderr)
+
     def test_a_lost_check_fails_until_an_update(self):
         self.update(LATE.replace("1ms } }", "1s } }, forensics"))
         self.write("s.yaml", LATE.replace("1ms", "1s"))
