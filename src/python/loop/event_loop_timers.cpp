@@ -85,11 +85,13 @@ void EventLoop::fire_timer(std::uint64_t number) {
 
   count_instant_round(*fired);
   latest_deadline_seconds_ = std::max(latest_deadline_seconds_, fired->deadline_seconds);
-  const std::vector<LoopTimer> due = timers_.take_due(std::max(fired->due_ns, nanoseconds(current_step().view->now)));
+  std::vector<LoopTimer> due = timers_.take_due(std::max(fired->due_ns, nanoseconds(current_step().view->now)));
   if (fired->future && due.empty()) return resolve_future(fired->future, api.none);
 
   // As in asyncio, all due timers run in one iteration, so the tasks that they wake take turns.
-  make_ready(*fired);
+  // The engine knows no deadlines in the past, so the timer that it has fired need not be the earliest.
+  const auto place = std::ranges::lower_bound(due, fired->due_ns, {}, &LoopTimer::due_ns);
+  due.insert(place, std::move(*fired));
   for (const LoopTimer& timer : due) {
     latest_deadline_seconds_ = std::max(latest_deadline_seconds_, timer.deadline_seconds);
     make_ready(timer);

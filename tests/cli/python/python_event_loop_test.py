@@ -68,6 +68,15 @@ class Timers(PythonTest):
             """), scenario=ALONE)
         self.assertEqual(["0.5", "5.75", "5.75", "5.75", "5.75", "6.751"], self.notes())
 
+    def test_deadlines_in_the_past_keep_their_order(self):
+        self.define(in_main("""
+            await asyncio.sleep(5)
+            for deadline in (4, 2, 5, 3):
+                asyncio.get_running_loop().call_at(deadline, self.note, deadline)
+            await asyncio.sleep(1)
+            """), scenario=ALONE)
+        self.assertEqual(["2", "3", "4", "5"], self.notes())
+
     def test_tasks_see_due_timers_in_the_order_of_asyncio(self):
         self.define(in_main("""
             queues = [asyncio.Queue() for _ in range(3)]
