@@ -173,7 +173,8 @@ class TrialJudge {
                           warning_advice_line(trial_.verdict) + suite_line("reproduce", "test")};
 
     const bool same_verdicts = !wanted_ || (change_.text().empty() && !change_.is_unknown());
-    if (same_verdicts && !has_unstated_failure() && excess().empty() && !has_unjudged_change()) judged.record = new_record();
+    if (same_verdicts && !has_unstated_failure() && excess().empty() && !has_unjudged_change())
+      judged.record = new_record();
     return judged;
   }
 
