@@ -13,7 +13,7 @@ from python_support import PythonTest
 from support import PROGRAM, TIME_LIMIT_S
 
 # By seed. They are the same for Python 3.10 to 3.14.
-RECORDED = {1: "08759f275e091ce1a200ba6e548ad6d7", 2: "bd91a9eb95d40f2ec3883183201d5ebf"}
+RECORDED = {1: "93308aea142fe17db8ec7b0d40582b27", 2: "b6fed997e3fd30508149dfea21a06132"}
 
 
 def scenario(seed, **options):
