@@ -120,7 +120,11 @@ class TrialJudge {
       compared_seeds_ = seeds;
       figures_ = changed_figures(wanted_->figures.at(seeds), figures);
     }
-    if (is_same_run()) std::erase_if(figures_, is_unrecorded);
+    if (!is_same_run()) return;
+
+    std::erase_if(figures_, is_unrecorded);
+    for (const auto& [seeds, figures] : wanted_->figures)
+      if (seed_change_.empty()) seed_change_ = changed_seed_value(figures, trial.figures, trial.verdict.seed);
   }
   TrialJudge(const TrialJudge&) = delete;
   TrialJudge& operator=(const TrialJudge&) = delete;
@@ -169,7 +173,8 @@ class TrialJudge {
                           warning_advice_line(trial_.verdict) + suite_line("reproduce", "test")};
 
     const bool same_verdicts = !wanted_ || (change_.text().empty() && !change_.is_unknown());
-    if (same_verdicts && !has_unstated_failure() && excess().empty()) judged.record = new_record();
+    if (same_verdicts && !has_unstated_failure() && excess().empty() && !has_unjudged_change())
+      judged.record = new_record();
     return judged;
   }
 
@@ -177,6 +182,8 @@ class TrialJudge {
     if (wanted_ && change_.is_regression()) return refused("not recorded: " + change_.text());
     if (has_unstated_failure()) return refused("not recorded: a check fails, and `expect` does not say so");
     if (!excess().empty()) return {"not recorded: " + excess() + record_lines() + update_line() + run_line()};
+    if (has_unjudged_change())
+      return {"not recorded: the results changed, and " + missing_baseline() + record_lines() + update_line()};
 
     std::string what = wanted_ ? change_.text() : "";
     if (change_.is_unknown() && !found_.failed.empty()) what = "its failed checks are recorded for the first time";
@@ -202,9 +209,19 @@ class TrialJudge {
 
   /// Whether the run fails in a way that `expect` does not state, whatever the record says.
   bool has_unstated_failure() const {
+    // Once `expect` names a failing check, `verdict: fail` states no other.
+    if (expect_ && !std::ranges::all_of(expect_->checks, &ExpectedCheck::holds) && !unnamed_violations().empty())
+      return true;
+
     // A recorded failure shows that a bare `verdict: fail` was not written for a warning.
     const bool may_stand_for_warning = options_.strict && !(wanted_ && wanted_->verdict == "fail");
     return VerdictChange(nullptr, found_, expect_, may_stand_for_warning).is_regression();
+  }
+
+  std::vector<std::string> unnamed_violations() const {
+    std::vector<std::string> names = checks_in_state(trial_.verdict, CheckState::violated);
+    std::erase_if(names, [&](const std::string& name) { return expect_ && expect_->names_failure_of(name); });
+    return names;
   }
 
   bool meets(const Expectation& wanted) const {
@@ -258,17 +275,20 @@ class TrialJudge {
   /// Says where a passing test has shown less than it seems to.
   std::vector<std::string> warnings() const {
     std::vector<std::string> all;
-    if (has_unstated_failure()) {
+    if (wanted_ && has_unstated_failure()) {
       all.push_back("only the record accepts this failure, and --update will not; " + advice_line().substr(1));
     } else if (trial_.verdict.violation_of(kStrictCheck)) {
       all.push_back("an expected failure covers the warnings of this run; " + advice_line().substr(1));
     }
+    if (!wanted_)
+      for (const std::string& check : unnamed_violations())
+        all.push_back(fmt::format("`{}` fails, and `expect.checks` does not name it", check));
     if (options_.tolerance && !lacks_baseline())
       if (std::string noisy = noise_warning(figures_, *options_.tolerance, options_.seeds); !noisy.empty())
         all.push_back(std::move(noisy));
 
     if (options_.update) {
-      if (!wanted_ || is_same_run()) return all;
+      if (!wanted_ || has_recorded_results()) return all;
       for (const auto& [seeds, figures] : wanted_->figures)
         if (!measured_.contains(seeds))
           all.push_back(fmt::format(
@@ -279,24 +299,24 @@ class TrialJudge {
     if (lacks_baseline()) all.push_back(missing_baseline() + "; record them with --update" + seeds_option());
     if (options_.tolerance && has_partial_record() && !is_same_run())
       all.push_back("the record has only some of the main figures; add the others with --update" + seeds_option());
-    for (const std::string& check : checks_in_state(trial_.verdict, CheckState::violated))
-      if (!wanted_ && expect_ && !expect_->names_failure_of(check))
-        all.push_back(fmt::format("`{}` fails, and `expect.checks` does not name it", check));
     return all;
   }
 
   bool is_same_run() const { return wanted_ && wanted_->fingerprint == found_.fingerprint; }
   /// Whether a figure that the record has is now different. The fingerprint covers neither outcomes nor further seeds.
   bool has_other_figures() const {
+    if (!seed_change_.empty()) return true;
     return std::ranges::any_of(figures_, [&](const FigureChange& change) {
       return wanted_->figures.at(compared_seeds_).samples.contains(change.name);
     });
   }
+  bool has_recorded_results() const { return is_same_run() && !has_other_figures(); }
   bool has_partial_record() const {
     return compared_seeds_ > 0 &&
            (wanted_->figures.at(compared_seeds_).partial || std::ranges::any_of(figures_, is_unrecorded));
   }
   bool lacks_baseline() const { return options_.tolerance && compared_seeds_ != options_.seeds; }
+  bool has_unjudged_change() const { return wanted_ && lacks_baseline() && !has_recorded_results(); }
   std::string missing_baseline() const {
     return fmt::format("--tolerance has no figures{} to compare",
                        options_.seeds > 1 ? " of " + counted(options_.seeds, "seed") : "");
@@ -314,6 +334,7 @@ class TrialJudge {
       is_rare = is_rare && figure.noise.rests_on_few_pairs();
     }
 
+    if (const std::string lost = lost_figures(); labels.empty() && !lost.empty()) return "no longer measured: " + lost;
     if (labels.empty()) return possible_regressions(figures_, tolerance, options_.seeds, options_.strict);
     return fmt::format(
         "{} got more than {:g}% worse{}", join_text(labels, ", "), 100 * tolerance,
@@ -322,21 +343,31 @@ class TrialJudge {
             : "");
   }
 
+  /// Names the figures that each recorded seed had and that none has now. A rarer one can be absent by chance.
+  std::string lost_figures() const {
+    std::vector<std::string> labels;
+    for (const FigureChange& figure : figures_)
+      if (!figure.after && wanted_->figures.at(compared_seeds_).samples.at(figure.name).runs == compared_seeds_)
+        labels.push_back(figure.label());
+    return join_text(labels, ", ");
+  }
+
   Expectation new_record() const {
     Expectation record = found_;
     record.release = CONCLAVE_VERSION;
     record.figures = measured_;
-    if (is_same_run()) record.figures.insert(wanted_->figures.begin(), wanted_->figures.end());
+    if (has_recorded_results()) record.figures.insert(wanted_->figures.begin(), wanted_->figures.end());
     return record;
   }
 
   std::string accepted_change() const {
-    if (!wanted_ || (is_same_run() && figures_.empty())) return {};
+    if (!wanted_ || (is_same_run() && figures_.empty() && seed_change_.empty())) return {};
     return (is_same_run() ? "the figures changed" : "the fingerprint changed") + record_lines();
   }
 
   std::string figure_lines() const {
     if (!wanted_) return {};
+    if (figures_.empty() && !seed_change_.empty()) return "\n  " + seed_change_;
     if (compared_seeds_ == 0) return is_same_run() ? "" : "\n  the old record has no figures to compare";
     std::string lines = compared_seeds_ > 1 ? fmt::format("\n  as means of {} seeds:", compared_seeds_) : "";
     for (const FigureChange& figure : figures_) lines += "\n  " + figure.text();
@@ -346,7 +377,7 @@ class TrialJudge {
   /// Names the release of a record that the run differs from, unless it is this one.
   std::string release_line() const {
     if (!wanted_ || wanted_->release == CONCLAVE_VERSION) return {};
-    if (is_same_run() && change_.text().empty() && figures_.empty()) return {};
+    if (is_same_run() && change_.text().empty() && figures_.empty() && seed_change_.empty()) return {};
 
     const std::string& release = wanted_->release;
     const bool is_later = ::strverscmp(release.c_str(), CONCLAVE_VERSION) > 0;
@@ -404,6 +435,7 @@ class TrialJudge {
   /// the largest number of seeds for which both the record and the trial have figures
   std::uint64_t compared_seeds_ = 0;
   std::vector<FigureChange> figures_;
+  std::string seed_change_;  ///< describes a changed value of one seed, if the fingerprint is equal
 };
 
 }  // namespace

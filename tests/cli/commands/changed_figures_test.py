@@ -80,6 +80,13 @@ class Recorded(CliTest):
         self.assertIn("warning: --tolerance has no figures", self.check(SMALL, "--tolerance", "50%"))
         self.assertIn("has no figures", self.check(SLOW, "--tolerance", "50%", code=CHECK_FAILED))
 
+    def test_an_update_with_other_seeds_does_not_escape_the_tolerance(self):
+        self.check(SMALL, "--update")
+        before, options = self.record(), ("--update", "--tolerance", "10%", "--seeds", 2)
+        self.assertIn("not recorded: the results changed", self.check(SLOW, *options, code=CHECK_FAILED))
+        self.assertEqual(before, self.record())
+        self.check(SMALL, *options)
+
     def test_damaged_figures_are_an_error(self):
         self.check(SMALL, "--update")
         whole = self.record()
@@ -98,6 +105,13 @@ class Recorded(CliTest):
         self.check(SMALL + JITTER, "--seeds", 4, "--update")
         self.check(SMALL + JITTER, "--seeds", 3)
 
+    def test_the_exact_test_compares_the_values_in_a_record_of_more_seeds(self):
+        self.check(SMALL + JITTER, "--update", "--seeds", 3)
+        self.check(SMALL + JITTER, "--seeds", 2)
+        self.write("expected.txt", re.sub(r'(values of.*mean_ns": \[\d+), \d+', r"\1, 5", self.record()))
+        self.check(SMALL + JITTER)
+        self.assertIn("mean latency of requests with seed 8: 5 ns → ", self.check(SMALL + JITTER, "--seeds", 2, code=CHECK_FAILED))
+
     def test_strict_accepts_no_mean_beyond_the_tolerance(self):
         self.check(SMALL, "--update", "--seeds", 3)
         self.write("expected.txt", self.record().replace("[87, 0, 3]", "[70, 40, 3]"))
@@ -115,6 +129,32 @@ class Recorded(CliTest):
         self.assertEqual(round(statistics.mean(medians)), recorded["requests.p50_ns"])
         self.assertIn("no figures of 2 seeds", self.check(SLOW + JITTER, "--seeds", 2, "--tolerance", "50%", code=CHECK_FAILED))
         self.assertIn("figures of 3 seeds were outdated", self.check(SLOW + JITTER, "--update"))
+
+
+class OutcomeFigures(CliTest):
+    """The outcome changes no event, so only the figures can show an edit."""
+    SHOP = """\
+import conclave
+
+@conclave.outcome("shop", figures={"profit": "higher"})
+class Shop(conclave.Outcome):
+    def results(self):
+        return {"profit": %s}
+"""
+
+    def check(self, code, profit, *options):
+        self.write("s.yaml", SMALL + "python: [shop.py]\n")
+        self.write("shop.py", self.SHOP % profit)
+        return self.expect(code, self.conclave("test", "s.yaml", *options)).stdout
+
+    def test_a_lost_figure_is_beyond_any_tolerance(self):
+        self.check(OK, 100, "--update")
+        self.assertIn("no longer measured: outcome.shop.profit", self.check(CHECK_FAILED, None, "--tolerance", "10%"))
+
+    def test_an_update_of_fewer_seeds_keeps_no_outdated_mean(self):
+        self.check(OK, 5, "--update", "--seeds", 2)
+        self.assertIn("figures of 2 seeds were outdated", self.check(OK, 100, "--update"))
+        self.check(CHECK_FAILED, 10, "--seeds", 2, "--tolerance", "10%")
 
 
 class Noise(CliTest):

@@ -96,6 +96,11 @@ class Updating(CliTest):
             self.assertIn("must not contain a line break", self.expect(USAGE, self.conclave(*arguments)).stderr)
         self.assertEqual(["a\nb.yaml"], self.files())
 
+    def test_records_that_cannot_be_read_are_not_taken_for_none(self):
+        self.write("s.yaml", SOUND + "expect: { verdict: pass }")
+        (self.folder / "expected.txt").symlink_to("moved.txt")
+        self.assertIn("expected.txt: cannot be read: No such file", self.expect(USAGE, self.conclave("test", ".")).stderr)
+
     def test_a_lost_check_fails_until_an_update(self):
         self.update(LATE.replace("1ms } }", "1s } }, forensics"))
         self.write("s.yaml", LATE.replace("1ms", "1s"))
@@ -120,6 +125,12 @@ class Updating(CliTest):
         self.assertNotIn("s.yaml", self.recorded())
         self.update(SOUND + FORK + refusal.split("add to the scenario: ")[1].splitlines()[0])
         self.assertIn("s.yaml fail", self.recorded())
+
+    def test_a_new_scenario_that_names_one_failure_states_no_other(self):
+        refusal = self.update(LATE + FORK + STATED.replace("because", "verdict: fail, because"), code=CHECK_FAILED)
+        self.assertIn("agreement: fail", refusal.split("replace `expect` in the scenario: ")[1])
+        self.assertEqual(["s.yaml"], self.files())
+        self.assertIn("warning: `agreement` fails", self.update(LATE + FORK + "expect: { verdict: fail, because: any }"))
 
     def test_an_old_record_of_an_unstated_failure_holds_until_an_update(self):
         self.update(LATE + STATED)
