@@ -141,6 +141,10 @@ class Reconnection(ConsensusTest):
                 with self.subTest(protocol, start=start):
                     self.assert_caught_up(protocol, CUT_OFF | {"from": start})
 
+    def test_a_fast_clock_does_not_make_it_ask_too_early(self):
+        fast = {"clock": {"drift": "20%"}}
+        self.assert_caught_up("hotstuff", CUT_OFF, replica=fast)
+
     def test_any_cut_that_ends_counts(self):
         self.assert_caught_up("pbft", CUT_OFF | {"link": "loss", "probability": "100%"})
         self.assert_caught_up("pbft", outages=[{"link": "host-3.link", "at": "7950ms", "until": "12s"}])

@@ -2,18 +2,20 @@
 // that implements the interface below.
 #pragma once
 
-#include <vector>
+#include <cstdint>
 
-#include "core/time.hpp"
+#include "core/protocol.hpp"
 
 namespace conclave {
 
+/// A listener must not give this name to a timer of its own.
+inline constexpr std::uint32_t kReconnectionNotice = UINT32_MAX - 1;
+
 class ReconnectionListener {
  public:
-  /// It is called before the first step of each instance, if the replica has any reconnection. `times` are the
-  /// ascending true times (core/clock.hpp) at which a cut from its peers ends. They stand for notifications by the
-  /// transport, so a protocol may only set timers for them, as ReconnectionWatch does.
-  virtual void set_reconnections(std::vector<Time> times) = 0;
+  /// It is called in place of a step, when a cut from the replica's peers has just ended. A replica that is down at
+  /// that moment is not told, and a paused one is told when it resumes.
+  virtual void on_reconnected(const View& view, Outbox& out) = 0;
 
  protected:
   ~ReconnectionListener() = default;

@@ -96,7 +96,6 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
   match(
       input,
       [&](const Start&) {
-        reconnection_.await_next(view, out);
         if (restarts_from_disk(view)) recover(view, out);
         announce_view(view, out);
         if (view.now > kStartOfRun) rejoin(view, out);
@@ -121,7 +120,6 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
         fetch_.reset();
         awaited_.reset();
         transfer_.restart();
-        reconnection_.await_next(view, out);
         rejoin(view, out);
       });
   do {

@@ -43,7 +43,7 @@ class HotStuff final : public Protocol, public ReconnectionListener {
                     Diagnostics& diagnostics);
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
-  void set_reconnections(std::vector<Time> times) override { reconnection_.set_times(std::move(times)); }
+  void on_reconnected(const View&, Outbox& out) override { reconnection_.on_reconnected(tree_.root().height, out); }
 
   enum Timer : std::uint32_t { kViewTimer, kFetchTimer, kAwaitTimer, kResendTimer, kTransferTimer, kReconnectionTimer };
 

@@ -66,7 +66,7 @@ void HotStuff::rejoin(const View& view, Outbox& out) const {
 }
 
 void HotStuff::on_reconnection_timer(const View& view, Outbox& out) {
-  if (reconnection_.on_timer(view, tree_.root().height, !service_.waiting(), out)) rejoin(view, out);
+  if (reconnection_.on_timer(tree_.root().height, !service_.waiting(), out)) rejoin(view, out);
 }
 
 void HotStuff::on_rejoin(const View& view, AgentId from, const HotStuffRejoin& rejoin, Outbox& out) const {

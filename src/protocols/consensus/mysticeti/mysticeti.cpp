@@ -84,7 +84,6 @@ void Mysticeti::step(const View& view, const Input& input, Outbox& out) {
   match(
       input,
       [&](const Start&) {
-        reconnection_.await_next(view, out);
         if (restarts_from_disk(view)) recover(view, out);
         if (view.now > kStartOfRun) fetcher_.restart();
       },
@@ -149,7 +148,7 @@ void Mysticeti::on_timer(const View& view, Timer timer, Outbox& out) {
     case kRetry: return fetcher_.on_retry_timer(view, dag_, own_round_, out);
     case kTransfer: return transfer_.on_timer(view, height(), out);
     case kReconnection:
-      if (reconnection_.on_timer(view, height(), !busy(), out)) fetcher_.restart();
+      if (reconnection_.on_timer(height(), !busy(), out)) fetcher_.restart();
       return;
   }
 }
@@ -159,7 +158,6 @@ void Mysticeti::on_restart(const View& view, Outbox& out) {
   delaying_ = false;
   fetcher_.restart();
   transfer_.restart();
-  reconnection_.await_next(view, out);
   if (unsynced_) publish(view, out);
 }
 

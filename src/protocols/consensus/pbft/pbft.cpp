@@ -109,7 +109,6 @@ void Pbft::step(const View& view, const Input& input, Outbox& out) {
         if (const RecordPtr vote = unsynced_.take(sync)) on_synced(view, vote, out);
       },
       [&](const Start&) {
-        reconnection_.await_next(view, out);
         if (restarts_from_disk(view)) return recover(view, out);
         if (view.now <= kStartOfRun) restart_query_.end_recovery();  // a twin starts with the others
         if (!restart_query_.recovering()) return;
@@ -197,14 +196,17 @@ void Pbft::on_restart(const View& view, Outbox& out) {
   catch_up_.stop();
   if (transfer_) transfer_->restart();
   view_timer_.on_restart(view.now, out);
-  reconnection_.await_next(view, out);
   restart_query_.on_restart();
   tell_status(view, out);
 }
 
+void Pbft::on_reconnected(const View& view, Outbox& out) {
+  reconnection_.on_reconnected(log_.executed(), out);
+}
+
 /// A replica that was cut off asks as one that has restarted.
 void Pbft::on_reconnection_timer(const View& view, Outbox& out) {
-  if (!reconnection_.on_timer(view, log_.executed(), !resend_timer_.running(), out)) return;
+  if (!reconnection_.on_timer(log_.executed(), !resend_timer_.running(), out)) return;
   restart_query_.on_restart();
   tell_status(view, out);
 }

@@ -39,7 +39,7 @@ class Simplex final : public Protocol, public VerifyingAbsorber, public Reconnec
                     Diagnostics& diagnostics);
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
-  void set_reconnections(std::vector<Time> times) override { reconnection_.set_times(std::move(times)); }
+  void on_reconnected(const View&, Outbox& out) override { reconnection_.on_reconnected(chain_.root().height, out); }
   std::uint32_t tally_of(const Message& message) const override;
   std::size_t absorb(std::span<const Ballot> run) override;
   std::uint32_t verifications(std::uint32_t tally) const override;

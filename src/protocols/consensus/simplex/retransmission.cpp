@@ -131,8 +131,8 @@ void Simplex::rejoin(const View& view, Outbox& out) {
 }
 
 void Simplex::on_reconnection_timer(const View& view, Outbox& out) {
-  if (reconnection_.on_timer(view, chain_.root().height, !service_.waiting(), out))
-    out.broadcast(replicas_, share(status()));
+  if (reconnection_.on_timer(chain_.root().height, !service_.waiting(), out))
+    out.broadcast(view.peers, share(status()));
 }
 
 }  // namespace conclave

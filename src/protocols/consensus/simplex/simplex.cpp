@@ -66,16 +66,11 @@ void Simplex::step(const View& view, const Input& input, Outbox& out) {
   match(
       input,
       [&](const Start&) {
-        reconnection_.await_next(view, out);
         if (restarts_from_disk(view)) recover(view, out);
         out.emit(ViewEntered{.view = view_, .leader = leader(view_)});
         if (view.now > kStartOfRun) rejoin(view, out);
       },
-      [&](const Restarted&) {
-        reconnection_.await_next(view, out);
-        rejoin(view, out);
-      },
-      [&](const Message& message) { hear(view, message, out); },
+      [&](const Restarted&) { rejoin(view, out); }, [&](const Message& message) { hear(view, message, out); },
       [&](const TimerFired& timer) {
         if (timer.key.name == kViewTimer) on_timeout(view, out);
         if (timer.key.name == kResendTimer) resend(view, out);

@@ -259,7 +259,7 @@ void Tendermint::on_timer(const View& view, Timer timer, Outbox& out) {
   if (timer == kCommitPause) return void(pausing_ = false);
   if (timer == kChange) return await_change(view, out);
   if (timer == kReconnection) {
-    if (reconnection_.on_timer(view, height_ - 1, !asking_, out)) ask(view, out);
+    if (reconnection_.on_timer(height_ - 1, !asking_, out)) ask(view, out);
     return;
   }
   if (timer == kTransfer) return transfer_.on_timer(view, height_ - 1, out);

@@ -80,7 +80,6 @@ void Tendermint::step(const View& view, const Input& input, Outbox& out) {
   match(
       input,
       [&](const Start&) {
-        reconnection_.await_next(view, out);
         if (restarts_from_disk(view)) recover(view, out);
         behind_ = view.now > kStartOfRun;  // the others may have started without it
         announce_round(view, out);
@@ -142,7 +141,6 @@ void Tendermint::on_restart(const View& view, Outbox& out) {
   asking_ = pausing_ = false;
   behind_ = true;
   transfer_.restart();
-  reconnection_.await_next(view, out);
   await_change(view, out);
 }
 

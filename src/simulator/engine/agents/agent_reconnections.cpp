@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "core/reconnections.hpp"
+#include "simulator/engine/agents/reconnection_notifier.hpp"
 #include "simulator/engine/network/scheduled_cuts.hpp"
 
 namespace conclave {
@@ -108,9 +108,7 @@ std::shared_ptr<const StackPlan> AgentReconnections::plan(AgentId id,
 
   StackPlan informed = *stack;
   informed.protocol = [make = stack->protocol, times = own->second](const Deployment& deployment) {
-    std::unique_ptr<Protocol> protocol = make(deployment);
-    if (auto* listener = dynamic_cast<ReconnectionListener*>(protocol.get())) listener->set_reconnections(times);
-    return protocol;
+    return with_reconnections(make(deployment), times);
   };
   return std::make_shared<const StackPlan>(std::move(informed));
 }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/reconnections.hpp"
 #include "core/timer_names.hpp"
 
 namespace conclave {
@@ -33,6 +34,7 @@ std::optional<Duration> duration_at_path(const Value* options, std::string_view 
 /// Returns an empty text if the component has not named the timer.
 std::string_view declared_name(const std::string& component, const Value* options, std::uint32_t key_name,
                                bool repeats) {
+  if (key_name == kReconnectionNotice) return "reconnection";
   if (const TimerName* declared = find_timer_name(component, key_name)) {
     if (repeats && !declared->if_repeating.empty()) return declared->if_repeating;
     const bool is_unset = !declared->if_unset.empty() && !duration_at_path(options, declared->name);

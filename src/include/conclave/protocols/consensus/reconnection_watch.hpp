@@ -4,9 +4,6 @@
 
 #include <chrono>
 #include <cstdint>
-#include <optional>
-#include <utility>
-#include <vector>
 
 #include "core/protocol.hpp"
 #include "core/reconnections.hpp"
@@ -21,20 +18,14 @@ class ReconnectionWatch {
   /// The protocol passes the expiries of `timer` to on_timer().
   explicit ReconnectionWatch(TimerKey timer) : timer_(timer) {}
 
-  /// Takes the times of ReconnectionListener::set_reconnections().
-  void set_times(std::vector<Time> times) { times_ = std::move(times); }
-  /// Sets the timer for the next reconnection. Call it at a start and at a restart.
-  void await_next(const View& view, Outbox& out);
-  /// Returns true if the replica must ask now. `height` is its last executed slot, and it is idle if it knows of
-  /// nothing left to do.
-  bool on_timer(const View& view, std::uint64_t height, bool is_idle, Outbox& out);
+  /// Begins the wait for the rest. `height` is the replica's last executed slot.
+  void on_reconnected(std::uint64_t height, Outbox& out);
+  /// Returns true if the replica must ask now. It is idle if it knows of nothing left to do.
+  bool on_timer(std::uint64_t height, bool is_idle, Outbox& out);
 
  private:
   TimerKey timer_;
-  std::vector<Time> times_;
-  Time awaited_{};
-  /// The height at the previous expiry. It is empty before the awaited reconnection.
-  std::optional<std::uint64_t> height_;
+  std::uint64_t height_ = 0;  ///< The height when the timer was set.
 };
 
 }  // namespace conclave
