@@ -141,6 +141,14 @@ class Reconnection(ConsensusTest):
                 with self.subTest(protocol, start=start):
                     self.assert_caught_up(protocol, CUT_OFF | {"from": start})
 
+    def test_a_primary_that_has_backed_off_catches_up(self):
+        for end in "9s", "20s":
+            with self.subTest(end):
+                cut = {"link": "partition", "between": ["replica[0]", "replica[1..3]"], "from": "750ms", "until": end}
+                document = hundred_requests("pbft", cut)
+                document["agents"][1]["workload"] = {"requests": 8, "every": "200ms"}
+                self.assertEqual([], lag_notes(self.simulate(document)))
+
     def test_a_fast_clock_does_not_make_it_ask_too_early(self):
         fast = {"clock": {"drift": "20%"}}
         self.assert_caught_up("hotstuff", CUT_OFF, replica=fast)

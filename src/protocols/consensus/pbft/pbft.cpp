@@ -202,6 +202,8 @@ void Pbft::on_restart(const View& view, Outbox& out) {
 
 void Pbft::on_reconnected(const View& view, Outbox& out) {
   reconnection_.on_reconnected(log_.executed(), out);
+  // The cut explains why its attempts have failed, so it need not back off.
+  if (resend_timer_.running() && resend_timer_.attempt() > 0) watch(true, view, out);
 }
 
 /// A replica that was cut off asks as one that has restarted.
