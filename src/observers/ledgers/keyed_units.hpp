@@ -21,16 +21,21 @@ class KeyedUnits {
     add(unit);
   }
   /// Has no effect unless the unit is open.
-  void end(const Key& key, Time at, bool completed) {
+  void end(const Key& key, const EventPlace& event, bool completed) {
     const auto open = open_.extract(key);
     if (!open) return;
-    units_[open.mapped()].ended = at;
-    units_[open.mapped()].state = completed ? WorkState::completed : WorkState::failed;
+
+    Row& row = units_[open.mapped()];
+    row.ended = event.time;
+    row.end_event = event.number;
+    row.ender = event.agent;
+    row.state = completed ? WorkState::completed : WorkState::failed;
   }
   /// Stores a unit without a key, such as one that has ended already.
   void add(const WorkUnit& unit) {
     units_.push_back({unit.owner, unit.peer, unit.number, unit.part, unit.offered, unit.started, unit.ended,
-                      unit.event.number, unit.state, unit.event.agent != kNobody});
+                      unit.event.number, unit.end_event.number, unit.end_event.agent, unit.state,
+                      unit.event.agent != kNobody});
   }
 
   /// Visits the units in the order of their starts.
@@ -38,6 +43,7 @@ class KeyedUnits {
     for (const Row& row : units_) {
       WorkUnit unit{row.owner, row.number, row.part, row.peer, row.offered, row.started, row.ended, row.state};
       if (row.has_event) unit.started_in(row.event);
+      unit.ended_in(row.ender, row.end_event);
       visit(unit);
     }
   }
@@ -48,7 +54,8 @@ class KeyedUnits {
     AgentId owner, peer;
     std::uint64_t number, part;
     Time offered, started, ended;
-    std::uint64_t event;
+    std::uint64_t event, end_event;
+    AgentId ender;
     WorkState state;
     bool has_event;
   };

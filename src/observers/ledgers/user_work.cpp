@@ -99,12 +99,13 @@ void UserWork::begin(std::string_view kind, const Key& key) {
 }
 
 void UserWork::end(std::string_view kind, const Key& key, bool done) {
-  if (const auto known = kinds_.find(kind); known != kinds_.end()) known->second.units.end(key, now_.time, done);
+  if (const auto known = kinds_.find(kind); known != kinds_.end()) known->second.units.end(key, now_, done);
 }
 
 void UserWork::completed(std::string_view kind, Duration elapsed) {
   WorkUnit unit{.owner = now_.agent, .offered = now_.time - elapsed, .started = now_.time - elapsed};
   unit.end(now_.time, true);
+  unit.end_event = now_;
   kind_called(kind, WorkRole::tracked).units.add(unit);
 }
 

@@ -50,6 +50,8 @@ struct WorkUnit {
   /// Set by WorkAccount::owed() if the unit had stalled before a party began to withhold messages until the end. It
   /// shows no stop of service, because that party could not show its recovery with later work.
   bool stalled_before_excuse = false;
+  /// The event that ended it, at which its critical path begins. A source without it needs a rule of work_ends.hpp.
+  EventPlace end_event{};
 
   /// True if the system has done all that it owes for this unit.
   bool served() const { return state == WorkState::completed || answered; }
@@ -62,6 +64,12 @@ struct WorkUnit {
   void end(Time at, bool completed) {
     ended = at;
     state = completed ? WorkState::completed : WorkState::failed;
+  }
+  /// Sets `end_event` to the agent's event with this number, at `ended`.
+  void ended_in(AgentId emitter, std::uint64_t event_number) {
+    end_event.time = ended;
+    end_event.agent = emitter;
+    end_event.number = event_number;
   }
 };
 

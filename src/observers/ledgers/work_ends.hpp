@@ -1,5 +1,5 @@
 // Says which event ends a unit of work, so that run/waits/ can begin the unit's critical path at that event's step.
-// Only a run that measures its waits asks. A kind of work without an entry here is found by its owner and its time.
+// Only a run that measures its waits asks. A source that sets WorkUnit::end_event needs no rule.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
 // The events that end the units of each kind of work (ledgers/work_ends.hpp).
 
-#include "core/work_events.hpp"
 #include "observers/ledgers/consensus/member_changes.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "observers/ledgers/work_ends.hpp"
@@ -11,7 +10,6 @@
 #include "words/delivery/events.hpp"
 #include "words/gossip/events.hpp"
 #include "words/hierarchy/events.hpp"
-#include "words/membership/events.hpp"
 
 namespace conclave {
 
@@ -36,13 +34,9 @@ bool add_message_end_rules() {
   add_work_end_rule<MessageReceived>([](AgentId receiver, const MessageReceived& received) {
     return WorkEndMark{kMessagesWork, received.message.author, received.message.number, receiver};
   });
-  add_work_end_rule<GossipReceived>([](AgentId, const GossipReceived& received) {
+  return add_work_end_rule<GossipReceived>([](AgentId, const GossipReceived& received) {
     return WorkEndMark{.kind = kGossipWork, .owner = received.id.origin, .number = received.id.sequence};
   });
-  add_work_end_rule<MemberDead>(
-      [](AgentId, const MemberDead& dead) { return WorkEndMark{.kind = "detections", .peer = dead.member}; });
-  return add_work_end_rule<MemberAlive>(
-      [](AgentId, const MemberAlive& alive) { return WorkEndMark{.kind = "rejoins", .peer = alive.member}; });
 }
 
 bool add_task_end_rules() {
@@ -67,10 +61,7 @@ bool add_task_end_rules() {
   });
 }
 
-const bool registered = add_consensus_end_rules() && add_message_end_rules() && add_task_end_rules() &&
-                        add_work_end_rule<WorkUnitEnded>([](AgentId emitter, const WorkUnitEnded& ended) {
-                          return WorkEndMark{ended.kind, ended.owner.value_or(emitter), ended.number};
-                        });
+const bool registered = add_consensus_end_rules() && add_message_end_rules() && add_task_end_rules();
 
 }  // namespace
 

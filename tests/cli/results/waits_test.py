@@ -100,6 +100,26 @@ class Service(conclave.Agent):
         pass
 '''
 
+READS = '''\
+import conclave
+
+
+@conclave.protocol("reader")
+class Reader(conclave.Agent):
+    """Ends each read at 30 ms, with a timer of its own."""
+
+    def on_start(self):
+        self.reads = {}
+
+    def on_request(self, number, payload_bytes):
+        name, wait = ("slow", 0.03) if number == 1 else ("fast", 0.02)
+        self.reads[name] = conclave.History(self).read("x")
+        self.set_timer(name, wait)
+
+    def on_timer(self, name):
+        self.reads[name].ok(None)
+'''
+
 
 def cluster(protocol, *faults, count=4, replica=None, load=LOAD, **keys):
     return {"faults": list(faults), **keys, "agents": [
@@ -210,6 +230,24 @@ class Parts(WaitsTest):
             {"group": "owner", "stack": ["job_owner"], "job_owner": {"job": job}, "workload": {"requests": 1}}]})["work_timing"]
         self.assertEqual(12, timing["job_tasks"]["waits"]["units"])
         self.assert_complete(timing["job_tasks"])
+
+    def test_operations_that_end_together_have_their_own_paths(self):
+        self.write("reads.py", READS)
+        waits = self.waits({"python": ["reads.py"], "stop_at": "1s", "agents": [
+            {"group": "client", "stack": ["reader"], "workload": {"requests": 2, "every": "10ms"}}]})
+        self.assertEqual([("reader.slow", 15 * MS), ("reader.fast", 10 * MS)],
+                         [(each["name"], each["mean_ns"]) for each in waits["timers"]])
+
+    def test_polls_and_model_requests_that_end_together_have_paths(self):
+        """The agents share a host, so no link separates the replies."""
+        provider = {"group": "provider", "stack": ["model_provider"], "hosts": ["host-0"],
+                    "model_provider": {"models": [{"name": "small", "first_token": "400ms", "per_token": "1ms"}]}}
+        calls = {"calls": {"input_tokens": 100, "output_tokens": 10}}
+        for protocol, options in {"model_client": calls, "vote_requester": {**calls, "samples": 3}}.items():
+            with self.subTest(protocol):
+                user = {"group": "user", "stack": [protocol], protocol: options, "hosts": ["host-0"],
+                        "workload": {"requests": 3, "burst": 3}}
+                self.assertEqual(3, self.waits({"agents": [provider, user]})["units"])
 
     def test_the_timer_of_a_layer_keeps_its_name_beside_faults_disks_and_clocks(self):
         faults = [{"link": "loss", "probability": "30%"}, {"behaviour": "delay", "agents": "node[0]", "by": "1ms"}]

@@ -38,7 +38,7 @@ void OperationWork::observe(const Event& event) {
   } else if (const auto* ended = event.record->as<OperationEnded>()) {
     // An abort is an answer. A history without error codes cannot say that a conflict has caused it.
     const bool is_abort = ended->function == "txn" && ended->end == kFail && ended->problem.empty();
-    operations_.end({index(event.agent), ended->process}, event.time, is_abort || is_completed(*ended));
+    operations_.end({index(event.agent), ended->process}, event, is_abort || is_completed(*ended));
   }
 }
 

@@ -81,7 +81,10 @@ void ConversationWork::list_requests(Time end, const WorkAccount::Visit& visit) 
     unit.event.time = row.began;
     unit.event.agent = agent(row.caller);
     unit.event.number = row.event;
-    if (row.ended != kNever) unit.end(row.ended, row.completed != 0);
+    if (row.ended != kNever) {
+      unit.end(row.ended, row.completed != 0);
+      unit.ended_in(agent(row.ender), row.end_event);
+    }
     unit.unfunded =
         row.request != 0 ? unfunded_.has_request(unit.owner, row.request) : unfunded_.has_task(unit.owner, row.part);
     visit(unit);

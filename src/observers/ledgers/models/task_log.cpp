@@ -6,6 +6,17 @@
 
 namespace conclave {
 
+namespace {
+
+void end_task_row(TaskLog::Row& row, const Event& event, bool completed) {
+  row.ended = event.time;
+  row.ender = index(event.agent);
+  row.end_event = event.number;
+  row.completed = completed;
+}
+
+}  // namespace
+
 TaskLog::TaskLog(const RunFacts& facts, const OfferLog& offers) : roster_(facts.roster), offers_(offers) {
   owners_.resize(roster_.size());
   for (const Group& group : roster_.groups()) {
@@ -48,8 +59,7 @@ void TaskLog::observe(const Event& event, const CallChange& change) {
   } else if (const auto* ended = record.as<ConversationEnded>(); ended && conversation.began->request != 0) {
     Row& row = *rows_.find(task);
     if (row.marked != 0) return;
-    row.ended = event.time;
-    row.completed = call_result_named(ended->result) == CallResult::replied;
+    end_task_row(row, event, call_result_named(ended->result) == CallResult::replied);
   }
 }
 
@@ -87,6 +97,8 @@ std::uint64_t TaskLog::begin(const Event& event, TaskKey task, std::uint64_t req
                    .began = event.time,
                    .started = kNever,
                    .ended = kNever,
+                   .ender = index(kNobody),
+                   .end_event = 0,
                    .completed = 0,
                    .marked = 0,
                    .cost = {}});
@@ -139,8 +151,7 @@ bool TaskLog::end(const Event& event, TaskKey task, bool completed) {
   Row* row = known ? rows_.find(*known) : nullptr;
   if (!row || (row->marked != 0 && row->ended != kNever)) return false;
 
-  row->ended = event.time;
-  row->completed = completed;
+  end_task_row(*row, event, completed);
   row->marked = 1;
   if (is_client(event.agent)) tasks_.erase({index(event.agent), task});
   return true;

@@ -32,6 +32,8 @@ class TaskLog {
     Time began;            ///< The time of that event.
     Time started;          ///< When its first call that got a reply was sent, or kNever if none did.
     Time ended;
+    std::uint64_t ender;      ///< The agent whose event ended it.
+    std::uint64_t end_event;  ///< The number of that event.
     std::uint64_t completed;
     std::uint64_t marked;  ///< The events for tasks mark it. Otherwise its conversation ends it.
     Money cost;

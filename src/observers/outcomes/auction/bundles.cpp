@@ -84,7 +84,7 @@ class Bundles final : public Outcome, public ComputationReader, public Computati
       members_[event.agent].begun_at = std::min(members_[event.agent].begun_at, event.time);
       biddings_.start({index(event.agent)}, {.owner = event.agent, .offered = event.time, .started = event.time});
     } else if (event.record->as<BundleAgreed>()) {
-      biddings_.end({index(event.agent)}, event.time, true);
+      biddings_.end({index(event.agent)}, event, true);
       members_[event.agent].agreed_at = event.time;
       members_[event.agent].agreed = std::static_pointer_cast<const BundleAgreed>(event.record);
       last_ = event.time;

@@ -99,6 +99,7 @@ class MembershipOutcome final : public Outcome, public EndDemand, private Member
 
     if (event.kind == EventKind::sent) return count_message(event);
     faults_.observe(event);
+    applied_ = event;
     apply(event);
 
     if (event.kind != EventKind::emitted || !is_member(event.agent)) return;
@@ -220,6 +221,7 @@ class MembershipOutcome final : public Outcome, public EndDemand, private Member
     std::optional<Duration> first_declaration{};
     std::optional<Duration> all_informed{};
     std::optional<Duration> restart{};
+    EventPlace informed_in{};  ///< The event that set `all_informed`.
   };
   struct Detection {
     std::size_t failure;
@@ -301,6 +303,7 @@ class MembershipOutcome final : public Outcome, public EndDemand, private Member
     if (!detection->second.uninformed.empty()) return;
     Failure& failure = failures_[detection->second.failure];
     if (failure.first_declaration || listed_by_live_member(member)) failure.all_informed = now - failure.at;
+    failure.informed_in = applied_;
     detections_.erase(detection);
   }
 
@@ -345,6 +348,7 @@ class MembershipOutcome final : public Outcome, public EndDemand, private Member
     if (!rejoin->second.mistaken.empty()) return;
     rejoined_.push_back(unit_about(member, rejoin->second.since));
     rejoined_.back().end(now, true);
+    rejoined_.back().end_event = applied_;
     rejoins_.erase(rejoin);
   }
 
@@ -364,6 +368,7 @@ class MembershipOutcome final : public Outcome, public EndDemand, private Member
       WorkUnit unit = unit_about(failure.member, failure.at);
       unit.number = i + 1;
       if (failure.all_informed) unit.end(failure.at + *failure.all_informed, true);
+      unit.end_event = failure.informed_in;
       const auto awaited = detections_.find(failure.member);
       if (failure.all_informed || (awaited != detections_.end() && awaited->second.failure == i)) visit(unit);
     }
@@ -385,9 +390,9 @@ class MembershipOutcome final : public Outcome, public EndDemand, private Member
       unit.owner = event.agent;
       if (!suspicions_.is_open(key(suspected->member))) suspicions_.start(key(suspected->member), unit);
     } else if (const auto* dead = event.record->as<MemberDead>()) {
-      suspicions_.end(key(dead->member), event.time, true);
+      suspicions_.end(key(dead->member), event, true);
     } else if (const auto* alive = event.record->as<MemberAlive>()) {
-      suspicions_.end(key(alive->member), event.time, false);
+      suspicions_.end(key(alive->member), event, false);
     }
   }
 
@@ -493,6 +498,7 @@ class MembershipOutcome final : public Outcome, public EndDemand, private Member
   std::map<AgentId, Rejoin> rejoins_;        ///< The rejoins in progress.
   std::vector<WorkUnit> rejoined_;
   KeyedUnits suspicions_;
+  EventPlace applied_;  ///< The event that is being applied.
   Accusations false_suspicions_;
   Accusations false_deaths_;
   std::uint64_t probes_ = 0;

@@ -133,6 +133,7 @@ class VotingOutcome final : public Outcome {
     std::uint64_t number = 0;
     Time started{};
     Time ended = kNever;
+    std::uint64_t end_event = 0;
     bool failed = false;
     bool counted = false;  ///< Its first tally is in the totals.
   };
@@ -179,6 +180,7 @@ class VotingOutcome final : public Outcome {
     const auto poll = polls_.find({event.agent, task});
     if (poll == polls_.end() || poll->second.ended != kNever) return;
     poll->second.ended = event.time;
+    poll->second.end_event = event.number;
     poll->second.failed = reason == kTooFewVotes || reason == kNoTally;
     ends_[reason]++;
   }
@@ -190,7 +192,10 @@ class VotingOutcome final : public Outcome {
                     .number = poll.number,
                     .offered = offers_.has(owner, poll.number) ? offers_.offered(owner, poll.number) : poll.started,
                     .started = poll.started};
-      if (poll.ended != kNever) unit.end(poll.ended, !poll.failed);
+      if (poll.ended != kNever) {
+        unit.end(poll.ended, !poll.failed);
+        unit.ended_in(owner, poll.end_event);
+      }
       unit.unfunded = unfunded_.has_task(owner, name.second);
       visit(unit);
     }

@@ -28,6 +28,13 @@ std::set<std::uint32_t> entries_of_partitions(const Scenario& scenario) {
   return entries;
 }
 
+/// `ends` may be null.
+StepId ending_step(const WorkUnit& unit, const WorkEnds* ends, const StepGraph& graph) {
+  if (unit.end_event.agent != kNobody) return graph.emitter_of(unit.end_event.agent, unit.end_event.number, unit.ended);
+  const WorkEnds::End* found = ends ? ends->find(unit) : nullptr;
+  return found ? graph.emitter_of(found->emitter, found->event, found->time) : StepId();
+}
+
 /// The positions of the slowest and of the middle units, in the order of their latencies.
 struct UnitsByLatency {
   std::vector<std::size_t> slowest;
@@ -79,13 +86,7 @@ void RunPaths::add_kind(std::string name, const WorkAccount& account, Time end, 
   account.each(end, [&](const WorkUnit& unit) {
     open.add({unit.offered, unit.ended});
     const bool is_completed = unit.state == WorkState::completed && unit.ended >= unit.offered;
-    StepId last;
-    if (const WorkEnds::End* event = is_completed && ends ? ends->find(unit) : nullptr) {
-      last = graph_.emitter_of(event->emitter, event->event, event->time);
-    } else if (is_completed) {
-      last = graph_.only_emitter_at(unit.ended, unit.owner);
-    }
-
+    const StepId last = is_completed ? ending_step(unit, ends, graph_) : StepId();
     if (last || (is_completed && unit.ended == unit.offered)) {
       kind.units.push_back({unit.owner, unit.peer, unit.number, unit.offered, unit.ended, last});
     } else {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 #include <tuple>
+#include <utility>
 
 namespace conclave {
 
@@ -68,24 +69,6 @@ StepId StepGraph::emitter_of(AgentId agent, std::uint64_t event, Time time) cons
   // A step that a crash has abandoned leaves its events, but is not in the log.
   const StepId id = last_step_up_to(log_, agent, &LoggedStep::first_event, event);
   return id && (*this)[id].done >= time ? id : StepId();
-}
-
-StepId StepGraph::only_emitter_at(Time time, AgentId agent) {
-  if (emitters_.empty()) {
-    for (std::uint32_t each = 0; each < log_.agents.size(); each++)
-      for (std::uint32_t i = 0; i < log_.agents[each].steps.size(); i++)
-        if (const LoggedStep& step = log_.agents[each].steps[i]; step.emits)
-          emitters_.emplace_back(step.done, StepId{AgentId{each}, i});
-    std::ranges::sort(emitters_);
-  }
-
-  const auto between = [&](AgentId first, AgentId last) {
-    return std::span(std::ranges::lower_bound(emitters_, std::pair(time, StepId{first, 0})),
-                     std::ranges::upper_bound(emitters_, std::pair(time, StepId{last, UINT32_MAX})));
-  };
-  if (const auto own = between(agent, agent); own.size() == 1) return own.front().second;
-  const auto all = between(AgentId{0}, kNobody);
-  return all.size() == 1 ? all.front().second : StepId();
 }
 
 std::uint32_t StepGraph::find_start(StepId id) {

@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <map>
 #include <span>
-#include <utility>
 #include <vector>
 
 #include "simulator/engine/steps/step_log.hpp"
@@ -46,9 +45,6 @@ class StepGraph {
   StepId sender_of(AgentId from, std::uint64_t message) const;
   /// Returns the step that has emitted this event at this time, if it is in the log.
   StepId emitter_of(AgentId agent, std::uint64_t event, Time time) const;
-  /// Returns the step that has emitted events at this time: the only such step of the agent, or else the only one of
-  /// all agents. The agent may be kNobody.
-  StepId only_emitter_at(Time time, AgentId agent);
 
  private:
   static constexpr std::uint32_t kUnknown = UINT32_MAX, kNone = UINT32_MAX - 1;
@@ -64,7 +60,6 @@ class StepGraph {
   /// The position of the parent of a step with a message, or of the start of a step with a timer or work.
   std::vector<std::uint32_t> origins_;
   std::map<AgentId, std::vector<std::uint32_t>> starts_by_key_;
-  std::vector<std::pair<Time, StepId>> emitters_;  ///< It is sorted, and empty until it is needed.
 };
 
 }  // namespace conclave
