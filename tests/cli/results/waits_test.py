@@ -288,6 +288,11 @@ class Rules(WaitsTest):
     def test_a_timer_that_also_repeats_without_work_gets_no_time(self):
         self.assertEqual(["caller.retry"], self.timers_of_calls({"requests": 20, "every": "450ms"}, opens="2500ms"))
 
+    def test_a_timer_that_repeats_while_work_is_served_gets_no_time(self):
+        """Some call is always open, and many retries leave in the same instant."""
+        loss = {"link": "loss", "probability": "60%"}
+        self.assertEqual(["caller.retry"], self.timers_of_calls({"requests": 100, "every": "50ms"}, [loss], "5s"))
+
     def test_a_retry_that_was_cut_off_keeps_its_time(self):
         """Calls are open at each report."""
         cut = {"link": "partition", "between": ["client", "server"], "from": "500ms", "until": "3050ms"}

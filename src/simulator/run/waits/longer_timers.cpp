@@ -19,8 +19,13 @@ TimeWindow LongerTimers::Expiry::overlap(const PathSegment& segment) const {
 }
 
 LongerTimers::LongerTimers(const Roster& roster, StepGraph& graph, TimerCatalog& timers, FaultFinder& faults,
-                           OpenPeriods open)
-    : roster_(roster), graph_(graph), timers_(timers), faults_(faults), open_(std::move(open)) {}
+                           OpenPeriods open, ServedPeriods served)
+    : roster_(roster),
+      graph_(graph),
+      timers_(timers),
+      faults_(faults),
+      open_(std::move(open)),
+      served_(std::move(served)) {}
 
 const LongerTimers::Expiry* LongerTimers::find(const EndedUnit& unit, const PathSegment& segment,
                                                std::span<const AgentId> groups) {
@@ -114,25 +119,33 @@ std::vector<LongerTimers::Expiry> LongerTimers::expiries_of(AgentId agent) {
   return expiries;
 }
 
-/// A timer is periodic if most of its settings without open work repeat it. An election's timer can set itself again
-/// too, but a leader's messages postpone it far more often.
+/// A timer holds nothing up while no work is open, or while whole units are served. It is periodic if most of its
+/// settings at such times repeat it. An election's timer can set itself again too, but a leader's messages postpone it
+/// far more often.
 void LongerTimers::remove_periodic(AgentId agent, std::vector<Expiry>& expiries) {
-  struct WhileIdle {
+  struct WhileHarmless {
     std::uint64_t repeats = 0;
     std::uint64_t settings = 0;
   };
-  std::map<std::uint32_t, WhileIdle> by_timer;
+  std::map<std::uint32_t, WhileHarmless> by_timer;
   for (const Expiry& expiry : expiries) {
     // A timer of Python code has a new key each time, so the catalog decides whether two are the same.
     const StepId setter = graph_.origin(expiry.step).parent;
-    if (graph_[setter].input != LoggedStep::Input::timer || open_.covers(expiry.at)) continue;
+    if (graph_[setter].input != LoggedStep::Input::timer) continue;
+    if (open_.covers(expiry.at) && !served_.any_within({expiry.at - expiry.length, expiry.at})) continue;
+
     const LoggedStart* previous = graph_.origin(setter).start;
     if (previous && timers_.role_of(agent, *previous).timer == expiry.timer) by_timer[expiry.timer].repeats++;
   }
   if (by_timer.empty()) return;
 
   for (const LoggedStart& start : graph_.log().agents[index(agent)].starts) {
-    if (start.kind != LoggedStart::Kind::timer || open_.covers(graph_[{agent, start.step}].arrived)) continue;
+    // The first setting of a process says nothing, because it cannot be a repetition.
+    const LoggedStep& setter = graph_[{agent, start.step}];
+    if (start.kind != LoggedStart::Kind::timer || follows_stop(setter)) continue;
+    const TimeWindow planned{setter.done, setter.done + std::min(start.after, kLongestDuration)};
+    if (open_.covers(setter.arrived) && !served_.any_within(planned)) continue;
+
     if (const auto known = by_timer.find(timers_.role_of(agent, start).timer); known != by_timer.end())
       known->second.settings++;
   }

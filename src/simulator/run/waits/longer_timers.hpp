@@ -3,7 +3,7 @@
 // The longer timer must be over twice as long, must send something while the unit is open, and must belong to a group
 // on the unit's path. The work does not depend on it, so it is left out, if
 //
-//   - it repeats itself also while no work waits, as a heartbeat does;
+//   - it repeats itself also while no work waits or while work is served, as a heartbeat does;
 //   - the network has lost the short timer's question to its agent, or the answer; or
 //   - it belongs to the unit's owner, and the short timer does not.
 #pragma once
@@ -16,6 +16,7 @@
 #include "core/roster.hpp"
 #include "simulator/run/waits/fault_finder.hpp"
 #include "simulator/run/waits/open_periods.hpp"
+#include "simulator/run/waits/served_periods.hpp"
 #include "simulator/run/waits/step_graph.hpp"
 #include "simulator/run/waits/timer_catalog.hpp"
 
@@ -36,8 +37,9 @@ class LongerTimers {
     TimeWindow overlap(const PathSegment& segment) const;
   };
 
-  /// Borrows all arguments but `open`, which has the periods in which units of the kind were open.
-  LongerTimers(const Roster& roster, StepGraph& graph, TimerCatalog& timers, FaultFinder& faults, OpenPeriods open);
+  /// Borrows all arguments but the periods, which are those of the units of the kind.
+  LongerTimers(const Roster& roster, StepGraph& graph, TimerCatalog& timers, FaultFinder& faults, OpenPeriods open,
+               ServedPeriods served);
 
   /// Returns the timer that ran during most of a segment with the part `timer` or `later_work`, or null. `groups` has
   /// the first agent of each group on the unit's path.
@@ -63,6 +65,7 @@ class LongerTimers {
   TimerCatalog& timers_;
   FaultFinder& faults_;
   OpenPeriods open_;
+  ServedPeriods served_;
   bool has_expiries_ = false;
   std::vector<Expiries> expiries_;  ///< The index is the timer.
   std::map<StepId, std::vector<const Expiry*>> of_whole_timers_;

@@ -83,9 +83,12 @@ void RunPaths::add_kind(std::string name, const WorkAccount& account, Time end, 
   KindPaths& kind = kinds_.emplace_back(KindPaths{.name = std::move(name), .account = &account});
   const WorkEnds* ends = ends_.of_kind(account.kind().name);
   OpenPeriods open;
+  ServedPeriods served;
   account.each(end, [&](const WorkUnit& unit) {
     open.add({unit.offered, unit.ended});
     const bool is_completed = unit.state == WorkState::completed && unit.ended >= unit.offered;
+    if (is_completed && unit.ended > unit.offered) served.add({unit.offered, unit.ended});
+
     const StepId last = is_completed ? ending_step(unit, ends, graph_) : StepId();
     if (last || (is_completed && unit.ended == unit.offered)) {
       kind.units.push_back({unit.owner, unit.peer, unit.number, unit.offered, unit.ended, last});
@@ -93,7 +96,8 @@ void RunPaths::add_kind(std::string name, const WorkAccount& account, Time end, 
       kind.without_path += unit.count;
     }
   });
-  kind.longer_timers = std::make_unique<LongerTimers>(scenario_.roster, graph_, timers_, faults_, std::move(open));
+  kind.longer_timers =
+      std::make_unique<LongerTimers>(scenario_.roster, graph_, timers_, faults_, std::move(open), std::move(served));
 
   // The rules need the usual path, so a survey of the steps must precede the division.
   if (std::optional<UsualPath> usual = rules_.survey(kind.units, 1, walked_steps_max())) {
