@@ -1,5 +1,5 @@
-// Holds the times of one replica's reconnections, and tells the replica of each when it has come. It is no Layer, so the
-// depths of the stack and the batches of votes are those of a replica without a cut.
+// Holds the times of one replica's reconnections, and tells the replica of each when it has come. It is no Layer, so
+// the depths of the stack and the batches of votes are those of a replica without a cut.
 #pragma once
 
 #include <memory>
