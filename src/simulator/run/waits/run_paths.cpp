@@ -28,6 +28,13 @@ std::set<std::uint32_t> entries_of_partitions(const Scenario& scenario) {
   return entries;
 }
 
+/// `ends` may be null.
+StepId ending_step(const WorkUnit& unit, const WorkEnds* ends, const StepGraph& graph) {
+  if (unit.end_event.agent != kNobody) return graph.emitter_of(unit.end_event.agent, unit.end_event.number, unit.ended);
+  const WorkEnds::End* found = ends ? ends->find(unit) : nullptr;
+  return found ? graph.emitter_of(found->emitter, found->event, found->time) : StepId();
+}
+
 /// The positions of the slowest and of the middle units, in the order of their latencies.
 struct UnitsByLatency {
   std::vector<std::size_t> slowest;
@@ -76,23 +83,21 @@ void RunPaths::add_kind(std::string name, const WorkAccount& account, Time end, 
   KindPaths& kind = kinds_.emplace_back(KindPaths{.name = std::move(name), .account = &account});
   const WorkEnds* ends = ends_.of_kind(account.kind().name);
   OpenPeriods open;
+  ServedPeriods served;
   account.each(end, [&](const WorkUnit& unit) {
     open.add({unit.offered, unit.ended});
     const bool is_completed = unit.state == WorkState::completed && unit.ended >= unit.offered;
-    StepId last;
-    if (const WorkEnds::End* event = is_completed && ends ? ends->find(unit) : nullptr) {
-      last = graph_.emitter_of(event->emitter, event->event, event->time);
-    } else if (is_completed) {
-      last = graph_.only_emitter_at(unit.ended, unit.owner);
-    }
+    if (is_completed && unit.ended > unit.offered) served.add({unit.offered, unit.ended});
 
+    const StepId last = is_completed ? ending_step(unit, ends, graph_) : StepId();
     if (last || (is_completed && unit.ended == unit.offered)) {
       kind.units.push_back({unit.owner, unit.peer, unit.number, unit.offered, unit.ended, last});
     } else {
       kind.without_path += unit.count;
     }
   });
-  kind.longer_timers = std::make_unique<LongerTimers>(scenario_.roster, graph_, timers_, faults_, std::move(open));
+  kind.longer_timers =
+      std::make_unique<LongerTimers>(scenario_.roster, graph_, timers_, faults_, std::move(open), std::move(served));
 
   // The rules need the usual path, so a survey of the steps must precede the division.
   if (std::optional<UsualPath> usual = rules_.survey(kind.units, 1, walked_steps_max())) {
