@@ -6,6 +6,7 @@
 #   view 5   replica 1 proposes b' after b, which replica 2 misses, and has its certificate: two blocks in a row
 #   view 7   replica 2 proposes c' after c, which is newer than b, replica 1 is cut off, and has its certificate: two in a row
 #
+# The faults list their kinds, so that a replica can fetch the blocks later.
 # Only blocks of views in a row may count for a decision. Early Fast-HotStuff decided b at replica 1 and c at replica 2.
 title: HotStuff with two branches that have gaps in their views
 seed: 7
@@ -15,10 +16,13 @@ agents:
   - { group: early, count: 1, stack: [consensus_client], workload: { requests: 1 } }
   - { group: later, count: 1, stack: [consensus_client], workload: { requests: 1, start: 50ms } }
 faults:
-  - { link: partition, senders: "replica[1]", when: { view: [2, 6] } }
-  - { link: partition, senders: "replica[2]", when: { view: 4 } }
-  - { link: partition, receivers: "replica[1]", when: { view: 3, role: proposal } }
-  - { link: partition, receivers: "replica[2]", when: { view: 5, role: proposal } }
-  - { link: partition, between: ["replica[1]", ["replica[0]", "replica[2..3]"]], when: { view: 7..8 } }
+  - link: partition
+    senders: "replica[1]"
+    when: { view: [2, 6] }
+    kinds: &steps [hotstuff_proposal, hotstuff_vote, hotstuff_new_view]
+  - { link: partition, senders: "replica[2]", when: { view: 4 }, kinds: *steps }
+  - { link: partition, receivers: "replica[1]", when: { view: 3, role: proposal }, kinds: *steps }
+  - { link: partition, receivers: "replica[2]", when: { view: 5, role: proposal }, kinds: *steps }
+  - { link: partition, between: ["replica[1]", ["replica[0]", "replica[2..3]"]], when: { view: 7..8 }, kinds: *steps }
 stop_at: 200s
 checks: [agreement, validity, integrity, total_order, certificates, accountability, belief, { progress: { within: 100s } }]

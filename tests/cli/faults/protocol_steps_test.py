@@ -45,6 +45,18 @@ class ProtocolSteps(CliTest):
                 self.simulate(protocol, {"link": "loss", "receivers": "replica[3]", "when": {"role": "vote"}}, requests=1)
                 self.assertEqual({0, 1, 2}, self.deciders())
 
+    def test_a_fetched_block_carries_its_proposal(self):
+        for protocol in "hotstuff", "simplex":
+            with self.subTest(protocol):
+                self.simulate(protocol, {"link": "loss", "receivers": "replica[3]", "when": {"role": "proposal"}}, requests=1)
+                self.assertEqual({0, 1, 2}, self.deciders())
+
+    def test_attested_decisions_replace_commits(self):
+        for when in {"role": "vote"}, {"phase": "commit", "view": "0..", "slot": 1}:
+            with self.subTest(when):
+                self.simulate("pbft", {"link": "loss", "receivers": "replica[3]", "when": when}, requests=1)
+                self.assertEqual({0, 1, 2}, self.deciders())
+
     def test_slow_proposals_fail_the_rounds_that_are_too_short(self):
         """Rounds of 8, 9 and 10 s fail, and the fourth proposal takes 5.2 s."""
         report = self.simulate("tendermint", {"link": "slow", "by": "5200ms", "when": {"role": "proposal"}}, requests=1,

@@ -152,6 +152,7 @@ struct HotStuffBlock : RecordOf<HotStuffBlock> {
     field("batch", self.batch);
     field("signature", self.signature);
   }
+  Meaning meaning() const { return {MessageRole::proposal, "generic", view, height}; }
   /// What can be told from the block alone.
   bool well_formed() const {
     return justify && batch && batch->complete() && view > justify->view && height == justify->block.height + 1;
@@ -193,8 +194,7 @@ struct HotStuffProposal : RecordOf<HotStuffProposal> {
     field("after", self.after);
   }
   Meaning meaning() const {
-    return block ? Meaning{MessageRole::proposal, "generic", block->view, block->height}
-                 : Meaning{MessageRole::proposal};
+    return block ? block->meaning() : Meaning{MessageRole::proposal};
   }
 };
 
@@ -281,6 +281,7 @@ struct HotStuffBlocks : RecordOf<HotStuffBlocks> {
   static constexpr std::string_view kName = "hotstuff_blocks";
   std::vector<HotStuffBlockPtr> blocks;
   static void fields(auto& self, auto& field) { field("blocks", self.blocks); }
+  const Record* forwarded_at(std::size_t at) const { return at < blocks.size() ? blocks[at].get() : nullptr; }
 };
 
 }  // namespace conclave

@@ -44,6 +44,7 @@ void Pbft::send_decisions(const View& view, AgentId to, std::uint64_t after, std
     const BatchPtr batch = slot ? slot->decided_batch() : archive_.batch(sequence);
     if (!batch) break;
     decisions.digests.push_back(batch->digest());
+    decisions.commits.push_back({.view = view_.number(), .sequence = sequence, .digest = batch->digest()});
   }
   if (!decisions.digests.empty()) out.send(to, view.crypto.sign(std::move(decisions)));
 }

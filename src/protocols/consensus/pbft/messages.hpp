@@ -322,11 +322,14 @@ struct PbftDecisions : RecordOf<PbftDecisions> {
   std::uint64_t first = 0;  ///< the slot of the first digest
   std::vector<Digest> digests;
   Signature signature;
+  /// The commit that each digest replaces, in the sender's view. These are not encoded, and only faults read them.
+  std::vector<PbftMacCommit> commits{};
   static void fields(auto& self, auto& field) {
     field("first", self.first);
     field("digests", self.digests);
     field("signature", self.signature);
   }
+  const Record* forwarded_at(std::size_t at) const { return at < commits.size() ? &commits[at] : nullptr; }
 };
 
 /// Where the sender stands, for it makes no progress: whoever has what it lacks should send it again.

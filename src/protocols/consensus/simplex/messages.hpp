@@ -56,6 +56,7 @@ struct SimplexBlock : RecordOf<SimplexBlock> {
     field("batch", self.batch);
     field("signature", self.signature);
   }
+  Meaning meaning() const { return {MessageRole::proposal, "propose", view, height}; }
   /// The checks that need only the block. name() and parent() require them.
   bool well_formed() const { return batch && batch->complete() && parent_view < view && height > 0; }
   SimplexBlockName parent() const { return {parent_view, height - 1, parent_digest}; }
@@ -195,10 +196,7 @@ struct SimplexProposal : RecordOf<SimplexProposal> {
     field("block", self.block);
     field("certificates", self.certificates);
   }
-  Meaning meaning() const {
-    return block ? Meaning{MessageRole::proposal, "propose", block->view, block->height}
-                 : Meaning{MessageRole::proposal};
-  }
+  Meaning meaning() const { return block ? block->meaning() : Meaning{MessageRole::proposal}; }
 };
 using SimplexProposalPtr = std::shared_ptr<const SimplexProposal>;
 
@@ -260,6 +258,7 @@ struct SimplexBlocks : RecordOf<SimplexBlocks> {
   static constexpr std::string_view kName = "simplex_blocks";
   std::vector<SimplexBlockPtr> blocks;
   static void fields(auto& self, auto& field) { field("blocks", self.blocks); }
+  const Record* forwarded_at(std::size_t at) const { return at < blocks.size() ? blocks[at].get() : nullptr; }
 };
 
 }  // namespace conclave
