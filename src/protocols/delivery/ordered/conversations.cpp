@@ -19,6 +19,7 @@
 #include "protocols/delivery/declarations.hpp"
 #include "protocols/delivery/detail/inner_order.hpp"
 #include "protocols/delivery/label.hpp"
+#include "protocols/delivery/lane_keeper.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/reports.hpp"
 
@@ -69,7 +70,7 @@ class Ear final : public Protocol {
   std::vector<std::pair<AgentId, RecordPtr>> heard;
 };
 
-class Conversations final : public Layer, public RefusalReader {
+class Conversations final : public Layer, public RefusalReader, public LaneKeeper {
  public:
   struct Options {
     std::vector<ConversationOrder> orders{ConversationOrder::strict};
@@ -112,7 +113,13 @@ class Conversations final : public Layer, public RefusalReader {
         return ear;
       };
       lines_[i].layer->wrap(listen, i + 1);
+      lines_[i].keeper = dynamic_cast<const LaneKeeper*>(lines_[i].layer.get());
     }
+  }
+
+  void list_crowded(std::vector<AgentId>& receivers) const override {
+    for (const Line& line : lines_)
+      if (line.keeper) line.keeper->list_crowded(receivers);
   }
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
@@ -187,6 +194,7 @@ class Conversations final : public Layer, public RefusalReader {
   struct Line {
     std::unique_ptr<Layer> layer;
     Ear* ear = nullptr;  ///< inside of it
+    const LaneKeeper* keeper = nullptr;  ///< the same layer, if it frees settled lanes
   };
   /// Where in a timer's id its line stands: layers name timers by agents.
   static constexpr int kLineShift = 56;
@@ -200,6 +208,12 @@ class Conversations final : public Layer, public RefusalReader {
 
   /// What concerns all orders: each hears its part of it. False if it is something else.
   bool tell_lines(const View& view, const RecordPtr& body, Outbox& out) {
+    if (const auto* report = body->as<DeliveryAwaited>()) {
+      for (std::uint32_t line = 0; line < kLayers.size(); line++)
+        if (lines_[line].keeper) consult(view, line, Message{view.self, part_of(*report, line)}, out);
+      return true;
+    }
+
     const auto* forgotten = body->as<DeliveryForgotten>();
     if (!forgotten && !body->as<DeliveryCarried>()) return false;
     for (std::uint32_t line = 0; line < kLayers.size(); line++)
@@ -218,10 +232,11 @@ class Conversations final : public Layer, public RefusalReader {
     line < kLayers.size() ? consult(view, line, refused, out) : forward(view, refused, out);
   }
 
-  static RecordPtr part_of(const DeliveryForgotten& forgotten, std::uint32_t line) {
-    DeliveryForgotten part;
-    part.to = forgotten.to;
-    for (const RecordPtr& awaited : forgotten.awaited) {
+  template <class Report>
+  static RecordPtr part_of(const Report& report, std::uint32_t line) {
+    Report part;
+    part.to = report.to;
+    for (const RecordPtr& awaited : report.awaited) {
       const auto* envelope = awaited->as<ConversationEnvelope>();
       if (envelope && static_cast<std::uint32_t>(envelope->order) == line) part.awaited.push_back(envelope->body);
     }

@@ -92,6 +92,11 @@ std::vector<RecordPtr> DeliveryJournal::unfinished_handlers() const {
 }
 
 void DeliveryJournal::apply(const StoredRange& range) {
+  if (range.below == 0) {
+    sets_.erase({range.set, range.peer, range.lane});
+    return;
+  }
+
   Numbers& numbers = sets_[{range.set, range.peer, range.lane}];
   if (range.epoch > numbers.epoch) {
     numbers = {.epoch = range.epoch, .members = {}};

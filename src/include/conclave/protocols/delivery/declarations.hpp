@@ -91,6 +91,10 @@ class Declarations {
   void say_all_but(const std::vector<std::uint64_t>& awaited, const Lane& to, std::uint64_t last, Outbox& out) const {
     each_gap(awaited, 1, last, [&](std::uint64_t first, std::uint64_t below) { say(to, first, below, out); });
   }
+  /// True if a postponed declaration of this lane has yet to be sent.
+  bool is_pending(const Lane& to) const { return unsaid_.contains(to) || undiscarded_.contains(to); }
+  /// Frees what is left of a lane that has no pending declaration.
+  void forget(const Lane& to) { postponed_.erase(to); }
   /// Sends the postponed declarations. Call it when the timer fires.
   void say_again(Outbox& out) {
     for (const auto& [to, ranges] : std::exchange(unsaid_, {}))

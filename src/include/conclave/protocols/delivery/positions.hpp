@@ -12,7 +12,7 @@
 
 namespace conclave {
 
-/// Every stored position is a set of sequence numbers that only grows within an epoch.
+/// Every stored position is a set of sequence numbers that only grows within an epoch, until it is erased.
 enum class StoredSet : std::uint8_t {
   submitted,  ///< the numbers that the reliable layer has given to messages for the peer
   received,   ///< the numbers that the reliable layer has taken from the peer, or that the peer will not send any more
@@ -20,9 +20,12 @@ enum class StoredSet : std::uint8_t {
   numbered,   ///< the numbers that the ordering layer has given to messages for the peer
   passed,     ///< the numbers that the ordering layer has delivered, or that the peer has declared gone
   discarded,  ///< the numbers that the peer has given up, and whose dependants must not be delivered
+  generations,  ///< the generations of lanes that the ordering layer has ended
+  released,     ///< the generations of lanes that the peer has released
 };
 
 /// The numbers from `first` to `below` - 1 belong to a set. A later epoch of the peer replaces the whole set.
+/// A range whose `below` is 0 erases the set.
 struct StoredRange {
   StoredSet set = StoredSet::submitted;
   AgentId peer = kNobody;
@@ -92,6 +95,10 @@ class Positions {
     DeliveryPosition position;
     position.range = range;
     out.send(self, share(std::move(position)));
+  }
+
+  void erase(AgentId self, StoredSet set, AgentId peer, std::uint32_t lane, Outbox& out) const {
+    store(self, {.set = set, .peer = peer, .lane = lane}, out);
   }
 
   /// Returns true if the message must not be delivered now, because it will come back in a DeliveryDeferred.

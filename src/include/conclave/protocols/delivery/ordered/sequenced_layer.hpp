@@ -24,6 +24,8 @@
 // Numbers are kept per receiver, in epochs as those of `exactly_once`. What comes against the numbering is thrown away
 // and told, by class: duplicate (had already), regression (passed over before), stale_epoch (of a former life),
 // equivocation (another message under a held number), beyond_window (too far ahead to hold).
+//
+// sequenced_freeing.cpp describes how both ends free the lanes that are settled.
 #pragma once
 
 #include <map>
@@ -42,6 +44,8 @@
 #include "protocols/delivery/flat_table.hpp"
 #include "protocols/delivery/gone_numbers.hpp"
 #include "protocols/delivery/label.hpp"
+#include "protocols/delivery/lane_keeper.hpp"
+#include "protocols/delivery/ordered/lane_generations.hpp"
 #include "protocols/delivery/positions.hpp"
 #include "protocols/delivery/reports.hpp"
 #include "protocols/delivery/sequence_buffer.hpp"
@@ -80,13 +84,14 @@ Params<Options> sequenced_params() {
       .add("after_dead_letter", &Options::after_dead_letter, kAfterDeadLetterMeaning);
 }
 
-class SequencedLayer : public Layer, public Prefetchable, public RefusalReader {
+class SequencedLayer : public Layer, public Prefetchable, public RefusalReader, public LaneKeeper {
  public:
   static void check(const SequencedOptions& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics);
   static void derive(SequencedOptions& options, const Deployment& deployment, Derivation& derivation);
   std::size_t hot_bytes() const final;
   bool prefetch(int level, const ComingInput& input) const final;
+  void list_crowded(std::vector<AgentId>& receivers) const final;
 
  protected:
   SequencedLayer(std::string_view buffer, const SequencedOptions& options)
@@ -142,6 +147,8 @@ class SequencedLayer : public Layer, public Prefetchable, public RefusalReader {
     std::uint64_t skipped = 0;  ///< the last number that was passed over
     Duration answer{};          ///< what answers take, smoothed
     bool gap = false;           ///< something is known of what comes after a missing one: in gaps_
+
+    ReceivedLanes::Age age() const { return {epoch, generation_of(expected)}; }
   };
   /// Consecutive numbers that were found missing at the same time. Each such range has its own NAK schedule.
   struct Missing {
@@ -158,7 +165,9 @@ class SequencedLayer : public Layer, public Prefetchable, public RefusalReader {
     Time armed = kNever;                       ///< when its timer fires
   };
 
-  void resume(const DeliveryResumed& resumed);
+  void resume(AgentId self, const DeliveryResumed& resumed, Outbox& out);
+  Outgoing& outgoing_of(const Lane& name);
+  Incoming& incoming_of(const Lane& name, std::uint64_t epoch);
   void deliver(const View& view, AgentId from, const SequencedEnvelope& envelope, Outbox& out);
   void on_discard(const View& view, AgentId from, const SequencedDiscard& dead, Outbox& out);
   std::uint64_t number(AgentId self, AgentId to, std::uint32_t lane, const RecordPtr& body, Outbox& out);
@@ -166,7 +175,9 @@ class SequencedLayer : public Layer, public Prefetchable, public RefusalReader {
   void on_envelope(const View& view, AgentId from, const EnvelopePtr& envelope, Outbox& out);
   void join_lane(const Lane& name, Incoming& lane, const SequencedEnvelope& envelope, Outbox& out) const;
   void on_skip(const View& view, AgentId from, const SequencedSkip& gone, Outbox& out);
-  Incoming* enter(const Lane& name, std::uint64_t epoch, const Record& message, Outbox& out);
+  Incoming* enter(AgentId self, const Lane& name, std::uint64_t epoch, std::uint64_t sequence, const Record& message,
+                  Outbox& out);
+  bool admits(AgentId from, std::uint64_t epoch, std::uint64_t sequence, const Record& message, Outbox& out);
   Gap& gap_of(const Lane& name, Incoming& lane);
   void close_gap(Lane name, Incoming& lane);
   void hold(const View& view, const Lane& name, Incoming& lane, const EnvelopePtr& envelope, Outbox& out);
@@ -189,6 +200,10 @@ class SequencedLayer : public Layer, public Prefetchable, public RefusalReader {
   void on_refused(const DeclarationRefused& refused, Outbox& out);
   void on_forgotten(const View& view, const DeliveryForgotten& forgotten, Outbox& out);
   void declare_forgotten(const DeliveryForgotten& forgotten, Outbox& out);
+  void on_awaited(const View& view, const DeliveryAwaited& report, Outbox& out);
+  void on_release(const View& view, AgentId from, const SequencedRelease& release, Outbox& out);
+  bool renew(AgentId self, const Lane& name, Incoming& lane, const ReceivedLanes::Age& age, Outbox& out);
+  void abandon_gap(AgentId self, const Lane& name, Incoming& lane, Outbox& out);
   /// Timers of lanes are named by the other agent, this one by nobody.
   TimerKey declare_timer() const { return timer(0, index(kNobody)); }
   EnvelopePtr envelope(std::uint32_t lane, std::uint64_t sequence, const RecordPtr& body) const;
@@ -204,7 +219,9 @@ class SequencedLayer : public Layer, public Prefetchable, public RefusalReader {
   InnerOrder inner_order_;
   Positions positions_;
   std::map<AgentId, std::uint32_t> lives_;  ///< how often a receiver has lost its memory
+  SentLanes sent_lanes_;
   const SequencedOptions options_;
+  ReceivedLanes received_lanes_;
   std::map<AgentId, Answers> answers_;
   std::map<Lane, Gap> gaps_;                ///< of lanes that wait for something
   std::map<AgentId, std::uint64_t> held_;   ///< messages of each sender that wait

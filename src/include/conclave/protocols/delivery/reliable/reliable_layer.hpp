@@ -69,6 +69,7 @@ namespace conclave {
 
 class DeadLetters;
 class DeliveryJournal;
+class LaneKeeper;
 struct StoredRange;
 
 class ReliableLayer : public Layer, public Prefetchable {
@@ -222,6 +223,7 @@ class ReliableLayer : public Layer, public Prefetchable {
   void measure(const View& view, Outgoing& stream, Time sent, std::uint32_t attempt, bool late) const;
   void meet(const View& view, AgentId to, Outgoing& stream, std::uint64_t life, Outbox& out);
   RecordPtr forgotten(AgentId to, const Outgoing& stream) const;
+  std::vector<RecordPtr> awaited_by(AgentId to, const Outgoing& stream) const;
   bool plausible(const Outgoing& stream, const DeliveryAck& ack) const;
   void give_up(AgentId to, Outgoing& stream, std::uint64_t sequence, TokenState state, std::string_view reason,
                Outbox& out);
@@ -280,6 +282,7 @@ class ReliableLayer : public Layer, public Prefetchable {
   void answer(const View& view, const DeliveryQuery& query, Outbox& out);
   void tell_order(const View& view, const Record& body, Outbox& out);
   void notify(const View& view, Outbox& out);
+  void report_awaited(const View& view, Outbox& out);
 
   const ReliableOptions options_;
   const Repeats repeats_;
@@ -304,8 +307,11 @@ class ReliableLayer : public Layer, public Prefetchable {
   DelayedAcks delayed_acks_;
   bool ordered_ = false;   ///< an order layer is right inside, and knows of this one
   bool declined_ = false;  ///< what is being handed over found no room inside
+  bool reporting_ = false;  ///< the ordering layer is answering a DeliveryAwaited
+  const LaneKeeper* lane_keeper_ = nullptr;  ///< the layer directly inside, if it frees settled lanes
   HeldMessages held_;
   std::uint64_t accepted_ = 0;
+  std::uint64_t accepted_at_report_ = 0;  ///< `accepted_` when the lane keeper was last asked
   std::uint64_t repeated_ = 0;  ///< further attempts
   HighWater high_water_;        ///< of one receiver's pending messages
   // The usual step uses only the fields above.
