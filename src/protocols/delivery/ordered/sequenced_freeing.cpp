@@ -106,7 +106,7 @@ bool SequencedLayer::renew(AgentId self, const Lane& name, Incoming& lane, const
 
 /// Drops what a lane holds of a numbering that is over. Its sender no longer awaits any of it.
 void SequencedLayer::abandon_gap(AgentId self, const Lane& name, Incoming& lane, Outbox& out) {
-  if (!lane.gap) return;
+  if (!lane.has_gap()) return;
   for (const auto& [sequence, held] : gaps_.at(name).held) turns_.had(self, held.ticket, out);
   close_gap(name, lane);
 }

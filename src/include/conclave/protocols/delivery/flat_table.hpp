@@ -13,7 +13,7 @@
 
 namespace conclave {
 
-/// Values stay where they are until they are erased.
+/// Values stay where they are until the table goes.
 template <class Value>
 class FlatTable {
  public:
@@ -33,20 +33,6 @@ class FlatTable {
     std::unique_ptr<Value> value(new Value(initial()));
     size_++;
     return *(slots_[position(key)] = {key, std::move(value)}).value;
-  }
-  /// Requires that the key has a value.
-  void erase(std::uint64_t key) {
-    const std::size_t mask = slots_.size() - 1;
-    std::size_t hole = position(key);
-    slots_[hole] = {};
-    size_--;
-
-    // A search stops at a vacant slot, so each later key whose search passes the hole moves into it.
-    for (std::size_t at = (hole + 1) & mask; slots_[at].value; at = (at + 1) & mask) {
-      if (((at - home(slots_[at].key)) & mask) < ((at - hole) & mask)) continue;
-      slots_[hole] = std::move(slots_[at]);
-      hole = at;
-    }
   }
   std::size_t size() const { return size_; }
 

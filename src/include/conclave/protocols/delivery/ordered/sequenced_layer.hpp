@@ -46,6 +46,7 @@
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/lane_keeper.hpp"
 #include "protocols/delivery/ordered/lane_generations.hpp"
+#include "protocols/delivery/ordered/lane_table.hpp"
 #include "protocols/delivery/positions.hpp"
 #include "protocols/delivery/reports.hpp"
 #include "protocols/delivery/sequence_buffer.hpp"
@@ -122,13 +123,20 @@ class SequencedLayer : public Layer, public Prefetchable, public RefusalReader, 
     Time repair_leaves{};  ///< when its last retransmission leaves the link
     std::uint32_t attempts = 1;
   };
+  /// What a sender needs only for NAKs, or after its receiver has lost its state.
+  struct Repairs {
+    SequenceBuffer<Kept> kept;  ///< the latest messages, unless the layer is inside a reliable layer
+    std::uint32_t life = 0;     ///< of the receiver, that knows where this lane begins
+  };
   struct Outgoing {
     std::uint64_t last = 0;  ///< number that was given
-    /// The latest, for questions. Null inside a reliable layer, where nobody asks.
-    std::unique_ptr<SequenceBuffer<Kept>> kept;
-    std::uint32_t life = 0;  ///< of the receiver, that knows where this lane begins
+    std::unique_ptr<Repairs> repairs{};
 
-    SequenceBuffer<Kept>& history() { return *(kept ? kept : kept = std::make_unique<SequenceBuffer<Kept>>()); }
+    Repairs& made_repairs() {
+      if (!repairs) repairs = std::make_unique<Repairs>();
+      return *repairs;
+    }
+    SequenceBuffer<Kept>& history() { return made_repairs().kept; }
   };
   /// What questions of one agent have cost lately.
   struct Answers {
@@ -141,13 +149,24 @@ class SequencedLayer : public Layer, public Prefetchable, public RefusalReader, 
     Time since;
     std::uint64_t ticket = 0;
   };
-  struct Incoming {
-    std::uint64_t epoch = 0;
-    std::uint64_t expected = 1;
+  /// What a receiver needs only once a lane has had a gap.
+  struct Losses {
     std::uint64_t skipped = 0;  ///< the last number that was passed over
     Duration answer{};          ///< what answers take, smoothed
     bool gap = false;           ///< something is known of what comes after a missing one: in gaps_
+  };
+  struct Incoming {
+    std::uint64_t epoch = 0;
+    std::uint64_t expected = 1;
+    std::unique_ptr<Losses> losses{};
 
+    Losses& made_losses() {
+      if (!losses) losses = std::make_unique<Losses>();
+      return *losses;
+    }
+    bool has_gap() const { return losses && losses->gap; }
+    std::uint64_t skipped() const { return losses ? losses->skipped : 0; }
+    Duration answer() const { return losses ? losses->answer : Duration::zero(); }
     ReceivedLanes::Age age() const { return {epoch, generation_of(expected)}; }
   };
   /// Consecutive numbers that were found missing at the same time. Each such range has its own NAK schedule.
@@ -213,8 +232,8 @@ class SequencedLayer : public Layer, public Prefetchable, public RefusalReader, 
 
   // A message that is in order uses only the fields before `options_`.
   std::uint64_t epoch_ = 0;
-  FlatTable<Outgoing> outgoing_;  ///< by packed()
-  FlatTable<Incoming> incoming_;
+  LaneTable<Outgoing> outgoing_;  ///< by packed()
+  LaneTable<Incoming> incoming_;
   Turns turns_;
   InnerOrder inner_order_;
   Positions positions_;
