@@ -152,6 +152,7 @@ LinkFaults::LinkFaults(const Scenario& scenario, const std::vector<std::string>&
   }
   std::sort(rule_changes_.begin(), rule_changes_.end());
   index_rules(scenario.roster.size());
+  index_periods();
   if (!cuts.empty()) cut_links(cuts, scenario.roster.size());
   up_cuts_ = down_cuts_ = limits_;
 }
@@ -172,6 +173,17 @@ void LinkFaults::index_rules(std::uint32_t agents) {
   index_ = RuleIndex(directions, agents, [this](std::size_t rule, AgentId id) {
     return RuleIndex::Ends{rules_[rule].scope.directions_from(id), rules_[rule].scope.directions_to(id)};
   });
+}
+
+void LinkFaults::index_periods() {
+  // A rule that counts messages must also see those before its time.
+  std::vector<TimeWindow> in_force;
+  for (const Rule& rule : rules_) {
+    if (rule.scope.counts()) counting_.push_back(in_force.size());
+    in_force.push_back(rule.scope.counts() ? TimeWindow{kStartOfRun, kNever}
+                                           : TimeWindow{rule.scope.from(), rule.scope.until()});
+  }
+  periods_ = RulePeriods(in_force);
 }
 
 Time LinkFaults::first_cut(AgentId id) const {
@@ -233,14 +245,18 @@ void LinkFaults::judge(const Record& sample, CopyBatch& copies) const {
     const bool plainly = rule.plain && rule.scope.covers_all(copies.first_departs, copies.last_departs);
     plainly ? befall_plainly(rule, copies) : befall(rule, positions, copies);
   };
-  index_.each_rule(std::span(copies.from).first(copies.count), copies.to, may_apply, apply);
+  if (periods_.empty())
+    return index_.each_rule(std::span(copies.from).first(copies.count), copies.to, may_apply, apply);
+
+  for (const std::uint32_t number : periods_.during(copies.first_departs, copies.last_departs))
+    if (may_apply(number)) apply(number, RuleIndex::all_positions(copies.count));
 }
 
 Fate LinkFaults::judge(const Record& message, const Envelope& envelope) const {
   if (watcher_ && envelope.from != envelope.to) watcher_->carried(envelope);
   Fate fate;
-  index_.each_rule(
-      envelope.from, envelope.to, [&](std::size_t number) __attribute__((always_inline)) {
+  each_rule(
+      envelope, [&](std::size_t number) __attribute__((always_inline)) {
         const Rule& rule = rules_[number];
         if (rule.scope.takes_any_kind() || rule.scope.covers(message, envelope)) befall(rule, envelope, fate);
       });
@@ -252,8 +268,8 @@ Fate LinkFaults::judge(const Record* message, const Envelope& envelope, const Pa
   Envelope keyed = envelope;
   keyed.identity = packet.key;
   Fate fate;
-  index_.each_rule(
-      envelope.from, envelope.to, [&](std::size_t number) __attribute__((always_inline)) {
+  each_rule(
+      envelope, [&](std::size_t number) __attribute__((always_inline)) {
         const Rule& rule = rules_[number];
         if (rule.rule->doubles() && !rule.rule->loses()) return;  // the receiver discards duplicates
         if (packet.retransmission && rule.scope.counts()) return;
@@ -264,8 +280,8 @@ Fate LinkFaults::judge(const Record* message, const Envelope& envelope, const Pa
 
 bool LinkFaults::spares(const Record* message, const Envelope& envelope, std::uint64_t key) const {
   bool spared = true;
-  index_.each_rule(
-      envelope.from, envelope.to, [&](std::size_t number) __attribute__((always_inline)) {
+  each_rule(
+      envelope, [&](std::size_t number) __attribute__((always_inline)) {
         const Rule& rule = rules_[number];
         if (!spared || !rule.scope.covers(envelope)) return;
         if (!rule.scope.share().hits(rule.draws.child(index(envelope.to)).child(key).at(0))) return;
@@ -275,23 +291,21 @@ bool LinkFaults::spares(const Record* message, const Envelope& envelope, std::ui
 }
 
 bool LinkFaults::acts_between(Time first, Time last) const {
+  if (!periods_.empty() && !counts()) return !periods_.during(first, last).empty();
   return std::ranges::any_of(rules_,
                              [&](const Rule& rule) { return rule.scope.from() <= last && first < rule.scope.until(); });
 }
 
-bool LinkFaults::counts() const {
-  return std::ranges::any_of(rules_, [](const Rule& rule) { return rule.scope.counts(); });
-}
-
 void LinkFaults::count(const Record& message, const Envelope& envelope) const {
-  for (const Rule& rule : rules_)
-    if (rule.scope.counts()) rule.scope.covers(message, envelope);
+  for (const std::size_t number : counting_) rules_[number].scope.covers(message, envelope);
 }
 
 std::optional<DropReason> LinkFaults::interruption(const Record& message, const Envelope& envelope) const {
   Fate fate;
-  for (const Rule& rule : rules_)
+  each_rule(envelope, [&](std::size_t number) {
+    const Rule& rule = rules_[number];
     if (rule.rule->interrupts() && rule.scope.covers(message, envelope)) befall(rule, envelope, fate);
+  });
   return fate.lost;
 }
 

@@ -20,6 +20,7 @@
 #include "simulator/engine/network/masks.hpp"
 #include "simulator/engine/network/routes.hpp"
 #include "simulator/engine/network/rule_index.hpp"
+#include "simulator/engine/network/rule_periods.hpp"
 #include "simulator/scenario/scenario.hpp"
 
 namespace conclave {
@@ -122,7 +123,7 @@ class LinkFaults {
   /// True if the message model must ask the rules. Under TCP they apply to packets, and the transport asks them.
   bool judges_messages() const { return any() && !by_packet_; }
   /// True if a rule selects messages by their count.
-  bool counts() const;
+  bool counts() const { return !counting_.empty(); }
   /// True if agents' links are slower for a time.
   bool cuts() const { return !up_cuts_.empty(); }
   /// True if a fate in the message model can have further copies.
@@ -239,6 +240,13 @@ class LinkFaults {
     return next != rule_changes_.end() && *next <= last;
   }
   void index_rules(std::uint32_t agents);
+  void index_periods();
+  /// Calls visit(rule) in ascending order, at least for each rule that could select this copy or that counts messages.
+  template <class Visit>
+  [[gnu::always_inline]] void each_rule(const Envelope& envelope, const Visit& visit) const {
+    if (periods_.empty()) return index_.each_rule(envelope.from, envelope.to, visit);
+    for (const std::uint32_t number : periods_.during(envelope.leaves, envelope.left)) visit(number);
+  }
   void cut_links(const std::vector<std::pair<LinkScope, BandwidthCut>>& cuts, std::uint32_t agents);
   void befall(const Rule& rule, std::span<const Envelope> envelopes, std::span<Fate> fates) const;
   /// The same for one copy, without the arrays. It is inlined because the draw spares most copies.
@@ -258,6 +266,8 @@ class LinkFaults {
 
   std::vector<Rule> rules_;
   RuleIndex index_;
+  RulePeriods periods_;
+  std::vector<std::size_t> counting_;  ///< The rules that count messages.
   std::vector<Reset> resets_;
   LinkWatcher* watcher_ = nullptr;
   FaultSources losing_;

@@ -37,6 +37,9 @@ class RuleIndex {
   /// `directions` has the number of each rule's directions, at most 32. A rule without any is found for every link.
   RuleIndex(std::span<const std::uint32_t> directions, std::uint32_t agents, const EndsOf& ends_of);
 
+  /// The positions of all of so many senders.
+  static Positions all_positions(std::size_t senders) { return Positions(kAllPositions).first(senders); }
+
   /// Calls visit(rule) for each rule of the link, in ascending order.
   template <class Visit>
   [[gnu::always_inline]] void each_rule(AgentId from, AgentId to, const Visit& visit) const {
@@ -52,7 +55,7 @@ class RuleIndex {
   template <class IsWanted, class Visit>
   void each_rule(std::span<const AgentId> senders, AgentId to, const IsWanted& is_wanted, const Visit& visit) const {
     CONCLAVE_ASSERT(senders.size() <= kSendersMax);
-    const Positions all = Positions(kAllPositions).first(senders.size());
+    const Positions all = all_positions(senders.size());
     for (std::size_t rule = 0; words_.empty() && rule < rules_; rule++)
       if (is_wanted(rule)) visit(rule, all);
 

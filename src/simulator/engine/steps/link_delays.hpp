@@ -10,18 +10,19 @@ void LinkFaults::each_delay(const Record& message, const Envelope& envelope, std
                             const Visit& visit) const {
   Fate fate;
   Duration so_far{};
-  for (const Rule& rule : rules_) {
+  each_rule(envelope, [&](std::size_t number) {
+    const Rule& rule = rules_[number];
     const bool only_loses = rule.plain && rule.plain->delay_most == Duration::zero();
-    if (only_loses || !rule.scope.covers(envelope)) continue;
-    if (!rule.scope.takes_any_kind() && !rule.scope.covers(message, envelope)) continue;
+    if (only_loses || !rule.scope.covers(envelope)) return;
+    if (!rule.scope.takes_any_kind() && !rule.scope.covers(message, envelope)) return;
     const Befallen selected{0, rule.draws.child(index(envelope.to)).child(envelope.identity)};
-    if (!rule.scope.share().hits(selected.draws.at(0))) continue;
+    if (!rule.scope.share().hits(selected.draws.at(0))) return;
 
     rule.rule->judge({&selected, 1}, {&envelope, 1}, {&fate, 1});
     const Duration delay = fate.delay + fate.gap * copy;
     if (delay > so_far) visit(rule.fault->entry, delay - so_far);
     so_far = std::max(so_far, delay);
-  }
+  });
 }
 
 }  // namespace conclave
