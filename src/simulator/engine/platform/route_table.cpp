@@ -8,7 +8,9 @@
 #include <cmath>
 #include <map>
 #include <numeric>
+#include <set>
 #include <simgrid/s4u.hpp>
+#include <span>
 
 #include "core/random.hpp"
 #include "simulator/engine/platform/graph_platform.hpp"
@@ -152,6 +154,7 @@ class Builder {
     }
     group_by_zone();
     read_access_links();
+    if (checks_hosts_) find_shared_ends();
     split_irregular_zones();
     do {
       read_core();
@@ -212,21 +215,44 @@ class Builder {
     }
   }
 
-  /// What is left of a route between two hosts when their access links are taken off; false if it does not begin and
-  /// end there.
-  bool core_of(std::uint32_t from, std::uint32_t to, RouteTable::Core& core) const {
+  /// Finds the hosts whose first or last link is also that of another host.
+  void find_shared_ends() {
+    for (const std::uint32_t host : used_) {
+      for (const sg::Link* link : {up_[host], down_[host]}) {
+        const auto [owner, is_new] = owners_.try_emplace(link->get_name(), host);
+        if (owner->second != host) sharing_ends_.insert({host, owner->second});
+      }
+    }
+  }
+
+  /// What is left of a route between two hosts when their access links are taken off.
+  struct Middle {
+    Duration latency{};
+    std::vector<sg::Link*> links;
+  };
+
+  /// Returns false if the route does not begin and end with the access links of its hosts.
+  bool core_of(std::uint32_t from, std::uint32_t to, Middle& core) const {
     const Route whole = reader_.linked_route(hosts_[from], hosts_[to]);
     if (whole.links.size() < 2 || whole.links.front() != up_[from] || whole.links.back() != down_[to]) return false;
     core.latency = whole.latency - table_.access[from].up_latency - table_.access[to].down_latency;
-    core.rate = reader_.slowest({whole.links.begin() + 1, whole.links.end() - 1});
+    core.links.assign(whole.links.begin() + 1, whole.links.end() - 1);
     return core.latency >= Duration::zero() || (!checks_hosts_ && !zone_per_host_);  // see trunk_of
   }
 
-  bool same_core(std::uint32_t from, std::uint32_t to, const RouteTable::Core& expected) const {
-    RouteTable::Core core;
+  /// Nobody waits for others at a fat pipe, so one can stand for another of the same constant rate.
+  bool same_links(std::span<sg::Link* const> some, std::span<sg::Link* const> others) const {
+    return std::ranges::equal(some, others, [this](const sg::Link* a, const sg::Link* b) {
+      return a == b || (is_fat_pipe(a) && is_fat_pipe(b) && reader_.rate_of(*a) == reader_.rate_of(*b) &&
+                        !reader_.changes_rate(*a) && !reader_.changes_rate(*b));
+    });
+  }
+
+  bool same_core(std::uint32_t from, std::uint32_t to, const Middle& expected) const {
+    Middle core;
     if (!core_of(from, to, core)) return false;
     const Duration difference = core.latency - expected.latency;
-    return difference >= -kRounding && difference <= kRounding && core.rate == expected.rate;
+    return difference >= -kRounding && difference <= kRounding && same_links(core.links, expected.links);
   }
 
   /// Every host is held against a representative of its own zone and of another: if the split does not give the same
@@ -235,7 +261,9 @@ class Builder {
     std::vector<Zone> regular;
     for (const Zone& zone : zones_) {
       const bool has_fat_pipes = std::ranges::any_of(zone.hosts, [this](auto host) { return has_fat_pipe(host); });
-      if (is_regular(zone) && !(has_fat_pipes && has_room_for_whole_routes())) {
+      const bool shares_ends = std::ranges::any_of(
+          zone.hosts, [this](auto host) { return sharing_ends_.contains(host) && !has_fat_pipe(host); });
+      if (!shares_ends && is_regular(zone) && !(has_fat_pipes && has_room_for_whole_routes())) {
         regular.push_back(zone);
       } else {
         for (const std::uint32_t host : zone.hosts) regular.push_back(zone_of_one(host));
@@ -257,7 +285,7 @@ class Builder {
 
     const bool changes = reader_.changes_rate(*up_[host]) || reader_.changes_rate(*down_[host]);
     const bool keeps_links =
-        changes && !has_fat_pipe(host) && has_room_for_whole_routes() && std::ranges::all_of(used_, shares_ends);
+        changes && !has_fat_pipe(host) && !sharing_ends_.contains(host) && has_room_for_whole_routes() && std::ranges::all_of(used_, shares_ends);
     return {{host}, keeps_links, keeps_links};
   }
 
@@ -288,7 +316,6 @@ class Builder {
       if (!is_right(from, to, whole)) wrong[table_.zone[from]] = wrong[table_.zone[to]] = true;
 
       // A second link of a host may have the same rate and latency as the first.
-      if (!has_room_for_whole_routes()) return;
       if (whole.links.front() != up_[from]) wrong[table_.zone[from]] = true;
       if (whole.links.back() != down_[to]) wrong[table_.zone[to]] = true;
     };
@@ -299,6 +326,12 @@ class Builder {
         for (std::uint64_t i = 0; i < kSampled; i++) hold(from, used_[mix(from * kSampled + i) % used_.size()]);
       }
     }
+    for (const std::uint32_t host : hosts_with_links_in_cores()) {
+      wrong[table_.zone[host]] = true;
+      zones_[table_.zone[host]].is_exact = false;
+      sharing_ends_.insert(host);
+    }
+
     std::vector<Zone> zones;
     bool split = false;
     for (std::size_t zone = 0; zone < zones_.size(); zone++) {
@@ -313,21 +346,36 @@ class Builder {
     return split;
   }
 
+  /// The hosts with an access link that other routes cross too.
+  std::set<std::uint32_t> hosts_with_links_in_cores() const {
+    std::set<std::uint32_t> hosts;
+    for (const CoreLinks& core : core_links_)
+      for (const sg::Link* link : core.links)
+        if (const auto owner = owners_.find(link->get_name()); owner != owners_.end() && !is_fat_pipe(link))
+          hosts.insert(owner->second);
+    return hosts;
+  }
+
   bool is_right(std::uint32_t from, std::uint32_t to, const Route& whole) const {
     const Duration difference = whole.latency - table_.latency(from, to);
-    const SerialisationRate rate =
-        slower(slower(table_.access[from].up, table_.between(from, to).rate), table_.access[to].down);
-    return difference >= -kRounding && difference <= kRounding && rate == reader_.slowest(whole.links);
+    if (difference < -kRounding || difference > kRounding) return false;
+
+    const std::size_t first = zones_[table_.zone[from]].has_access_links ? 1 : 0;
+    const std::size_t ends = first + (zones_[table_.zone[to]].has_access_links ? 1 : 0);
+    const CoreLinks& core = *std::ranges::lower_bound(core_links_, std::pair(table_.zone[from], table_.zone[to]), {},
+                                                      [](const CoreLinks& each) { return std::pair(each.from, each.to); });
+    return whole.links.size() >= ends &&
+           same_links(std::span(whole.links).subspan(first, whole.links.size() - ends), core.links);
   }
 
   bool is_regular(const Zone& zone) const {
     if (zone.hosts.size() == 1) {
-      RouteTable::Core core;
+      Middle core;
       return core_of(zone.hosts[0], far_from(zone.hosts[0]), core);
     }
     const std::uint32_t first = zone.hosts[0];
     const std::uint32_t second = zone.hosts[1];
-    RouteTable::Core inside, outside;
+    Middle inside, outside;
     if (!core_of(first, second, inside)) return false;
     const std::uint32_t other = zones_.size() > 1 ? far_from(first) : second;
     if (!core_of(first, other, outside)) return false;
@@ -359,7 +407,7 @@ class Builder {
     const Route whole = reader_.linked_route(hosts_[from], hosts_[to]);
     // The core of a zone without access links begins at the host itself.
     const auto first = whole.links.begin() + zones_[table_.zone[from]].has_access_links;
-    const auto last = whole.links.end() - zones_[table_.zone[to]].has_access_links;
+    const auto last = std::max(first, whole.links.end() - zones_[table_.zone[to]].has_access_links);
     core_links_.push_back({table_.zone[from], table_.zone[to], std::vector<sg::Link*>(first, last)});
     Access& out = table_.access[from];
     Access& in = table_.access[to];
@@ -461,7 +509,9 @@ class Builder {
   std::vector<Zone> zones_;
   std::vector<sg::Link*> up_;
   std::vector<sg::Link*> down_;
-  std::vector<CoreLinks> core_links_;
+  std::map<std::string, std::uint32_t> owners_;  ///< The first host whose routes begin or end with each link.
+  std::set<std::uint32_t> sharing_ends_;         ///< The hosts whose first or last link is not theirs alone.
+  std::vector<CoreLinks> core_links_;            ///< The list is in the order of the pairs of zones.
   RouteTable table_;
 };
 
