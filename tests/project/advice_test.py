@@ -112,8 +112,6 @@ ADVICE = [
      "agents.a.workload.payload=1MB", WORST, near(6.5 * 200 * MS)),
     ("network", "{ model: flow }", "delivery", BARE_PAIR + "network=@; platform.star.bandwidth=8Mbps; agents.a.count=2; "
      "agents.a.workload.payload=1MB", MEAN, near(2.02 * S)),
-    ("network", "{ flow_above: 1MB }", "delivery", BARE_PAIR + "network=@; platform.star.bandwidth=8Mbps; agents.a.count=2; "
-     "agents.a.workload.payload=500kB", MEAN, near(0.77 * S)),
     ("faults", "queued: lost", "delivery", BARE_PAIR + "platform.star.bandwidth=8Mbps; agents.a.traffic.burst=10; "
      "agents.a.workload.payload=1MB; faults=[{behaviour: crash, agents: a, at: 3500ms, @}]", "metrics.messages_delivered", 3),
     ("faults", "churn", "delivery", BARE_PAIR + "agents.a.workload={requests: 5000, every: 1s}; stop_at=5001s; "

@@ -20,6 +20,7 @@
 // (engine/mechanics_stops.hpp). The process is outside the agent's stack, so no restart replaces a stop or its trigger.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -110,6 +111,12 @@ class Process {
   /// Whether a stop has `after_write`.
   bool counts_writes() const;
   bool has_power_failure() const;
+  /// True if one of its stops loses the messages that have not left.
+  bool may_lose_unsent() const {
+    return std::ranges::any_of(stops_, [](const Entry& stop) { return stop.plan.loses_unsent; });
+  }
+  /// False if no stop can begin up to this time.
+  bool may_stop_by(Time time) const { return has_triggers_ || next_alarm_ <= time; }
   bool has_pause() const { return paused_until_.has_value(); }
   /// Requires has_pause().
   Time paused_until() const { return *paused_until_; }

@@ -47,7 +47,12 @@ const ParamTable& MessageRule::params() {
                "field that names the message among those of its sender and conversation; it implies `order: partial`")
           .add("after", &MessageRule::after,
                "field with the `id` of an earlier message that must be delivered first, or with a list of them; it "
-               "implies `order: partial`");
+               "implies `order: partial`")
+          .add("priority", &MessageRule::priority,
+               "a higher one leaves the sender's host first; a message has that of the first rule that selects it and "
+               "has "
+               "this key, or else 0",
+               {.most = 7});
   return table;
 }
 

@@ -1,4 +1,5 @@
-// One entry of the section `messages`, as the scenario writes it. The first rule that selects a message applies.
+// One entry of the section `messages`, as the scenario writes it. The first rule that selects a message applies,
+// and for its priority the first such rule that has one.
 #pragma once
 
 #include <cstddef>
@@ -50,8 +51,11 @@ struct MessageRule {
   std::optional<MessageOrder> order;
   std::optional<std::string> id;
   std::optional<std::string> after;
+  std::optional<std::uint32_t> priority;
   static const ParamTable& params();
 
+  /// Such a rule needs no layer, and hides no later rule from the layers.
+  bool has_only_priority() const { return priority && !delivery && !conversation && !order && !id && !after; }
   bool is_best_effort() const { return delivery == RuleDelivery::best_effort; }
   /// The order that the rule states, or else the one that `id` and `after` imply.
   MessageOrder asked_order() const {

@@ -1,5 +1,7 @@
 #include "core/messages/rule_stack.hpp"
 
+#include <algorithm>
+
 #include "core/assert.hpp"
 #include "core/component_names.hpp"
 
@@ -82,7 +84,8 @@ std::vector<std::string> layers_offering(MessageOrder order) {
 }
 
 std::optional<std::size_t> rule_layer_position(const Value& resolved, const std::vector<std::string>& stack) {
-  return message_rules_section(resolved) ? hidden_layer_position(stack) : std::nullopt;
+  if (std::ranges::all_of(message_rules_in(resolved), &MessageRule::has_only_priority)) return std::nullopt;
+  return hidden_layer_position(stack);
 }
 
 bool declare_rule_layer(RuleLayerPlanner planner) {

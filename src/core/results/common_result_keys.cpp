@@ -113,7 +113,7 @@ std::vector<ResultKeys> network_keys() {
       {"latency_ns{p90}", "90th percentile of message latency"},
       {"latency_ns{p99}", "99th percentile of message latency"},
       {"latency_ns{max}", "maximum message latency"},
-      {"waited_ns{to_leave}", "mean egress queueing delay, at the sender's link"},
+      {"waited_ns{to_leave}", "mean egress queueing delay, at the sender's link and at core links"},
       {"waited_ns{to_come_in}", "mean ingress queueing delay, at the receiver's link"},
       {"waited_ns{to_be_handled}", "mean time that an input waited for a busy agent"},
       {"latency_ns{quantiles_within$}", "error bound of these percentiles"},
@@ -123,7 +123,7 @@ std::vector<ResultKeys> network_keys() {
       {"hosts[]{computing_ns}", "core time of a host's computations in the whole run, at its full speed"},
       {"period{from_ns until_ns estimated}", "the period of all utilisations: from the first offer to the last work"},
       {"energy{joules hosts[]{host$ joules}}", "energy in that period, of the hosts that have wattages"},
-      {"links[]{link$ mean+ peak+}", "utilisation of the busiest core links"},
+      {"links[]{link$ mean+ peak+ waited_ns}", "utilisation of the busiest core links, and the total wait for each"},
   };
 }
 

@@ -90,7 +90,7 @@ class Churn final : public Stop {
       : Stop({.name = "churn",
               .kind = crash_kind(options.state),
               .state = options.state,
-              .loses_unsent = options.queued == QueuedMessages::lost,
+              .loses_unsent = loses_queue(options.queued, false),
               .next_period = Absences{options.up, options.down.random.value_or(RandomDuration()),
                                       Stream(deployment.seed, "churn periods")
                                           .child(deployment.roster.random_key(deployment.self))

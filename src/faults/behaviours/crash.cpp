@@ -32,7 +32,7 @@ class Crash final : public Stop {
   };
   Crash(const Options& options, const Deployment&)
       : Stop({.name = "crash",
-              .loses_unsent = options.queued == QueuedMessages::lost,
+              .loses_unsent = loses_queue(options.queued, !options.at),
               .period = {options.at ? Time(*options.at) : kNever, kNever},
               .when = options.when,
               .after = options.after}) {}

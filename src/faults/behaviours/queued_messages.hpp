@@ -6,8 +6,6 @@
 #include <string_view>
 #include <utility>
 
-#include "core/hosting/work_control.hpp"
-#include "core/outbox.hpp"
 #include "core/params.hpp"
 
 namespace conclave {
@@ -21,11 +19,12 @@ struct Choices<QueuedMessages> {
 };
 
 inline constexpr std::string_view kQueuedMeaning =
-    "what happens to messages that have not left the agent's link when it crashes; `sent` if not given";
+    "what happens to messages that have not left the agent's link when it crashes; if not given, they are `lost` in a "
+    "crash at a time, and `sent` in one at a step of the protocol";
 
-/// Call it just before the crash is reported.
-inline void apply_to_queue(std::optional<QueuedMessages> choice, Outbox& out) {
-  if (choice == QueuedMessages::lost) out.emit(WorkControl{.action = WorkControl::Action::lose_unsent});
+/// A crash at a step says which messages are the agent's last, so by default these still leave.
+inline bool loses_queue(std::optional<QueuedMessages> choice, bool is_at_step) {
+  return choice ? *choice == QueuedMessages::lost : !is_at_step;
 }
 
 }  // namespace conclave

@@ -6,8 +6,22 @@
 #include "core/outbox.hpp"
 #include "core/record.hpp"
 #include "simulator/engine/copy_id.hpp"
+#include "simulator/engine/mobility.hpp"
 
 namespace conclave {
+
+/// What the distance of its receiver seemed to do to a copy when it was sent.
+struct RadioCopy {
+  Mobility::Signal signal;
+  Fate fate;
+  float slack = 0;
+
+  /// The copy of the latest transmission for this receiver.
+  static RadioCopy latest(Mobility& mobility, AgentId to) {
+    const Fate fate = mobility.fate(to);
+    return {mobility.signal(), fate, mobility.latest_slack()};
+  }
+};
 
 /// A message that a step has sent.
 struct Departure {
@@ -16,6 +30,7 @@ struct Departure {
   const Recipients& to;
   const RecordPtr& body;
   Duration forwarding{};  ///< added to each copy that crosses a route: under TCP it arrives with its first segment
+  const RadioCopy* radio = nullptr;  ///< It is set for one copy that has waited since its transmission.
 };
 
 }  // namespace conclave

@@ -24,7 +24,7 @@ enum class Occurrence : std::uint8_t {
   arrival,        ///< the last bit of a message would reach an idle receiver
   ready,          ///< a message has come through the receiver's access link
   flow,           ///< SimGrid has carried a message
-  transport,      ///< any other event of TCP; see tcp/burst.hpp
+  transport,      ///< any other event of TCP (tcp/burst.hpp) or of a queue (queues/parcel.hpp)
   timer,
   request,
   activity,  ///< SimGrid is wanted: a computation, a transfer, a switch
@@ -49,8 +49,11 @@ struct QueueEntry {
   /// The value of `lost` in the second `arrival` of a copy that its receiver has postponed (mechanics_links.hpp).
   static constexpr std::uint8_t kPostponed = 0xfe;
   bool is_postponed() const { return lost == kPostponed; }
+  /// The value of `lost` in every event of a QueuedTransport.
+  static constexpr std::uint8_t kOfQueues = 0xfd;
+  bool is_of_queues() const { return lost == kOfQueues; }
   /// True for the arrival of a copy that the executor holds.
-  bool is_in_flight() const { return what == Occurrence::arrival && lost < kPostponed; }
+  bool is_in_flight() const { return what == Occurrence::arrival && lost < kOfQueues; }
 
   bool before(const QueueEntry& other) const {
     if (time != other.time) [[likely]]

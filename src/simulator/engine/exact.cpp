@@ -2,21 +2,15 @@
 
 #include <algorithm>
 #include <cmath>
-#include <tuple>
 
 #include "core/assert.hpp"
 #include "core/hosting/parallel_note.hpp"
-#include "simulator/engine/network/copy_traffic.hpp"
 #include "simulator/engine/network/wire.hpp"
 #include "simulator/engine/system/poll_pace.hpp"
 
 namespace conclave {
 
 namespace {
-
-std::optional<DropReason> either_loss(std::optional<DropReason> on_wire, std::optional<DropReason> by_distance) {
-  return by_distance == DropReason::range || !on_wire ? by_distance : on_wire;
-}
 
 /// A transfer retransmits what fades, so only the range stops it.
 void apply_distance(Mobility& mobility, Time now, Errand& flow) {
@@ -36,21 +30,6 @@ ExactExecutor::ExactExecutor(Simulation& simulation, Poll poll)
       calm_(simulation.network.calm(simulation.topology)),
       prefetcher_(simulation, {AgentId{0}, simulation.scenario.roster.size()}),
       prefetches_(prefetcher_.has_stacks() || simulation.agents.size() > StepPrefetcher::kCachedBareAgents) {}
-
-[[gnu::always_inline]] inline void ExactExecutor::Flight::take_arrivals(std::vector<Arrival>& unsorted) {
-  const std::size_t count = unsorted.size();
-  if (count == 1) {
-    only = unsorted.front();
-  } else {
-    const auto earlier = [](const Arrival& a, const Arrival& b) {
-      return std::tie(a.tail, a.to, a.copy) < std::tie(b.tail, b.to, b.copy);
-    };
-    several.swap(unsorted);
-    if (!std::is_sorted(several.begin(), several.end(), earlier)) std::sort(several.begin(), several.end(), earlier);
-  }
-  next = count == 1 ? &only : several.data();
-  end = next + count;
-}
 
 template <int kStage>
 [[gnu::always_inline]] inline void ExactExecutor::prefetch_step(const QueueEntry& entry) {
@@ -96,14 +75,17 @@ void ExactExecutor::run_until(Time horizon) {
       const std::size_t position = queue_.pop();
       if (prefetches_) prefetch_steps(entry, position);
       const bool simgrid = entry.what == Occurrence::activity || entry.what == Occurrence::power;
-      simgrid ? on_activity(entry) : handle(entry);
+      if (simgrid) {
+        on_activity(entry);
+      } else if (entry.agent == kNobody && entry.is_of_queues()) {
+        run_links(entry, horizon);
+      } else {
+        handle(entry);
+      }
     }
     if ((++handled_ & (PollPace::entries - 1)) != 0) continue;
     interrupted_ = poll_ && poll_(now_);
-    if (handled_ % PollPace::kUsualEntries == 0) {
-      loads_.add(crossings());
-      loads_.settle(now_);
-    }
+    if (handled_ % PollPace::kUsualEntries == 0) trunk_loads();
   }
 }
 
@@ -165,34 +147,32 @@ void ExactExecutor::on_arrival(const QueueEntry& entry) {
 }
 
 void ExactExecutor::launch(Agent& from, const Departure& departure) {
-  const NetworkSection& network = simulation_.scenario.network;
-  if (network.model == NetworkModel::flow || (network.flow_above && departure.bytes > network.flow_above->bytes))
-    return launch_flows(from, departure);
+  if (simulation_.scenario.network.model == NetworkModel::flow) return launch_flows(from, departure);
   calm_ ? launch_messages<CalmWire>(from, departure) : launch_messages<Wire>(from, departure);
 }
 
 template <class AnyWire>
 void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
-  simulation_.network.largest_message = std::max(simulation_.network.largest_message, departure.bytes);
+  note_size(departure.bytes);
   const std::uint32_t slot = flights_.take();
   Flight& flight = flights_[slot];
   prefetch_bytes(&flight, kUsualFlightBytes);
   Mobility* const mobility = simulation_.network.mobility.get();
-  if (mobility) flight.signal = mobility->signal();
-  if (simulation_.topology.routes.on_demand()) look_up_routes(from, departure);
-  share_with_incoming(from, departure.id.departed);
-  MessageTraffic* const traffic = simulation_.network.traffic ? &*simulation_.network.traffic : nullptr;
-  if (traffic) traffic->now = now_;
+  if (mobility) flight.signal = departure.radio ? departure.radio->signal : mobility->signal();
   AnyWire wire(simulation_, from, departure);
   arrivals_.clear();
   if (!departure.to.is_one()) arrivals_.reserve(departure.to.count(from.id));
   const auto launch_to = [&](AgentId id, std::uint32_t) __attribute__((always_inline)) {
-    const Fate by_distance = mobility ? mobility->fate(id) : Fate{};
-    const Time uplink_begins = wire.free_at();
+    Fate by_distance;
+    float slack = 0;
+    if (mobility) {
+      by_distance = departure.radio ? departure.radio->fate : mobility->fate(id);
+      slack = departure.radio ? departure.radio->slack : mobility->latest_slack();
+    }
+
     WireCopy first = wire.next(id, by_distance.delay);
     wire.note_wait_for_order(id, first);
     wire.note_if_unsent(first);
-    const float slack = mobility ? mobility->latest_slack() : 0;
     Flight::Arrival& arrival = arrivals_.emplace_back();  // copying one that was just written stalls the CPU
     arrival.tail = first.tail;
     arrival.to = id;
@@ -208,10 +188,6 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
       agent(id).downlink.expect(wire.arriving());
       wire.note_if_cut_off(id, first);
     }
-    if (traffic) {
-      const Time tail = first.lost ? kNever : first.tail;
-      count_copy(simulation_, from, {id, departure.bytes, uplink_begins, wire.leaves_at(), wire.feed(), tail});
-    }
     each_further_copy(first, [&](std::uint32_t copy, Time tail) {
       metrics_.messages_duplicated++;
       arrivals_.push_back({tail, id, copy, std::nullopt, std::nullopt, slack, wire.leaves_at(), wire.left_at()});
@@ -225,52 +201,11 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
   const Time begins = std::max(departure.id.departed, from.uplink_free);
   from.uplink_free = wire.free_at();
   note_sending(from, departure, begins, wire.copies(), wire.waited());
-  if (traffic && wire.copies() > 0 && departure.bytes <= kOnePacketBytes) {
-    const std::uint64_t bytes = static_cast<std::uint64_t>(wire.copies()) * departure.bytes;
-    traffic->up[from.host].add({begins, from.uplink_free, bytes, {from.id, from.uplink_free}}, now_);
-  }
   flight.id = departure.id;
   flight.bytes = departure.bytes;
   flight.body = departure.body;
   flight.take_arrivals(arrivals_);
   queue_.push(flight.entry(slot));
-}
-
-void ExactExecutor::look_up_routes(Agent& from, const Departure& departure) {
-  const RouteTable& routes = simulation_.topology.routes;
-  std::vector<std::uint32_t> new_zones;
-  departure.to.each(from.id, [&](AgentId id, std::uint32_t) {
-    const Destination& to = simulation_.topology.destinations[index(id)];
-    if (to.host == from.host || routes.looked_up.contains(RouteTable::pair(routes.zone[from.host], to.zone))) return;
-    simulation_.topology.look_up_route(from.host, to.host);
-    new_zones.push_back(to.zone);
-  });
-
-  const bool has_no_access_link = routes.access[from.host].up == SerialisationRate::instant();
-  if (has_no_access_link && from.uplink_free > departure.id.departed && !tcp_ &&
-      !simulation_.network.link_faults.cuts(from.id))
-    move_queue_to_routes(from, departure.id.departed, new_zones);
-}
-
-/// A host's first link counts as its access link until a route begins with another one. The messages that queue there
-/// at that time hold back only those for the earlier destinations.
-void ExactExecutor::move_queue_to_routes(Agent& from, Time at, std::vector<std::uint32_t> new_zones) {
-  const RouteTable& routes = simulation_.topology.routes;
-  const std::uint32_t zone = routes.zone[from.host];
-  CoreQueues& queues = simulation_.network.core_queues[index(from.id)];
-  std::ranges::sort(new_zones);
-
-  const auto end = routes.looked_up.lower_bound(RouteTable::pair(zone + 1, 0));
-  for (auto route = routes.looked_up.lower_bound(RouteTable::pair(zone, 0)); route != end; ++route) {
-    const auto to = static_cast<std::uint32_t>(route->first);
-    const Duration lacking = from.uplink_free - std::max(at, queues.free_at(to));
-    if (lacking > Duration::zero() && !std::ranges::binary_search(new_zones, to))
-      queues.pass_steadily({to, 0, at, at}, lacking);
-  }
-
-  const Time held_until = from.sent_until();
-  from.empty_uplink(at);
-  from.held_until = held_until;
 }
 
 /// Only SimGrid knows when a flow ends. The send buffer is estimated as if the sender's flows left one after the other
@@ -341,11 +276,13 @@ void ExactExecutor::on_activity(const QueueEntry& entry) {
   if (errand.kind == Errand::Kind::transfer && ended_.is_down(errand.to)) return refuse_transfer(entry.slot);
   if (const auto* power = std::get_if<SwitchHost>(&errand.request); power && !power->on)
     stop_activities_of(power->host);
-  requests_.push_back(errand.request);
+  if (const auto* link = std::get_if<SwitchLink>(&errand.request); link && !link->on) end_transfers_on_dead_links();
+  if (!is_carried(errand)) requests_.push_back(errand.request);
   if (errand.kind == Errand::Kind::switch_on_off) return errands_.give_back(entry.slot);
   errand.state = Errand::State::running;
   begun_by_.emplace(errand.agent, entry.slot);
   if (errand.kind == Errand::Kind::transfer) sent_to_.emplace(errand.to, entry.slot);
+  if (is_carried(errand)) start_transfer(entry.slot);
 }
 
 void ExactExecutor::finished(Ticket ticket, Time at, bool completed, std::uint64_t flops_left) {
@@ -387,7 +324,7 @@ std::optional<DropReason> ExactExecutor::interruption(const Errand& errand, Time
   if (errand.signal.range > 0 &&
       simulation_.network.mobility->interrupts(errand.signal, errand.to, {errand.id.departed, left}))
     return DropReason::range;
-  if (!simulation_.network.link_faults.any()) return std::nullopt;
+  if (!simulation_.network.link_faults.judges_messages()) return std::nullopt;
   const Envelope envelope = errand.id.envelope(errand.to, errand.id.departed, left);
   const std::optional<DropReason> lost = simulation_.network.link_faults.interruption(*errand.body, envelope);
   if (lost) simulation_.network.departures.add(envelope);

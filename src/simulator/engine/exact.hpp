@@ -1,18 +1,17 @@
 // The exact executor: one global queue in content order. It is the reference, and the one for whatever needs a global
 // instant: SimGrid activities, zero-delay links, an adversary that reacts to what is in flight.
 //
-// The life of a message. It leaves when its sender has finished the step that sent it, waits for the sender's access
-// link, crosses the route, waits for the receiver's access link, and then for the receiver:
-//
-//   step done ─► uplink, first in first out ─► latency ─► downlink, in order of arrival ─► inbox ─► step
-//                copy k of a broadcast leaves                the last bit arrives             the agent
-//                k serialisation times later                 when the link is free            is free
+// A packet that meets no shared queue gets its times when it is sent (network/wire.hpp). Other messages travel as
+// parcels (queues/queued_transport.hpp).
 //
 // On an idle network that is latency + size / (bandwidth of the slowest link), SimGrid's CM02 model to the nanosecond.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -26,7 +25,7 @@
 
 namespace conclave {
 
-class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
+class ExactExecutor final : public Executor, private Mechanics<ExactExecutor>, private SharedLinkOutput {
  public:
   ExactExecutor(Simulation& simulation, Poll poll);
 
@@ -38,6 +37,7 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   Time last_event() const override { return Mechanics::last_event(); }
   const TrunkLoads& trunk_loads() override {
     loads_.add(crossings());
+    if (simulation_.network.shared_links) loads_.add(simulation_.network.shared_links->crossings());
     return loads_;
   }
 
@@ -67,7 +67,20 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
     Mobility::Signal signal;
 
     /// Requires at least one arrival, and leaves unspecified ones in the vector.
-    inline void take_arrivals(std::vector<Arrival>& unsorted);
+    [[gnu::always_inline]] void take_arrivals(std::vector<Arrival>& unsorted) {
+      const std::size_t count = unsorted.size();
+      if (count == 1) {
+        only = unsorted.front();
+      } else {
+        const auto earlier = [](const Arrival& a, const Arrival& b) {
+          return std::tie(a.tail, a.to, a.copy) < std::tie(b.tail, b.to, b.copy);
+        };
+        several.swap(unsorted);
+        if (!std::is_sorted(several.begin(), several.end(), earlier)) std::sort(several.begin(), several.end(), earlier);
+      }
+      next = count == 1 ? &only : several.data();
+      end = next + count;
+    }
     std::size_t arrivals_left() const { return static_cast<std::size_t>(end - next); }
     /// Of the next arrival, or of one that comes so many later. Requires that there is one.
     QueueEntry entry(std::uint32_t slot, std::size_t later = 0) const {
@@ -91,14 +104,34 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   void launch(Agent& from, const Departure& departure);
   template <class AnyWire>
   void launch_messages(Agent& from, const Departure& departure);
-  void look_up_routes(Agent& from, const Departure& departure);
-  void move_queue_to_routes(Agent& from, Time at, std::vector<std::uint32_t> new_zones);
+  void note_size(std::uint64_t bytes) {
+    simulation_.network.largest_message = std::max(simulation_.network.largest_message, bytes);
+  }
   void buffer_flow(Agent& from, const Agent& to, const Departure& departure);
   void launch_flows(Agent& from, const Departure& departure);
   void begin_errand(Time at, Errand&& errand);
   std::optional<DropReason> interruption(const Errand& errand, Time ended) const;
   void note_progress(Errand& errand, Time at, std::uint64_t flops_left);
   void land_flow(const Errand& errand, Time when, bool completed);
+
+  // In exact_queues.cpp.
+  void post(LinkParcel&& parcel) { queue_.push(queues_->store(std::move(parcel))); }
+  void post_to_links(LinkParcel&& parcel);
+  void post_to_links(const SenderStop& stop);
+  void wake_links();
+  void run_links(const QueueEntry& entry, Time horizon);
+  void deliver(LinkParcel&& parcel) override { post(std::move(parcel)); }
+  void deliver_batch(const LinkParcel& batch) override;
+  void notify(const QueueEntry& entry) override { queue_.push(entry); }
+  /// True for a transfer that travels as a large message, and not as a flow.
+  bool is_carried(const Errand& errand) const {
+    return errand.kind == Errand::Kind::transfer && simulation_.scenario.network.model == NetworkModel::message;
+  }
+  void start_transfer(Ticket ticket);
+  bool is_route_off(const Errand& transfer) const;
+  void end_transfers_on_dead_links();
+  void abort_transfer(Ticket ticket);
+  bool ends_transfer(const CopyId& id, std::optional<DropReason> lost);
 
   // In exact_stops.cpp.
   void control_work(Agent& owner, Time at, const RecordPtr& record);
@@ -109,7 +142,6 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   void note_lost_to_crash(const CopyId& id, AgentId to, AgentId crashed);
   void stop_activities_of(std::uint32_t host);
   void refuse_transfer(Ticket ticket);
-  void lose_unsent(Agent& from, Time at);
 
   const Poll poll_;
   TrunkLoads loads_{simulation_};
@@ -126,6 +158,10 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   Pool<Errand> errands_;
   std::uint64_t serials_ = 0;
   std::set<std::pair<AgentId, Ticket>> begun_by_, sent_to_;  ///< the running and suspended activities
+  /// The transfers that travel as large messages, by sender and number. One that was aborted has no ticket, and stays
+  /// because a part of it may still arrive.
+  std::map<std::pair<AgentId, std::uint64_t>, std::optional<Ticket>> transfers_;
+  Time links_due_ = kNever;  ///< The time of the entry that runs the shared links next.
   EndedProcesses ended_;
   std::map<AgentId, FaultSources> last_crashes_;
 };

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <limits>
 #include <set>
-#include <span>
 #include <utility>
 #include <vector>
 
@@ -38,7 +37,6 @@ void ExactExecutor::control_work(Agent& owner, Time at, const RecordPtr& record)
 
   if (control.action == WorkControl::Action::lose_unsent || control.action == WorkControl::Action::end_process)
     last_crashes_[owner.id] = control.source.value_or(FaultSources());
-  if (control.action == WorkControl::Action::lose_unsent) lose_unsent(owner, at);
 
   const std::uint32_t slot = errands_.take();
   errands_[slot] = {.kind = Errand::Kind::control, .agent = owner.id, .body = record, .serial = ++serials_};
@@ -83,7 +81,7 @@ void ExactExecutor::apply_to_own(const WorkControl& control, Ticket ticket) {
 }
 
 void ExactExecutor::note_lost_to_crash(const CopyId& id, AgentId to, AgentId crashed) {
-  if (stream_.wants(EventKind::dropped)) lost_to_crashes_[{id.from, id.number, to}] = last_crashes_.at(crashed);
+  simulation_.network.note_lost_to_crash(simulation_.meters, id, to, last_crashes_.at(crashed));
 }
 
 void ExactExecutor::stop_activity(Ticket ticket, AgentId crashed) {
@@ -94,6 +92,7 @@ void ExactExecutor::stop_activity(Ticket ticket, AgentId crashed) {
   if (before == Errand::State::suspended)
     return finished(ticket, now_, false, std::numeric_limits<std::uint64_t>::max());
   CONCLAVE_ASSERT(before == Errand::State::running);
+  if (is_carried(errands_[ticket])) return abort_transfer(ticket);
   requests_.emplace_back(StopActivity{ticket});
 }
 
@@ -104,10 +103,6 @@ void ExactExecutor::stop_activities_of(std::uint32_t host) {
     if (agent(owner).host == host || (flow && flow->to == host)) tickets.push_back(ticket);
   }
   for (const Ticket ticket : tickets) stop_activity(ticket);
-
-  if (!simulation_.network.traffic) return;
-  for (const Agent& each : simulation_.agents)
-    if (each.host == host) simulation_.network.traffic->withdraw(each.id, now_);
 }
 
 /// The sender learns of the refusal after a round trip, so time passes if it tries again at once.
@@ -117,37 +112,8 @@ void ExactExecutor::refuse_transfer(Ticket ticket) {
 
   const StartFlow& flow = std::get<StartFlow>(errands_[ticket].request);
   const RouteTable& routes = simulation_.topology.routes;
-  if (routes.on_demand() && !routes.looked_up.contains(RouteTable::pair(routes.zone[flow.from], routes.zone[flow.to])))
-    simulation_.topology.look_up_route(flow.from, flow.to);
+  simulation_.topology.look_up_if_new(flow.from, flow.to);
   finished(ticket, now_ + 2 * routes.latency(flow.from, flow.to), false, flow.bytes);
-}
-
-/// As after an outage, the receivers record the losses when the messages would have arrived.
-void ExactExecutor::lose_unsent(Agent& from, Time at) {
-  for (std::uint32_t slot = 0; from.sent_until() > at && slot < flights_.made(); slot++) {
-    if (!flights_[slot].body || flights_[slot].id.from != from.id) continue;
-    for (Flight::Arrival& arrival : std::span(flights_[slot].next, flights_[slot].end)) {
-      if (arrival.left <= at) continue;
-      if (!tcp_ && arrival.copy == 0 && arrival.lost != DropReason::host_off) {
-        from.copies_waited.take_back(std::min(arrival.leaves, simulation_.ending.stop_at()) - at);
-        crossings_.take_back(simulation_.topology, from, arrival.to, flights_[slot].bytes,
-                             {arrival.leaves, arrival.left}, at);
-      }
-      // A copy that a later outage of its sender would have taken is recorded already.
-      const bool is_recorded = arrival.lost == DropReason::host_off;
-      if (!is_recorded) simulation_.network.unsent_copies.add(at, arrival.tail);
-      arrival.lost = DropReason::host_off;
-      note_lost_to_crash(flights_[slot].id, arrival.to, from.id);
-    }
-  }
-
-  if (simulation_.network.traffic && from.sent_until() > at) simulation_.network.traffic->withdraw(from.id, at);
-  if (tcp_) tcp_->lose_unsent(now_, from, at);
-  if (from.queued) from.queued->clear();
-  if (!simulation_.network.core_queues.empty()) simulation_.network.core_queues[index(from.id)].clear();
-  if (!simulation_.network.pair_orders.empty()) simulation_.network.pair_orders.of(from.id).lose_unsent(at);
-  if (simulation_.topology.one_links) simulation_.network.duplex_loads[index(from.id)].restart(at);
-  from.empty_uplink(at);
 }
 
 }  // namespace conclave

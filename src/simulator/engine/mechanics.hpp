@@ -5,6 +5,10 @@
 //   schedule(entry)                  an occurrence at one agent, to be handed to handle() when its time has come
 //   launch(agent, departure)         a message is to leave
 //   post(entry, burst)               an event of TCP, at any agent or at a core link
+//   post(parcel)                     a parcel arrives at any agent
+//   post_to_links(parcel or stop)    the shared links get an input
+//   note_size(bytes)                 a message of this size is sent
+//   ends_transfer(id, lost)          whether what has arrived is a transfer, which the executor then delivers itself
 //   begin_errand(at, errand)         SimGrid is wanted
 //   control_work(agent, at, record)  a WorkControl takes effect
 //   computes(agent)                  whether it has a computation in progress
@@ -13,12 +17,10 @@
 #pragma once
 
 #include <algorithm>
-#include <map>
 #include <memory>
 #include <optional>
 #include <span>
 #include <stdexcept>
-#include <tuple>
 #include <utility>
 
 #include "core/assert.hpp"
@@ -34,6 +36,7 @@
 #include "simulator/engine/network/trunk_crossings.hpp"
 #include "simulator/engine/network/wire.hpp"
 #include "simulator/engine/pool.hpp"
+#include "simulator/engine/queues/queued_transport.hpp"
 #include "simulator/engine/simulation.hpp"
 #include "simulator/engine/steps/step_recorder.hpp"
 #include "simulator/engine/system/step_beacon.hpp"
@@ -47,6 +50,8 @@ class Mechanics {
   Mechanics(Simulation& simulation, EventStream& stream, Metrics& metrics)
       : simulation_(simulation), stream_(stream), metrics_(metrics) {
     if (simulation.network.tcp) tcp_ = std::make_unique<TcpTransport>(simulation, tcp_driver_, metrics);
+    if (simulation.network.shared_links)
+      queues_ = std::make_unique<QueuedTransport>(simulation, queue_driver_, metrics, crossings_);
   }
 
   Time now() const { return now_; }
@@ -72,8 +77,6 @@ class Mechanics {
   void arrive_at(Time through, Agent& to, const Carried& message);
   Time queue_at_downlink(Agent& to, const Carried& message, std::uint64_t bytes, Duration takes);
   void schedule_link(const Agent& agent);
-  void share_with_incoming(Agent& from, Time done);
-  void note_sent(Agent& agent);
   void on_ready(const QueueEntry& entry);
   [[gnu::always_inline]] void arrive(Agent& to, const Carried& message) {  // most of all that happens comes this way
     free_now(to) ? take_up_message(to, message) : wait(to, waiting(message));
@@ -131,7 +134,6 @@ class Mechanics {
   Time pass_inflow(Agent& to, const Carried& message, const Inflow& inflow);
   Time pass_or_lose(const Agent& to, const Carried& message, Duration takes, Time through);
   void postpone(const Agent& to, Time until, PostponedCopy copy);
-  void note_duplex_use(const Agent& agent, Time begins, Time ends, Duration busy);
 
   // In mechanics_disk.hpp. All require an agent with a `disk_layer`.
   static std::optional<WaitingInput::DueTimer> next_sync_end(Agent& agent);
@@ -164,7 +166,9 @@ class Mechanics {
   void leave_behind(Agent& agent, Time died);
   void fetch_destinations(const Agent& agent) const;
   void send(Agent& from, Time done, const Send& send);
+  void send_through_queues(Agent& from, const Departure& departure, std::uint64_t payload);
   void launch_and_record(Agent& from, const Departure& departure, std::uint64_t payload);
+  void lose_unsent(Agent& from, Time at, const FaultSources& crash);
   void encode(const Record& body);
   void transfer(Agent& from, Time done, const Transfer& wanted);
   Fate fate_of_transfer(const CopyId& id, AgentId to, const RecordPtr& body) const;
@@ -187,12 +191,8 @@ class Mechanics {
     if (ends - departure.id.departed > LongQueues::kThreshold && copies > 0) [[unlikely]]
       simulation_.meters.note_uplink_wait(
           from, ends - takes / copies - departure.id.departed);  // the last copy waits longest
-    if (simulation_.topology.one_links) [[unlikely]]
-      note_duplex_use(from, departure.id.departed, ends, takes);
-    if (!simulation_.topology.routes.trunks.empty() && !tcp_)
+    if (!simulation_.topology.routes.trunks_between.empty() && !tcp_ && copies > 0)
       crossings_.add(simulation_, from, departure, begins, ends);
-    if (departure.bytes > SlowStartNote::kBytesMin && !tcp_) [[unlikely]]
-      note_large(from, departure);
   }
   /// Of a broadcast, only the first and the last receiver are looked at.
   [[gnu::noinline]] void note_large(const Agent& from, const Departure& departure) {
@@ -217,13 +217,14 @@ class Mechanics {
     }
     std::uint64_t queued_bytes(AgentId peer) const override {
       const Time now = owner_.now_, until = agent_->sent_until();
+      const QueuedTransport* queues = owner_.queues_.get();
       if (!agent_->queued) {
-        const std::uint64_t parts =
-            owner_.simulation_.network.fastest_sending_rate(owner_.simulation_.topology, *agent_)
-                .parts_between(now, until);
-        agent_->queued = std::make_unique<PeerQueues>(parts / SerialisationRate::kPartsOfByte, until);
+        const LinkRate rate = owner_.simulation_.network.fastest_sending_rate(owner_.simulation_.topology, *agent_);
+        const std::uint64_t all = rate.parts_between(now, until) / SerialisationRate::kPartsOfByte;
+        const std::uint64_t known = queues ? queues->unsent_bytes(*agent_, std::nullopt) : 0;
+        agent_->queued = std::make_unique<PeerQueues>(all - std::min(all, known), until);
       }
-      return agent_->queued->bytes(now, peer);
+      return agent_->queued->bytes(now, peer) + (queues ? queues->unsent_bytes(*agent_, peer) : 0);
     }
     std::uint64_t reduced_rate() const override {
       const Simulation& simulation = owner_.simulation_;
@@ -243,7 +244,7 @@ class Mechanics {
     void remind(const QueueEntry& entry) override { owner_.derived().schedule(entry); }
     void launch(Agent& from, const Departure& departure) override { owner_.derived().launch(from, departure); }
     void deliver(Agent& to, const Carried& message, std::optional<DropReason> lost) override {
-      lost ? owner_.drop(to, message, *lost) : owner_.arrive(to, message);
+      owner_.deliver_or_drop(to, message, lost);
     }
     void deliver_awaited(Agent& to, const Carried& message) override {
       WaitingInput input = waiting(message);
@@ -254,7 +255,37 @@ class Mechanics {
    private:
     Mechanics& owner_;
   };
+  class ExecutorForQueues final : public QueueDriver {
+   public:
+    explicit ExecutorForQueues(Mechanics& owner) : owner_(owner) {}
+    void post(LinkParcel&& parcel) override { owner_.derived().post(std::move(parcel)); }
+    void post_to_links(LinkParcel&& parcel) override { owner_.derived().post_to_links(std::move(parcel)); }
+    void post_to_links(const SenderStop& stop) override { owner_.derived().post_to_links(stop); }
+    void remind(const QueueEntry& entry) override { owner_.derived().schedule(entry); }
+    void launch(Agent& from, const Departure& departure) override { owner_.derived().launch(from, departure); }
+    void receive(Agent& to, const Carried& message, std::uint64_t bytes, Feed feed,
+                 std::optional<DropReason> lost) override {
+      owner_.receive(to, message, bytes, [feed] { return feed; }, false, lost);
+    }
+    void hand_over(Agent& to, const Carried& message, std::optional<DropReason> lost) override {
+      owner_.deliver_or_drop(to, message, lost);
+    }
+
+   private:
+    Mechanics& owner_;
+  };
+  void deliver_or_drop(Agent& to, const Carried& message, std::optional<DropReason> lost) {
+    if (derived().ends_transfer(message.id, lost)) return;
+    if (lost) return drop(to, message, *lost);
+    arrive(to, message);
+  }
+  /// Returns kNever, as pass_downlink() does for a copy whose time is not known yet.
+  [[gnu::noinline]] Time queue_behind_pieces(Agent& to, const Carried& message, std::uint64_t bytes) {
+    queues_->queue_incoming(now_, to, message, bytes);
+    return kNever;
+  }
   [[gnu::noinline]] void on_transport(const QueueEntry& entry) {
+    if (entry.is_of_queues()) return queues_->handle(entry);
     if (entry.agent == kNobody) return simulation_.network.tcp->core().handle(entry, bursts_.take(entry), tcp_driver_);
     tcp_->handle(entry, bursts_.take(entry));
   }
@@ -275,11 +306,11 @@ class Mechanics {
   Pool<Incoming> incoming_;
   Pool<PostponedCopy> postponed_;
   PostponedPairs postponed_pairs_;
-  /// By sender, number and receiver.
-  std::map<std::tuple<AgentId, std::uint64_t, AgentId>, FaultSources> lost_to_crashes_;
   TrunkCrossings crossings_;
   std::unique_ptr<TcpTransport> tcp_;  ///< null without TCP
   ExecutorForTcp tcp_driver_{*this};
+  ExecutorForQueues queue_driver_{*this};
+  std::unique_ptr<QueuedTransport> queues_;  ///< null under TCP and in the flow model
   LinkQueueOfStep link_queue_{*this};
   BurstStore bursts_;
 };
@@ -301,7 +332,7 @@ void Mechanics<Derived>::prepare(Agent& agent) {
 
 template <class Derived>
 void Mechanics<Derived>::handle(const QueueEntry& entry) {
-  if (entry.is_of_tcp()) return on_transport(entry);
+  if (entry.is_of_tcp() || entry.is_of_queues()) return on_transport(entry);
   switch (entry.what) {
     case Occurrence::begin: return start(agent(entry.agent));
     case Occurrence::arrival: return on_postponed(entry);
@@ -354,10 +385,8 @@ template <class FeedOf>
   if (simulation_.network.link_faults.cuts()) [[unlikely]]
     if (simulation_.network.link_faults.cuts(to.id) || !feed().is_even() || now_ < to.postponed_until)
       return pass_or_postpone(to, message, bytes, feed());
-  if (simulation_.topology.one_links) [[unlikely]] {
-    const Feed even{simulation_.network.trickles ? std::max(takes, feed().lasts) : takes};
-    return pass_inflow(to, message, {bytes, now_ - even.lasts, even, LinkRate(SerialisationRate::instant())});
-  }
+  if (to.receives_in_turns) [[unlikely]]
+    return queue_behind_pieces(to, message, bytes);
 
   to.copies_accepted++;
   const Duration reach = presence_max(simulation_.network, to);
@@ -391,23 +420,6 @@ Time Mechanics<Derived>::queue_at_downlink(Agent& to, const Carried& message, st
   simulation_.meters.note_downlink_wait(to, start - now_);
   to.downlink.occupy(start, takes, now_);
   return to.downlink.free_at();
-}
-
-/// Where one link carries both directions together, messages have no more of it than there is: what is to go out waits
-/// for what has come in, and what comes in while something goes out is late by its own length, as is what follows that
-/// on its way out. To be called before a message is put on the sender's link.
-template <class Derived>
-void Mechanics<Derived>::share_with_incoming(Agent& from, Time done) {
-  if (!simulation_.topology.one_links || !simulation_.topology.routes.one_link[from.host]) return;
-  note_sent(from);
-  if (from.uplink_free <= now_) from.uplink_free = from.uplink_noted = std::max(done, from.downlink.free_at());
-}
-template <class Derived>
-void Mechanics<Derived>::note_sent(Agent& agent) {
-  const Time until = std::min(now_, agent.uplink_free);
-  if (!simulation_.topology.routes.one_link[agent.host] || until <= agent.uplink_noted) return;
-  agent.uplink_free = std::min(agent.uplink_free + agent.downlink.fill(agent.uplink_noted, until), kFarFuture);
-  agent.uplink_noted = until;
 }
 
 /// Only the first message on a link has an entry in the queue: the others follow it.
@@ -513,10 +525,10 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
   agent.handled_ahead = {};
   if (agent.queued) agent.queued->clear();
   if (tcp_) tcp_->stop(now_, agent);
+  if (queues_) queues_->switch_off(now_, agent);
 
   // The time that was booked beyond the outage's beginning is never spent.
   agent.empty_uplink(now_);
-  if (simulation_.topology.one_links) simulation_.network.duplex_loads[index(agent.id)].restart(now_);
   agent.stepping.busy = simulation_.agents.handling_time(agent, now_);
   agent.busy_until = std::min(agent.busy_until, now_);
   Processors::Turn& turn = simulation_.agents.last_turns[index(agent.id)];
@@ -529,10 +541,9 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
 template <class Derived>
 void Mechanics<Derived>::on_outage_ends(Agent& agent) {
   CONCLAVE_ASSERT(!agent.running && agent.inbox.empty());
-  agent.busy_until = agent.uplink_free = agent.uplink_noted = agent.held_until = now_;
+  agent.busy_until = agent.uplink_free = agent.held_until = now_;
   agent.downlink.restart(now_);
   simulation_.agents.processors.restart(agent.host, now_);
-  if (!simulation_.network.core_queues.empty()) simulation_.network.core_queues[index(agent.id)].clear();
   const OutageList& outages = simulation_.topology.outages.of_host(agent.host);
   if (agent.outage < outages.size()) {
     derived().schedule({.time = outages[agent.outage].from, .agent = agent.id, .what = Occurrence::outage_begins});
@@ -576,7 +587,7 @@ template <class Derived>
 void Mechanics<Derived>::take_up(Agent& agent, const WaitingInput& input) {
   switch (input.kind) {
     case WaitingInput::Kind::message:
-      if (input.awaited) tcp_->report_read(now_, agent, input.of.id);
+      if (input.awaited) tcp_->report_read(now_, agent, carried(input));
       return take_up_message(agent, carried(input));
     case WaitingInput::Kind::timer: {
       PendingTimer* timer = agent.timers.find(input.of.timer.key);
@@ -643,9 +654,7 @@ void Mechanics<Derived>::drop(Agent& at, const Carried& message, DropReason reas
 template <class Derived>
 Injected Mechanics<Derived>::injected(const Agent& to, const Carried& message, std::optional<DropReason> lost) const {
   if (lost == DropReason::host_off)
-    if (const auto crash = lost_to_crashes_.find({message.id.from, message.id.number, to.id});
-        crash != lost_to_crashes_.end())
-      return {{}, message.id.copy, crash->second};
+    if (const auto crash = simulation_.network.crash_losses.find(message.id, to.id)) return {{}, message.id.copy, *crash};
   if (!simulation_.network.link_faults.any()) return {};
   const LinkFaults& faults = simulation_.network.link_faults;
   Fate fate = tcp_ ? simulation_.network.tcp->take_fate(message.id, to.id)
@@ -795,11 +804,24 @@ void Mechanics<Derived>::leave_behind(Agent& agent, Time died) {
 
 template <class Derived>
 [[gnu::noinline]] void Mechanics<Derived>::control(Agent& agent, Time at, const RecordPtr& record) {
-  if (record->as<WorkControl>()->action == WorkControl::Action::end_process) {
+  const WorkControl& wanted = *record->as<WorkControl>();
+  if (wanted.action == WorkControl::Action::lose_unsent) lose_unsent(agent, at, wanted.source.value_or(FaultSources()));
+  if (wanted.action == WorkControl::Action::end_process) {
     const Duration queued = std::max(agent.sent_until() - at, tcp_ ? tcp_->send_backlog(agent) : Duration());
     agent.queued_at_crash = std::max(agent.queued_at_crash, queued);
   }
   derived().control_work(agent, at, record);
+}
+
+/// The executor itself ends the agent's flows.
+template <class Derived>
+void Mechanics<Derived>::lose_unsent(Agent& from, Time at, const FaultSources& crash) {
+  if (from.queued) from.queued->clear();
+  from.held_until = std::min(from.held_until, at);
+  if (queues_) return queues_->lose_unsent(now_, from, at, crash);
+
+  if (tcp_) tcp_->lose_unsent(now_, from, at);
+  from.empty_uplink(at);
 }
 
 /// Who sends to many, each for itself, looks all over the table of destinations. Timers are as scattered.
@@ -838,17 +860,36 @@ void Mechanics<Derived>::send(Agent& from, Time done, const Send& send) {
     return tcp_->send(now_, from, Departure{id, bytes, to, send.body}, payload());
   if (!simulation_.network.pair_orders.empty()) [[unlikely]]
     simulation_.network.pair_orders.of(from.id).forget_before(done);
-  if (from.queued) [[unlikely]]
-    return launch_and_record(from, Departure{id, bytes, to, send.body}, payload());
+  if (bytes > kPacketBytes || from.sends_through_queues || from.queued) [[unlikely]]
+    return send_through_queues(from, Departure{id, bytes, to, send.body}, payload());
   derived().launch(from, Departure{id, bytes, to, send.body});
+}
+
+template <class Derived>
+[[gnu::noinline]] void Mechanics<Derived>::send_through_queues(Agent& from, const Departure& departure,
+                                                               std::uint64_t payload) {
+  derived().note_size(departure.bytes);
+  if (queues_ && queues_->queue_if_needed(now_, from, departure)) {
+    if (departure.bytes > SlowStartNote::kBytesMin) note_large(from, departure);
+  } else if (from.queued) {
+    launch_and_record(from, departure, payload);
+  } else if (queues_) {
+    queues_->send_packets(from, departure);
+  } else {
+    derived().launch(from, departure);
+  }
 }
 
 /// The copies for other hosts take equal shares of the time that the message adds to the send buffer.
 template <class Derived>
-[[gnu::noinline]] void Mechanics<Derived>::launch_and_record(Agent& from, const Departure& departure,
-                                                             std::uint64_t payload) {
+void Mechanics<Derived>::launch_and_record(Agent& from, const Departure& departure, std::uint64_t payload) {
   const Time begins = std::max(departure.id.departed, from.sent_until());
-  derived().launch(from, departure);
+  if (queues_) {
+    queues_->send_packets(from, departure);
+  } else {
+    derived().launch(from, departure);
+  }
+
   const Time ends = std::max(begins, from.sent_until());
   const auto is_remote = [&](AgentId to) { return simulation_.topology.destinations[index(to)].host != from.host; };
   std::int64_t behind = 0;
@@ -873,7 +914,8 @@ void Mechanics<Derived>::encode(const Record& body) {
 template <class Derived>
 void Mechanics<Derived>::transfer(Agent& from, Time done, const Transfer& wanted) {
   const CopyId id{.from = from.id, .number = from.messages++, .departed = done};
-  const std::uint64_t bytes = wanted.bytes + simulation_.scenario.network.header.bytes;
+  const std::uint64_t bytes =
+      tcp_ ? with_segment_headers(wanted.bytes) : wanted.bytes + simulation_.scenario.network.header.bytes;
   stream_.sent(from.log, from.id, done, id.number, Recipients::one(wanted.to), bytes,
                hash64(wanted.body->encode().bytes), wanted.body);
   metrics_.messages_sent++;
@@ -888,14 +930,15 @@ void Mechanics<Derived>::transfer(Agent& from, Time done, const Transfer& wanted
                                 .work = wanted.key,
                                 .id = id,
                                 .body = wanted.body,
-                                .request = StartFlow{0, from.host, agent(wanted.to).host, bytes},
+                                .request = StartFlow{0, from.host, agent(wanted.to).host, tcp_ ? wanted.bytes : bytes},
                                 .fate = fate_of_transfer(id, wanted.to, wanted.body)});
 }
 
-/// Bulk data is a stream that sends again what was lost: of all that links do, only a partition stops it.
+/// Bulk data is a stream that sends again what was lost: of all that links do, only a partition stops it. TCP
+/// applies the rules itself.
 template <class Derived>
 Fate Mechanics<Derived>::fate_of_transfer(const CopyId& id, AgentId to, const RecordPtr& body) const {
-  if (!simulation_.network.link_faults.any()) return {};
+  if (!simulation_.network.link_faults.judges_messages()) return {};
   const Fate fate = simulation_.network.link_faults.judge(*body, id.envelope(to));
   return fate.lost == DropReason::partition ? fate : Fate{};
 }

@@ -1,4 +1,4 @@
-// How a copy passes its receiver's link if that link is limited or half-duplex, or if the sender's rate changed during
+// How a copy passes its receiver's link if that link is limited, or if the sender's rate changed during
 // the copy.
 //
 // Senders reckon with the receiver's nominal rate, because the windowed executor computes the arrivals of a broadcast
@@ -96,7 +96,7 @@ template <class Derived>
 /// Returns when the link has carried a copy whose true last bit is there now, or kNever if it is lost in the queue.
 template <class Derived>
 Time Mechanics<Derived>::pass_inflow(Agent& to, const Carried& message, const Inflow& inflow) {
-  if (simulation_.topology.one_links) note_sent(to);
+  if (to.receives_in_turns) return queue_behind_pieces(to, message, inflow.bytes());
   const auto [through, busy] = inflow.pass(to.downlink, simulation_.network.downlink_rate(simulation_.topology, to),
                                            now_, presence_max(simulation_.network, to));
 
@@ -104,14 +104,7 @@ Time Mechanics<Derived>::pass_inflow(Agent& to, const Carried& message, const In
   to.receiving.busy += busy;
   to.receiving.waited += std::min(through, simulation_.ending.stop_at()) - now_;
   simulation_.meters.note_downlink_wait(to, through - now_);
-  if (simulation_.topology.one_links) note_duplex_use(to, inflow.first_bit(), through, busy);
   return simulation_.topology.outages.downlinks.empty() ? through : pass_or_lose(to, message, busy, through);
-}
-
-template <class Derived>
-[[gnu::noinline]] void Mechanics<Derived>::note_duplex_use(const Agent& agent, Time begins, Time ends, Duration busy) {
-  if (simulation_.topology.routes.one_link[agent.host] && busy > Duration::zero())
-    simulation_.network.duplex_loads[index(agent.id)].add(begins, ends, busy);
 }
 
 }  // namespace conclave

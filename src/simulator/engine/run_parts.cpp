@@ -42,15 +42,10 @@ std::string_view describe(FluidModel fluid) {
 }
 
 std::string describe(const NetworkSection& network) {
-  const std::string_view fluid = describe(network.fluid);
-  if (network.model == NetworkModel::flow) return fmt::format("flow {}", fluid);
-  if (network.tcp()) {
-    return fmt::format("message over TCP ({} queues, {}restart after idle), transfers by flow {}",
-                       network.queue == QueueDiscipline::fair ? "fair" : "fifo", network.idle_restart ? "" : "no ",
-                       fluid);
-  }
-  if (network.flow_above) return fmt::format("message, flow {} above {}", fluid, conclave::text(*network.flow_above));
-  return fmt::format("message, transfers by flow {}", fluid);
+  if (network.model == NetworkModel::flow) return fmt::format("flow {}", describe(network.fluid));
+  if (!network.tcp()) return "message";
+  return fmt::format("message over TCP ({} queues, {}restart after idle)",
+                     network.queue == QueueDiscipline::fair ? "fair" : "fifo", network.idle_restart ? "" : "no ");
 }
 
 /// Shared processors handle inputs at a host's full speed, whatever its profile says.
@@ -74,7 +69,7 @@ DeclarationsInUse declarations_of(const PlatformFile& file, const RunParts& part
           .settings = std::move(text.settings),
           .fluid = scenario.network.fluid,
           .has_messages = has_messages,
-          .has_flows = !has_messages || flows_beside_messages(scenario)};
+          .has_flows = !has_messages};
 }
 
 struct ChosenExecutor {
@@ -102,10 +97,7 @@ RunParts::RunParts(const Scenario& scenario, bool energy, const char* log) {
   if (file) profiles = play_profiles(*file, scenario.stop_at);
   engine = make_engine(log, settings_of(scenario.network));
   if (energy) enable_energy_plugin();
-  const bool shared =
-      scenario.network.model == NetworkModel::flow || scenario.network.tcp() || flows_beside_messages(scenario);
-  warnings = build_platform(*engine, scenario.platform, KeptProfiles::without_states,
-                            shared ? RegionLinks::shared : RegionLinks::own, HostSpeeds(scenario));
+  warnings = build_platform(*engine, scenario.platform, KeptProfiles::without_states, HostSpeeds(scenario));
   hosts = sorted_hosts(*engine);
 
   simulation = build_simulation(scenario, profiles, hosts);

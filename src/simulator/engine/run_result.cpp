@@ -6,6 +6,7 @@
 #include "observers/ledgers/run_logs.hpp"
 #include "simulator/engine/ending/idle_run.hpp"
 #include "simulator/engine/network/usage.hpp"
+#include "simulator/engine/queues/shared_links.hpp"
 #include "simulator/engine/run.hpp"
 #include "simulator/engine/run_parts.hpp"
 #include "simulator/engine/tcp/tcp_network.hpp"
@@ -47,16 +48,6 @@ std::map<std::string, LimitedTimes> limited_times_of_hosts(const Simulation& sim
   return longest;
 }
 
-std::optional<Advisory> transfers_note(const Simulation& simulation) {
-  const std::uint64_t transfers = simulation.meters.metrics.transfers_begun;
-  if (!simulation.network.tcp || transfers == 0) return std::nullopt;
-  return Advisory("transfers_without_tcp",
-                  fmt::format("`network.transport` applies only to messages, so it did not slow the {} "
-                              "bulk transfer{} of task data",
-                              transfers, transfers == 1 ? "" : "s"),
-                  {{"transfers", transfers}});
-}
-
 std::optional<Advisory> crashed_sender_note(const Simulation& simulation) {
   constexpr Duration kLongQueue = std::chrono::seconds(1);
   const auto worst = std::ranges::max_element(simulation.agents, {}, &Agent::queued_at_crash);
@@ -67,16 +58,6 @@ std::optional<Advisory> crashed_sender_note(const Simulation& simulation) {
                               "the crash's option `queued: lost` drops them",
                               name, rounded(worst->queued_at_crash)),
                   {{"agents", std::vector{name}}, {"queued_ns", worst->queued_at_crash}});
-}
-
-std::optional<Advisory> limit_warning(const Meters& meters) {
-  if (meters.links_without_limits.empty()) return std::nullopt;
-  const std::vector<std::string> links(meters.links_without_limits.begin(), meters.links_without_limits.end());
-  return Advisory("unmodelled_limit",
-                  fmt::format("`link: bandwidth` cannot limit one host's flows on `{}`, which is a Wi-Fi link or a fat "
-                              "pipe, so their times are wrong; give that host a link of its own in the platform file",
-                              links.front()),
-                  {{"links", links}});
 }
 
 /// Requires the result's end and last event.
@@ -109,7 +90,8 @@ void record_leaders(const Simulation& simulation, const NamedLeaders* named, Run
 
 /// Requires the result's end.
 void record_logs(const Simulation& simulation, RunResult& result) {
-  RunLogs logs{.contention = simulation.meters.flow_meter.contention()};
+  const SharedLinks* links = simulation.network.shared_links.get();
+  RunLogs logs{.contention = links ? links->contention() : simulation.meters.flow_meter.contention()};
   if (simulation.network.mobility) logs.movement = simulation.network.mobility->log();
   result.logs = std::make_shared<const RunLogs>(std::move(logs));
   result.end.logs = result.logs.get();
@@ -151,14 +133,10 @@ void record_fault_effects(const Simulation& simulation, const Placement& placeme
     result.advisories.notes.push_back({kNoEffect, std::move(note), {{"option", "outages"}}});
 }
 
-/// Adds the warnings and notes about the limits of the network model.
-void add_network_advisories(Simulation& simulation, Executor& executor, RunResult& result) {
-  if (!simulation.network.tcp) executor.trunk_loads().report(result.advisories);
-  if (auto warning = limit_warning(simulation.meters)) result.advisories.warnings.push_back(std::move(*warning));
-
+/// Adds the notes about the limits of the network model.
+void add_network_advisories(const Simulation& simulation, RunResult& result) {
   if (auto note = simulation.meters.slow_start.text()) result.advisories.notes.push_back(std::move(*note));
   if (auto note = long_queue_note(simulation)) result.advisories.notes.push_back(std::move(*note));
-  if (auto note = transfers_note(simulation)) result.advisories.notes.push_back(std::move(*note));
   if (auto note = crashed_sender_note(simulation)) result.advisories.notes.push_back(std::move(*note));
 }
 
@@ -169,7 +147,7 @@ void record_usage(const Simulation& simulation, Executor& executor, UsageSampler
   result.metrics.drop_unsent(unsent_at_end(simulation, executor));
   if (simulation.network.tcp)
     simulation.network.tcp->conclude(result.metrics.tcp ? *result.metrics.tcp : result.metrics.tcp.emplace());
-  usage.conclude(executor, result.metrics, result.advisories);
+  usage.conclude(executor, result.metrics);
   result.limited_hosts = limited_times_of_hosts(simulation, placement.hosts, result.metrics.period.until);
 }
 
@@ -202,7 +180,7 @@ RunResult collect_result(const RunParts& parts, const RunOptions& options, Execu
   record_events(simulation.agents, result);
   record_fault_effects(simulation, parts.placement, result);
   record_leaders(simulation, parts.named.get(), result);
-  add_network_advisories(simulation, executor, result);
+  add_network_advisories(simulation, result);
   record_usage(simulation, executor, usage, parts.placement, result);
   return result;
 }

@@ -88,7 +88,6 @@ class StepPrefetcher {
 
     prefetch_bytes(&simulation_.topology.routes.access[agent.host]);
     prefetch_request(0, entry);
-    if (simulation_.network.traffic) prefetch_bytes(&simulation_.network.traffic->up[agent.host]);
 
     if (has_stacks()) {
       stacks_[agents_.rank(entry.agent)].prefetch_object(0);

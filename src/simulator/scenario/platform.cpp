@@ -188,16 +188,9 @@ void read_platform(Draft& draft) {
 
 void check_network(Draft& draft) {
   const NetworkSection& network = draft.section.network;
-  if (network.tcp() && (network.model == NetworkModel::flow || network.flow_above)) {
-    return draft.diagnostics.error(
-        place_of(*draft.document.find("network"), "transport"),
-        fmt::format("`transport: tcp` beside `{}`", network.flow_above ? "flow_above" : "model: flow"),
-        "flows have no transport: leave one of the two out");
-  }
-  if (network.model != NetworkModel::flow || !network.flow_above) return;
-  draft.diagnostics.error(place_of(*draft.document.find("network"), "flow_above"),
-                          "with `model: flow` every message is a flow",
-                          "leave `flow_above` out, or use `model: message`");
+  if (!network.tcp() || network.model != NetworkModel::flow) return;
+  draft.diagnostics.error(place_of(*draft.document.find("network"), "transport"), "`transport: tcp` beside `model: flow`",
+                          "flows have no transport: leave one of the two out");
 }
 
 }  // namespace conclave

@@ -7,10 +7,10 @@ import random
 from typing import Any, Callable, NamedTuple, Optional
 
 Json = dict[str, Any]
-FLOW_ABOVE_BYTES = 60_000
+TRANSFER_ABOVE_BYTES = 60_000
 MODELS: dict[str, Json] = {
     "message": {}, "tcp": {"transport": "tcp"}, "flow": {"model": "flow"}, "lv08": {"model": "flow", "fluid": "LV08"},
-    "flow_above": {"flow_above": f"{FLOW_ABOVE_BYTES}B"}, "transfers": {}}
+    "transfers": {}}
 RATES_BPS = [5e6, 10e6, 20e6, 50e6, 100e6, 100e6, 400e6, 1e9]
 
 

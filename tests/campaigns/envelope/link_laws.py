@@ -8,10 +8,7 @@ from typing import Callable, Iterable, NamedTuple, Optional
 
 from link_cases import Case, Link, Outage, Variant
 
-OVERLOAD_WARNINGS = {"overloaded_link", "overloaded_host_link"}
 ROUNDING_S = 1e-6
-UNWARNED_OVERLOAD_S = 0.01
-NEGLIGIBLE_S = 300e-6
 SEGMENT_BITS = 1500 * 8
 
 
@@ -111,25 +108,14 @@ def fluid_ends(weights: dict[Copy, float], scale: float) -> dict[Copy, float]:
 # The laws.
 
 def has_warning_of_delays(run: Run) -> bool:
-    """True for a warning about links or flows, unless it says that times are too short or that a fault was idle."""
-    return any("link" in kind or "flow" in kind.split("_") for kind in run.warnings - OVERLOAD_WARNINGS - {"idle_link_fault"})
-
-
-def is_one_way_access_link(link: Link, case: Case) -> bool:
-    routes = [route for route in case.routes.values() if route]
-    return any(route[0] is link for route in routes) != any(route[-1] is link for route in routes)
+    """True for a warning about links or flows, unless it says that a fault was idle."""
+    return any("link" in kind or "flow" in kind.split("_") for kind in run.warnings - {"idle_link_fault"})
 
 
 def capacity_law(run: Run) -> Optional[str]:
     """A copy that is sent and delivered within an interval has crossed all its links in that interval."""
-    if OVERLOAD_WARNINGS & run.warnings:
-        return None
-
     findings = []
     for link, users in by_link(run.copies).items():
-        is_shared = run.variant.model == "tcp" or all(copy.is_flow for copy in users)
-        has_queue = is_shared or is_one_way_access_link(link, run.case)
-        slack_s = ROUNDING_S if has_queue else UNWARNED_OVERLOAD_S
         least_bits = max(copy.bits for copy in users) / 1000  # Smaller copies would only cost time.
         users = [copy for copy in users if copy.bits >= least_bits]
 
@@ -137,7 +123,7 @@ def capacity_law(run: Run) -> Optional[str]:
             bits = 0
             for copy in (copy for copy in users if copy.sent_s >= start_s):
                 bits += copy.bits
-                load = bits / link.bits_between(start_s, copy.delivered_s + slack_s)
+                load = bits / link.bits_between(start_s, copy.delivered_s + ROUNDING_S)
                 if load > 1.02:
                     period = f"from {start_s:.4f} s to {copy.delivered_s:.4f} s"
                     findings.append((load, f"{link.name} carried {load:.2f} times its capacity {period}"))
@@ -202,17 +188,8 @@ def fluid_error(run: Run, weights: dict[Copy, float]) -> Optional[str]:
     return worst(findings)
 
 
-def equal_weights(run: Run) -> dict[Copy, float]:
-    """The heartbeats of a hierarchy would only cost time, so they are left out unless a link is slow enough to notice them."""
-    def matters(copy: Copy) -> bool:
-        if copy.is_flow or run.variant.model != "transfers":
-            return True
-        return any(copy.bits / link.rate_at(copy.sent_s) > NEGLIGIBLE_S for link in copy.route)
-    return dict.fromkeys(filter(matters, run.load()), 1)
-
-
 def fair_law(run: Run) -> Optional[str]:
-    return None if has_warning_of_delays(run) else fluid_error(run, equal_weights(run))
+    return None if has_warning_of_delays(run) else fluid_error(run, dict.fromkeys(run.load(), 1))
 
 
 def window_time_s(run: Run, copy: Copy, users: dict[Link, list[Copy]]) -> float:
@@ -256,7 +233,11 @@ def loss_law(run: Run) -> Optional[str]:
             return f"{copy} was dropped as {reason} without a cause"
 
         # A copy that only waits during the outage of a link survives. Under a limit, its time on the route is not known.
-        if outage.link and not any(link.limits for link in copy.route):
+        # A message in pieces takes turns with others, so it can end long after its first piece was lost.
+        if outage.link and copy.bits > SEGMENT_BITS and not copy.is_flow and run.variant.model != "tcp":
+            if copy.sent_s > outage.end_s + ROUNDING_S:
+                return f"{copy} was dropped, although it was sent after the outage"
+        elif outage.link and not any(link.limits for link in copy.route):
             crossing_s = 0 if copy.is_flow else copy.bits / min(link.bps for link in copy.route)
             if copy.delivered_s - copy.latency_s() - crossing_s > outage.end_s + ROUNDING_S:
                 return f"{copy} was dropped at {copy.delivered_s:.4f} s, although its turn came after the outage"
@@ -283,6 +264,6 @@ LAWS = {
     "capacity": Law(capacity_law, lambda variant: True),
     "earliest": Law(earliest_law, lambda variant: True),
     "order": Law(order_law, lambda variant: variant.model not in ("flow", "lv08")),
-    "fair": Law(fair_law, lambda variant: variant.model in ("flow", "flow_above", "transfers") and has_known_load(variant)),
+    "fair": Law(fair_law, lambda variant: variant.model == "flow" and has_known_load(variant)),
     "latest": Law(latest_law, lambda variant: variant.model != "lv08" and has_known_load(variant)),
     "loss": Law(loss_law, lambda variant: True)}

@@ -2,12 +2,10 @@
 """Requires that arrival times obey the links of random platforms. The expected values do not come from SimGrid.
 
 Laws:
-  capacity   In no interval does a link carry more than its rate allows, to within 2%, unless the run warns of an overloaded link.
-             Core links and half-duplex links may be ahead by 10 ms of messages, which is where that warning begins.
+  capacity   In no interval does a link carry more than its rate allows, to within 2%.
   earliest   No copy arrives before the latency of its route plus its size at the slowest link.
   order      One sender's messages reach a receiver in order. Flows and transfers are exempt, as the manual says.
-  fair       Each flow and transfer ends when a max-min calculation with equal shares says so, to within 0.1%. Beside messages
-             the tolerance is 3%, plus the time that they take on its route.
+  fair       Each flow ends when a max-min calculation with equal shares says so, to within 0.1%.
   latest     A copy waits only while a link of its route is busy, to within 5%. Under TCP it may also wait for its window.
   loss       A copy is lost only to a fault that meets it, and none passes an outage.
   executors  The windowed executor gives the results of the exact one, on one thread and on three.
@@ -26,7 +24,7 @@ import sys
 import tempfile
 from typing import Optional
 
-from link_cases import FLOW_ABOVE_BYTES, Case, Json, Variant, all_variants, sample_case
+from link_cases import TRANSFER_ABOVE_BYTES, Case, Json, Variant, all_variants, sample_case
 from link_laws import LAWS, Copy, Run
 from program import Program, differences, parse_with_program
 
@@ -55,7 +53,7 @@ def read_run(case: Case, variant: Variant, result: Json, trace: pathlib.Path) ->
 
     def copy_of(key: tuple[int, int], receiver: int, delivered_s: float) -> Copy:
         size = sent[key]["bytes"]
-        is_flow = variant.model in ("flow", "lv08") or variant.model in ("flow_above", "transfers") and size > FLOW_ABOVE_BYTES
+        is_flow = variant.model in ("flow", "lv08") or variant.model == "transfers" and size > TRANSFER_ABOVE_BYTES
         return Copy(key[0], receiver, key[1], 8 * size, sent[key]["t"] / 1e9, delivered_s, case.routes[key[0], receiver], is_flow)
 
     def ends(kind: str) -> list[tuple[Copy, str]]:

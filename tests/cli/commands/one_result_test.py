@@ -51,16 +51,6 @@ SCENARIOS = {
     # `progress` fails by itself without a case, so its text has no prefix. `agreement` fails only if it is not promised.
     "untested": PBFT.replace("10s", "2s") + "promised_checks: false\n"
     + "faults: [{ link: loss, senders: client }]\nchecks: [agreement, { progress: { within: 5s } }]\n",
-    "overloaded": """\
-seed: 1
-platform: { star: { hosts: 2, latency: 500us, bandwidth: 10Mbps } }
-agents:
-  - { group: sender, count: 8, hosts: [host-0], stack: [exactly_once, traffic], traffic: { to: receiver },
-      workload: { requests: 10, every: 10ms, payload: 5kB } }
-  - { group: receiver, count: 8, hosts: [host-1], stack: [exactly_once, traffic], traffic: { to: sender } }
-stop_at: 10s
-checks: [no_duplication]
-""" + NO_FAULTS % "sender",
     "deadlocked": """\
 seed: 1
 python: [deadlock.py]
@@ -164,10 +154,6 @@ class SameResult(Commands):
     def test_passing(self):
         self.compare_passing("passing")
 
-    def test_overloaded(self):
-        self.compare_passing("overloaded", warnings=["overloaded_host_link"])
-
-    @only_in_full
     def test_deadlocked(self):
         self.compare_passing("deadlocked", warnings=["deadlocked_tasks"])
         for command in ("run", "run --seeds 2", "swarm --seeds 1", "test", "explore"):

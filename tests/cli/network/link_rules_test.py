@@ -4,7 +4,7 @@ import json
 import unittest
 
 from slow_links_test import FAR_RECEIVER, NEAR, RECEIVER, REGIONS, SLOW_STAR, SlowLinks, limit, sender
-from support import CHECK_FAILED, USAGE
+from support import CHECK_FAILED, USAGE, unwrapped
 
 FILE = "{ file: p.xml }"
 FLOWS = "{ model: flow }"
@@ -176,11 +176,13 @@ class OutagesOfQueues(LinkRules):
                     self.assertEqual(5, metrics["messages_delivered"])
                     self.assertEqual(5, metrics["messages_dropped"])
 
-    def test_broadcasts_lose_only_the_turns_that_fall_into_an_outage(self):
+    def test_broadcasts_lose_only_the_copies_that_cross_a_link_during_its_outage(self):
         groups = sender(payload="100kB", more="count: 10"), "{ group: b, count: 20, stack: [traffic] }"
         for sections in ({"platform": "{ star: { upload: 10Gbps, download: 8Mbps } }"}, {"faults": limit("8Mbps, agents: b")}):
             metrics = self.metrics(groups, outages="[{ link: host-10.link, at: 350ms, until: 550ms }]", **sections)
-            self.assertEqual(200 - 3, metrics["messages_delivered"])
+
+            # All ten copies for that host take turns throughout the outage.
+            self.assertEqual(200 - 10, metrics["messages_delivered"])
 
     def test_tcp_repeats_what_an_outage_has_lost_and_keeps_the_order(self):
         for where, groups, sections in self.places():
@@ -229,6 +231,10 @@ class PlatformFiles(LinkRules):
         for network, took_s in (("{}", 1), (FLOWS, 1), ("{ transport: tcp }", 1500 / 1448)):
             self.assert_longest(took_s, self.simulate(sender(), THREE_RECEIVERS, platform=FILE, network=network, strict="true"))
 
+    def refusal_of_flows(self, faults):
+        self.write("s.yaml", f"agents: [{sender()}, {THREE_RECEIVERS}]\nplatform: {FILE}\nnetwork: {FLOWS}\nfaults: {faults}")
+        return unwrapped(self.expect(USAGE, self.conclave("run", "s.yaml")).stderr)
+
     def test_each_copy_takes_its_own_cable(self):
         self.write_zone(4, *(link(f"c{a}{b}") for a, b in pairs(4)), *(route(a, b, f"c{a}{b}") for a, b in pairs(4)))
         self.assert_copies_travel_together()
@@ -242,8 +248,7 @@ class PlatformFiles(LinkRules):
     def test_a_fat_pipe_gives_each_copy_its_whole_rate(self):
         self.write_zone(4, link("pipe", more='sharing_policy="FATPIPE"'), *(route(a, b, "pipe") for a, b in pairs(4)))
         self.assert_copies_travel_together()
-        limited = self.simulate(sender(), THREE_RECEIVERS, platform=FILE, network=FLOWS, faults=limit("4Mbps, agents: a"))
-        self.assertTrue(self.advisories(limited, "unmodelled_limit"))
+        self.assertIn("cannot limit one host's flows on `pipe`", self.refusal_of_flows(limit("4Mbps, agents: a")))
 
         self.write_zone(4, *(link(f"p{a}", more='sharing_policy="FATPIPE"') for a in range(4)),
                         *(route(a, b, f"p{a}", f"p{b}") for a, b in pairs(4)))
@@ -256,13 +261,12 @@ class PlatformFiles(LinkRules):
         result = self.simulate(sender(payload="1kB"), "{ group: b, count: 256, stack: [traffic] }", platform=FILE)
         self.assertIn("`FATPIPE` at the access link of host-0", self.advisories(result, "ignored_by_run")[0]["text"])
 
-    def test_copies_that_share_one_of_several_cables_give_a_warning(self):
+    def test_copies_that_share_one_of_several_cables_take_turns(self):
         self.write_zone(4, *(link(name) for name in ("left", "right", "far")), route(0, 1, "left"), route(0, 2, "right"),
                         route(0, 3, "right", "far"))
-        (warning,) = self.advisories(self.simulate(sender(), THREE_RECEIVERS, platform=FILE), "overloaded_link")
-        self.assertIn("`right`", warning["text"])
+        self.assert_longest(2, self.simulate(sender(), THREE_RECEIVERS, platform=FILE))
 
-    def test_wifi_has_its_declared_rate_and_reports_a_limit_that_it_cannot_apply(self):
+    def test_wifi_has_its_declared_rate_and_refuses_a_limit_on_flows(self):
         self.write_platform(WIFI.format(hosts=hosts(4)))
         groups = ("{ group: replica, count: 3, stack: [raft] }",
                   "{ group: client, stack: [consensus_client], workload: { requests: 20, payload: 1kB } }")
@@ -274,15 +278,14 @@ class PlatformFiles(LinkRules):
         self.assert_longest(8, result)
         self.assert_near(1, result["metrics"]["links"][0]["mean"])
 
-        limited = self.simulate(sender(), RECEIVER, platform=FILE, network=FLOWS, faults=limit("1Mbps, agents: a"))
-        self.assertIn("`air`", self.advisories(limited, "unmodelled_limit")[0]["text"])
+        self.assert_longest(8, self.simulate(sender(payload="27MB"), RECEIVER, platform=FILE, strict="true"))
+        self.assertIn("`air`", self.refusal_of_flows(limit("1Mbps, agents: a")))
 
     def test_a_note_names_the_settings_that_a_run_ignores(self):
         self.write_zone(2, link("cable"), route(0, 1, "cable"), config="""<config>
             <prop id="network/bandwidth-factor" value="0.5"/><prop id="network/TCP-gamma" value="1000"/></config>""")
         factor, window = "the setting `network/bandwidth-factor`", "the setting `network/TCP-gamma`"
-        for network, took_s, ignored in (("{}", 1, [factor, window]), (FLOWS, 2, [window]),
-                                         ("{ flow_above: 1kB }", 2, [f"for messages, {factor}", window])):
+        for network, took_s, ignored in (("{}", 1, [factor, window]), (FLOWS, 2, [window])):
             result = self.simulate(sender(), RECEIVER, platform=FILE, network=network, strict="true")
             self.assert_longest(took_s, result)
             self.assertTrue(self.advisories(result, "ignored_by_run")[0]["text"].endswith(": " + "; ".join(ignored)))

@@ -12,8 +12,8 @@ import slow_links  # noqa: E402
 RECEIVER = "{ group: b, stack: [traffic] }"
 SLOW_STAR = "{ star: { bandwidth: 8Mbps } }"
 REGIONS = "{ regions: { names: [near, far], round_trips: [[2ms, 10ms], [10ms, 2ms]], core_bandwidth: 8Mbps } }"
+LAST_PIECE_S = 15 / 16  # The last piece of 1 MB begins after this time.
 NEAR = "hosts: [near]"
-NEAR_HOST = "hosts: [near-0]"
 FAR_RECEIVER = "{ group: b, hosts: [far], stack: [traffic] }"
 OWNER = "{ group: owner, stack: [job_owner], job_owner: { job: { tasks: 8, work: 50Mf, bytes: 2MB } }, workload: { requests: 1 } }"
 PLATFORM_FILE = """\
@@ -62,9 +62,9 @@ class Times(SlowLinks):
     def test_a_limit_at_both_ends_counts_once(self):
         self.assert_longest(1, self.simulate(sender(), RECEIVER, faults=limit("8Mbps")))
 
-    def test_a_vote_overtakes_a_block_at_a_limited_receiver(self):
+    def test_a_vote_waits_for_one_piece_of_a_block_at_a_limited_receiver(self):
         result = self.simulate(sender(), sender("vote", "100B", start="100ms"), RECEIVER, faults=limit("8Mbps, agents: b"))
-        self.assertLess(result["metrics"]["latency_ns"]["min"], 1.3e6)
+        self.assertLess(result["metrics"]["latency_ns"]["min"], 64e6)
         self.assert_longest(1, result)
 
     def test_a_limit_begins_while_messages_are_queued(self):
@@ -86,10 +86,6 @@ class Times(SlowLinks):
     def test_a_senders_limit_slows_the_messages_that_wait_for_a_core_link(self):
         faults = limit("800kbps, agents: a, at: 500ms, until: 5500ms")
         self.assert_longest(7.5, self.simulate(sender(burst=3, more=NEAR), FAR_RECEIVER, platform=REGIONS, faults=faults))
-
-    def test_a_flow_begins_behind_messages_at_a_limited_receiver(self):
-        self.assert_longest(2.9, self.simulate(sender("large", "2MB", start="100ms"), sender("small", "20kB", burst=50), RECEIVER,
-                                               network="{ flow_above: 100kB }", faults=limit("8Mbps, agents: b")))
 
     def test_the_profile_of_an_uplink_leaves_the_downlink_alone(self):
         self.write("rate.txt", "0.001 1000\n")
@@ -126,30 +122,17 @@ class Capacity(SlowLinks):
         self.assertAlmostEqual(1, link["peak"], delta=0.07)
         self.assertIn(link["link"], job["predicted"]["assumes"])
 
-    def test_bursts_that_overlap_on_a_half_duplex_link_warn_and_flows_get_them_right(self):
+    def test_bursts_that_overlap_on_a_half_duplex_link_share_it(self):
         self.write("p.xml", PLATFORM_FILE.format(host="", routes=HALF_DUPLEX))
         groups = sender("a", "100kB", 10, "20s"), sender("b", "100kB", 10, "20s", to="a")
-        (warning,) = self.advisories(self.simulate(*groups, platform="{ file: p.xml }"), "overloaded_host_link")
-        self.assertIn("half-duplex", str(warning))
+        for network in ("{}", "{ model: flow }"):
+            self.assert_longest(2, self.simulate(*groups, platform="{ file: p.xml }", network=network, strict="true"))
 
-        advised = self.simulate(*groups, platform="{ file: p.xml }", network="{ model: flow }", strict="true")
-        self.assert_longest(2, advised)
-
-    def test_a_flow_that_begins_within_a_burst_yields_to_all_of_it(self):
-        groups = sender("large", start="80ms"), sender("small", "90kB", more="count: 20"), RECEIVER
-        for network in ("{ flow_above: 100kB }", "{ model: flow }"):
-            self.assert_longest(2.72, self.simulate(*groups, platform=SLOW_STAR, network=network, strict="true"))
-
-    def test_a_flow_on_a_long_route_yields_to_a_message_once(self):
-        regions = "{ regions: { names: [near, far], round_trips: [[2ms, 400ms], [400ms, 2ms]], bandwidth: 8Mbps } }"
-        groups = sender("large", more=NEAR_HOST), sender("small", "90kB", start="300ms", more=NEAR_HOST), FAR_RECEIVER
-        self.assert_longest(0.2 + 1.09, self.simulate(*groups, platform=regions, network="{ flow_above: 100kB }"))
-
-    def test_a_flow_does_not_yield_to_messages_that_were_lost_with_their_sender(self):
+    def test_messages_that_were_lost_with_their_sender_free_the_core_link(self):
         groups = sender("small", "50kB", burst=100, more=NEAR), sender("large", more=NEAR), FAR_RECEIVER
         for stop in ({"faults": "[{ behaviour: crash, agents: small, at: 500ms, queued: lost }]"},
                      {"outages": "[{ host: near-0, at: 500ms }]"}):
-            self.assert_longest(1.505, self.simulate(*groups, platform=REGIONS, network="{ flow_above: 100kB }", **stop))
+            self.assert_longest(1.255, self.simulate(*groups, platform=REGIONS, **stop))
 
     def test_the_links_of_a_host_are_independent_if_some_route_is_missing(self):
         self.write("p.xml", PLATFORM_FILE.format(host="/><host id='host-2' speed='1Gf'", routes="""
@@ -171,13 +154,11 @@ class Capacity(SlowLinks):
                   <link_ctn id="other"/><link_ctn id="switch"/><link_ctn id="only" direction="DOWN"/></route>"""))
             result = self.simulate(sender(more="count: 2"), RECEIVER, platform="{ file: p.xml }")
             self.assert_longest(took_s, result)
-            self.assertFalse(self.advisories(result, "overloaded_link"))
 
-    def test_a_core_link_is_overloaded_by_what_remains_when_a_limit_ends(self):
+    def test_what_remains_when_a_limit_ends_shares_the_core_link(self):
         senders = sender(more=f"count: 4, {NEAR}")
-        for options, is_overloaded in (("80kbps, until: 10s", True), ("1600kbps, until: 4999ms", False)):
-            result = self.simulate(senders, FAR_RECEIVER, platform=REGIONS, faults=limit(f"{options}, agents: a"))
-            self.assertEqual(is_overloaded, bool(self.advisories(result, "overloaded_link")))
+        result = self.simulate(senders, FAR_RECEIVER, platform=REGIONS, faults=limit("80kbps, until: 10s, agents: a"))
+        self.assert_longest(13.6, result)
 
     def test_a_profile_lowers_the_capacity_of_a_core_link(self):
         self.write("rate.txt", "1 100000\n")
@@ -189,7 +170,6 @@ class Capacity(SlowLinks):
                                    platform="{ file: p.xml }", network=f"{{ transport: {transport} }}")
             self.assert_longest(took_s, result)
             self.assert_near(1, result["metrics"]["links"][0]["mean"])
-            self.assertFalse(self.advisories(result, "overloaded_link"))
 
     def test_shared_processors_report_the_speed_profile_that_they_ignore(self):
         self.write("speed.txt", "0 0.5\n")
@@ -220,16 +200,16 @@ class Figures(SlowLinks):
         self.assert_near((1 + 2 + 7 * 2.5) * 1e9, self.host(result, "host-0")["waited_ns"])
 
     def test_no_wait_counts_beyond_stop_at(self):
-        for groups, waited_s in (((sender(burst=10), RECEIVER), 1 + 2 + 7 * 2.5),
-                                 ((RECEIVER, sender(more="count: 10")), 1 + 8 * 1.5),
-                                 ((sender(), "{ group: b, count: 10, stack: [traffic] }"), 1 + 2 + 7 * 2.5)):
+        for groups, waited_s in (((sender(burst=10), RECEIVER), 1 + 8 * 2.5),
+                                 ((RECEIVER, sender(more="count: 10")), 10 * (2.5 - LAST_PIECE_S)),
+                                 ((sender(), "{ group: b, count: 10, stack: [traffic] }"), 10 * 2.5)):
             result = self.simulate(*groups, platform=SLOW_STAR, stop_at="2500ms")
             self.assert_near(waited_s * 1e9, self.host(result, "host-0")["waited_ns"])
 
     def test_copies_wait_at_a_receiver_only_until_its_outage(self):
         result = self.simulate(RECEIVER, sender(more="count: 10"), platform=SLOW_STAR, outages="[{ host: host-0, at: 3500ms }]",
                                code=CHECK_FAILED)
-        self.assert_near((1 + 2 + 7 * 2.5) / 10 * 1e9, result["metrics"]["waited_ns"]["to_come_in"])
+        self.assert_near((3.5 - LAST_PIECE_S) * 1e9, result["metrics"]["waited_ns"]["to_come_in"])
 
     def test_segments_after_the_last_delivery_take_nothing_from_the_share_of_a_fast_link(self):
         result = self.simulate(sender(burst=10, more=NEAR), FAR_RECEIVER, platform=REGIONS, network="{ transport: tcp }",
@@ -257,7 +237,7 @@ class Figures(SlowLinks):
 
     def test_a_hosts_wait_counts_every_copy_of_a_broadcast(self):
         result = self.simulate(sender(), "{ group: b, count: 4, stack: [traffic] }", platform=SLOW_STAR)
-        self.assert_near(6e9, self.host(result, "host-0")["waited_ns"])
+        self.assert_near((4 * 3 - 6 / 16) * 1e9, self.host(result, "host-0")["waited_ns"])
 
     def test_a_stall_is_attributed_to_the_link_that_a_limit_has_filled(self):
         for transport in "none", "tcp":

@@ -479,21 +479,8 @@ class Excuses(TcpTest):
 
 class Advice(TcpTest):
     def test_flows_have_no_transport(self):
-        for flows in {"model": "flow"}, {"flow_above": "1MB"}:
-            self.scenario(star(2, 1, 100), [source(1), sink()], flows)
-            self.assertIn("flows have no transport", self.expect(USAGE, self.conclave("run", "s.yaml")).stderr)
-
-    def test_an_overloaded_link_between_regions_is_a_warning_without_tcp(self):
-        plain = {"transport": "none"}
-        self.assertRegex(self.run_scenario(regions(50), pairs(), plain)["warnings"][0], r"`a~b_UP` was overloaded 8\.\d times")
-        self.run_scenario(regions(50), pairs(), plain, code=CHECK_FAILED, strict=True)
-        self.assertEqual([], self.run_scenario(regions(800), pairs(), plain)["warnings"])
-        alone = [in_region("a", source(1_500_000, burst=5)), sink(count=15)]  # one sender does queue there
-        self.assertEqual([], self.run_scenario(regions(50), alone, plain)["warnings"])
-
-    def test_a_short_overload_in_a_long_run_is_a_warning(self):
-        warnings = self.run_scenario(regions(50), pairs(requests=2, every="1000s"), {"transport": "none"})["warnings"]
-        self.assertRegex(warnings[0], r"`a~b_UP`.* queue of up to 1\.[67]\d* s")  # 1.92 s of work arrive within 0.24 s
+        self.scenario(star(2, 1, 100), [source(1), sink()], {"model": "flow"})
+        self.assertIn("flows have no transport", self.expect(USAGE, self.conclave("run", "s.yaml")).stderr)
 
     def test_large_messages_on_long_paths_get_a_note_without_tcp(self):
         def notes(payload, round_trip_ms, transport="none"):

@@ -97,15 +97,6 @@ class Reading(ScaleTest):
         self.assertRegex(printed, r"necessary: crash of replica\[\d+\] and 6 others")
         self.assertRegex(printed, r"`behaviour: omit` of replica\[\d+\] and 8 others never triggered")
 
-    def test_overloaded_links_share_one_warning(self):
-        platform = regions(10)
-        platform["regions"]["core_bandwidth"] = "10Mbps"
-        peers = {"group": "peer", "count": 40, "stack": ["traffic"], "traffic": {"pattern": "all"},
-                 "workload": {"requests": 1, "payload": "10kB"}}
-        (warning,) = advisories(self.simulate({"platform": platform, "agents": [peers], "stop_at": "10s"}), "overloaded_link")
-        self.assertEqual(12, len(warning["values"]["links"]))
-        self.assertIn("11 other links", warning["text"])
-
 
 class CausalOrder(ScaleTest):
     def test_it_checks_three_thousand_agents(self):

@@ -132,12 +132,6 @@ class Settings(Advised):
         for choice in (True, False):
             self.assertEqual([], self.report(hierarchy(job, {"all_cores": choice}, cores=8))["advisories"])
 
-    def test_bulk_transfers_ignore_tcp(self):
-        job = {"graph": [{"bytes": "1MB"}]}
-        self.assertEqual([("note", {"transfers": 1})],
-                         self.advice("transfers_without_tcp", hierarchy(job, network={"transport": "tcp"})))
-        self.assertEqual([], self.advice("transfers_without_tcp", hierarchy(job)))
-
     def test_a_bid_window_that_bidders_outlast(self):
         for window, levels in (("100ms", ["note"]), ("400ms", [])):
             document = {"seed": 1, "platform": {"star": {"hosts": 11}}, "stop_at": "5s", "agents": [

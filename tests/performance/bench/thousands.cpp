@@ -70,6 +70,10 @@ std::vector<std::string> hierarchy_of(std::uint32_t members) {
 
 std::vector<Row> loaded_rows() {
   return {
+      loaded_row("shared_links: 1000 PBFT replicas on racks and in regions against a star",
+                 {loaded_run("star", "votes_on_star"), loaded_run("racks", "votes_on_racks"),
+                  loaded_run("regions", "votes_in_regions")},
+                 {time_per_message(1, 0, 3), time_per_message(2, 0, 3)}),
       loaded_row("families: 1000 agents in four regions, with loss and faulty agents",
                  {loaded_run("raft", "raft"), loaded_run("fifo", "fifo"), loaded_run("hierarchy", "hierarchy"),
                   loaded_run("contract_net", "contract_net"), loaded_run("hotstuff", "hotstuff"),

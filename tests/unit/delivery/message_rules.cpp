@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
+#include "core/messages/message_selector.hpp"
 #include "core/messages/record_path.hpp"
 #include "core/messages/rule_stack.hpp"
 #include "core/optional_part.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/rules/message_labeller.hpp"
-#include "protocols/delivery/rules/message_selector.hpp"
 #include "words/maelstrom/messages.hpp"
 
 namespace conclave {

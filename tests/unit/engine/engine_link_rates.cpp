@@ -7,10 +7,8 @@
 
 #include "core/random.hpp"
 #include "simulator/engine/network/cut_off_arrivals.hpp"
-#include "simulator/engine/network/duplex_load.hpp"
 #include "simulator/engine/network/flow_meter.hpp"
 #include "simulator/engine/network/inflow.hpp"
-#include "simulator/engine/network/link_traffic.hpp"
 #include "simulator/engine/network/short_arrivals.hpp"
 #include "simulator/engine/network/wait_total.hpp"
 
@@ -106,20 +104,6 @@ TEST_CASE("copies that are cut off count with what has arrived, up to the link's
   CHECK(arrivals.busy_time(agent(0), Downlink(), rate, Time(3s)) == 2s);
 }
 
-TEST_CASE("a half-duplex link is overloaded only by a lasting overlap, however late that comes") {
-  DuplexLoad load;
-  load.add(Time(0ms), Time(5ms), 5ms);
-  load.add(Time(0ms), Time(5ms), 5ms);
-  load.add(Time(1s), Time(2s), 1s);
-  load.add(Time(1s), Time(1020ms), 20ms);
-  CHECK(load.overload() == 0);
-
-  load.add(Time(100s), Time(101s), 1s);
-  load.add(Time(100s), Time(101s), 1s);
-  load.add(Time(200s), Time(201s), 1s);
-  CHECK(load.overload() == 2);
-}
-
 TEST_CASE("the waits of copies add up and saturate") {
   CHECK(WaitTotal::of_broadcast(4, 10ms, 1ms, 1s) == 46ms);
   CHECK(WaitTotal::of_broadcast(4, 10ms, 1ms, 11ms) == 43ms);
@@ -157,54 +141,4 @@ TEST_CASE("flows in progress count at the capacity of their time") {
   CHECK(meter.core_uses().at(0).busy.total_s == doctest::Approx(3).scale(0));
   CHECK(meter.core_uses().at(0).busy_s.peak(1) == doctest::Approx(1).scale(0));
   CHECK(meter.contention().at("core").back().window.until == Time(3s));
-}
-
-TEST_CASE("a copy crosses an idle link as fast as it is fed, and catches up after a limit") {
-  const std::vector<BandwidthCut> cuts{{Time(0s), Time(500ms), megabytes_per_second(0.2)}};
-  std::vector<Inflow::Part> parts;
-  even_megabyte().divide_on_idle_link(LinkRate(megabytes_per_second(4), cuts), parts);
-
-  REQUIRE(parts.size() == 2);
-  CHECK(parts[0].ends == Time(500ms));
-  CHECK(parts[0].bytes == 100'000);
-  CHECK(parts[1].ends == Time(1s));
-  CHECK(parts[1].bytes == 900'000);
-}
-
-TEST_CASE("a message counts later by the latency of the flows, but by no more than its own") {
-  LinkTraffic traffic;
-  traffic.add({Time(0s), Time(1s), kMegabyte, {kNobody, Time(1s)}, 2s}, kStartOfRun);
-  CHECK(traffic.carried_by(Time(500ms)) == 500'000);
-
-  traffic.set_flow_latency(250ms);
-  CHECK(traffic.carried_by(Time(500ms)) == 250'000);
-
-  traffic.set_flow_latency(5s);
-  CHECK(traffic.carried(Time(2500ms)) == 500'000);
-  CHECK(traffic.carried(Time(3s)) == 1'000'000);
-}
-
-TEST_CASE("the unfinished messages of a link are cut off at the present, and leave out single packets") {
-  LinkTraffic traffic;
-  traffic.add({Time(0s), Time(4s), kMegabyte}, kStartOfRun);
-  traffic.add({Time(1s), Time(3s), kMegabyte}, kStartOfRun);
-  traffic.add({Time(1s), Time(3s), kOnePacketBytes}, kStartOfRun);
-  traffic.add({Time(0s), Time(1s), kMegabyte}, kStartOfRun);
-
-  const std::vector<LinkTraffic::Crossing> parts = traffic.unfinished_parts(Time(2s));
-  REQUIRE(parts.size() == 2);
-  CHECK(parts[0].begins == Time(1s));
-  CHECK(parts[0].bytes == 500'000);
-  CHECK(parts[1].bytes == 500'000);
-}
-
-TEST_CASE("a stopping agent takes back the messages that have not left it") {
-  LinkTraffic traffic;
-  traffic.add({Time(0s), Time(4s), kMegabyte, {agent(1), Time(500ms)}}, kStartOfRun);
-  traffic.add({Time(0s), Time(2s), kMegabyte, {agent(1), Time(2s)}}, kStartOfRun);
-  traffic.add({Time(2s), Time(3s), kMegabyte, {agent(1), Time(3s)}}, kStartOfRun);
-  traffic.add({Time(2s), Time(3s), kMegabyte, {agent(2), Time(3s)}}, kStartOfRun);
-
-  traffic.withdraw(agent(1), Time(1s));
-  CHECK(traffic.carried(Time(5s)) == 2'500'000);
 }

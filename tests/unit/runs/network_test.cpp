@@ -79,7 +79,13 @@ TEST_CASE("a large message loses what small ones take while it comes in and no m
   for (const Event& event : run.of(EventKind::delivered, 0))
     (event.peer == AgentId{1} ? large : small).push_back(event.time - kStartOfRun);
   CHECK(large == std::vector<Duration>{1ms + 9ms + 4 * 20us});  // those of 2, 4, 6 and 8 ms
-  for (std::size_t i = 0; i < 4; i++) CHECK(small[i] == (2 * static_cast<int>(i) + 2) * 1ms + 1ms + 20us);
+
+  // A small one waits for one piece of 1,500 B at most.
+  for (std::size_t i = 0; i < 4; i++) {
+    const Duration unhindered = (2 * static_cast<int>(i) + 2) * 1ms + 1ms + 20us;
+    CHECK(small[i] >= unhindered);
+    CHECK(small[i] <= unhindered + 1520us);
+  }
 }
 
 namespace {
@@ -234,12 +240,8 @@ TEST_CASE("flow LV08 is what SimGrid makes of it: latency x 13.01 bandwidth x 0.
   CHECK(std::chrono::abs(arrivals(run, 1)[0] - 954'842us) <= 10us);
 }
 
-TEST_CASE("flow_above sends what is larger as flows and the rest as messages") {
-  const Recording run = play(pair("{ header: 0B, flow_above: 1kB }", 3), broadcasting({1000, 2000}));
-  // As messages the two copies of a broadcast leave one after the other; as flows they share what those leave: the
-  // sender's link from 2 ms on, and agent 2's own from 3 ms on.
-  CHECK(arrivals(run, 1)[0] == 1ms + 1000us);
-  CHECK(arrivals(run, 2)[0] == 1ms + 2000us);
-  CHECK(std::chrono::abs(arrivals(run, 1)[1] - (3000us + 2000us)) <= 40us);
-  CHECK(std::chrono::abs(arrivals(run, 2)[1] - (5000us + 1000us)) <= 40us);
+TEST_CASE("the copies of a large broadcast take turns and end together") {
+  const Recording run = play(pair("{ header: 0B }", 3), broadcasting({160'000}));
+  CHECK(arrivals(run, 1) == std::vector<Duration>{1ms + 310ms});
+  CHECK(arrivals(run, 2) == std::vector<Duration>{1ms + 320ms});
 }

@@ -7,8 +7,18 @@
 #include "core/faults/delay_effects.hpp"
 #include "core/faults/fault_events.hpp"
 #include "core/hosting/disk_events.hpp"
+#include "core/hosting/work_control.hpp"
 
 namespace conclave {
+
+namespace {
+
+/// The host of a killed process goes on sending.
+bool disk_fault_loses_queue(const DiskFaultOptions& options, const DiskCommand& begin) {
+  return loses_queue(options.queued, !options.at || begin.action == DiskCommand::Action::kill);
+}
+
+}  // namespace
 
 namespace {
 
@@ -67,7 +77,7 @@ std::optional<StopPlan> DiskFault::stop_plan() const {
                   .kind = kills ? StopPlan::Kind::kill : StopPlan::Kind::power_failure,
                   .state = RestartState::disk,
                   .keeps = begin_.keeps,
-                  .loses_unsent = options_.queued == QueuedMessages::lost,
+                  .loses_unsent = disk_fault_loses_queue(options_, begin_),
                   .period = period_,
                   .when = options_.when,
                   .after = options_.after,
@@ -128,7 +138,8 @@ void DiskFault::set_alarms(const View& view, Outbox& out) const {
 void DiskFault::begin_if_due(const View& view, Outbox& out) {
   if (phase_ >= Phase::active || view.now < period_.from) return;
   phase_ = Phase::active;
-  apply_to_queue(options_.queued, out);
+  if (ends_process(begin_.action) && disk_fault_loses_queue(options_, begin_))
+    out.emit(WorkControl{.action = WorkControl::Action::lose_unsent});
   const bool stalls = begin_.action == DiskCommand::Action::stall;
   inject(out, ends_process(begin_.action) ? effect_text(FaultEffect::crashed) : stalls ? "stalled" : kDiskSlowed);
   command(view, begin_, out);

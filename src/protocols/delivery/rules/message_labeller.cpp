@@ -45,7 +45,10 @@ Value read_rule_field(const StackRule& rule, const RecordPath& path, std::string
 }  // namespace
 
 StackRule::StackRule(const MessageRule& rule, const RuleStack& stack)
-    : selector(rule), order(order_in_stack(rule, stack)), without_conversation(no_order_in(stack)) {
+    : selector(rule),
+      is_for_layers(!rule.has_only_priority()),
+      order(order_in_stack(rule, stack)),
+      without_conversation(no_order_in(stack)) {
   if (is_unordered(order)) return;
 
   if (order == MessageOrder::partial && rule.id) id.emplace(*rule.id);
@@ -55,8 +58,8 @@ StackRule::StackRule(const MessageRule& rule, const RuleStack& stack)
 
 std::optional<MessageLabeller::Labelling> MessageLabeller::label(const RecordPtr& message, MessageSubmitted* submitted,
                                                                  AgentId receiver) {
-  const auto rule =
-      std::ranges::find_if(*rules_, [&](const StackRule& each) { return each.selector.selects(*message); });
+  const auto rule = std::ranges::find_if(
+      *rules_, [&](const StackRule& each) { return each.is_for_layers && each.selector.selects(*message); });
   if (rule == rules_->end()) return std::nullopt;
 
   Labelling result;

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "core/messages/message_selected.hpp"
+#include "core/messages/message_selector.hpp"
 #include "core/messages/rule_stack.hpp"
-#include "protocols/delivery/rules/message_selector.hpp"
 #include "words/delivery/named_messages.hpp"
 
 namespace conclave {
@@ -21,6 +21,7 @@ struct StackRule {
   StackRule(const MessageRule& rule, const RuleStack& stack);
 
   MessageSelector selector;
+  bool is_for_layers;  ///< It is false for a rule that only gives a priority.
   MessageOrder order;
   MessageOrder without_conversation;  ///< the order of a message whose conversation has no value
   std::optional<RecordPath> conversation;

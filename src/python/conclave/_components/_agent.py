@@ -89,7 +89,7 @@ class Agent(Participant):
         native.compute(*self._conclave_number_of(key, "work"), round(flops))
 
     def transfer(self, key: Hashable, receiver: int, size_bytes: int, message: object) -> None:
-        """Sends bulk data as a flow. The receiver gets the message with the last byte."""
+        """Sends bulk data as a large message. The receiver gets the message with the last byte."""
         native.transfer(*self._conclave_number_of(key, "work"), receiver, size_bytes, message)
 
     def cancel_work(self, key: Hashable) -> None:

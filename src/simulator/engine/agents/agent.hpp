@@ -188,6 +188,9 @@ struct Agent {
   bool started = false;
   bool running = false;           ///< its host is on and it has started
   std::uint8_t disk_layer = 0;    ///< its depth; 0 without a disk, or if inputs take no time (mechanics_disk.hpp)
+  bool always_queues = false;  ///< True if shared queues, priorities or a crash can affect its messages.
+  bool sends_through_queues = false;  ///< True if that holds, or if messages wait for its link.
+  bool receives_in_turns = false;     ///< True while pieces wait for its link.
   std::uint32_t outage = 0;       ///< index of its host's next outage
   std::uint32_t incarnation = 0;  ///< how often a stop has ended its process
   AgentRange peers;
@@ -201,9 +204,8 @@ struct Agent {
   Crypto crypto;
   EventLog log;
 
-  Time uplink_free;            ///< when its access link has sent all that was given to it
-  Time uplink_noted;           ///< up to when that has had its time of a link that carries both directions together
-  Time held_until;             ///< when its flows, and its messages that queue behind that link, will have left
+  Time uplink_free;            ///< when its own link has sent all that has reserved it
+  Time held_until;             ///< an estimate of when its flows and its messages in queues will have left
   Downlink downlink;           ///< and when it has been busy with what came
   Time postponed_until;        ///< when the last bits of its postponed copies will have arrived
   Time busy_until;             ///< when it can take up the next input
@@ -229,7 +231,7 @@ struct Agent {
   /// Discards what its uplink has queued beyond this time, and takes that back from the link's busy time.
   void empty_uplink(Time at) {
     sending.busy -= std::clamp(uplink_free - at, Duration::zero(), sending.busy);
-    for (Time* until : {&uplink_free, &uplink_noted, &held_until}) *until = std::min(*until, at);
+    for (Time* until : {&uplink_free, &held_until}) *until = std::min(*until, at);
   }
   /// Does the same for its downlink, whose waits were counted only up to `stop_at`.
   void empty_downlink(Time at, Time stop_at) {

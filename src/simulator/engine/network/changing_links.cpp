@@ -11,7 +11,8 @@ namespace conclave {
 ChangingLinks::ChangingLinks(const Profiles& profiles) {
   const auto called = [this](const std::string& name) -> Link& {
     const auto [known, fresh] = names_.try_emplace(name, static_cast<std::uint32_t>(links_.size()));
-    return fresh ? links_.emplace_back() : links_[known->second];
+    if (fresh) links_.emplace_back().name = name;
+    return links_[known->second];
   };
   const auto less = [](const Profiles::Change& a, const Profiles::Change& b) { return a.value < b.value; };
 
@@ -108,6 +109,31 @@ void ChangingLinks::read_rates_between(std::uint32_t from_zone, std::uint32_t to
   const auto route = between_.find(RouteTable::pair(from_zone, to_zone));
   if (route == between_.end()) return;
   for (const std::uint32_t place : route->second) rates.emplace_back(SerialisationRate::instant(), links_[place].rates);
+}
+
+/// Every other link of a core is a trunk.
+template <class Visit>
+void ChangingLinks::each_fat_pipe(const RouteTable& routes, std::uint32_t from_zone, std::uint32_t to_zone,
+                                  const Visit& visit) const {
+  const auto route = between_.find(RouteTable::pair(from_zone, to_zone));
+  if (route == between_.end()) return;
+  for (const std::uint32_t place : route->second)
+    if (const Link& link = links_[place]; !link.rates.empty() && !routes.trunk_places.contains(link.name))
+      visit(LinkRate(SerialisationRate::instant(), link.rates));
+}
+
+bool ChangingLinks::changes_fat_pipe(const RouteTable& routes, std::uint32_t from_zone, std::uint32_t to_zone) const {
+  bool changes = false;
+  each_fat_pipe(routes, from_zone, to_zone, [&](const LinkRate&) { changes = true; });
+  return changes;
+}
+
+Duration ChangingLinks::crossing_of_fat_pipes(const RouteTable& routes, std::uint32_t from_zone, std::uint32_t to_zone,
+                                              std::uint64_t bytes, Time begins) const {
+  Duration longest{};
+  each_fat_pipe(routes, from_zone, to_zone,
+                [&](const LinkRate& rate) { longest = std::max(longest, rate.crossing(bytes, begins)); });
+  return longest;
 }
 
 }  // namespace conclave

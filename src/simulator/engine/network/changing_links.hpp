@@ -61,11 +61,18 @@ class ChangingLinks {
   /// Replaces `rates` by those of the changing core links between two zones. They borrow from this object.
   void read_rates_between(std::uint32_t from_zone, std::uint32_t to_zone, std::vector<LinkRate>& rates) const;
 
+  /// True if a fat pipe between two zones changes its rate.
+  bool changes_fat_pipe(const RouteTable& routes, std::uint32_t from_zone, std::uint32_t to_zone) const;
+  /// How long the slowest of those pipes takes for bytes that begin to cross at this time; 0 if there is none.
+  Duration crossing_of_fat_pipes(const RouteTable& routes, std::uint32_t from_zone, std::uint32_t to_zone,
+                                 std::uint64_t bytes, Time begins) const;
+
  private:
   /// A step function: each value applies from its time on. The times ascend from 0.
   template <class Value>
   using Steps = std::vector<std::pair<Time, Value>>;
   struct Link {
+    std::string name;
     double least_latency = -1;  ///< the lowest latency in seconds; negative if the latency does not change
     double most_bandwidth = 0;  ///< the highest bandwidth in bytes per second; 0 if the bandwidth does not change
     Steps<Duration> longer;
@@ -76,6 +83,9 @@ class ChangingLinks {
   template <class Value>
   static Value value_at(const Steps<Value>& steps, Time at);
   const Link* find(const std::string& link) const;
+  template <class Visit>
+  void each_fat_pipe(const RouteTable& routes, std::uint32_t from_zone, std::uint32_t to_zone,
+                     const Visit& visit) const;
 
   std::vector<Link> links_;
   std::set<Time> latency_changes_;

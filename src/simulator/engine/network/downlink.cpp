@@ -10,16 +10,6 @@ Downlink::Stretch Downlink::pass_apart(Stretch latest, Duration takes, Time last
   return latest_;
 }
 
-Duration Downlink::busy_between(Time from, Time until) const {
-  const auto overlap = [&](const Stretch& stretch) {
-    return std::max(Duration::zero(), std::min(stretch.until, until) - std::max(stretch.from, from));
-  };
-
-  Duration busy = overlap(latest_);
-  for (const Stretch& stretch : earlier_) busy += overlap(stretch);
-  return busy;
-}
-
 void Downlink::make_room(Time before, std::size_t least) {
   const std::size_t size = earlier_.size();
   const auto over = [before](const Stretch& stretch) { return stretch.until < before; };
@@ -77,18 +67,6 @@ Duration Downlink::take_idle_time(Duration wanted, Time from, Time until, Time b
   latest_ = earlier_.back();
   earlier_.pop_back();
   return found;
-}
-
-Duration Downlink::fill(Time from, Time until) {
-  Duration taken{};
-  Stretch filled{from, until};
-  for (earlier_.push_back(latest_); !earlier_.empty() && earlier_.back().until >= from; earlier_.pop_back()) {
-    const Stretch& last = earlier_.back();
-    taken += std::max(Duration::zero(), std::min(last.until, until) - std::max(last.from, from));
-    filled = {std::min(last.from, filled.from), std::max(last.until, filled.until)};
-  }
-  latest_ = filled;
-  return taken;
 }
 
 }  // namespace conclave

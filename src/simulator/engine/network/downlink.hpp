@@ -36,9 +36,6 @@ class Downlink {
  public:
   /// When all messages accepted so far have passed the link.
   Time free_at() const { return latest_.until; }
-  /// For how long these messages occupy the link between two times. Requires that a message which is still arriving
-  /// has its first bit at `from` or earlier.
-  Duration busy_between(Time from, Time until) const;
 
   /// Announces a message that takes this long from its first bit to its last.
   void expect(Duration arriving) { longest_expected_ = std::max(longest_expected_, arriving); }
@@ -103,10 +100,6 @@ class Downlink {
   /// Occupies up to `wanted` of the idle time between `from` and `until`, latest first, and returns how much it found.
   /// Requires that no later message's first bit arrives before `before`.
   Duration take_idle_time(Duration wanted, Time from, Time until, Time before);
-
-  /// Marks the whole interval as busy, and returns how much of it was busy already. Requires that no message has
-  /// arrived after it.
-  Duration fill(Time from, Time until);
 
   /// Empties the link. It is idle from `now` on, and no message can use earlier time.
   void restart(Time now) {

@@ -15,31 +15,6 @@ Time Inflow::last_bit(const LinkRate& rate) const {
   return pass_in_periods(idle, rate, first_bit_ + feed_.lasts, feed_.lasts).through;
 }
 
-void Inflow::divide_on_idle_link(const LinkRate& rate, std::vector<Part>& parts) const {
-  parts.clear();
-  const Time end = last_bit(rate);
-  if (keeps_one_rate(rate.at(first_bit_), end)) {
-    parts.push_back({first_bit_, end, bytes_});
-    return;
-  }
-
-  std::uint64_t carried = 0;
-  for (Time from = first_bit_;;) {
-    const Time until = std::min({rate.at(from).until, next_change_of_feed(from), end});
-    if (until == end) {
-      parts.push_back({from, end, bytes_ - carried});
-      return;
-    }
-
-    const bool is_fed = until >= first_bit_ + feed_.lasts;
-    const std::uint64_t fed = is_fed ? bytes_ : parts_fed(first_bit_, until) / SerialisationRate::kPartsOfByte;
-    const std::uint64_t room = rate.parts_between(from, until) / SerialisationRate::kPartsOfByte;
-    parts.push_back({from, until, std::min(std::min(fed, bytes_) - carried, room)});
-    carried += parts.back().bytes;
-    from = until;
-  }
-}
-
 Inflow::Passed Inflow::pass(Downlink& link, const LinkRate& rate, Time now, Duration reach) const {
   CONCLAVE_ASSERT(first_bit_ + feed_.lasts <= now);
   const LinkRate::Period first = rate.at(first_bit_);

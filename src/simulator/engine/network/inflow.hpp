@@ -6,7 +6,6 @@
 #pragma once
 
 #include <cstdint>
-#include <vector>
 
 #include "simulator/engine/network/downlink.hpp"
 #include "simulator/engine/network/link_rate.hpp"
@@ -29,22 +28,15 @@ class Inflow {
     Time through;   ///< When the link has carried the whole copy.
     Duration busy;  ///< The time for which the copy occupies the link.
   };
-  /// The bytes that cross a link in a period of constant rates.
-  struct Part {
-    Time begins;
-    Time ends;
-    std::uint64_t bytes;
-  };
 
   /// `sender` is the rate of the sender's link, which matters only if the feed is uneven.
   Inflow(std::uint64_t bytes, Time first_bit, const Feed& feed, const LinkRate& sender)
       : bytes_(bytes), first_bit_(first_bit), feed_(feed), sender_(sender) {}
 
+  std::uint64_t bytes() const { return bytes_; }
   Time first_bit() const { return first_bit_; }
   /// When an idle link of this rate has carried the whole copy.
   Time last_bit(const LinkRate& rate) const;
-  /// Replaces `parts` by those in which the copy crosses an idle link of this rate.
-  void divide_on_idle_link(const LinkRate& rate, std::vector<Part>& parts) const;
 
   /// Lets the link accept the copy, as Downlink::pass() does. Requires that the feed has ended by `now`.
   Passed pass(Downlink& link, const LinkRate& rate, Time now, Duration reach) const;

@@ -11,34 +11,14 @@ namespace conclave {
 
 namespace {
 
-/// Names the slowest shared link of a route. A fat pipe has no entry in the table, so the route itself is named then.
-std::string name_of_slowest_link(const Simulation& simulation, AgentId from, AgentId to) {
-  const RouteTable& routes = simulation.topology.routes;
-  const std::uint32_t from_zone = simulation.topology.destinations[index(from)].zone;
-  const std::uint32_t to_zone = simulation.topology.destinations[index(to)].zone;
-  const Trunk* slowest = nullptr;
-  if (!routes.trunks.empty()) {
-    for (const std::uint32_t place : routes.trunks_on_the_way(from_zone, to_zone)) {
-      const Trunk& trunk = routes.trunks[place];
-      if (!slowest || trunk.bytes_per_second < slowest->bytes_per_second) slowest = &trunk;
-    }
-  }
-
-  // With a profile or a limit, any link of the route can have caused the wait.
-  const bool is_certain =
-      slowest && !simulation.topology.changing_links.any() && !simulation.network.link_faults.cuts(from) &&
-      SerialisationRate(8 * slowest->bytes_per_second) == routes.between_zones(from_zone, to_zone).rate;
-  if (is_certain) return fmt::format("link `{}`", slowest->link);
-  const Roster& roster = simulation.scenario.roster;
-  return fmt::format("the route from {} to {}", roster.name(from), roster.name(to));
-}
-
 std::string name_of_queue(const Simulation& simulation, const LongQueues::Wait& wait) {
   using Place = LongQueues::Place;
   if (wait.place == Place::trunk) return fmt::format("link `{}`", simulation.topology.routes.trunks[wait.other].link);
-  if (wait.place == Place::route) return name_of_slowest_link(simulation, wait.agent, AgentId{wait.other});
-  return fmt::format("the {} of {}", wait.place == Place::uplink ? "uplink" : "downlink",
-                     simulation.scenario.roster.name(wait.agent));
+
+  const Roster& roster = simulation.scenario.roster;
+  if (wait.place == Place::route)
+    return fmt::format("the route from {} to {}", roster.name(wait.agent), roster.name(AgentId{wait.other}));
+  return fmt::format("the {} of {}", wait.place == Place::uplink ? "uplink" : "downlink", roster.name(wait.agent));
 }
 
 /// The options of TCP that the scenario does not use yet, and that would spare other messages such a wait.
@@ -71,9 +51,11 @@ std::optional<Advisory> long_queue_note(const Simulation& simulation) {
   const std::string link = name_of_queue(simulation, *wait);
   const Duration length = std::min(wait->length, kLongestDuration);
 
-  // Under TCP only a fat pipe has a queue for one route, and no other connection waits in it.
+  // Only a fat pipe has a queue for one route, and no other connection waits in it.
   const bool is_shared = wait->place != LongQueues::Place::route;
-  const std::string advice = is_shared ? advice_on_queues(simulation.scenario.network) : "";
+  std::string advice = is_shared ? advice_on_queues(simulation.scenario.network) : "";
+  if (simulation.network.priorities && !simulation.network.tcp && wait->place != LongQueues::Place::downlink)
+    advice += fmt::format("; the message that waited longest had priority {} there", wait->priority);
   return Advisory("long_queue",
                   fmt::format("{} held {} of data, where a real system would have dropped messages or blocked their "
                               "senders{}",

@@ -24,14 +24,15 @@ class LongQueues {
   enum class Place : std::uint8_t {
     uplink,    ///< The access link of `agent`, outwards.
     downlink,  ///< The same link inwards.
-    route,     ///< The queue of `agent` in the core, on the way to the agent with the index `other`.
-    trunk,     ///< The trunk with the index `other`, which all senders share under TCP.
+    route,     ///< The queue of `agent` at a fat pipe, on the way to the agent with the index `other`.
+    trunk,     ///< The trunk with the index `other`.
   };
   struct Wait {
     Duration length{};
     Place place{};
     AgentId agent{};
     std::uint32_t other = 0;
+    std::uint8_t priority = 0;  ///< The priority of the message that waited.
 
     auto operator<=>(const Wait&) const = default;
   };

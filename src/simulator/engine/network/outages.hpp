@@ -60,4 +60,15 @@ struct OutageSchedule {
   bool any() const { return !hosts.empty() || !links.empty(); }
 };
 
+/// True if a link is off at any instant of [from, until]. An outage names the link, or the pair that it is a half of.
+inline bool is_link_off(const OutageSchedule& outages, const std::string& link, Time from, Time until) {
+  if (outages.links.empty()) return false;
+  const auto is_named = [&](const std::string& name) {
+    const auto found = outages.links.find(name);
+    return found != outages.links.end() && off_during(found->second, from, until);
+  };
+  const bool is_half = link.ends_with("_UP") || link.ends_with("_DOWN");
+  return is_named(link) || (is_half && is_named(link.substr(0, link.rfind('_'))));
+}
+
 }  // namespace conclave

@@ -26,15 +26,8 @@ Time PairOrder::earliest_tail(AgentId to) const {
 void PairOrder::record(const SlowCopy& copy) {
   CONCLAVE_ASSERT(copy.bytes > 0);
   Time& latest = tails_[copy.to];
-  append_after_pruning(replaced_, {copy.to, copy.left, latest},
-                       [&](const Replaced& old) { return old.left <= copy.departed; });
   latest = std::max(latest, copy.tail);
   extend(copy.bytes, copy.until);
-}
-
-void PairOrder::lose_unsent(Time crash) {
-  for (; !replaced_.empty(); replaced_.pop_back())
-    if (const Replaced& last = replaced_.back(); last.left > crash) tails_[last.to] = last.tail;
 }
 
 void PairOrder::defer(DeferredBroadcast&& broadcast) {

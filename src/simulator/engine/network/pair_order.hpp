@@ -1,7 +1,7 @@
 // Keeps one sender's copies for each receiver in order.
 //
 // At a link that is slower than the sender's, a large copy is still arriving when a small one behind it would be
-// complete. A latency that falls has the same effect. The sender therefore records such copies in its PairOrder, and
+// complete. The sender therefore records such copies in its PairOrder, and
 // lets no later one for the same receiver end sooner. Link rules add their delays afterwards, so they can still
 // reorder. Only a receiver knows its limits, so it does the same for them with PostponedPairs.
 #pragma once
@@ -22,15 +22,10 @@ namespace conclave {
 
 class PairOrder {
  public:
-  /// The value of `bytes` for a copy that messages of any size could overtake.
-  static constexpr std::uint64_t kAnySize = UINT64_MAX;
-
   /// A copy that a later one could overtake.
   struct SlowCopy {
     AgentId to;
     std::uint64_t bytes;  ///< Only a smaller copy could overtake it.
-    Time departed;        ///< The end of the step that sent it.
-    Time left;            ///< When its last bit leaves the sender.
     Time tail;            ///< When its last bit reaches the receiver, without the delays of link rules.
     Time until;           ///< No copy that leaves from then on can overtake it.
   };
@@ -55,27 +50,16 @@ class PairOrder {
   Time earliest_tail(AgentId to) const;
 
   void record(const SlowCopy& copy);
-  /// Takes back the copies that have not left by the time of a crash, which loses them. Requires that the copies for
-  /// each receiver were recorded in the order of sending.
-  void lose_unsent(Time crash);
 
   void defer(DeferredBroadcast&& broadcast);
   std::vector<DeferredBroadcast> take_deferred() { return std::exchange(deferred_, {}); }
 
  private:
-  /// The tail that a receiver had before a copy was recorded.
-  struct Replaced {
-    AgentId to;
-    Time left;  ///< When the last bit of that copy leaves the sender.
-    Time tail;
-  };
-
   void extend(std::uint64_t bytes, Time until);
 
-  Time until_;                      ///< No copy that leaves from then on can overtake an earlier one.
-  std::uint64_t largest_ = 0;       ///< The largest `bytes` since the records were last freed.
-  std::map<AgentId, Time> tails_;   ///< The latest tail at each receiver.
-  std::vector<Replaced> replaced_;  ///< It covers at least the copies that have not left yet.
+  Time until_;                     ///< No copy that leaves from then on can overtake an earlier one.
+  std::uint64_t largest_ = 0;      ///< The largest `bytes` since the records were last freed.
+  std::map<AgentId, Time> tails_;  ///< The latest tail at each receiver.
   std::vector<DeferredBroadcast> deferred_;
 };
 

@@ -105,17 +105,18 @@ inline constexpr std::size_t kZonesMax = 2048;
 /// Hosts without access links at most, until routes are looked up when needed: each has a route to each.
 inline constexpr std::size_t kIrregularMax = 256;
 
-/// A link that messages cross and do not queue for, because it lies between access links.
+/// A link that several agents can share: one between access links, or the card of a host.
 struct Trunk {
   static constexpr std::uint32_t kShared = ~std::uint32_t{0};
   std::string link;
   double bytes_per_second;
-  /// The host that it is the access link of, as far as the routes that were looked up tell: that one does queue.
+  /// The host that it is the access link of, as far as the routes that were looked up tell.
   std::uint32_t host = kShared;
   bool leaves = false;  ///< the routes that it is on begin with it
   bool comes = false;   ///< or end with it
   Duration latency{};
-  bool has_one_queue = false;  ///< True if all its messages are known to be in one queue, so that none can overload it.
+  SerialisationRate rate{};
+  bool has_queue = true;  ///< False if the links that feed it cannot fill it. TCP queues at every trunk.
 };
 
 struct RouteTable {
@@ -130,11 +131,11 @@ struct RouteTable {
   std::uint32_t zones = 0;
   std::vector<Core> core;  ///< by [from zone * zones + to zone]; empty if routes are looked up when needed
   std::map<std::uint64_t, Core> looked_up{};      ///< then, by both zones: those that messages have taken
-  std::string wireless{};                         ///< a Wi-Fi link on a route, whose rate only flows know; or empty
+  std::string wireless{};                         ///< a Wi-Fi link on a route whose rate is unknown; or empty
   std::vector<SerialisationRate> slowest_core{};  ///< by zone, of its ways out
   std::vector<Trunk> trunks{};
   std::map<std::string, std::uint32_t> trunk_places{};                 ///< by name of the link
-  std::vector<std::vector<std::uint32_t>> trunks_between{};            ///< as core; empty if there are no trunks
+  std::vector<std::vector<std::uint32_t>> trunks_between{};            ///< as core; empty if no route has a trunk
   std::map<std::uint64_t, std::vector<std::uint32_t>> trunks_found{};  ///< as looked_up
   std::map<std::uint32_t, std::set<std::uint32_t>> trunks_at{};        ///< by host, those that it is at the end of
   Duration loopback{};                                                 ///< between agents of one host
@@ -143,6 +144,16 @@ struct RouteTable {
 
   /// By host; empty if no host has one. A host without an access link has all links of its routes in their cores.
   std::vector<char> own_link{};
+
+  /// The trunks that stand for the two directions of an access link. A half-duplex link has one for both.
+  struct Card {
+    std::uint32_t up = Trunk::kShared;
+    std::uint32_t down = Trunk::kShared;
+  };
+  std::vector<Card> cards{};  ///< The index is the host. The list is empty if no access link is shared.
+  /// True for each host whose messages can meet a shared queue or a changing link.
+  std::vector<char> meets_shared_queue{};
+  std::vector<Duration> least_down_latency{};  ///< The index is the zone.
 
   struct HostEnds {
     EndLinks up;
@@ -162,6 +173,8 @@ struct RouteTable {
     return known == ends.end() ? access[host].down : known->second.down.fastest();
   }
   bool has_access_link(std::uint32_t host) const { return !own_link.empty() && own_link[host]; }
+  bool has_card(std::uint32_t host) const { return !cards.empty() && cards[host].up != Trunk::kShared; }
+  bool is_card(std::uint32_t trunk) const { return !cards.empty() && trunks[trunk].host != Trunk::kShared; }
   bool on_demand() const { return core.empty(); }
   static std::uint64_t pair(std::uint32_t from_zone, std::uint32_t to_zone) {
     return std::uint64_t{from_zone} << 32 | to_zone;

@@ -1,13 +1,12 @@
 #include "simulator/engine/network/usage.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
-#include <set>
 #include <simgrid/s4u.hpp>
 
 #include "core/offers.hpp"
+#include "simulator/engine/queues/agent_queues.hpp"
+#include "simulator/engine/queues/shared_links.hpp"
 #include "simulator/engine/tcp/tcp_network.hpp"
 
 namespace conclave {
@@ -35,46 +34,32 @@ Duration mean(WideNanoseconds sum, std::uint64_t count) {
   return Duration(count == 0 ? 0 : static_cast<std::int64_t>(sum / count));
 }
 
-UsageHistory::Busy together(const UsageHistory::Busy& a, const UsageHistory::Busy& b) {
-  if (a.total_s == 0 || b.total_s == 0) return a.total_s == 0 ? b : a;
-  return {a.total_s + b.total_s, std::max(a.last, b.last)};
+/// A total of waits, which can reach centuries.
+Duration total_of_seconds(double total_s) {
+  return Duration(std::llround(std::min(total_s, seconds(WaitTotal::kMost)) * 1e9));
 }
 
-/// The load of a link from the start of the run until it was last busy.
-double load_of(const UsageHistory::Busy& busy) {
-  return busy.total_s / seconds(std::max(busy.last - kStartOfRun, kOverloadTimeLeast));
-}
-
-Advisory overloaded_host_link(const HostUse& host, std::string_view did, double load, std::string_view reason) {
-  const std::string who = host.agents == 1 ? fmt::format("the agent on host `{}` has", host.host)
-                                           : fmt::format("the {} agents on host `{}` have", host.agents, host.host);
-  return {"overloaded_host_link",
-          fmt::format("{} {} {:.1f} times what its link can carry, {}: with `network: {{ model: flow }}` they share it",
-                      who, did, load, reason),
-          {{"host", host.host}, {"agents", host.agents}, {"load", load}}};
-}
-
-/// TCP's segments are no events, and can go on with gaps after the last one. within() would count those gaps as busy.
+/// Segments and pieces are no events, and can go on with gaps after the last one. within() would count those gaps as
+/// busy.
 Time end_of_link_use(const Simulation& simulation, Time last_activity) {
-  if (!simulation.network.tcp) return last_activity;
+  const auto is_set = [](const auto& queues) { return queues != nullptr; };
+  if (!simulation.network.tcp && std::ranges::none_of(simulation.network.agent_queues, is_set)) return last_activity;
   Time last = kStartOfRun;
   for (const Agent& agent : simulation.agents) last = std::max({last, agent.uplink_free, agent.downlink.free_at()});
   return std::max(last_activity, std::min(last, simulation.ending.last_instant()));
 }
 
-/// Without TCP, a message waits only for a trunk that can be slower than its sender's link.
-std::set<std::string_view> trunks_with_queues(const Simulation& simulation) {
-  const RouteTable& routes = simulation.topology.routes;
-  SerialisationRate fastest(kBandwidthMin);
-  for (const Destination& each : simulation.topology.destinations)
-    fastest = faster(fastest, routes.access[each.host].up);
-
-  std::set<std::string_view> names;
-  for (const Trunk& trunk : routes.trunks)
-    if (simulation.network.tcp || simulation.topology.changing_links.changes_rate(trunk) ||
-        slower(fastest, SerialisationRate(8 * trunk.bytes_per_second)) != fastest)
-      names.insert(trunk.link);
-  return names;
+/// The total time that an agent's copies have waited for its own link in each direction, with those that still wait.
+std::pair<Duration, Duration> own_link_waits(const Simulation& simulation, const Agent& agent) {
+  const Network& network = simulation.network;
+  const Time end = simulation.ending.last_instant();
+  const AgentQueues* queues = network.agent_queues.empty() ? nullptr : network.agent_queues[index(agent.id)].get();
+  const Duration outgoing =
+      queues ? total_of_seconds(queues->outgoing.waited_s(std::min(end, agent.uplink_free))) : Duration();
+  const Duration incoming =
+      queues ? total_of_seconds(queues->incoming.waited_s(std::min(end, agent.downlink.free_at()))) : Duration();
+  return {std::min(agent.copies_waited.total() + outgoing, WaitTotal::kMost),
+          agent.receiving.waited + network.pair_orders.waited(agent.id) + incoming};
 }
 
 }  // namespace
@@ -107,14 +92,22 @@ UsageHistory::Sample UsageSampler::busy_times(Time until, Executor& executor) {
   UsageHistory::Sample sample;
   sample.others.resize(hosts_.size() * kEach);
   for (const Agent& agent : simulation_.agents) {
-    const auto add = [&](std::size_t resource, Duration busy, Time ends) {
-      UsageHistory::Busy& own = sample.others[agent.host * kEach + resource];
-      own = {own.total_s + seconds(busy), std::max(own.last, std::min(ends, until))};
+    UsageHistory::Busy& handling = sample.others[agent.host * kEach + UsageHistory::kHandling];
+    handling = {handling.total_s + seconds(simulation_.agents.handling_time(agent, until)),
+                std::max(handling.last, std::min(agent.busy_until, until))};
+
+    // A host's link is as busy as its card, or as the own link of an agent that a limit slows.
+    const auto add_link = [&](std::size_t resource, AccessDirection direction, Duration busy, Time ends) {
+      const CardMeter::Busy card = simulation_.meters.cards.of(agent.host, direction);
+      UsageHistory::Busy& link = sample.others[agent.host * kEach + resource];
+      const double own_s = seconds(within(busy, ends, until));
+      link.total_s = simulation_.topology.routes.has_card(agent.host)
+                         ? std::max({link.total_s, own_s, seconds(within(card.total, card.until, until))})
+                         : std::min(link.total_s + own_s, std::max(own_s, seconds(until)));
+      link.last = std::max(link.last, std::min(std::max(ends, card.until), until));
     };
-    const Time received = agent.downlink.free_at();
-    add(UsageHistory::kSending, within(agent.sending.busy, agent.uplink_free, until), agent.uplink_free);
-    add(UsageHistory::kReceiving, within(agent.receiving.busy, received, until), received);
-    add(UsageHistory::kHandling, simulation_.agents.handling_time(agent, until), agent.busy_until);
+    add_link(UsageHistory::kSending, AccessDirection::up, agent.sending.busy, agent.uplink_free);
+    add_link(UsageHistory::kReceiving, AccessDirection::down, agent.receiving.busy, agent.downlink.free_at());
   }
   for (std::uint32_t host = 0; host < hosts_.size(); host++)
     sample.others[host * kEach + UsageHistory::kComputing] = simulation_.meters.host_meter.computing(host, until);
@@ -141,7 +134,7 @@ void UsageSampler::add_core_links(Time until, Executor& executor, UsageHistory::
 
   for (const FlowMeter::CoreUse& use : simulation_.meters.flow_meter.core_uses()) {
     const std::size_t position = position_of_link(use.link);
-    links_[position].peak = trunks.peak_with_flows(use.link, use.busy_s);
+    links_[position].peak = std::min(use.busy_s.peak(1), 1.0);
     links_[position].can_delay = true;
     sample.flows.resize(first + links_.size());
     sample.flows[first + position] = use.busy;
@@ -182,13 +175,23 @@ std::vector<HostUse> UsageSampler::sum_up_hosts(Time until, Metrics& metrics) co
     use.computed += Duration(std::llround(std::min(computed_ns, static_cast<double>(kLongestDuration.count()))));
 
     const Duration waited = waited_for(agent, until);
-    const Duration incoming = agent.receiving.waited + simulation_.network.pair_orders.waited(agent.id);
-    use.waited = std::min(use.waited + agent.copies_waited.total(), WaitTotal::kMost) + incoming + waited;
+    const auto [outgoing, incoming] = own_link_waits(simulation_, agent);
+    use.waited = std::min(use.waited + outgoing, WaitTotal::kMost) + incoming + waited;
     use.backlogged += agent.sending.waited + incoming + waited;
-    sending += agent.copies_waited.total().count();
+    sending += outgoing.count();
     receiving += incoming.count();
     handling += waited.count();
     accepted += agent.copies_accepted;
+  }
+
+  const SharedLinks* links = simulation_.network.shared_links.get();
+  for (std::uint32_t host = 0; links && host < hosts_.size(); host++) {
+    const Duration outgoing = total_of_seconds(links->outgoing_waited_s(host));
+    const Duration incoming = total_of_seconds(links->incoming_waited_s(host));
+    uses[host].waited = std::min(uses[host].waited + std::min(outgoing + incoming, WaitTotal::kMost), WaitTotal::kMost);
+    uses[host].backlogged += incoming;
+    sending += outgoing.count();
+    receiving += incoming.count();
   }
 
   metrics.waited_to_leave = mean(sending, metrics.messages_sent);
@@ -203,44 +206,25 @@ std::vector<HostUse> UsageSampler::sum_up_hosts(Time until, Metrics& metrics) co
   return uses;
 }
 
-void UsageSampler::warn_of_overloads(const std::vector<HostUse>& hosts, const UsageHistory::Sample& totals,
-                                     Advisories& advisories) const {
-  constexpr double kMuch = 1.01;  // a tolerance, because messages in flight at the end count in full
+/// Says of each core link whether messages queue there, and for how long they did.
+void UsageSampler::describe_queues(Time until, Metrics& metrics) {
   const RouteTable& routes = simulation_.topology.routes;
-  std::map<std::uint32_t, double> duplex_overloads;
-  for (std::size_t i = 0; i < simulation_.network.duplex_loads.size(); i++) {
-    double& worst = duplex_overloads[simulation_.agents[agent(i)].host];
-    worst = std::max(worst, simulation_.network.duplex_loads[i].overload());
-  }
+  const SharedLinks* shared = simulation_.network.shared_links.get();
+  if (!shared && !simulation_.network.tcp) return;
 
-  for (std::uint32_t host = 0; host < hosts.size(); host++) {
-    const auto busy = [&](UsageHistory::HostResource direction) {
-      const std::size_t resource = host * UsageHistory::kHostResources + direction;
-      UsageHistory::Busy flows = totals.flows.empty() ? UsageHistory::Busy() : totals.flows[resource];
-      flows.total_s = std::min(flows.total_s, seconds(flows.last));  // a fat pipe gives each flow its whole bandwidth
-      return together(totals.others[resource], flows);
-    };
-    const UsageHistory::Busy sent = busy(UsageHistory::kSending), received = busy(UsageHistory::kReceiving);
-    const double load =
-        routes.one_link[host] ? load_of(together(sent, received)) : std::max(load_of(sent), load_of(received));
-    std::string_view did = load_of(sent) >= load_of(received) ? "sent" : "received";
-    if (routes.one_link[host]) did = "sent and received";
-
-    const auto duplex = duplex_overloads.find(host);
-    if (hosts[host].agents > 1 && load > kMuch) {
-      advisories.warnings.push_back(overloaded_host_link(hosts[host], did, load, "for each has a link of its own"));
-    } else if (duplex != duplex_overloads.end() && duplex->second > 0) {
-      advisories.warnings.push_back(
-          overloaded_host_link(hosts[host], "sent and received", duplex->second,
-                               "because queued messages do not wait for incoming ones on a half-duplex link"));
-    } else if (!totals.flows.empty() && routes.has_access_link(host) && load > kOverloadLeast) {
-      advisories.warnings.push_back(
-          overloaded_host_link(hosts[host], did, load, "because flows did not yield to all messages"));
-    }
+  WideNanoseconds waited = 0;
+  for (TrunkUse& link : links_) {
+    const std::uint32_t trunk = routes.trunk_places.at(link.link);
+    link.can_delay = !shared || routes.trunks[trunk].has_queue;
+    const Duration own =
+        total_of_seconds(shared ? shared->waited_s(trunk, until) : simulation_.network.tcp->core().waited_s(trunk));
+    waited += own.count();
+    link.waited = own;
   }
+  metrics.waited_at_core_links = mean(waited, metrics.messages_sent);
 }
 
-void UsageSampler::conclude(Executor& executor, Metrics& metrics, Advisories& advisories) {
+void UsageSampler::conclude(Executor& executor, Metrics& metrics) {
   const Time end = end_of_activity(simulation_.ending, executor);
   metrics.period = {kStartOfRun, end};
   if (end <= kStartOfRun) return;
@@ -248,11 +232,9 @@ void UsageSampler::conclude(Executor& executor, Metrics& metrics, Advisories& ad
   std::vector<HostUse> uses = sum_up_hosts(executor.last_event(), metrics);
   const Time measured_until = end_of_link_use(simulation_, end);
   UsageHistory::Sample totals = busy_times(measured_until, executor);
-  warn_of_overloads(uses, totals, advisories);
   add_cut_off_arrivals(end, totals);
 
-  const std::set<std::string_view> queueing = trunks_with_queues(simulation_);
-  for (TrunkUse& link : links_) link.can_delay = link.can_delay || queueing.contains(link.link);
+  describe_queues(end, metrics);
 
   history_.close(measured_until, totals, std::move(uses), std::move(links_),
                  simulation_.meters.host_meter.take_energy());

@@ -23,9 +23,8 @@ class UsageSampler {
   Time next_sample(Time previous, Duration window) const;
   /// Requires that everything before `now` has been handled, and nothing later.
   void sample(Time now, Executor& executor);
-  /// Writes the use in the whole run into its metrics. Adds a warning for each host whose agents have together sent or
-  /// received more than its access link could carry.
-  void conclude(Executor& executor, Metrics& metrics, Advisories& advisories);
+  /// Writes the use in the whole run into its metrics.
+  void conclude(Executor& executor, Metrics& metrics);
 
  private:
   UsageHistory::Sample busy_times(Time until, Executor& executor);
@@ -34,8 +33,7 @@ class UsageSampler {
   std::size_t position_of_link(const std::string& name);
   /// Returns the figures of the hosts that do not depend on a period, and sets the mean waits of `metrics`.
   std::vector<HostUse> sum_up_hosts(Time until, Metrics& metrics) const;
-  void warn_of_overloads(const std::vector<HostUse>& hosts, const UsageHistory::Sample& totals,
-                         Advisories& advisories) const;
+  void describe_queues(Time until, Metrics& metrics);
 
   Simulation& simulation_;
   const std::vector<simgrid::s4u::Host*>& hosts_;

@@ -32,7 +32,6 @@ class WaitTotal {
 
   /// Requires a wait of at most kMost. That of a copy which departs after the run's end is negative, and adds nothing.
   void add(Duration wait) { total_ = std::min(total_ + std::max(wait, Duration::zero()), kMost); }
-  void take_back(Duration wait) { total_ -= std::clamp(wait, Duration::zero(), total_); }
   Duration total() const { return total_; }
 
  private:

@@ -1,4 +1,4 @@
-// The way of one message's copies from the sender's step to the receivers' access links.
+// The way of one message's copies from the sender's step to the receivers' access links, if they meet no shared queue.
 #pragma once
 
 #include <algorithm>
@@ -37,6 +37,11 @@ inline std::optional<DropReason> loss(const Topology& topology, const Agent& fro
                    off_during(outages.downlinks, to.host, passage.leaves, passage.arrives) ||
                    (core != outages.core_links.end() && off_during(core->second, passage.leaves, passage.arrives));
   return off ? std::optional(DropReason::link_off) : std::nullopt;
+}
+
+/// A copy beyond the range is lost for that reason, whatever else happens to it.
+inline std::optional<DropReason> either_loss(std::optional<DropReason> on_wire, std::optional<DropReason> by_distance) {
+  return by_distance == DropReason::range || !on_wire ? by_distance : on_wire;
 }
 
 /// True if the receiver's host comes back while the bits of a copy arrive, so that it misses the first of them. A host
@@ -107,7 +112,6 @@ class WireOf {
         cut_(!kCalm && simulation.network.link_faults.cuts(from.id)),
         serialisation_(kCalm ? simulation.topology.routes.access[from.host].up.of(departure.bytes)
                              : serialisation(simulation, from, departure.bytes, leaves_)),
-        changing_(!kCalm && simulation.topology.changing_links.any()),
         outages_(!kCalm && simulation.topology.outages.any()),
         faults_(!kCalm && simulation.network.link_faults.judges_messages()) {}
 
@@ -174,10 +178,8 @@ class WireOf {
  private:
   /// Records the latest copy if a later one could overtake it.
   void record_if_slow(AgentId to, Time tail) const {
-    const Time until = passing_.leaves + passing_.arriving + passing_.added_latency;
-    if (until <= passing_.left) return;
-    const std::uint64_t bytes = passing_.added_latency > Duration::zero() ? PairOrder::kAnySize : departure_.bytes;
-    order_->record({to, bytes, departure_.id.departed, passing_.left, tail, until});
+    const Time until = passing_.leaves + passing_.arriving;
+    if (until > passing_.left) order_->record({to, departure_.bytes, tail, until});
   }
 
   [[gnu::noinline]] void befall(Copy& copy, AgentId to) const {
@@ -194,14 +196,10 @@ class WireOf {
     const RouteTable& routes = simulation_.topology.routes;
     if (!kCalm && cut_) serialisation_ = serialisation(simulation_, from_, departure_.bytes, leaves_);
     const RouteTable::Core& core = routes.between_zones(routes.zone[from_.host], destination.zone);
-    const Duration in_core = core.rate.of(departure_.bytes);
-    const Duration fed = std::max(serialisation_, in_core);
-    passing_ = {leaves_, leaves_ + fed, std::max(fed, destination.down.of(departure_.bytes))};
-    if (!kCalm && !simulation_.network.core_queues.empty()) queue_in_core(to, core.rate, in_core);
-    if (!kCalm && changing_) passing_.added_latency = added_latency(destination);
+    passing_ = {leaves_, leaves_ + serialisation_, std::max(serialisation_, destination.down.of(departure_.bytes))};
 
     const Duration latency = routes.access[from_.host].up_latency + core.latency + destination.down_latency;
-    Time tail = passing_.leaves + latency + passing_.added_latency + passing_.arriving + departure_.forwarding;
+    Time tail = passing_.leaves + latency + passing_.arriving + departure_.forwarding;
     if (!kCalm && order_ && order_->may_overtake(departure_.bytes, passing_.leaves)) {
       passing_.held = std::max(order_->earliest_tail(to) - tail, Duration::zero());
       tail += passing_.held;
@@ -216,59 +214,16 @@ class WireOf {
     return copy;
   }
 
-  /// Corrects `passing_` if a core link can be slower than the sender's link. `core` is the best rate of the core, at
-  /// which the copy takes `in_core`.
-  [[gnu::noinline]] void queue_in_core(AgentId to, SerialisationRate core, Duration in_core) {
-    const Destination& destination = simulation_.topology.destinations[index(to)];
-    CoreQueues& queues = simulation_.network.core_queues[index(from_.id)];
-    const CoreQueues::Copy copy{destination.zone, departure_.bytes, leaves_, leaves_ + serialisation_};
-
-    if ((cut_ || changing_) && simulation_.topology.routes.narrow(from_.host)) {
-      pass_changing_rates(queues, copy, destination, core);
-    } else if (!cut_ && in_core > serialisation_) {
-      passing_.leaves = queues.pass_steadily(copy, in_core);
-      passing_.left = passing_.leaves + in_core;
-    } else {
-      return;
-    }
-
-    Time& held_until = simulation_.agents[from_.id].held_until;
-    held_until = std::max(held_until, queues.free_at(destination.zone));
-    simulation_.meters.long_queues.add(from_.id,
-                                       {passing_.leaves - leaves_, LongQueues::Place::route, from_.id, index(to)});
-  }
-
-  void pass_changing_rates(CoreQueues& queues, const CoreQueues::Copy& copy, const Destination& destination,
-                           SerialisationRate core) {
-    thread_local std::vector<LinkRate> profiles;  // It only saves an allocation for each copy.
-    simulation_.topology.changing_links.read_rates_between(simulation_.topology.routes.zone[from_.host],
-                                                           destination.zone, profiles);
-    const auto [leaves, left, received] = queues.pass(
-        copy, {simulation_.network.uplink_rate(simulation_.topology, from_), core, profiles, destination.down});
-    passing_ = {leaves, left, std::max(left - leaves, destination.down.of(departure_.bytes))};
-
-    // The receiver itself allows for an uneven feed.
-    if (feed().is_even()) passing_.arriving = std::max(passing_.arriving, received - leaves);
-  }
-
-  /// The latency that profiles add to the route when the copy leaves.
-  [[gnu::noinline]] Duration added_latency(const Destination& destination) const {
-    const ChangingLinks::Ends ends{from_.host, simulation_.topology.routes.zone[from_.host], destination.host,
-                                   destination.zone};
-    return simulation_.topology.changing_links.way(ends, passing_.leaves).longer;
-  }
-
   [[gnu::noinline]] std::optional<DropReason> lost_until(Time tail, AgentId to) const {
     return loss(simulation_.topology, from_, simulation_.agents[to],
                 {departure_.id.departed, passing_.leaves, passing_.left, tail});
   }
 
-  /// Of the copy at hand. Where it queues at a slower link behind the access link, it leaves when it enters that one.
+  /// The times of the copy at hand.
   struct Passing {
     Time leaves;
     Time left;
     Duration arriving;         ///< from its first bit at the receiver to its last
-    Duration added_latency{};  ///< The latency that profiles add to the least one of its route.
     Duration held{};           ///< The time by which earlier copies for its receiver delay it.
   };
 
@@ -282,7 +237,6 @@ class WireOf {
   Passing passing_{};
   std::int64_t copies_ = 0;
   WaitTotal waited_;
-  const bool changing_;
   const bool outages_;
   const bool faults_;
 };

@@ -103,8 +103,8 @@ void prepare_flow(const sg::Host& from, const sg::Host& to) {
   if (!source) return;
   BuiltGraph& built = *source->built;
   if (built.hosts.size() > kGraphFlowHostsMax)
-    throw PlatformError(fmt::format("flows and transfers need a graph of at most {} nodes, and this one has {}",
-                                    kGraphFlowHostsMax, built.hosts.size()));
+    throw PlatformError(fmt::format("flows need a graph of at most {} nodes, and this one has {}", kGraphFlowHostsMax,
+                                    built.hosts.size()));
 
   const std::uint32_t other = to.extension(GraphHost::extension())->node;
   // Acknowledgements need the way back.

@@ -58,7 +58,7 @@ void build(sg::NetZone* outside, const StarPlatform& star, const HostSpeeds& spe
   zone->seal();
 }
 
-void build(sg::NetZone* outside, const RegionsPlatform& regions, RegionLinks between, const HostSpeeds& speeds) {
+void build(sg::NetZone* outside, const RegionsPlatform& regions, const HostSpeeds& speeds) {
   sg::NetZone* world = zones::add_full(outside, "world");
   std::vector<sg::NetZone*> parts;
   for (std::size_t r = 0; r < regions.names.size(); r++) {
@@ -77,15 +77,9 @@ void build(sg::NetZone* outside, const RegionsPlatform& regions, RegionLinks bet
       const std::string name = fmt::format("{}~{}", regions.names[a], regions.names[b]);
       const double bandwidth = bytes_per_second(regions.core_bandwidth);
       const double latency = seconds(regions.round_trips[a][b] / 2 - access);
-      if (between == RegionLinks::shared) {
-        sg::SplitDuplexLink* link = zones::add_split_link(world, name, bandwidth);
-        link->set_latency(latency)->seal();
-        zones::add_route(world, parts[a], parts[b], {{link, sg::LinkInRoute::Direction::UP}});
-      } else {
-        sg::Link* link = zones::add_link(world, name, bandwidth);
-        link->set_latency(latency)->set_sharing_policy(sg::Link::SharingPolicy::FATPIPE)->seal();
-        zones::add_route(world, parts[a], parts[b], {sg::LinkInRoute(link)});
-      }
+      sg::SplitDuplexLink* link = zones::add_split_link(world, name, bandwidth);
+      link->set_latency(latency)->seal();
+      zones::add_route(world, parts[a], parts[b], {{link, sg::LinkInRoute::Direction::UP}});
     }
   }
   world->seal();
@@ -197,7 +191,7 @@ void record_platform_files(const Platform& platform) {
 }
 
 std::vector<std::string> build_platform(sg::Engine& engine, const Platform& platform, KeptProfiles profiles,
-                                        RegionLinks between, const HostSpeeds& speeds) {
+                                        const HostSpeeds& speeds) {
   try {
     PlatformText loaded;
     std::visit(
@@ -205,7 +199,6 @@ std::vector<std::string> build_platform(sg::Engine& engine, const Platform& plat
                    if (file.graph) return build_graph_platform(engine, file.graph, speeds);
                    loaded = load(engine, file.path, profiles);
                  },
-                 [&](const RegionsPlatform& regions) { build(zones::outside(engine), regions, between, speeds); },
                  [&](const auto& generated) { build(zones::outside(engine), generated, speeds); }},
         platform);
     engine.seal_platform();

@@ -21,14 +21,11 @@ class PlatformError : public UserError {
   using UserError::UserError;
 };
 
-/// What lies between regions: messages have it each to themselves, flows together.
-enum class RegionLinks { own, shared };
-
 /// Builds or loads the platform, and says what of its file was left out. Throws PlatformError, but SimGrid itself
 /// aborts on some broken files: see probe_in_child.
 std::vector<std::string> build_platform(simgrid::s4u::Engine& engine, const Platform& platform,
                                         KeptProfiles profiles = KeptProfiles::without_states,
-                                        RegionLinks between = RegionLinks::own, const HostSpeeds& speeds = {});
+                                        const HostSpeeds& speeds = {});
 
 struct HostInZone {
   std::string name;

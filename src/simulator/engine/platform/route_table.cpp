@@ -83,7 +83,11 @@ class RouteReader {
   }
   /// The link between two regions has a negative latency if they are closer to each other than their own hosts are.
   Trunk trunk_of(const sg::Link& link, std::uint32_t host) const {
-    return {link.get_name(), bandwidth_of(link), host, false, false, to_duration(std::max(latency_of(link), 0.0))};
+    return {.link = link.get_name(),
+            .bytes_per_second = bandwidth_of(link),
+            .host = host,
+            .latency = to_duration(std::max(latency_of(link), 0.0)),
+            .rate = SerialisationRate(std::max(8 * bandwidth_of(link), kBandwidthMin))};
   }
   SerialisationRate slowest(const std::vector<sg::Link*>& links) const {
     SerialisationRate rate = SerialisationRate::instant();
@@ -121,10 +125,10 @@ class RouteReader {
   const ChangingLinks& changing_;
 };
 
-/// Adds the name of a Wi-Fi link that is one of these.
+/// Adds the name of a Wi-Fi link with an unknown rate that is one of these.
 void note_wireless(const std::vector<sg::Link*>& links, RouteTable& table) {
   for (const sg::Link* link : links)
-    if (link && link->get_sharing_policy() == sg::Link::SharingPolicy::WIFI) table.wireless = link->get_name();
+    if (link && has_unknown_rate(*link)) table.wireless = link->get_name();
 }
 
 class Builder {
@@ -144,7 +148,7 @@ class Builder {
     down_.resize(hosts.size());
   }
 
-  RouteTable build(std::map<std::string, LinkUse>& uses) {
+  RouteTable build(std::map<std::string, LinkUse>& uses, const SharedCards& shared) {
     if (used_.size() == 1) {
       table_.zones = 1;
       table_.core.resize(1);
@@ -161,7 +165,6 @@ class Builder {
     } while (checks_hosts_ && split_where_wrong());
     note_link_uses(uses);
     note_trunks();
-    note_queued_trunks();
     note_wireless(up_, table_);
     note_wireless(down_, table_);
     find_smallest_latency();
@@ -170,6 +173,7 @@ class Builder {
       table_.own_link[host] = zones_[table_.zone[host]].has_access_links;
       if (table_.own_link[host] && has_fat_pipe(host)) table_.queued_fat_pipes.push_back(hosts_[host]->get_name());
     }
+    add_cards(shared);
     return std::move(table_);
   }
 
@@ -448,31 +452,20 @@ class Builder {
     }
   }
 
-  /// A host with whole routes still queues at a link with which all its routes begin, or all end. If no other route has
-  /// that link, its messages cannot overload it.
-  void note_queued_trunks() {
-    using HostEnd = std::pair<std::uint32_t, bool>;  // The flag is true for the sending end.
-    std::map<std::uint32_t, std::optional<HostEnd>> queues;
+  /// The links of a host with whole routes are trunks already.
+  void add_cards(const SharedCards& shared) {
+    const auto add_trunk = [this](const sg::Link& link, std::uint32_t host) {
+      table_.trunks.push_back(reader_.trunk_of(link, host));
+      return static_cast<std::uint32_t>(table_.trunks.size() - 1);
+    };
 
-    for (const CoreLinks& core : core_links_) {
-      for (const sg::Link* link : core.links) {
-        if (is_fat_pipe(link)) continue;
-        const Zone& from = zones_[core.from];
-        const Zone& to = zones_[core.to];
-
-        std::optional<HostEnd> queue;
-        if (!from.has_access_links && link == core.links.front() && table_.ends.at(from.hosts[0]).up.has_queue()) {
-          queue = {from.hosts[0], true};
-        } else if (!to.has_access_links && link == core.links.back() && table_.ends.at(to.hosts[0]).down.has_queue()) {
-          queue = {to.hosts[0], false};
-        }
-
-        const auto known = queues.try_emplace(table_.trunk_places.at(link->get_name()), queue).first;
-        if (known->second != queue) known->second.reset();
-      }
+    for (const std::uint32_t host : used_) {
+      const bool is_shared = (!shared.hosts.empty() && shared.hosts[host]) || (shared.if_half_duplex && table_.one_link[host]);
+      if (!is_shared || !table_.own_link[host] || has_fat_pipe(host)) continue;
+      table_.cards.resize(hosts_.size());
+      const std::uint32_t up = add_trunk(*up_[host], host);
+      table_.cards[host] = {up, table_.one_link[host] ? up : add_trunk(*down_[host], host)};
     }
-
-    for (const auto& [trunk, queue] : queues) table_.trunks[trunk].has_one_queue = queue.has_value();
   }
 
   void find_smallest_latency() {
@@ -521,9 +514,9 @@ SerialisationRate::SerialisationRate(double bits_per_second)
     : ns_per_byte_(static_cast<std::uint64_t>(std::llround(8e9 / bits_per_second * 4294967296.0))) {}
 
 RouteTable read_routes(const std::vector<sg::Host*>& hosts, const std::vector<char>& used,
-                       const ChangingLinks& changing, std::map<std::string, LinkUse>& uses, ZoneRegularity regularity) {
+                       const ChangingLinks& changing, std::map<std::string, LinkUse>& uses, ZoneRegularity regularity, const SharedCards& shared) {
   try {
-    return Builder(hosts, used, changing, regularity).build(uses);
+    return Builder(hosts, used, changing, regularity).build(uses, shared);
   } catch (const NoTable&) {
     RouteTable table;
     table.zones = static_cast<std::uint32_t>(hosts.size());

@@ -26,11 +26,17 @@ struct LinkUse {
 /// graph, each host has an access link and is a zone of its own.
 enum class ZoneRegularity : std::uint8_t { unknown, known, none };
 
+/// The access links that get a shared queue beside their agents' own.
+struct SharedCards {
+  std::vector<char> hosts{};  ///< True for each host with several agents. The list may be empty.
+  bool if_half_duplex = false;
+};
+
 /// The table for the hosts that are used (by index), with links that change at their best. Fills in what the links
 /// named in `uses` carry. Throws PlatformError when a link has no bandwidth.
 RouteTable read_routes(const std::vector<simgrid::s4u::Host*>& hosts, const std::vector<char>& used,
                        const ChangingLinks& changing, std::map<std::string, LinkUse>& uses,
-                       ZoneRegularity regularity = ZoneRegularity::unknown);
+                       ZoneRegularity regularity = ZoneRegularity::unknown, const SharedCards& shared = {});
 
 /// Adds a route to a table on demand, and the pair of zones to those links in `uses` that it takes. Throws
 /// PlatformError when there is none.

@@ -51,6 +51,10 @@ std::vector<std::string> attach_stations(const simgrid::s4u::Engine& engine,
   return warnings;
 }
 
+bool has_unknown_rate(const simgrid::s4u::Link& link) {
+  return is_wifi(link) && nominal_bandwidth(link) == kUnknownWifiBytesPerSecond;
+}
+
 double nominal_bandwidth(const simgrid::s4u::Link& link) {
   return is_wifi(link) ? link.extension(wifi_rate_extension())->bytes_per_second : link.get_bandwidth();
 }

@@ -23,4 +23,7 @@ std::vector<std::string> attach_stations(const simgrid::s4u::Engine& engine,
 /// The present bandwidth of any link in bytes per second. Requires attach_stations().
 double nominal_bandwidth(const simgrid::s4u::Link& link);
 
+/// True for a Wi-Fi link whose declared rate could not be read.
+bool has_unknown_rate(const simgrid::s4u::Link& link);
+
 }  // namespace conclave

@@ -189,7 +189,7 @@ class World {
     }
     const sg::CommPtr comm = sg::Comm::sendto_init(from, to);
     comm->set_payload_size(wanted.bytes);
-    const FlowLinks::Places places = links_.take(links, wanted, to_time(latency).time_since_epoch(), executor_.now());
+    const FlowLinks::Places places = links_.take(links, wanted, executor_.now());
     remember(wanted.ticket, {comm, false, places, links});
     if (fixed_weights_.needed()) links_.show_own_bandwidths(places);  // the flow keeps the weight that it gets now
     fixed_weights_.start(*comm);
@@ -274,16 +274,11 @@ class MessageModel final : public simgrid::kernel::resource::Model {
     const Time horizon = delta < 0 ? kNever : to_time(clock + delta);
     // Rounding to a double may step back by less than a nanosecond: time does not.
     const auto step_to = [clock](Time at) { return std::max(0.0, seconds(at) - clock); };
-    for (;;) {
-      const Time next = std::min(horizon, world_.links().next_look());
-      executor_.run_until(next);
-      if (executor_.interrupted() || (executor_.requests().empty() && next >= simulation_.ending.last_instant()))
-        throw RunIsOver();
-      claim_simgrid_clock();
-      if (!executor_.requests().empty()) return step_to(executor_.now());
-      if (next == horizon) return delta;
-      if (world_.links().look(next)) return step_to(next);
-    }
+    executor_.run_until(horizon);
+    if (executor_.interrupted() || (executor_.requests().empty() && horizon >= simulation_.ending.last_instant()))
+      throw RunIsOver();
+    claim_simgrid_clock();
+    return executor_.requests().empty() ? delta : step_to(executor_.now());
   }
 
   Executor& executor_;

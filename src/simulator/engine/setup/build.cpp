@@ -19,8 +19,10 @@
 #include "simulator/engine/platform/group_links.hpp"
 #include "simulator/engine/platform/placement.hpp"
 #include "simulator/engine/platform/platform.hpp"
-#include "simulator/engine/platform/region_trunks.hpp"
 #include "simulator/engine/platform/route_table.hpp"
+#include "simulator/engine/queues/link_paths.hpp"
+#include "simulator/engine/queues/message_priorities.hpp"
+#include "simulator/engine/queues/queued_transport.hpp"
 #include "simulator/engine/setup/derived_options.hpp"
 #include "simulator/engine/setup/platform_estimate.hpp"
 #include "simulator/engine/steps/stack_elements.hpp"
@@ -111,7 +113,7 @@ void refuse_wireless(const RouteTable& routes, NetworkModel model) {
   const std::string& link = routes.wireless;
   if (link.empty() || model == NetworkModel::flow) return;
   throw PlatformError(fmt::format(
-      "link `{}` is a Wi-Fi link, whose speed only SimGrid knows: with `network: {{ model: flow }}` it carries what "
+      "link `{}` is a Wi-Fi link whose speed only SimGrid knows: with `network: {{ model: flow }}` it carries what "
       "agents write to each other",
       link));
 }
@@ -149,6 +151,7 @@ void judge_links(const std::vector<std::string>& hosts, const std::vector<std::u
                  Simulation& simulation) {
   simulation.network.link_faults = LinkFaults(simulation.scenario, hosts, placed);
   simulation.network.mobility = make_mobility(simulation.scenario);
+  simulation.network.priorities = make_message_priorities(simulation.scenario);
   for (std::uint32_t i = 0; !simulation.topology.slow_times.empty() && i < placed.size(); i++)
     for (const AccessDirection direction : {AccessDirection::up, AccessDirection::down})
       if (const auto own = simulation.topology.slow_times.find({placed[i], direction});
@@ -178,11 +181,10 @@ bool can_trickle(const Simulation& simulation, const std::vector<std::uint32_t>&
   });
 }
 
-/// True if a route by itself could let a message overtake an earlier one. Requires the destinations.
+/// True if a slower receiver could let a message overtake an earlier one. Requires the destinations.
 bool can_overtake(const Simulation& simulation) {
   const NetworkSection& network = simulation.scenario.network;
   if (network.tcp() || network.model == NetworkModel::flow) return false;
-  if (simulation.topology.changing_links.changes_latencies()) return true;
 
   SerialisationRate slowest = SerialisationRate::instant();
   for (const Destination& each : simulation.topology.destinations) slowest = slower(slowest, each.down);
@@ -334,9 +336,6 @@ void note_destinations(const std::vector<std::uint32_t>& placed, Simulation& sim
     simulation.topology.destinations.push_back(
         {host, simulation.topology.routes.zone[host], access.down_latency, down});
   }
-  const auto narrow = [&](std::uint32_t host) { return simulation.topology.routes.narrow(host); };
-  if (!simulation.scenario.network.tcp() && std::any_of(placed.begin(), placed.end(), narrow))
-    simulation.network.core_queues.resize(placed.size());
   if (can_overtake(simulation)) simulation.network.pair_orders = PairOrders(placed.size());
   simulation.network.trickles = can_trickle(simulation, placed);
   simulation.topology.one_links = std::any_of(
@@ -373,8 +372,6 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
   const CryptoCost cost{scenario.crypto.sign, scenario.crypto.verify};
   simulation.agents.reserve(scenario.roster.size());
   simulation.meters.long_queues = LongQueues(scenario.roster.size());
-  if (simulation.topology.one_links || simulation.topology.routes.on_demand())
-    simulation.network.duplex_loads.resize(scenario.roster.size());
   for (const GroupSection& section : scenario.groups) {
     const Group& group = *scenario.roster.find(section.name);
     const auto position = static_cast<std::uint32_t>(&section - scenario.groups.data());
@@ -410,12 +407,22 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
   }
 }
 
-}  // namespace
-
-bool flows_beside_messages(const Scenario& scenario) {
-  return scenario.network.model == NetworkModel::message &&
-         (scenario.network.flow_above || std::any_of(scenario.groups.begin(), scenario.groups.end(), uses_host));
+/// Flows share every link by themselves, and TCP has one queue at the agent for a half-duplex link.
+SharedCards shared_cards(const NetworkSection& network, const std::vector<std::uint32_t>& placed, std::size_t hosts) {
+  if (network.model == NetworkModel::flow) return {};
+  SharedCards shared{std::vector<char>(hosts), !network.tcp()};
+  std::vector<char> used(hosts);
+  for (const std::uint32_t host : placed) shared.hosts[host] = std::exchange(used[host], true);
+  return shared;
 }
+
+/// Requires the agents.
+void prepare_transport(Simulation& simulation) {
+  if (simulation.network.tcp) return simulation.network.tcp->find_horizons();
+  if (simulation.scenario.network.model == NetworkModel::message) prepare_queues(simulation);
+}
+
+}  // namespace
 
 std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Profiles& profiles,
                                              const std::vector<sg::Host*>& hosts) {
@@ -440,10 +447,8 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
   for (const auto* changes : {&profiles.rates, &profiles.latencies})
     for (const auto& [link, values] : *changes) uses.try_emplace(link);
   topology.changing_links = ChangingLinks(profiles);
-  topology.routes = read_routes(hosts, used, topology.changing_links, uses, regularity_of(scenario.platform));
+  topology.routes = read_routes(hosts, used, topology.changing_links, uses, regularity_of(scenario.platform), shared_cards(scenario.network, placed, hosts.size()));
   refuse_wireless(topology.routes, scenario.network.model);
-  if (const auto* regions = std::get_if<RegionsPlatform>(&scenario.platform))
-    add_region_trunks(*regions, hosts, placed, topology.routes);
   if (topology.routes.on_demand()) topology.set_lookups(route_lookups(topology, scenario.network.model, hosts, uses));
   take_in_changes(uses, topology);
   topology.slow_times = slow_times_of(profiles, uses);
@@ -461,9 +466,7 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
       simulation->agents.processors.add_host(host->get_speed(), static_cast<std::uint32_t>(host->get_core_count()));
   }
   note_destinations(placed, *simulation);
-  if (flows_beside_messages(scenario))
-    simulation->network.traffic = {.up = std::vector<LinkTraffic>(hosts.size()),
-                                   .down = std::vector<LinkTraffic>(hosts.size())};
+  find_shared_queues(topology);
   if (scenario.network.tcp()) {
     simulation->network.tcp = std::make_shared<TcpNetwork>(*simulation);
     for (Duration* lookahead : {&topology.routes.smallest_latency, &topology.routes.remote_lookahead})
@@ -471,7 +474,7 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
   }
   derive_options(hosts, placement, *simulation);
   add_agents(HostFacts(scenario, profiles, hosts, placed, topology.routes), placed, *simulation);
-  if (simulation->network.tcp) simulation->network.tcp->find_horizons();
+  prepare_transport(*simulation);
   return simulation;
 }
 
@@ -487,12 +490,11 @@ std::unique_ptr<Simulation> rebuild_simulation(const Simulation& built, const Sc
   simulation->agents.processors = built.agents.processors;
 
   judge_links(names, placed, *simulation);
-  simulation->network.core_queues.resize(built.network.core_queues.size());
   simulation->network.pair_orders = PairOrders(built.network.pair_orders.size());
   simulation->network.trickles = built.network.trickles || simulation->network.link_faults.cuts();
   if (built.network.tcp) simulation->network.tcp = std::make_shared<TcpNetwork>(*simulation);
   add_agents(HostFacts(variant, profiles, hosts, placed, simulation->topology.routes), placed, *simulation);
-  if (simulation->network.tcp) simulation->network.tcp->find_horizons();
+  prepare_transport(*simulation);
   return simulation;
 }
 

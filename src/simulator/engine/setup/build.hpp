@@ -14,9 +14,6 @@ class Host;
 
 namespace conclave {
 
-/// True if a run in the message model can also have flows.
-bool flows_beside_messages(const Scenario& scenario);
-
 /// Places the agents, reads the routes, makes protocols and layers, and schedules outages. `hosts` comes from
 /// sorted_hosts(). Throws PlatformError for what the scenario asks of the platform in vain.
 std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Profiles& profiles,

@@ -1,11 +1,10 @@
 // What one run reports while it moves: its events, its counters, and the facts for its warnings and notes.
 #pragma once
 
-#include <set>
-#include <string>
 #include <vector>
 
 #include "simulator/engine/agents/agent.hpp"
+#include "simulator/engine/network/card_meter.hpp"
 #include "simulator/engine/network/flow_meter.hpp"
 #include "simulator/engine/network/long_queues.hpp"
 #include "simulator/engine/network/slow_start_note.hpp"
@@ -26,8 +25,7 @@ struct Meters {
   std::vector<const Metrics*> unmerged_metrics;
   HostMeter host_meter;  ///< empty in a variant, which runs without SimGrid
   FlowMeter flow_meter;
-  /// The Wi-Fi links and fat pipes on which flows have met the limit of an agent, which they cannot obey there.
-  std::set<std::string> links_without_limits;
+  CardMeter cards;
   SlowStartNote slow_start;
   LongQueues long_queues;
   std::vector<ComputationReader*> computation_readers;

@@ -3,16 +3,13 @@
 
 #include <cstdint>
 #include <memory>
-#include <optional>
 #include <vector>
 
 #include "simulator/engine/mobility.hpp"
-#include "simulator/engine/network/core_queues.hpp"
+#include "simulator/engine/network/crash_losses.hpp"
 #include "simulator/engine/network/cut_off_arrivals.hpp"
 #include "simulator/engine/network/departure_log.hpp"
-#include "simulator/engine/network/duplex_load.hpp"
 #include "simulator/engine/network/link_faults.hpp"
-#include "simulator/engine/network/link_traffic.hpp"
 #include "simulator/engine/network/pair_order.hpp"
 #include "simulator/engine/network/short_arrivals.hpp"
 #include "simulator/engine/network/unsent_copies.hpp"
@@ -21,17 +18,20 @@
 
 namespace conclave {
 
+class MessagePriorities;
+class SharedLinks;
 class TcpNetwork;
+struct AgentQueues;
 
 struct Network {
   LinkFaults link_faults;
   DepartureLog departures;
-  /// The index is the sender. It is empty under TCP, and if no core link can be slower than an access link.
-  std::vector<CoreQueues> core_queues;
   PairOrders pair_orders;
-  std::optional<MessageTraffic> traffic;  ///< if there can be flows beside messages
-  std::shared_ptr<TcpNetwork> tcp;        ///< null without `network.transport: tcp`
-  std::unique_ptr<Mobility> mobility;     ///< null if no agent has a position
+  std::shared_ptr<SharedLinks> shared_links;               ///< null under TCP and in the flow model
+  std::vector<std::shared_ptr<AgentQueues>> agent_queues;  ///< The index is the agent. Entries are null until needed.
+  std::shared_ptr<const MessagePriorities> priorities;     ///< null if all messages have one priority
+  std::shared_ptr<TcpNetwork> tcp;                         ///< null without `network.transport: tcp`
+  std::unique_ptr<Mobility> mobility;                      ///< null if no agent has a position
   /// True if a message can come slower than its receiver's link takes it.
   bool trickles = false;
   /// Bytes of the largest message sent so far. Windows add theirs when they end: what they send arrives later.
@@ -39,7 +39,7 @@ struct Network {
   ShortArrivals short_arrivals;  ///< Windows add theirs when they end, too.
   CutOffArrivals cut_off_arrivals;
   UnsentCopies unsent_copies;
-  std::vector<DuplexLoad> duplex_loads;  ///< The index is the agent. It is empty if no link can be half-duplex.
+  CrashLosses crash_losses;
 
   /// The rates of an agent's access link, with the limits of faults and profiles.
   LinkRate uplink_rate(const Topology& topology, const Agent& agent) const {
@@ -63,7 +63,11 @@ struct Network {
   }
   /// The same, apart from the outages of hosts too.
   bool has_fixed_links(const Topology& topology) const {
-    return topology.has_constant_trunks() && !topology.one_links && core_queues.empty() && !topology.routes.on_demand();
+    return topology.has_constant_trunks() && !topology.one_links && !topology.routes.on_demand();
+  }
+
+  void note_lost_to_crash(const Meters& meters, const CopyId& id, AgentId to, const FaultSources& crash) {
+    if (meters.stream.wants(EventKind::dropped)) crash_losses.add(id, to, crash);
   }
 
   /// True if the events of a copy that waits and leaves between these times need an entry in `departures`.

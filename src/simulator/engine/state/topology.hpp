@@ -47,10 +47,16 @@ class Topology {
   bool one_links = false;
   std::vector<double> core_speeds;  ///< by host, in operations per second
 
-  /// A table on demand requires this before the next three functions. Copies of this topology must not outlive it.
+  /// A table on demand requires this before the next four functions. Copies of this topology must not outlive it.
   void set_lookups(RouteLookups lookups) { lookups_ = std::move(lookups); }
   /// Adds the route between two hosts to a table on demand. Throws PlatformError if there is none.
   void look_up_route(std::uint32_t from, std::uint32_t to);
+  /// Does so if the table is on demand and lacks the route.
+  void look_up_if_new(std::uint32_t from, std::uint32_t to) {
+    if (routes.on_demand() && from != to &&
+        !routes.looked_up.contains(RouteTable::pair(routes.zone[from], routes.zone[to])))
+      look_up_route(from, to);
+  }
   /// The slowest link between two hosts, for a table on demand that flows do not fill.
   SerialisationRate route_rate(std::uint32_t from, std::uint32_t to) const { return lookups_.rate(from, to); }
   /// The latency between two hosts, for such a table.

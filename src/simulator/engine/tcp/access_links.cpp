@@ -22,12 +22,13 @@ void TcpTransport::enter_uplink(Agent& from, Burst&& burst, bool local) {
 
   BurstQueue& queue = queue_of(from, true);
   queue.busy_until(from.uplink_free);
-  if (simulation_.scenario.network.queue == QueueDiscipline::fair) {  // the send buffer includes the bursts that wait
+  if (simulation_.scenario.network.queue == QueueDiscipline::fair || simulation_.network.priorities) {
+    // The send buffer includes the bursts that wait.
     const Time begins = std::max(now, from.sent_until());
     from.held_until = std::min(begins + serialisation(simulation_, from, burst.bytes, begins), kFarFuture);
   }
 
-  if (const auto grant = queue.admit(burst)) cross(from, *grant, std::move(burst));
+  if (const auto grant = queue.admit(burst, burst.priority)) cross(from, *grant, std::move(burst));
   ask_for_turn(from, true);
 }
 
@@ -38,9 +39,7 @@ void TcpTransport::enter_downlink(Agent& to, Burst&& burst) {
     if (!to.running) burst.lost = DropReason::host_off;
   }
 
-  const auto& emptied = network_.endpoint(burst.from).emptied;
-  if (const auto crash = emptied.lower_bound(burst.number); crash != emptied.end() && burst.left > crash->second)
-    burst.lost = DropReason::host_off;
+  if (network_.was_emptied(burst, now_)) burst.lost = DropReason::host_off;
 
   if (burst.lost || burst.is_cut || !to.running || is_local(to, burst.from)) {
     const Reception reception{burst.head};
@@ -79,15 +78,10 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
 
   const Time reached = burst.head;
   const Duration waited = grant.start - reached;
-  if (routes.has_access_link(agent.host)) {
+  if (routes.has_access_link(agent.host) && !routes.has_card(agent.host)) {
     burst.cross(grant.start, takes, first);
   } else {  // the host's real link is among the core links, and stores and forwards the segments there
     burst.cross(grant.start, takes - first, {});
-  }
-
-  if (simulation_.network.traffic && (outwards || !routes.on_demand())) {
-    LinkTraffic& traffic = (outwards ? simulation_.network.traffic->up : simulation_.network.traffic->down)[agent.host];
-    traffic.add({grant.start, grant.start + takes, burst.bytes}, now_);
   }
 
   if (outwards) {
@@ -118,8 +112,9 @@ void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
   if (stream) {
     if (!simulation_.topology.outages.links.empty()) reassemble(to, burst);
     std::vector<TcpSender>& senders = network_.endpoint(to.id).senders;
-    auto sender = senders.begin() + position_of_peer(senders, burst.from, &TcpSender::id);
-    if (sender == senders.end() || sender->id != burst.from) sender = senders.insert(sender, {burst.from});
+    const AgentId key = key_of(burst.from, burst.channel);
+    auto sender = senders.begin() + position_of_peer(senders, key, &TcpSender::id);
+    if (sender == senders.end() || sender->id != key) sender = senders.insert(sender, {key});
     sender->connected = true;
     if (burst.tail <= sender->last_delivery) reception.ends_with_link = false;
     if (!burst.messages.empty()) burst.tail = sender->last_delivery = std::max(sender->last_delivery, burst.tail);
@@ -134,6 +129,7 @@ void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
     if (!is_acknowledged) return driver_.post(entry, std::move(burst));
     Burst delivery{.from = burst.from, .to = burst.to, .receiver_outages = burst.receiver_outages, .lost = burst.lost};
     delivery.connection = burst.connection;
+    delivery.channel = burst.channel;
     delivery.messages.swap(burst.messages);
     driver_.post(entry, std::move(delivery));
   }
@@ -194,12 +190,13 @@ void TcpTransport::on_delivery(Agent& to, const Burst& burst) {
 
   for (const TcpMessage& message : burst.messages) {
     const bool stale = !lost && burst.connection != Burst::kDatagram && was_for_earlier_process(to, message);
-    if (&message == reported && !stale) {
+    const bool is_transfer = burst.channel >= kPriorities;  // A transfer is read as it arrives.
+    if (&message == reported && !stale && !is_transfer) {
       driver_.deliver_awaited(to, {message.id, message.body});
       continue;
     }
     driver_.deliver(to, {message.id, message.body}, stale ? DropReason::host_off : lost);
-    if (&message == reported) report_read(now_, to, message.id);
+    if (&message == reported) report_read(to, message.id, burst.channel);
   }
 }
 

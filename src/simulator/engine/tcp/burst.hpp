@@ -37,6 +37,9 @@ struct TcpMessage {
 
 /// A shared link on a route.
 struct CoreHop {
+  /// These stand for the cards of a burst's own hosts, so that all hosts of two zones can share a list of hops.
+  static constexpr std::uint32_t kSendersCard = UINT32_MAX, kReceiversCard = UINT32_MAX - 1;
+
   std::uint32_t trunk;
   Duration after;  ///< latency from the previous hop, or from the sender's access link
 };
@@ -99,6 +102,10 @@ struct Burst {
   const CoreHop* hop = nullptr;  ///< the next core link
   std::uint32_t hops_left = 0;
   std::uint32_t receiver_outages = 0;  ///< the number of the receiver's outages before the connection opened
+  /// Which connection of the pair it uses. Messages use that of their priority, and transfers those from kPriorities
+  /// on.
+  std::uint32_t channel = 0;
+  std::uint8_t priority = 0;
 
   std::uint64_t lost_segments = 0;  ///< Bit i is set if segment i was lost when the burst left its sender.
   std::uint16_t segments = 1;

@@ -5,16 +5,19 @@
 
 namespace conclave {
 
-std::optional<BurstQueue::Grant> BurstQueue::admit(Burst& burst) {
-  if (!fair_ || (free_ <= burst.head && fair_->turns.empty())) return Grant{std::max(free_, burst.head)};
+std::optional<BurstQueue::Grant> BurstQueue::admit(Burst& burst, std::uint8_t priority) {
+  if (!fair_ || (free_ <= burst.head && fair_->waiting.empty())) return Grant{std::max(free_, burst.head)};
 
-  const std::uint64_t flow = flow_of(burst);
+  // First in, first out makes one flow of each priority.
+  const Flow flow = is_fair_ ? flow_of(burst) : Flow{0, priority};
   const bool served = fair_->serving == flow && burst.head < fair_->serving_until;
-  if (burst.sparse && !served && !fair_->waiting.contains(flow))
+  const auto has_turn = [](const Fifo<Flow>& turns) { return !turns.empty(); };
+  if (is_fair_ && burst.sparse && !served && !fair_->waiting.contains(flow) &&
+      std::none_of(fair_->turns.begin() + priority + 1, fair_->turns.end(), has_turn))
     return Grant{std::max(fair_->sparse_free, burst.head), true};
 
   Fifo<Burst>& waiting = fair_->waiting[flow];
-  if (waiting.empty()) fair_->turns.push(flow);
+  if (waiting.empty()) fair_->turns[priority].push(flow);
   waiting.push(std::move(burst));
   return std::nullopt;
 }
@@ -35,12 +38,14 @@ std::optional<BurstQueue::Grant> BurstQueue::take_turn(Time now, Burst& burst) {
   fair_->turn_at = kNever;
   if (free_ > now) return std::nullopt;  // sparse bursts have come between
 
-  const auto flow = fair_->waiting.find(fair_->turns.pop());
+  Fifo<Flow>& turns =
+      *std::find_if(fair_->turns.rbegin(), fair_->turns.rend(), [](const Fifo<Flow>& each) { return !each.empty(); });
+  const auto flow = fair_->waiting.find(turns.pop());
   burst = flow->second.pop();
   if (flow->second.empty()) {
     fair_->waiting.erase(flow);
   } else {
-    fair_->turns.push(flow->first);
+    turns.push(flow->first);
   }
   return Grant{std::max(now, burst.head)};
 }

@@ -2,17 +2,20 @@
 //
 // A first-in, first-out queue needs no storage: a burst's start is known when it arrives. A fair queue serves
 // connections in turn, one burst each, and lets the single segments of sparse connections overtake, as Linux's fq_codel
-// does.
+// does. A sender's link may also know priorities, and then serves the highest one that waits.
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "simulator/engine/agents/agent.hpp"
+#include "simulator/engine/queues/turn_queue.hpp"
 #include "simulator/engine/tcp/burst.hpp"
 #include "simulator/scenario/scenario.hpp"
 
@@ -26,8 +29,9 @@ class BurstQueue {
     bool overtakes = false;
   };
 
-  explicit BurstQueue(QueueDiscipline discipline)
-      : fair_(discipline == QueueDiscipline::fair ? std::make_unique<Fair>() : nullptr) {}
+  explicit BurstQueue(QueueDiscipline discipline, bool has_priorities = false)
+      : is_fair_(discipline == QueueDiscipline::fair),
+        fair_(is_fair_ || has_priorities ? std::make_unique<Fair>() : nullptr) {}
 
   /// The time at which all granted bursts have passed the link.
   Time free_at() const { return free_; }
@@ -36,13 +40,13 @@ class BurstQueue {
 
   /// Admits a burst that arrives at its `head`. Returns nothing if the burst must wait: then it is moved into the
   /// queue.
-  std::optional<Grant> admit(Burst& burst);
+  std::optional<Grant> admit(Burst& burst, std::uint8_t priority = 0);
   void occupy(const Grant& grant, const Burst& burst, Duration takes);
 
   /// Returns the time of the next turn, if bursts wait and no event has been scheduled for it. The caller must then
   /// schedule one. Otherwise it returns kNever.
   Time claim_turn(Time now) {
-    if (!fair_ || fair_->turns.empty() || fair_->turn_at != kNever) return kNever;
+    if (!fair_ || fair_->waiting.empty() || fair_->turn_at != kNever) return kNever;
     return fair_->turn_at = std::max(now, free_);
   }
   /// Moves the burst whose turn it is out of the queue. Returns nothing if the event is obsolete.
@@ -51,22 +55,25 @@ class BurstQueue {
   std::vector<Burst> clear(Time now);
 
  private:
+  using Flow = std::pair<std::uint64_t, std::uint32_t>;
   struct Fair {
-    std::map<std::uint64_t, Fifo<Burst>> waiting;  ///< the waiting bursts of each flow
-    Fifo<std::uint64_t> turns;                     ///< the keys of `waiting`, in the order in which they are served
+    std::map<Flow, Fifo<Burst>> waiting;  ///< the waiting bursts of each flow
+    /// The keys of `waiting` at each priority, in the order in which they are served.
+    std::array<Fifo<Flow>, kPriorities> turns;
     Time turn_at = kNever;
     Time sparse_free{};  ///< when the next burst may overtake, because overtaking bursts wait for each other
-    std::uint64_t serving = 0;
+    Flow serving{};
     Time serving_until{};
   };
 
-  static std::uint64_t flow_of(const Burst& burst) {
+  static Flow flow_of(const Burst& burst) {
     const std::uint64_t datagram = burst.connection == Burst::kDatagram ? 1 : 0;
-    return datagram << 63 | std::uint64_t{index(burst.from)} << 32 | index(burst.to);
+    return {datagram << 63 | std::uint64_t{index(burst.from)} << 32 | index(burst.to), burst.channel};
   }
 
   Time free_{};
-  std::unique_ptr<Fair> fair_;
+  bool is_fair_;
+  std::unique_ptr<Fair> fair_;  ///< It is null if every burst's start is known when it arrives.
 };
 
 }  // namespace conclave

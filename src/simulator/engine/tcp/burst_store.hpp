@@ -78,7 +78,8 @@ class BurstStore {
   };
 
   static bool is_thin_segment(const Burst& burst) {
-    return burst.thin && burst.segments == 1 && burst.arrived == 1 && burst.advances && !burst.is_cut && !burst.lost;
+    return burst.thin && burst.segments == 1 && burst.arrived == 1 && burst.advances && !burst.is_cut && !burst.lost &&
+           burst.channel == 0;
   }
   static bool is_plain_message(const Burst& burst) {
     return burst.tail == burst.head && burst.queued == Duration::zero() && burst.messages.size() == 1 &&

@@ -16,13 +16,27 @@ TcpCoreLinks::TcpCoreLinks(Simulation& simulation) : simulation_(simulation), lo
     down[each.zone] = std::min(down[each.zone], each.down_latency);
   }
 
-  for (std::uint32_t pair = 0; pair < routes.trunks_between.size(); pair++) {
+  if (routes.trunks.empty()) return;
+  for (std::uint32_t pair = 0; pair < routes.core.size(); pair++) {
     const std::uint32_t from = pair / routes.zones, to = pair % routes.zones;
     const Duration core = routes.between_zones(from, to).latency;
     Duration behind = lead_ + core + down[to];
     if (core < Duration::zero()) behind = std::min(lead_ + down[to], routes.smallest_latency);  // see until_first_hop
-    for (const CoreHop& hop : between_.emplace_back(read_hops(from, to))) behind -= hop.after;
-    if (!between_.back().empty()) lookahead_ = std::min(lookahead_, behind);
+
+    std::vector<CoreHop>& hops = between_.emplace_back();
+    if (!routes.trunks_between.empty()) hops = read_hops(from, to);
+    for (const CoreHop& hop : hops) behind -= hop.after;
+
+    // The receiver's card comes as late as the lookahead of the platform allows.
+    if (!routes.cards.empty()) {
+      const Duration rest = behind - std::max(lead_ + down[to], routes.remote_lookahead);
+      hops.insert(hops.begin(), {CoreHop::kSendersCard, {}});
+      hops.push_back({CoreHop::kReceiversCard, std::max(rest, Duration::zero())});
+      behind -= hops.back().after;
+    }
+
+    // Two hosts of a graph have a latency between them, but a zone of one host has no route to itself.
+    if (!hops.empty() && (from != to || behind > Duration::zero())) lookahead_ = std::min(lookahead_, behind);
   }
 }
 
@@ -38,11 +52,15 @@ std::vector<CoreHop> TcpCoreLinks::read_hops(std::uint32_t from_zone, std::uint3
   return hops;
 }
 
-std::span<const CoreHop> TcpCoreLinks::hops(std::uint32_t from_zone, std::uint32_t to_zone) {
+std::span<const CoreHop> TcpCoreLinks::hops(std::uint32_t from_host, std::uint32_t to_host) {
   const RouteTable& routes = simulation_.topology.routes;
+  const std::uint32_t from_zone = routes.zone[from_host], to_zone = routes.zone[to_host];
   if (!routes.on_demand()) {
     if (between_.empty()) return {};
-    return between_[std::size_t{from_zone} * routes.zones + to_zone];
+    std::span<const CoreHop> hops = between_[std::size_t{from_zone} * routes.zones + to_zone];
+    if (!routes.cards.empty() && !routes.has_card(from_host)) hops = hops.subspan(1);
+    if (!routes.cards.empty() && !routes.has_card(to_host)) hops = hops.first(hops.size() - 1);
+    return hops;
   }
 
   const auto [known, fresh] = found_.try_emplace(RouteTable::pair(from_zone, to_zone));
@@ -56,33 +74,49 @@ Duration TcpCoreLinks::until_first_hop(std::uint32_t from_host, std::uint32_t to
   return std::max(routes.access[from_host].up_latency + shortcut - lead_, Duration::zero());
 }
 
+std::uint32_t TcpCoreLinks::next_trunk(const Burst& burst) const {
+  const Topology& topology = simulation_.topology;
+  if (burst.hop->trunk == CoreHop::kSendersCard)
+    return topology.routes.cards[topology.destinations[index(burst.from)].host].up;
+  if (burst.hop->trunk == CoreHop::kReceiversCard)
+    return topology.routes.cards[topology.destinations[index(burst.to)].host].down;
+  return burst.hop->trunk;
+}
+
 void TcpCoreLinks::handle(const QueueEntry& entry, Burst&& burst, TcpScheduler& scheduler) {
   const bool turn = tcp_event_of(entry) == TcpEvent::core_turn;
-  const std::uint32_t trunk = turn ? entry.source : burst.hop->trunk;
+  const std::uint32_t trunk = turn ? entry.source : next_trunk(burst);
+  const RouteTable& routes = simulation_.topology.routes;
   while (links_.size() <= trunk) {
-    const double bits_per_second = simulation_.topology.routes.trunks[links_.size()].bytes_per_second * 8;
-    links_.push_back({BurstQueue(simulation_.scenario.network.queue), SerialisationRate(bits_per_second)});
+    const auto next = static_cast<std::uint32_t>(links_.size());
+    const bool has_priorities = simulation_.network.priorities && routes.is_card(next);
+    links_.push_back({BurstQueue(simulation_.scenario.network.queue, has_priorities), routes.trunks[next].rate});
   }
 
+  const std::uint8_t priority = !turn && burst.hop->trunk == CoreHop::kSendersCard ? burst.priority : 0;
   BurstQueue& queue = links_[trunk].queue;
-  if (const auto grant = turn ? queue.take_turn(entry.time, burst) : queue.admit(burst))
-    carry(trunk, entry.time, *grant, std::move(burst), scheduler);
+  if (const auto grant = turn ? queue.take_turn(entry.time, burst) : queue.admit(burst, priority))
+    carry(trunk, *grant, std::move(burst), scheduler);
   if (const Time due = queue.claim_turn(entry.time); due != kNever)
     scheduler.remind(tcp_entry(TcpEvent::core_turn, due, kNobody, trunk));
 }
 
-void TcpCoreLinks::carry(std::uint32_t trunk, Time now, const BurstQueue::Grant& grant, Burst&& burst,
-                         TcpScheduler& scheduler) {
-  auto& [queue, best] = links_[trunk];
+void TcpCoreLinks::carry(std::uint32_t trunk, const BurstQueue::Grant& grant, Burst&& burst, TcpScheduler& scheduler) {
+  auto& [queue, best, waited_s] = links_[trunk];
   const ChangingLinks& changing = simulation_.topology.changing_links;
   const LinkRate rate = changing.any() ? changing.rate_of(simulation_.topology.routes.trunks[trunk]) : LinkRate(best);
   const Time begins = std::min(grant.start + lead_, kFarFuture);
   const Duration takes = rate.crossing(burst.bytes, begins);
 
   queue.occupy(grant, burst, takes);
-  loads_.add({trunk, burst.bytes, begins, begins + takes});
-  if (simulation_.network.traffic)
-    simulation_.network.traffic->over(trunk).add({begins, begins + takes, burst.bytes}, now);
+  waited_s += seconds(grant.start - burst.head) * static_cast<double>(burst.messages.size());
+  if (simulation_.topology.routes.is_card(trunk)) {
+    const AccessDirection direction =
+        burst.hop->trunk == CoreHop::kSendersCard ? AccessDirection::up : AccessDirection::down;
+    simulation_.meters.cards.add(simulation_.topology.routes.trunks[trunk].host, direction, begins, takes);
+  } else {
+    loads_.add({trunk, burst.bytes, begins, begins + takes});
+  }
 
   burst.queued += grant.start - burst.head;
   simulation_.meters.long_queues.add(kNobody, {grant.start - burst.head, LongQueues::Place::trunk, kNobody, trunk});

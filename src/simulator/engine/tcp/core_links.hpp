@@ -1,4 +1,5 @@
-// The links between access links, which all senders share under TCP. Each has a queue that is scheduled like an agent.
+// The links that agents share under TCP: those between access links, and the cards of hosts with several agents. Each
+// has a queue that is scheduled like an agent.
 //
 // The queues run on a clock that is early by the smallest latency of any access link. That changes no result, and it
 // leaves more latency between a queue and the receiver, which bounds the lookahead of the windowed executor.
@@ -20,31 +21,36 @@ class TcpCoreLinks {
   /// Borrows the simulation. Requires its routes and destinations.
   explicit TcpCoreLinks(Simulation& simulation);
 
-  /// The shared links between two zones. The span stays valid. Thread-safe unless routes are looked up on demand.
-  std::span<const CoreHop> hops(std::uint32_t from_zone, std::uint32_t to_zone);
+  /// The shared links between two hosts. The span stays valid. Thread-safe unless routes are looked up on demand.
+  std::span<const CoreHop> hops(std::uint32_t from_host, std::uint32_t to_host);
   /// The latency from a sender's link to the first queue, on the clock of the queues. A core with a negative latency
   /// shortens it.
   Duration until_first_hop(std::uint32_t from_host, std::uint32_t to_host) const;
   /// The least time from an event of a queue to an event that it causes at an agent.
   Duration lookahead() const { return lookahead_; }
   const TrunkLoads& loads() const { return loads_; }
+  /// The total time for which the last bursts of messages have waited for a trunk.
+  double waited_s(std::uint32_t trunk) const { return trunk < links_.size() ? links_[trunk].waited_s : 0; }
 
   /// Handles an event of a core link, whose agent is kNobody.
   void handle(const QueueEntry& entry, Burst&& burst, TcpScheduler& scheduler);
 
  private:
   std::vector<CoreHop> read_hops(std::uint32_t from_zone, std::uint32_t to_zone) const;
-  void carry(std::uint32_t trunk, Time now, const BurstQueue::Grant& grant, Burst&& burst, TcpScheduler& scheduler);
+  std::uint32_t next_trunk(const Burst& burst) const;
+  void carry(std::uint32_t trunk, const BurstQueue::Grant& grant, Burst&& burst, TcpScheduler& scheduler);
 
   struct Shared {
     BurstQueue queue;
     SerialisationRate rate;
+    double waited_s = 0;
   };
 
   Simulation& simulation_;
   Duration lead_ = Duration::max();  ///< how much earlier than the agents' clock the queues run
   Duration lookahead_ = Duration::max();
   /// The hops between each pair of zones, at from * zones + to, unless routes are looked up on demand.
+  /// If any host has a card, each list begins and ends with one.
   std::vector<std::vector<CoreHop>> between_;
   /// The hops of the routes that were looked up on demand, by RouteTable::pair().
   std::map<std::uint64_t, std::vector<CoreHop>> found_;

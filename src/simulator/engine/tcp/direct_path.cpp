@@ -44,7 +44,7 @@ Duration mean_wait_of_copies(Duration wait, Duration turn, std::int64_t copies) 
 
 bool TcpTransport::may_go_directly(const Outgoing& message) {
   const Time horizon = network_.horizon(message.from.id);
-  if (horizon == kStartOfRun) return false;
+  if (horizon == kStartOfRun || network_.endpoint(message.from.id).may_lose_unsent) return false;
   if (message.datagram) return !simulation_.network.link_faults.any();
 
   TcpEndpoint& endpoint = network_.endpoint(message.from.id);

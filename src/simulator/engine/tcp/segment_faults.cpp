@@ -23,17 +23,6 @@ std::optional<DropReason> lost_to_outage(const Simulation& simulation, AgentId f
   return loss(simulation.topology, sender, receiver, passage);
 }
 
-/// An outage names either the trunk itself, or the pair of links that it is a half of.
-bool is_down(const OutageSchedule& outages, const Trunk& trunk, Time from, Time until) {
-  const auto is_named = [&](const std::string& name) {
-    const auto found = outages.links.find(name);
-    return found != outages.links.end() && off_during(found->second, from, until);
-  };
-  const std::string& link = trunk.link;
-  const bool is_half = link.ends_with("_UP") || link.ends_with("_DOWN");
-  return is_named(link) || (is_half && is_named(link.substr(0, link.rfind('_'))));
-}
-
 /// A rule that selects any message in a segment applies to the segment.
 Fate judge_segment(const Network& network, const TcpConnection& connection, const Burst& burst, std::uint32_t position,
                    Time leaves, Time left) {
@@ -106,7 +95,7 @@ Fate judge_datagram(const Simulation& simulation, const Burst& burst, Time start
 }
 
 bool is_cut_at_trunk(const Simulation& simulation, const Burst& burst, const Trunk& trunk, Time from, Time until) {
-  return is_down(simulation.topology.outages, trunk, from, until) ||
+  return is_link_off(simulation.topology.outages, trunk.link, from, until) ||
          is_cut_at_fat_pipe(simulation.topology, burst, from, until);
 }
 
@@ -118,9 +107,9 @@ bool is_cut_at_fat_pipe(const Topology& topology, const Burst& burst, Time from,
   if (route == topology.outages.core_links.end() || !off_during(route->second, from, until)) return false;
 
   const RouteTable& routes = topology.routes;
-  return routes.trunks.empty() ||
+  return (!routes.on_demand() && routes.trunks_between.empty()) ||
          std::ranges::none_of(routes.trunks_on_the_way(from_zone, to_zone), [&](std::uint32_t trunk) {
-           return is_down(topology.outages, routes.trunks[trunk], from, until);
+           return is_link_off(topology.outages, routes.trunks[trunk].link, from, until);
          });
 }
 

@@ -66,10 +66,10 @@ class Pace {
 
     // A shared link applies its profile in its own queue, so only a fat pipe sets the pace.
     SerialisationRate applied = best_;
+    const Topology& topology = simulation_.topology;
     for (const CoreHop& hop : path_.hops)
-      applied = slower(
-          applied,
-          simulation_.topology.changing_links.rate_of(simulation_.topology.routes.trunks[hop.trunk]).at(time).rate);
+      if (hop.trunk < CoreHop::kReceiversCard)
+        applied = slower(applied, topology.changing_links.rate_of(topology.routes.trunks[hop.trunk]).at(time).rate);
     return {slower(applied, slowest.rate) == applied ? path_.pace : slowest.rate, slowest.until};
   }
 
@@ -90,6 +90,7 @@ void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath&
   if (message.datagram) {
     Burst burst{.from = from.id, .to = to, .number = ++network_.endpoint(from.id).bursts};
     burst.bytes = message.departure.bytes;
+    burst.channel = burst.priority = message.priority;
     burst.sent = burst.head = burst.tail = now;
     burst.sparse = message.payload <= kSegmentBytes;
     burst.segments = burst.sparse ? 1 : 2;  // the count matters only to fair queues
@@ -99,31 +100,35 @@ void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath&
 
   const OutageList& outages = simulation_.topology.outages.of_host(simulation_.topology.destinations[index(to)].host);
   const bool meets_outage = !outages.empty() && outages.front().from <= now + path.latency;
-  if (meets_outage) adopt_before_outage(from, to, path, copy.id.number);
+  if (meets_outage && message.channel == 0) adopt_before_outage(from, to, path, copy.id.number);
 
-  TcpSocket* socket = open(from, to, path, now);
+  const AgentId key = key_of(to, message.channel);
+  TcpSocket* socket = open(from, key, path, now);
   if (!socket) return deliver_later(from, to, {std::move(copy)}, DropReason::host_off);
-  if (!meets_outage) adopt_direct(from, to, path, *socket, copy.id.number);
+  if (!meets_outage && message.channel == 0) adopt_direct(from, to, path, *socket, copy.id.number);
+  socket->priority = message.priority;
   copy.awaited = message.sampled;
   socket->connection.write(now, std::move(copy), message.payload);
-  pump(from, to, *socket, path.local);
+  pump(from, key, *socket, path.local);
 }
 
-/// Finds or opens the socket to `to`. Returns null if it has none and the receiver's host will be down when the first
+/// Finds or opens a socket. Returns null if it has none and the receiver's host will be down when the first
 /// bytes arrive.
-TcpSocket* TcpTransport::open(Agent& from, AgentId to, const TcpPath& path, Time now) {
+TcpSocket* TcpTransport::open(Agent& from, AgentId key, const TcpPath& path, Time now) {
+  const AgentId to = peer_of(key);
   TcpEndpoint& endpoint = network_.endpoint(from.id);
-  if (TcpSocket* known = find_live(from, to, now)) return known;
+  if (TcpSocket* known = find_live(from, key, now)) return known;
 
   const auto [outages, goes_down] = next_outage(simulation_.topology, to, now + path.latency);
   if (goes_down <= now + path.latency) return nullptr;
 
   // A direct message in flight may have taken the number of the first socket already (see take_numbers).
-  if (!network_.mirrors_sockets() || outages > 0 || direct_flight(from, to, path.round_trip(), nullptr).segments == 0)
+  if (!network_.mirrors_sockets() || outages > 0 || key != to ||
+      direct_flight(from, to, path.round_trip(), nullptr).segments == 0)
     endpoint.bursts++;
   TcpSocket socket{TcpConnection(simulation_.scenario.network, path.round_trip()), endpoint.bursts, outages,
                    goes_down == kNever ? kNever : goes_down + path.back, now};
-  return &endpoint.sockets.add(to, std::move(socket));
+  return &endpoint.sockets.add(key, std::move(socket));
 }
 
 /// Gives the direct messages in flight to `to` the socket that their bursts would have opened. The message `number`
@@ -140,26 +145,27 @@ void TcpTransport::adopt_before_outage(Agent& from, AgentId to, const TcpPath& p
   adopt_direct(from, to, path, *socket, number);
 }
 
-/// Returns the socket to `to`, or null if there is none. A socket that the receiver has reset is closed instead.
-TcpSocket* TcpTransport::find_live(Agent& from, AgentId to, Time now) {
-  TcpSocket* socket = network_.endpoint(from.id).sockets.find(to);
+/// Returns the socket, or null if there is none. A socket that the receiver has reset is closed instead.
+TcpSocket* TcpTransport::find_live(Agent& from, AgentId key, Time now) {
+  TcpSocket* socket = network_.endpoint(from.id).sockets.find(key);
   if (!socket || now < socket->reset_at) return socket;
-  close(from, to, DropReason::host_off, counters().reset);
+  close(from, key, DropReason::host_off, counters().reset);
   return nullptr;
 }
 
-void TcpTransport::close(Agent& from, AgentId to, DropReason reason, std::uint64_t& counter) {
+void TcpTransport::close(Agent& from, AgentId key, DropReason reason, std::uint64_t& counter) {
+  const AgentId to = peer_of(key);
   PeerTable<TcpSocket>& sockets = network_.endpoint(from.id).sockets;
-  TcpConnection& connection = sockets.find(to)->connection;
+  TcpConnection& connection = sockets.find(key)->connection;
   if (!connection.idle()) counter++;
 
   std::vector<TcpMessage> lost = connection.abandon();
   if (traces_delays(simulation_))
     for (const TcpMessage& message : lost)
-      network_.note_fate(message.id, to, {.lost = reason, .sources = sockets.find(to)->lost_to});
+      network_.note_fate(message.id, to, {.lost = reason, .sources = sockets.find(key)->lost_to});
   deliver_later(from, to, std::move(lost), reason);
-  if (connection.was_cut()) report_abandoned(from, to, sockets.find(to)->id, reason);
-  sockets.erase(to);
+  if (connection.was_cut()) report_abandoned(from, to, sockets.find(key)->id, reason);
+  sockets.erase(key);
 }
 
 /// Lets the receiver drop the messages that wait behind a gap in a closed connection.
@@ -188,31 +194,34 @@ void TcpTransport::deliver_later(Agent& from, AgentId to, std::vector<TcpMessage
 }
 
 /// Sends as many bursts as the windows allow, and arms the socket's timer.
-void TcpTransport::pump(Agent& from, AgentId to, TcpSocket& socket, bool local) {
+void TcpTransport::pump(Agent& from, AgentId key, TcpSocket& socket, bool local) {
   TcpEndpoint& endpoint = network_.endpoint(from.id);
   for (;;) {
-    Burst burst{.from = from.id, .to = to, .number = endpoint.bursts + 1, .connection = socket.id};
+    Burst burst{.from = from.id, .to = peer_of(key), .number = endpoint.bursts + 1, .connection = socket.id};
     if (!socket.connection.fill(sending_time(from), burst)) break;
     endpoint.bursts++;
     burst.receiver_outages = socket.receiver_outages;
+    burst.channel = channel_of(key);
+    burst.priority = socket.priority;
     enter_uplink(from, std::move(burst), local);
   }
-  arm(from, to, socket);
+  arm(from, key, socket);
 }
 
-void TcpTransport::arm(const Agent& from, AgentId to, TcpSocket& socket) {
+void TcpTransport::arm(const Agent& from, AgentId key, TcpSocket& socket) {
   const Time deadline = socket.connection.deadline();
   if (deadline == kNever) return;
 
   const QueueEntry timer =
-      tcp_entry(TcpEvent::timer, std::max(now_, std::min(deadline, socket.reset_at)), from.id, index(to));
+      tcp_entry(TcpEvent::timer, std::max(now_, std::min(deadline, socket.reset_at)), from.id, index(key));
   if (socket.timer_queued <= timer.time) return;  // that event will arm it again
   socket.timer_queued = timer.time;
   driver_.remind(timer);
 }
 
 void TcpTransport::on_acknowledgement(Agent& from, const Burst& burst) {
-  TcpSocket* found = find_live(from, burst.to, now_);
+  const AgentId key = key_of(burst.to, burst.channel);
+  TcpSocket* found = find_live(from, key, now_);
   if (!found || found->id != burst.connection) {
     if (burst.is_cut) report_abandoned(from, burst.to, burst.connection, DropReason::link_off);
     return;
@@ -225,38 +234,39 @@ void TcpTransport::on_acknowledgement(Agent& from, const Burst& burst) {
     if (burst.retransmission && !burst.lost) network_.endpoint(from.id).excess_loss.on_repaired(burst.arrived);
     found->connection.acknowledge(now_, burst);
   }
-  continue_or_forget(from, burst.to, *found);
+  continue_or_forget(from, key, *found);
 }
 
-void TcpTransport::on_read(Agent& from, AgentId to, std::uint64_t number) {
-  TcpSocket* found = find_live(from, to, now_);
+void TcpTransport::on_read(Agent& from, AgentId key, std::uint64_t number) {
+  TcpSocket* found = find_live(from, key, now_);
   if (!found) return;
   found->connection.note_read(now_, number);
-  continue_or_forget(from, to, *found);
+  continue_or_forget(from, key, *found);
 }
 
-void TcpTransport::continue_or_forget(Agent& from, AgentId to, TcpSocket& socket) {
-  pump(from, to, socket, is_local(from, to));
-  if (socket.connection.is_initial() && socket.clear_at <= now_) network_.endpoint(from.id).sockets.erase(to);
+void TcpTransport::continue_or_forget(Agent& from, AgentId key, TcpSocket& socket) {
+  pump(from, key, socket, is_local(from, peer_of(key)));
+  if (socket.connection.is_initial() && socket.clear_at <= now_) network_.endpoint(from.id).sockets.erase(key);
 }
 
-void TcpTransport::on_timer(Agent& from, AgentId to) {
-  TcpSocket* found = find_live(from, to, now_);
+void TcpTransport::on_timer(Agent& from, AgentId key) {
+  TcpSocket* found = find_live(from, key, now_);
   if (!found || found->timer_queued != now_) return;
   TcpSocket& socket = *found;
   socket.timer_queued = kNever;
 
   if (socket.connection.deadline() <= now_ && !socket.connection.expire(now_, counters())) {
     network_.endpoint(from.id).has_stragglers = true;
-    return close(from, to, socket.connection.last_loss(), counters().broken);
+    return close(from, key, socket.connection.last_loss(), counters().broken);
   }
-  pump(from, to, socket, is_local(from, to));
+  pump(from, key, socket, is_local(from, peer_of(key)));
 }
 
 /// Closes the connection if it was opened before the peer's process restarted, which was at `reset.sent`.
 void TcpTransport::on_reset(Agent& from, const Burst& reset) {
-  const TcpSocket* found = find_live(from, reset.from, now_);
-  if (found && found->opened < reset.sent) close(from, reset.from, DropReason::host_off, counters().reset);
+  const AgentId key = key_of(reset.from, reset.channel);
+  const TcpSocket* found = find_live(from, key, now_);
+  if (found && found->opened < reset.sent) close(from, key, DropReason::host_off, counters().reset);
 }
 
 /// Applies the link faults to a burst that began to leave at `start`, and sends its surviving segments on.
@@ -273,7 +283,8 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
     return set_out(from, std::move(burst), path, {}, never_held);
   }
 
-  TcpSocket* found = network_.endpoint(from.id).sockets.find(to);
+  const AgentId key = key_of(to, burst.channel);
+  TcpSocket* found = network_.endpoint(from.id).sockets.find(key);
   if (!found || found->id != burst.connection) return;  // closed while the burst waited
   TcpSocket& socket = *found;
   const BurstFate fate = judge_burst(simulation_, socket.connection, burst, start, path.latency);
@@ -281,7 +292,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
 
   if (fate.losses.mask != 0) {
     socket.lost_to = fate.lost_to;
-    arm(from, to, socket);
+    arm(from, key, socket);
   }
   if (fate.losses.mask != 0 && fate.losses.reason == DropReason::loss &&
       !simulation_.network.link_faults.is_usual_loss(fate.lost_to))

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "core/faults/fault_traits.hpp"
+#include "simulator/engine/agents/agent_process.hpp"
+#include "simulator/engine/queues/link_paths.hpp"
 
 namespace conclave {
 
@@ -12,24 +14,23 @@ namespace {
 bool may_reset_connections(const Scenario& scenario, const BehaviourFault& fault) {
   const BenignFault kind = benign_fault(fault.behaviour.name);
   const bool unknown = kind == BenignFault::undeclared && !scenario.python.empty();
-  return kind == BenignFault::restart || unknown || loses_unsent(fault.behaviour) || controls_disk(fault.behaviour);
+  return kind == BenignFault::restart || unknown || controls_disk(fault.behaviour);
 }
 
 /// An outage of a link can lose a copy in its receiver's queue, however early it was sent, and only a connection could
 /// send it again. The queue of a host that goes down is lost for good.
 bool may_have_direct_path(const Simulation& simulation) {
   return simulation.network.has_fixed_links(simulation.topology) && !simulation.network.link_faults.counts() &&
-         !simulation.network.traffic && simulation.scenario.network.queue == QueueDiscipline::fifo;
+         !simulation.network.priorities && simulation.scenario.network.queue == QueueDiscipline::fifo;
 }
 
 /// Returns the value of TcpPath::pace. `slowest` is the rate of the slowest link between the two zones.
-SerialisationRate pace_of(const RouteTable& routes, std::uint32_t from_host, std::span<const CoreHop> hops,
+SerialisationRate pace_of(const RouteTable& routes, std::uint32_t from_host, std::span<const std::uint32_t> trunks,
                           SerialisationRate slowest) {
   SerialisationRate queued = routes.has_access_link(from_host) ? routes.access[from_host].up : SerialisationRate();
   if (slower(queued, slowest) == queued) return SerialisationRate::instant();
 
-  for (const CoreHop& hop : hops)
-    queued = slower(queued, SerialisationRate(routes.trunks[hop.trunk].bytes_per_second * 8));
+  for (const std::uint32_t trunk : trunks) queued = slower(queued, routes.trunks[trunk].rate);
   return slower(queued, slowest) == queued ? SerialisationRate::instant() : slowest;
 }
 
@@ -47,7 +48,7 @@ TcpNetwork::TcpNetwork(Simulation& simulation)
 
   Duration up{}, down{}, between{};
   for (const Destination& each : simulation.topology.destinations) {
-    endpoints_.emplace_back(simulation.scenario.network.queue);
+    endpoints_.emplace_back(simulation.scenario.network.queue, simulation.network.priorities != nullptr);
     tenants_[each.host]++;
     equal_downlinks_ = equal_downlinks_ && routes.has_access_link(each.host) &&
                        each.down == simulation.topology.destinations.front().down;
@@ -67,6 +68,7 @@ void TcpNetwork::find_horizons() {
 
   for (const Agent& each : simulation_.agents) {
     horizons_.lower(each.id, simulation_.network.link_faults.first_cut(each.id));
+    endpoint(each.id).may_lose_unsent = each.process && each.process->may_lose_unsent();
 
     // A process that restarts with its host resets the connections of all peers that have ever reached it.
     const OutageList& outages = simulation_.topology.outages.of_host(each.host);
@@ -85,17 +87,12 @@ TcpPath TcpNetwork::path(const Agent& from, AgentId to) {
   const Destination& there = simulation_.topology.destinations[index(to)];
   if (there.host == from.host) return {.latency = routes.loopback, .back = routes.loopback, .local = true};
 
-  const std::uint32_t zone = routes.zone[from.host];
-  if (routes.on_demand()) {
-    if (!routes.looked_up.contains(RouteTable::pair(zone, there.zone)))
-      simulation_.topology.look_up_route(from.host, there.host);
-    if (!routes.looked_up.contains(RouteTable::pair(there.zone, zone)))
-      simulation_.topology.look_up_route(there.host, from.host);
-  }
-
-  const std::span<const CoreHop> hops = core_.hops(zone, there.zone);
-  return {routes.latency(from.host, there.host), routes.latency(there.host, from.host), hops,
-          pace_of(routes, from.host, hops, routes.between_zones(zone, there.zone).rate)};
+  simulation_.topology.look_up_if_new(from.host, there.host);
+  simulation_.topology.look_up_if_new(there.host, from.host);
+  return {routes.latency(from.host, there.host), routes.latency(there.host, from.host),
+          core_.hops(from.host, there.host),
+          pace_of(routes, from.host, trunks_between(simulation_.topology, from.id, to),
+                  routes.between(from.host, there.host).rate)};
 }
 
 void TcpNetwork::note_crossed(const Burst& burst, TcpScheduler& scheduler) {
@@ -107,6 +104,20 @@ void TcpNetwork::note_crossed(const Burst& burst, TcpScheduler& scheduler) {
   if (auto adopted = sender.adopted_early.extract({burst.range.first, burst.to}))
     scheduler.post(tcp_entry(TcpEvent::acknowledgement, at, burst.from, index(burst.to), burst.number),
                    std::move(adopted.mapped()));
+}
+
+void TcpNetwork::note_emptied(AgentId id, Time at) {
+  const std::scoped_lock lock(mutex_);
+  endpoint(id).emptied.emplace(endpoint(id).bursts, at);
+}
+
+bool TcpNetwork::was_emptied(const Burst& burst, Time now) {
+  if (!endpoint(burst.from).may_lose_unsent) return false;
+  const std::scoped_lock lock(mutex_);
+  const auto& emptied = endpoint(burst.from).emptied;
+  const auto crash = emptied.lower_bound(burst.number);
+  return crash != emptied.end() && burst.left > crash->second &&
+         now - crash->second >= simulation_.topology.routes.remote_lookahead;
 }
 
 std::uint64_t TcpNetwork::connections() const {

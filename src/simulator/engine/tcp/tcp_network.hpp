@@ -47,17 +47,19 @@ struct TcpSocket {
   Time timer_queued = kNever;  ///< the time of the earliest queued event of the socket's timer
   std::uint64_t adopted = 0;   ///< the socket has taken over the direct messages with lower numbers
   FaultSources lost_to{};      ///< the faults that caused the latest loss of a segment
+  std::uint8_t priority = 0;
 };
 
 /// The state that a receiver keeps for a peer whose bursts have reached it.
 struct TcpSender {
-  AgentId id;
+  AgentId id;              ///< The key of the connection; see TcpTransport::key_of().
   bool connected = false;  ///< the peer is connected to the receiver's present process
   Time last_delivery{};    ///< the time of the peer's last delivery, which may lie in the future
 };
 
 struct TcpEndpoint {
-  explicit TcpEndpoint(QueueDiscipline discipline) : uplink(discipline), downlink(discipline) {}
+  TcpEndpoint(QueueDiscipline discipline, bool has_priorities)
+      : uplink(discipline, has_priorities), downlink(discipline) {}
 
   DirectSends direct;
   DirectSends crossing;  ///< the direct messages to peers behind core links
@@ -67,7 +69,7 @@ struct TcpEndpoint {
   std::set<AgentId> adopted_before_outage;
   /// A link fault has held back a burst that no socket keeps later messages behind, so these must be bursts too.
   bool has_stragglers = false;
-  PeerTable<TcpSocket> sockets;  ///< the socket of each peer, except those that are in their initial state
+  PeerTable<TcpSocket> sockets;  ///< the socket of each key, except those that are in their initial state
   std::uint64_t bursts = 0;      ///< how many numbers bursts and sockets have taken so far
   /// The end of the last step that sent. Its messages are in the send buffers from its start, so nothing leaves
   /// earlier.
@@ -76,8 +78,11 @@ struct TcpEndpoint {
   BurstQueue downlink;             ///< this queue is unused if one link carries both directions
   std::vector<TcpSender> senders;  ///< the senders are sorted by id
   Time restarted{};                ///< when the present process began
+  /// True if a crash can lose its queue. Receivers then read `emptied`, under the network's lock.
+  bool may_lose_unsent = false;
   /// The time of each crash that has lost the queue, by the number of the last burst before it.
   std::map<std::uint64_t, Time> emptied{};
+  std::map<std::uint64_t, AgentId> transfer_keys{};  ///< The connection of each running transfer, by its number.
   RecentSegmentLoss excess_loss{};
   /// The incoming connections that have lost a burst in a queue, by sender and connection.
   std::map<std::pair<AgentId, std::uint64_t>, Reassembly> reassemblies{};
@@ -110,6 +115,11 @@ class TcpNetwork {
 
   /// Called by the last core link of a bypassing burst, while no agent runs. The burst's `head` is at its receiver.
   void note_crossed(const Burst& burst, TcpScheduler& scheduler);
+
+  /// A crash at this time loses the agent's bursts so far that have not left. Both functions are thread-safe.
+  void note_emptied(AgentId id, Time at);
+  /// True if a burst that arrives now was lost in that way. A crash counts only after the lookahead.
+  bool was_emptied(const Burst& burst, Time now);
 
   /// The number of sockets. Requires that no agent is running.
   std::uint64_t connections() const;

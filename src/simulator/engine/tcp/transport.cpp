@@ -1,10 +1,12 @@
 #include "simulator/engine/tcp/transport.hpp"
 
 #include <algorithm>
+#include <set>
 #include <stdexcept>
 #include <utility>
 
 #include "core/faults/fault_events.hpp"
+#include "simulator/engine/queues/message_priorities.hpp"
 
 namespace conclave {
 
@@ -30,12 +32,15 @@ std::uint64_t TcpTransport::bytes_on_wire(const Record& body, std::uint64_t payl
 
 void TcpTransport::send(Time now, Agent& from, const Departure& departure, std::uint64_t payload) {
   now_ = now;
+  const std::uint8_t priority = priority_of(*departure.body);
   const Outgoing message{.from = from,
                          .departure = departure,
                          .payload = std::max<std::uint64_t>(payload, 1),
                          .copies = departure.to.count(from.id),
                          .datagram = travels_as_datagram(*departure.body),
-                         .sampled = is_sampled(simulation_.scenario.network, departure.id, payload)};
+                         .sampled = is_sampled(simulation_.scenario.network, departure.id, payload),
+                         .priority = priority,
+                         .channel = priority};
 
   TcpEndpoint& endpoint = network_.endpoint(from.id);
   endpoint.written_at = std::max(endpoint.written_at, departure.id.departed);
@@ -57,6 +62,46 @@ void TcpTransport::send(Time now, Agent& from, const Departure& departure, std::
     went_directly = direct && send_directly(message, to, path, went_directly);
     if (!went_directly && !(direct && cross_directly(message, to, path))) send_copy(message, to, path);
   });
+}
+
+void TcpTransport::send_transfer(Time now, Agent& from, const Departure& departure) {
+  now_ = now;
+  TcpEndpoint& endpoint = network_.endpoint(from.id);
+  const AgentId to = departure.to.only();
+
+  // Like a pool, the pair uses its first free connection again.
+  std::set<std::uint32_t> taken;
+  for (const auto& [number, key] : endpoint.transfer_keys)
+    if (peer_of(key) == to) taken.insert(channel_of(key));
+  std::uint32_t channel = kPriorities;
+  while (taken.contains(channel)) channel++;
+  if (channel >= UINT32_MAX / agents_)
+    throw std::length_error("a pair of agents has more transfers than TCP can tell apart");
+  endpoint.transfer_keys.emplace(departure.id.number, key_of(to, channel));
+
+  counters().messages++;
+  endpoint.excess_loss.on_written(segments_for(departure.bytes));
+  simulation_.network.link_faults.count(*departure.body, departure.id.envelope(from.id));
+  const Outgoing transfer{.from = from,
+                          .departure = departure,
+                          .payload = departure.bytes,
+                          .copies = 1,
+                          .datagram = false,
+                          .sampled = is_sampled(simulation_.scenario.network, departure.id, departure.bytes),
+                          .priority = priority_of(*departure.body),
+                          .channel = channel};
+  send_copy(transfer, to, network_.path(from, to));
+}
+
+void TcpTransport::end_transfer(Time now, Agent& from, std::uint64_t number, bool has_arrived) {
+  now_ = now;
+  TcpEndpoint& endpoint = network_.endpoint(from.id);
+  const AgentId key = endpoint.transfer_keys.extract(number).mapped();
+  if (!has_arrived && endpoint.sockets.find(key)) close(from, key, DropReason::host_off, counters().reset);
+}
+
+std::uint8_t TcpTransport::priority_of(const Record& body) const {
+  return simulation_.network.priorities ? simulation_.network.priorities->of(body) : 0;
 }
 
 void TcpTransport::receive_as_burst(Time now, Agent& to, const Carried& message, std::uint64_t bytes) {
@@ -85,10 +130,16 @@ void TcpTransport::handle(const QueueEntry& entry, Burst&& burst) {
   }
 }
 
-void TcpTransport::report_read(Time now, const Agent& agent, const CopyId& message) {
+void TcpTransport::report_read(Time now, const Agent& agent, const Carried& message) {
+  now_ = now;
+  report_read(agent, message.id, priority_of(*message.body));
+}
+
+void TcpTransport::report_read(const Agent& agent, const CopyId& message, std::uint32_t channel) {
   const Duration back =
       simulation_.topology.routes.latency(agent.host, simulation_.topology.destinations[index(message.from)].host);
-  driver_.post(tcp_entry(TcpEvent::read, now + back, message.from, index(agent.id), message.number), {});
+  driver_.post(tcp_entry(TcpEvent::read, now_ + back, message.from, index(key_of(agent.id, channel)), message.number),
+               {});
 }
 
 void TcpTransport::stop(Time now, Agent& agent) {
@@ -101,7 +152,7 @@ void TcpTransport::stop(Time now, Agent& agent) {
 void TcpTransport::lose_unsent(Time now, Agent& agent, Time at) {
   now_ = now;
   TcpEndpoint& endpoint = network_.endpoint(agent.id);
-  endpoint.emptied.emplace(endpoint.bursts, at);
+  network_.note_emptied(agent.id, at);
   empty_queue(agent, endpoint.uplink);
   close_all(agent);
 }
@@ -141,29 +192,36 @@ void TcpTransport::observe(Time now, Agent& agent, const Record& emitted) {
 
   for (TcpSender& peer : endpoint.senders) {
     if (!std::exchange(peer.connected, false)) continue;
-    const AgentId sender = peer.id;
+    const AgentId sender = peer_of(peer.id);
     Burst reset{.from = agent.id, .to = sender, .number = ++endpoint.bursts, .sent = now};
+    reset.channel = channel_of(peer.id);
     const Time arrives = now + network_.path(agent, sender).latency;
     const QueueEntry entry = tcp_entry(TcpEvent::reset, arrives, sender, index(agent.id), reset.number);
     driver_.post(entry, std::move(reset));
   }
 }
 
-const TcpConnection* TcpTransport::connection_to(AgentId peer) const {
-  const TcpSocket* socket = network_.endpoint(viewer_).sockets.find(peer);
-  return !socket || now_ >= socket->reset_at ? nullptr : &socket->connection;
+template <class Visit>
+void TcpTransport::each_connection_to(AgentId peer, const Visit& visit) const {
+  if (index(peer) >= agents_) return;
+  const std::uint32_t channels = simulation_.network.priorities ? kPriorities : 1;
+  for (std::uint32_t channel = 0; channel < channels; channel++) {
+    const TcpSocket* socket = network_.endpoint(viewer_).sockets.find(key_of(peer, channel));
+    if (socket && now_ < socket->reset_at) visit(socket->connection);
+  }
 }
 
 std::uint64_t TcpTransport::unsent_bytes(AgentId peer) const {
-  const TcpConnection* connection = connection_to(peer);
-  return connection ? connection->unsent_bytes() : 0;
+  std::uint64_t bytes = 0;
+  each_connection_to(peer, [&](const TcpConnection& connection) { bytes += connection.unsent_bytes(); });
+  return bytes;
 }
 
 std::uint64_t TcpTransport::unacknowledged_bytes(AgentId peer) const {
-  const TcpConnection* connection = connection_to(peer);
   const TcpSocket* socket = network_.endpoint(viewer_).sockets.find(peer);
-  const std::uint64_t direct = peer == viewer_ ? 0 : direct_flight(simulation_.agents[viewer_], peer, socket).bytes;
-  return direct + (connection ? connection->unacknowledged_bytes() : 0);
+  std::uint64_t bytes = peer == viewer_ ? 0 : direct_flight(simulation_.agents[viewer_], peer, socket).bytes;
+  each_connection_to(peer, [&](const TcpConnection& connection) { bytes += connection.unacknowledged_bytes(); });
+  return bytes;
 }
 
 double TcpTransport::excess_loss() const {
@@ -175,7 +233,11 @@ Duration TcpTransport::window_wait(AgentId peer) const {
   if (bytes == 0) return {};
   const SerialisationRate rate =
       simulation_.network.fastest_sending_rate(simulation_.topology, simulation_.agents[viewer_]).at(now_).rate;
-  return std::max(connection_to(peer)->window_wait(now_), rate.of(bytes));
+  Duration wait = rate.of(bytes);
+  each_connection_to(peer, [&](const TcpConnection& connection) {
+    if (connection.unsent_bytes() > 0) wait = std::max(wait, connection.window_wait(now_));
+  });
+  return wait;
 }
 
 }  // namespace conclave

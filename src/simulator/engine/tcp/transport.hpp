@@ -45,15 +45,19 @@ class TcpTransport final : private ConnectionsView {
   std::uint64_t bytes_on_wire(const Record& body, std::uint64_t payload) const;
   /// `payload` is the size without any header.
   void send(Time now, Agent& from, const Departure& departure, std::uint64_t payload);
+  /// Sends the payload `departure.bytes` to one agent, on a connection that carries nothing else meanwhile.
+  void send_transfer(Time now, Agent& from, const Departure& departure);
+  /// Frees the connection of the transfer with this number, and closes it unless the transfer `has_arrived`.
+  void end_transfer(Time now, Agent& from, std::uint64_t number, bool has_arrived);
   /// Takes over a direct copy that arrives now, but would wait for its receiver's link until a limit or an outage.
   void receive_as_burst(Time now, Agent& to, const Carried& message, std::uint64_t bytes);
   /// Handles a TCP event at an agent.
   void handle(const QueueEntry& entry, Burst&& burst);
   /// Reports to the sender that the agent has read an awaited message, which opens the receive window.
-  void report_read(Time now, const Agent& agent, const CopyId& message);
+  void report_read(Time now, const Agent& agent, const Carried& message);
   /// Called when the agent's host goes down.
   void stop(Time now, Agent& agent);
-  /// Called when the agent's process crashes. Drops the data that have not left by `at`. Requires the exact executor.
+  /// Called when the agent's process crashes. Drops the data that have not left by `at`.
   void lose_unsent(Time now, Agent& agent, Time at);
   /// The time that the agent's link needs for the bytes in its socket buffers.
   Duration send_backlog(const Agent& agent) const;
@@ -76,6 +80,8 @@ class TcpTransport final : private ConnectionsView {
     std::uint32_t copies;
     bool datagram;
     bool sampled;  ///< the receiver reports when it reads the message, even if the message is thin
+    std::uint8_t priority = 0;
+    std::uint32_t channel = 0;  ///< See Burst::channel.
   };
   /// The data in flight to one peer that have bypassed the connection.
   struct DirectFlight {
@@ -102,8 +108,16 @@ class TcpTransport final : private ConnectionsView {
   Duration window_wait(AgentId peer) const override;
   std::uint64_t unacknowledged_bytes(AgentId peer) const override;
   double excess_loss() const override;
-  /// The viewer's connection to this peer, or nullptr if it has none that is open.
-  const TcpConnection* connection_to(AgentId peer) const;
+  /// Calls visit(connection) for each open connection that carries the viewer's messages to this peer.
+  template <class Visit>
+  void each_connection_to(AgentId peer, const Visit& visit) const;
+
+  /// The key under which an agent keeps a connection with a peer. In channel 0 it is the peer itself.
+  AgentId key_of(AgentId peer, std::uint32_t channel) const { return agent(index(peer) + channel * agents_); }
+  AgentId peer_of(AgentId key) const { return index(key) < agents_ ? key : agent(index(key) % agents_); }
+  std::uint32_t channel_of(AgentId key) const { return index(key) < agents_ ? 0 : index(key) / agents_; }
+  std::uint8_t priority_of(const Record& body) const;
+  void report_read(const Agent& agent, const CopyId& message, std::uint32_t channel);
 
   // direct_path.cpp
   bool may_go_directly(const Outgoing& message);
@@ -128,20 +142,20 @@ class TcpTransport final : private ConnectionsView {
 
   // sender.cpp
   void send_copy(const Outgoing& message, AgentId to, const TcpPath& path);
-  TcpSocket* open(Agent& from, AgentId to, const TcpPath& path, Time now);
+  TcpSocket* open(Agent& from, AgentId key, const TcpPath& path, Time now);
   void adopt_before_outage(Agent& from, AgentId to, const TcpPath& path, std::uint64_t number);
-  TcpSocket* find_live(Agent& from, AgentId to, Time now);
-  void close(Agent& from, AgentId to, DropReason reason, std::uint64_t& counter);
+  TcpSocket* find_live(Agent& from, AgentId key, Time now);
+  void close(Agent& from, AgentId key, DropReason reason, std::uint64_t& counter);
   void empty_queue(Agent& agent, BurstQueue& queue);
   void close_all(Agent& agent);
   void deliver_later(Agent& from, AgentId to, std::vector<TcpMessage> messages, std::optional<DropReason> lost);
-  void pump(Agent& from, AgentId to, TcpSocket& socket, bool local);
-  void arm(const Agent& from, AgentId to, TcpSocket& socket);
+  void pump(Agent& from, AgentId key, TcpSocket& socket, bool local);
+  void arm(const Agent& from, AgentId key, TcpSocket& socket);
   void on_acknowledgement(Agent& from, const Burst& burst);
   void on_reset(Agent& from, const Burst& reset);
-  void on_read(Agent& from, AgentId to, std::uint64_t number);
-  void continue_or_forget(Agent& from, AgentId to, TcpSocket& socket);
-  void on_timer(Agent& from, AgentId to);
+  void on_read(Agent& from, AgentId key, std::uint64_t number);
+  void continue_or_forget(Agent& from, AgentId key, TcpSocket& socket);
+  void on_timer(Agent& from, AgentId key);
   void report_abandoned(Agent& from, AgentId to, std::uint64_t connection, DropReason reason);
   void depart(Agent& from, Burst&& burst, Time start);
   void depart_datagram(Agent& from, Burst&& burst, Time start, const TcpPath& path);
@@ -172,6 +186,7 @@ class TcpTransport final : private ConnectionsView {
   TcpNetwork& network_;
   TcpDriver& driver_;
   Metrics& metrics_;
+  const std::uint32_t agents_ = simulation_.scenario.roster.size();
   Time now_;
   AgentId viewer_{};
 };

@@ -39,6 +39,12 @@ void SparseBroadcasts::add(const SparseBroadcast& sparse, std::int64_t window) {
     start_cursor(sparse, latency_class, window);
 }
 
+void SparseBroadcasts::add(const BatchCursor& batch, std::int64_t window) {
+  if (recent_.empty()) recent_.resize(kRecent);
+  const Time due = batch.earliest_left + batch.latency + batch.least_down_latency;
+  page(std::max(window, state_.window_of(due)), batch.receivers.front()).batches.push_back(batch);
+}
+
 void SparseBroadcasts::start_cursor(const SparseBroadcast& sparse, std::uint32_t latency_class, std::int64_t window) {
   const AgentRange to = state_.broadcasts[sparse.slot].to;
   const std::vector<AgentId>& receivers = classes_[latency_class].receivers;
@@ -83,16 +89,14 @@ SparseBroadcasts::Page& SparseBroadcasts::page(std::int64_t window, AgentId to) 
 }
 
 /// Files a copy that would arrive at this time but for link rules. Requires a receiver of the open page.
-[[gnu::always_inline]] inline void SparseBroadcasts::arrive(const SparseBroadcast& sparse, AgentId to, Duration waited,
+[[gnu::always_inline]] inline void SparseBroadcasts::arrive(std::uint32_t slot, AgentId to, Time leaves, Duration turn,
                                                             Time at) {
-  const std::uint32_t slot = sparse.slot;
   const Simulation& simulation = state_.simulation;
   std::uint32_t fate_and_slot = slot;
   if (simulation.network.link_faults.judges_messages()) {
     const Broadcast& broadcast = state_.broadcasts[slot];
-    const Time leaves = broadcast.first_leaves + waited;
     const Fate fate =
-        simulation.network.link_faults.judge(*broadcast.body, broadcast.id.envelope(to, leaves, leaves + sparse.turn));
+        simulation.network.link_faults.judge(*broadcast.body, broadcast.id.envelope(to, leaves, leaves + turn));
     if (fate.lost) fate_and_slot |= (1 + static_cast<std::uint32_t>(*fate.lost)) << kSlotBits;
     at += fate.delay;
     if (at <= simulation.ending.stop_at()) late_until_[slot] = std::max(late_until_[slot], at);
@@ -131,7 +135,32 @@ void SparseBroadcasts::advance(Cursor cursor, std::uint32_t part) {
     if (first_due + waited >= ends || agents_.rank(id) / kPart != part)
       return page(std::max(window_, state_.window_of(first_due + waited)), id).cursors.push_back(cursor);
     const Duration slowest = std::max(sparse.turn, slower(core.rate, to.down).of(broadcast.bytes));
-    arrive(sparse, id, waited, sparse.head + waited + core.latency + to.down_latency + slowest);
+    arrive(sparse.slot, id, broadcast.first_leaves + waited, sparse.turn,
+           sparse.head + waited + core.latency + to.down_latency + slowest);
+  }
+}
+
+void SparseBroadcasts::advance(BatchCursor batch, std::uint32_t part) {
+  const std::vector<Destination>& destinations = state_.simulation.topology.destinations;
+  const Broadcast& broadcast = state_.broadcasts[batch.slot];
+  const Duration turn = state_.turns[batch.slot];
+  const Time ends = begins_ + state_.lookahead;
+  const std::span<const AgentId> colocated =
+      state_.colocation.among(broadcast.to, destinations[index(broadcast.id.from)].host);
+  auto local = colocated.begin();
+
+  for (; !batch.receivers.empty(); batch.receivers = batch.receivers.subspan(1)) {
+    const AgentId id = batch.receivers.front();
+    while (local != colocated.end() && *local < id) ++local;
+    const Time own_link_left =
+        broadcast.first_leaves + (broadcast.to.rank(id) - (local - colocated.begin()) + 1) * turn;
+    const Time left = std::max(own_link_left, batch.earliest_left);
+
+    const Time due = left + batch.latency + batch.least_down_latency;
+    if (due >= ends || agents_.rank(id) / kPart != part)
+      return page(std::max(window_, state_.window_of(due)), id).batches.push_back(batch);
+    arrive(batch.slot, id, left - turn, turn, left + batch.latency + destinations[index(id)].down_latency);
+    batch.earliest_left += batch.spacing;
   }
 }
 
@@ -150,6 +179,7 @@ void SparseBroadcasts::turn_pages() {
     if (state_.simulation.network.link_faults.judges_messages()) late_until_.resize(state_.broadcasts.made());
     copies_ = open.mapped().copies;
     for (const Cursor& cursor : open.mapped().cursors) advance(cursor, open.key().second);
+    for (const BatchCursor& batch : open.mapped().batches) advance(batch, open.key().second);
   }
 
   taken_ = 0;

@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -29,6 +30,16 @@ struct SparseBroadcast {
   std::uint32_t slot;  ///< the slot of the broadcast
 };
 
+/// The copies of a batch that has passed its shared queues (queues/parcel.hpp), as far as they have not arrived yet.
+struct BatchCursor {
+  std::span<const AgentId> receivers;
+  Time earliest_left;  ///< The shared queues let the first of these copies go no sooner.
+  Duration spacing;    ///< They let each further one go this much later.
+  Duration latency;    ///< The latency up to the receivers' access links.
+  Duration least_down_latency;
+  std::uint32_t slot;  ///< The slot of the broadcast.
+};
+
 /// The sparse broadcasts to the agents of one worker thread.
 class SparseBroadcasts {
  public:
@@ -36,6 +47,8 @@ class SparseBroadcasts {
 
   /// Requires that no copy arrives before `window`, and that this window has not been opened yet.
   void add(const SparseBroadcast& sparse, std::int64_t window);
+  /// The same for a batch. Requires that its receivers are agents of this worker.
+  void add(const BatchCursor& batch, std::int64_t window);
   /// The first window in which something can arrive.
   std::optional<std::int64_t> first() const {
     return pages_.empty() ? std::nullopt : std::optional(pages_.begin()->first.first);
@@ -73,6 +86,7 @@ class SparseBroadcasts {
   static constexpr std::uint32_t kPart = 128;
   struct Page {
     std::vector<Cursor> cursors;
+    std::vector<BatchCursor> batches;
     std::vector<Copy> copies;  ///< copies that were computed in an earlier window
   };
   using Pages = std::map<Place, Page>;
@@ -82,7 +96,8 @@ class SparseBroadcasts {
   void start_cursor(const SparseBroadcast& sparse, std::uint32_t latency_class, std::int64_t window);
   Time soonest(const SparseBroadcast& sparse, const LatencyClass& latency_class) const;
   void advance(Cursor cursor, std::uint32_t part);
-  void arrive(const SparseBroadcast& sparse, AgentId to, Duration waited, Time at);
+  void advance(BatchCursor batch, std::uint32_t part);
+  void arrive(std::uint32_t slot, AgentId to, Time leaves, Duration turn, Time at);
   void turn_pages();
   Page& page(std::int64_t window, AgentId to);
   Pages::pointer& recent(Place place);

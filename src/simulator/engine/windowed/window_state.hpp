@@ -26,13 +26,14 @@ inline std::optional<std::int64_t> sooner(std::optional<std::int64_t> a, std::op
 struct WindowState {
   Simulation& simulation;
   Duration lookahead;  ///< the length of a window
+  bool crashes_lose_messages = false;
   Colocation colocation{simulation.topology};
   RouteExtremes extremes{simulation.topology};
   std::vector<Lane> lanes{};
   Pool<Broadcast> broadcasts{};
   std::vector<Notice> notices{};  ///< the index is the slot of the broadcast
   /// The time that each copy takes to leave, by the slot of the broadcast. This is also its feed, because copies
-  /// travel singly if a core link is slower than the sender's, or if the sender's rate changes.
+  /// travel singly if the sender's rate changes.
   std::vector<Duration> turns{};
 
   /// When the copy of a broadcast for this receiver begins to leave, if each copy takes `turn`.

@@ -46,7 +46,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
         calm_(state.simulation.network.calm(state.simulation.topology)),
         prefetcher_(state.simulation, agents),
         counts_ahead_(!state.simulation.network.link_faults.any() && !state.simulation.topology.outages.any() &&
-                      state.simulation.scenario.python.empty()),
+                      state.simulation.scenario.python.empty() && !state.crashes_lose_messages),
         agents_(agents),
         agenda_(agents),
         left_(agents.count),
@@ -142,6 +142,10 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   /// An event of TCP that another worker or a core link has caused. Call accepted() after the last.
   void accept(PostedBurst&& event) { schedule(bursts_.put(event.entry, std::move(event.burst))); }
+  /// The same for a parcel, and for an event of the shared links.
+  void accept(LinkParcel&& parcel) { schedule(queues_->store(std::move(parcel))); }
+  void accept(const QueueEntry& entry) { schedule(entry); }
+  void accept(const BatchCursor& batch, std::int64_t window) { arrivals_.add(batch, window); }
   void accepted() { note_due(); }
 
   /// As in Arrivals.
@@ -166,6 +170,9 @@ class WindowWorker : public Mechanics<WindowWorker> {
   std::vector<Broadcast> launched;    ///< by its agents in this window
   std::vector<Singles> outgoing;      ///< by the worker that has the receiver
   std::vector<PostedBurst> posted;    ///< for other workers and for core links
+  std::vector<LinkParcel> parcels_for_others;
+  std::vector<LinkParcel> parcels_for_links;
+  std::vector<SenderStop> stops;
 
  private:
   friend class Mechanics<WindowWorker>;
@@ -345,7 +352,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
         const QueueEntry entry = own_.top();
         own_.pop();
         now_ = entry.time;
-        if (is_single(entry) || entry.is_postponed()) {
+        if (entry.what == Occurrence::arrival && !entry.is_of_tcp()) {
           land_single(self, left, entry);
         } else {
           handle_own(self, entry);
@@ -362,7 +369,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   void land(Agent& to, Left& left) {
     const Time own = next_own();
     const bool steady = !simulation_.topology.outages.any() && !simulation_.network.trickles &&
-                        !simulation_.network.link_faults.cuts() && !simulation_.topology.one_links && !one_by_one_;
+                        !simulation_.network.link_faults.cuts() && !to.receives_in_turns && !one_by_one_;
     landed_ = steady ? land_steadily(to, left, own) : land_each(to, left, own);
   }
 
@@ -373,7 +380,6 @@ class WindowWorker : public Mechanics<WindowWorker> {
       const Time at = found_.time(i);
       const std::uint32_t slot = found_.slot(i);
       if (at >= own && (at > own || !arrival_first(to, at, slot))) break;
-      if (simulation_.topology.one_links && answers_first(at)) break;
       now_ = at;
       std::optional<DropReason> lost = found_.lost(i);
       if (simulation_.topology.outages.any()) lost = lost_on_the_way(state_.broadcasts[slot], to, lost);
@@ -455,13 +461,6 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
   [[gnu::noinline]] void lose(std::size_t i) {
     lost_.push({found_.time(i), found_.slot(i), PendingArrival::fate_of(found_.lost(i))});
-  }
-
-  /// Whether something is handed on before another broadcast arrives: where one link carries both directions, what the
-  /// agent answers can take it first.
-  bool answers_first(Time arrival) const {
-    if (pending_.empty() || pending_.front().at > arrival) return false;
-    return pending_.front().at < arrival || !pending_.front().through();
   }
 
   /// Where the next broadcast of this window stands: with those that come through the link, or that were lost.
@@ -566,8 +565,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   /// Delivers broadcasts from the front of the inbox: at least one, and further ones up to the horizon. Requires that
   /// the agent has just become free.
   [[gnu::noinline]] void deliver_queued(Agent& self) {
-    // Where one link carries both directions, what the agent sends can delay what arrives after it.
-    if (landed_ < found_.size() && !simulation_.topology.one_links) land(self, left_[agents_.rank(self.id)]);
+    if (landed_ < found_.size()) land(self, left_[agents_.rank(self.id)]);
     std::uint64_t queued = self.inbox.front().of.number;
     for (bool due = true; queued > 0; due = self.busy_until < horizon()) {
       if (const std::size_t counted = self.absorber ? count_queued(self, queued) : 0) {
@@ -715,7 +713,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   void land_single(Agent& to, Left& left, const QueueEntry& entry) {
     // If broadcasts land one by one, the pending ones have not reached the link yet.
     if (!entry.local && !one_by_one_ && !(pending_.empty() && left.empty())) put_on_link(to, left);
-    if (entry.is_postponed()) return on_postponed(entry);
+    if (!is_single(entry)) return handle(entry);
     receive_single(to, entry);
   }
   void receive_single(Agent& to, const QueueEntry& entry) {
@@ -747,6 +745,15 @@ class WindowWorker : public Mechanics<WindowWorker> {
     posted.emplace_back(entry, std::move(burst));
   }
 
+  void post(LinkParcel&& parcel) {
+    if (agents_.contains(parcel.to)) return accept(std::move(parcel));
+    parcels_for_others.push_back(std::move(parcel));
+  }
+  void post_to_links(LinkParcel&& parcel) { parcels_for_links.push_back(std::move(parcel)); }
+  void post_to_links(const SenderStop& stop) { stops.push_back(stop); }
+  void note_size(std::uint64_t bytes) { largest_message = std::max(largest_message, bytes); }
+  static bool ends_transfer(const CopyId&, std::optional<DropReason>) { return false; }
+
   /// In this window, at the agent that runs.
   bool happens_now(const QueueEntry& entry) const {
     return entry.agent == running_ && entry.time < window_ends_;
@@ -761,7 +768,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
 
   [[gnu::always_inline]] void launch(Agent& from, const Departure& departure) {
-    largest_message = std::max(largest_message, departure.bytes);
+    note_size(departure.bytes);
     if (!calm_ || !departure.to.is_one()) return launch_any(from, departure);
     CalmWire wire(simulation_, from, departure);  // most go so, and fastest as a part of the step
     dispatch(from, departure, departure.to.only(), wire, wire.next(departure.to.only()));
@@ -774,11 +781,9 @@ class WindowWorker : public Mechanics<WindowWorker> {
       for (const AgentId id : *departure.to.as_list())
         __builtin_prefetch(&simulation_.topology.destinations[index(id)]);
     if (calm_ && departure.to.as_list()) return launch_singles<CalmWire>(from, departure);
-    share_with_incoming(from, departure.id.departed);
     if (!simulation_.network.pair_orders.empty() && needs_pair_order(from, departure))
       return launch_singles<Wire>(from, departure);
-    if (departure.to.is_one() || departure.to.as_list() || simulation_.topology.routes.narrow(from.host) ||
-        simulation_.topology.changing_links.any())
+    if (departure.to.is_one() || departure.to.as_list())
       return launch_singles<Wire>(from, departure);
     // Copies that take longer than any run would overflow a lane's arithmetic: each for itself they saturate.
     const Time begins = std::max(departure.id.departed, from.uplink_free);

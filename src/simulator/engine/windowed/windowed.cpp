@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "core/faults/fault_traits.hpp"
 #include "simulator/engine/system/memory.hpp"
 #include "simulator/engine/windowed/window_crew.hpp"
 
@@ -32,6 +31,11 @@ Duration window_length(const Simulation& simulation, unsigned threads) {
              : lookahead;
 }
 
+bool has_crash_that_loses_messages(const Simulation& simulation) {
+  return std::ranges::any_of(simulation.agents,
+                             [](const Agent& each) { return each.process && each.process->may_lose_unsent(); });
+}
+
 }  // namespace
 
 Duration lookahead_of(const Simulation& simulation) {
@@ -41,12 +45,9 @@ Duration lookahead_of(const Simulation& simulation) {
 
 std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulation) {
   const Scenario& scenario = simulation.scenario;
-  if (scenario.network.model == NetworkModel::flow || scenario.network.flow_above)
-    return "messages travel as SimGrid flows";
+  if (scenario.network.model == NetworkModel::flow) return "messages travel as SimGrid flows";
   for (const LinkFault& fault : scenario.link_faults)
     if (fault.when) return "a link fault asks each message what it is for";
-  for (const BehaviourFault& fault : scenario.faults)
-    if (loses_unsent(fault.behaviour)) return "a crash loses queued messages";
   for (const GroupSection& group : scenario.groups) {
     if (find_component(ProtocolKind::kName, group.protocol.name)->uses_host)
       return "`" + group.protocol.name + "` computes or transfers with SimGrid";
@@ -60,7 +61,7 @@ std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulatio
 }
 
 WindowedExecutor::WindowedExecutor(Simulation& simulation, Poll poll, unsigned threads)
-    : state_{.simulation = simulation, .lookahead = window_length(simulation, threads)}, poll_(std::move(poll)) {
+    : state_{.simulation = simulation, .lookahead = window_length(simulation, threads), .crashes_lose_messages = has_crash_that_loses_messages(simulation)}, poll_(std::move(poll)) {
   constexpr std::size_t kWorkersPerThread = 16;
   const std::size_t count =
       std::min<std::size_t>(threads == 1 ? 1 : threads * kWorkersPerThread, simulation.agents.size());
@@ -96,7 +97,8 @@ Time WindowedExecutor::last_event() const {
 
 const TrunkLoads& WindowedExecutor::trunk_loads() {
   for (const auto& worker : workers_) loads_.add(worker->crossings());
-  loads_.settle(loads_collected_ = now_);
+  if (const auto& links = state_.simulation.network.shared_links) loads_.add(links->crossings());
+  loads_collected_ = now_;
   return loads_;
 }
 
@@ -118,7 +120,8 @@ std::optional<std::int64_t> WindowedExecutor::next_window() const {
   const auto consider = [&](std::int64_t window) { next = next ? std::min(*next, window) : window; };
   for (const auto& worker : workers_)
     if (const auto due = worker->next_due()) consider(*due);
-  const std::optional<Time> core_due = core_ ? core_->next_due() : std::nullopt;
+  std::optional<Time> core_due = core_ ? core_->next_due() : std::nullopt;
+  if (const auto& links = state_.simulation.network.shared_links) core_due = links->next_due();
   if (core_due && *core_due <= state_.simulation.ending.stop_at()) consider(state_.window_of(*core_due));
   for (const Lane& lane : state_.lanes) {
     if (lane.entries.empty()) continue;
@@ -140,6 +143,7 @@ void WindowedExecutor::run_window(std::int64_t window, Time last) {
   }
   merge();
   if (core_) hand_on_bursts(suspended_at_.value_or(ends));
+  if (state_.simulation.network.shared_links) run_shared_links(suspended_at_.value_or(ends));
   if (suspended_at_) return state_.simulation.meters.stream.collect();
   if (now_ >= loads_collected_ + kLoadSlice && !state_.simulation.topology.routes.trunks.empty()) trunk_loads();
   drop_landed(begins + state_.lookahead);
@@ -233,6 +237,76 @@ void WindowedExecutor::hand_on_bursts(Time ends) {
   for (std::size_t i = 0; any && i < workers_.size(); i++) workers_[i]->accepted();
 }
 
+/// Runs the shared links through the window, and gives each parcel to the worker of its receiver.
+void WindowedExecutor::run_shared_links(Time ends) {
+  SharedLinks& links = *state_.simulation.network.shared_links;
+  for (WindowWorker* worker : ran_) {
+    for (const SenderStop& stop : worker->stops) links.accept(stop);
+    for (LinkParcel& parcel : worker->parcels_for_links) links.accept(std::move(parcel));
+    for (LinkParcel& parcel : worker->parcels_for_others) deliver(std::move(parcel));
+    worker->stops.clear();
+    worker->parcels_for_links.clear();
+    worker->parcels_for_others.clear();
+  }
+
+  links.run(ends, *this);
+  if (!std::exchange(has_handed_on_, false)) return;
+  for (const auto& worker : workers_) worker->accepted();
+  release_batched();
+}
+
+WindowWorker& WindowedExecutor::worker_of(AgentId id) {
+  has_handed_on_ = true;
+  return *workers_[index(id) / workers_.front()->size()];
+}
+
+void WindowedExecutor::deliver(LinkParcel&& parcel) {
+  WindowWorker& worker = worker_of(parcel.to);
+  worker.accept(std::move(parcel));
+}
+
+void WindowedExecutor::notify(const QueueEntry& entry) {
+  worker_of(entry.agent).accept(entry);
+}
+
+/// All batches of a broadcast share one slot, so that its receivers learn only once what it is a vote for.
+void WindowedExecutor::deliver_batch(const LinkParcel& batch) {
+  BatchedBroadcast& broadcast = *batch.broadcast;
+  if (broadcast.slot == BatchedBroadcast::kNoSlot) {
+    broadcast.slot = take_slot();
+    store(broadcast.slot, {broadcast.id, broadcast.to, broadcast.bytes, broadcast.first_leaves, broadcast.body},
+          broadcast.turn);
+    batched_.push_back(batch.broadcast);
+  }
+
+  const RouteTable& routes = state_.simulation.topology.routes;
+  const std::uint32_t zone = state_.simulation.topology.destinations[index(batch.to)].zone;
+  const Duration latency =
+      routes.access[broadcast.host].up_latency + routes.between_zones(routes.zone[broadcast.host], zone).latency;
+  broadcast.last_arrival =
+      std::max(broadcast.last_arrival, std::max(batch.left, batch.own_link_left) + latency + state_.extremes.down_most);
+
+  BatchCursor cursor{{}, batch.first_left, batch.spacing(), latency, routes.least_down_latency[zone], broadcast.slot};
+  const std::size_t share = workers_.front()->size();
+  for (std::span<const AgentId> rest = batch.receivers; !rest.empty(); rest = rest.subspan(cursor.receivers.size())) {
+    const AgentId of_next_worker = conclave::agent((index(rest.front()) / share + 1) * share);
+    cursor.receivers = {rest.begin(), std::ranges::lower_bound(rest, of_next_worker)};
+    worker_of(rest.front()).accept(cursor, last_window_ + 1);
+    cursor.earliest_left += cursor.spacing * std::ssize(cursor.receivers);
+  }
+}
+
+/// Passes on the broadcasts whose batches have all left the shared links. Each costs two checks on average.
+void WindowedExecutor::release_batched() {
+  if (batched_.size() <= 2 * still_batched_) return;
+  std::erase_if(batched_, [this](const std::shared_ptr<BatchedBroadcast>& broadcast) {
+    if (broadcast.use_count() > 1) return false;
+    fanned_.emplace(broadcast->last_arrival, broadcast->slot);
+    return true;
+  });
+  still_batched_ = batched_.size();
+}
+
 /// Calls job(i) for each worker by its place, on all threads.
 void WindowedExecutor::each_worker(const std::function<void(std::size_t)>& job) {
   crew_ ? crew_->together(job) : job(0);
@@ -254,8 +328,7 @@ void WindowedExecutor::put_in_flight(Broadcast&& broadcast, std::int64_t at_once
   const Agent& from = state_.simulation.agents[broadcast.id.from];
   const Duration turn = serialisation(state_.simulation, from, broadcast.bytes, broadcast.first_leaves);
   const Time head = broadcast.first_leaves + state_.simulation.topology.routes.access[from.host].up_latency;
-  const std::uint32_t slot = state_.broadcasts.take();
-  if (slot > kSlotMask) throw std::length_error("more broadcasts are in flight than can be told apart");
+  const std::uint32_t slot = take_slot();
   if (worth_a_lane(broadcast, turn, at_once)) {
     const std::uint64_t identity = Envelope::identify(from.id, broadcast.id.number);
     lane_of(broadcast, turn)
@@ -268,6 +341,16 @@ void WindowedExecutor::put_in_flight(Broadcast&& broadcast, std::int64_t at_once
     fanned_.emplace(std::max(head + broadcast.to.count * turn + latest, now_ + state_.lookahead), slot);
   }
   expect_arrivals(broadcast, turn);
+  store(slot, std::move(broadcast), turn);
+}
+
+std::uint32_t WindowedExecutor::take_slot() {
+  const std::uint32_t slot = state_.broadcasts.take();
+  if (slot > kSlotMask) throw std::length_error("more broadcasts are in flight than can be told apart");
+  return slot;
+}
+
+void WindowedExecutor::store(std::uint32_t slot, Broadcast&& broadcast, Duration turn) {
   state_.turns.resize(state_.broadcasts.made());
   state_.turns[slot] = turn;
   state_.notices.resize(state_.broadcasts.made());

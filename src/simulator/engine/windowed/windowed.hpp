@@ -8,6 +8,7 @@
 //       gather the broadcasts that reach it in the window, in order of their last bits
 //       merge them with its own occurrences (single messages, timers, wake-ups), and handle all in content order
 //     all together: what was sent joins what is in flight
+//     one thread: the shared links run through the window
 //
 // On one thread, L can ignore the loopback, because the agents of a host are then interleaved (shared_hosts.hpp).
 //
@@ -37,7 +38,7 @@ Duration lookahead_of(const Simulation& simulation);
 
 class WindowCrew;
 
-class WindowedExecutor final : public Executor {
+class WindowedExecutor final : public Executor, private SharedLinkOutput {
  public:
   /// Requires why_not() to be empty and threads >= 1.
   WindowedExecutor(Simulation& simulation, Poll poll, unsigned threads);
@@ -61,6 +62,14 @@ class WindowedExecutor final : public Executor {
   void run_workers(std::int64_t window, Time begins, Time ends);
   void merge();
   void hand_on_bursts(Time ends);
+  void run_shared_links(Time ends);
+  WindowWorker& worker_of(AgentId id);
+  void deliver(LinkParcel&& parcel) override;
+  void deliver_batch(const LinkParcel& batch) override;
+  void notify(const QueueEntry& entry) override;
+  void release_batched();
+  void store(std::uint32_t slot, Broadcast&& broadcast, Duration turn);
+  std::uint32_t take_slot();
   void each_worker(const std::function<void(std::size_t)>& job);
   void expect_arrivals(const Broadcast& broadcast, Duration turn);
   Lane& lane_of(const Broadcast& broadcast, Duration turn);
@@ -87,6 +96,10 @@ class WindowedExecutor final : public Executor {
   std::vector<SparseBroadcast> sparse_;  ///< sent in this window
   /// Broadcasts that are in no lane, by when they would have arrived everywhere.
   std::multimap<Time, std::uint32_t> fanned_;
+  /// Broadcasts that have a slot, and whose further batches may still be in the shared links.
+  std::vector<std::shared_ptr<BatchedBroadcast>> batched_;
+  std::size_t still_batched_ = 0;  ///< Their number after the last check.
+  bool has_handed_on_ = false;     ///< True if a worker has got an event since its window ended.
   /// Broadcasts that would have arrived everywhere, but link rules may hold copies back until then.
   std::multimap<Time, std::uint32_t> late_;
   /// A broadcast that has arrived everywhere, though links may still be busy with it.

@@ -29,9 +29,14 @@ RuleCoverage::RuleCoverage(const Scenario& scenario, std::vector<Observer*>& obs
   const auto applies_rules = [&scenario](const GroupSection& group) {
     return rule_layer_position(scenario.resolved, group.stack).has_value();
   };
-  if (std::ranges::none_of(scenario.groups, applies_rules)) return;
-
   rules_ = message_rules_in(scenario.resolved);
+  for (std::size_t i = 0; i < rules_.size(); i++)
+    if (rules_[i].priority) priority_rules_.emplace_back(i, MessageSelector(rules_[i]));
+
+  has_rule_layer_ = std::ranges::any_of(scenario.groups, applies_rules);
+  if (!has_rule_layer_ && priority_rules_.empty()) rules_.clear();
+  if (rules_.empty()) return;
+
   uses_.resize(rules_.size());
   observers.push_back(this);
 }
@@ -39,7 +44,8 @@ RuleCoverage::RuleCoverage(const Scenario& scenario, std::vector<Observer*>& obs
 EventKinds RuleCoverage::interests() const {
   const bool names_phase =
       std::ranges::any_of(rules_, [](const MessageRule& rule) { return rule.when && rule.when->phase; });
-  return names_phase ? EventKinds{EventKind::emitted, EventKind::sent} : EventKinds{EventKind::emitted};
+  return names_phase || !priority_rules_.empty() ? EventKinds{EventKind::emitted, EventKind::sent}
+                                                 : EventKinds{EventKind::emitted};
 }
 
 bool RuleCoverage::reads_record(const RecordType& kind) const {
@@ -51,6 +57,10 @@ void RuleCoverage::observe(const Event& event) {
     for (const Record* part = event.record.get(); part; part = part->enclosed())
       if (const std::string_view phase = part->meaning().phase; !phase.empty() && !sent_phases_.contains(phase))
         sent_phases_.emplace(phase);
+
+    const auto rule =
+        std::ranges::find_if(priority_rules_, [&](const auto& each) { return each.second.selects(*event.record); });
+    if (rule != priority_rules_.end()) uses_[rule->first].has_given_priority = true;
     return;
   }
 
@@ -73,7 +83,7 @@ Advisories RuleCoverage::advisories() const {
   for (std::size_t i = 0; i < rules_.size(); i++) {
     const std::string path = message_rule_path(i);
     const Use& use = uses_[i];
-    if (use.messages == 0)
+    if (use.messages == 0 && !use.has_given_priority && (has_rule_layer_ || rules_[i].priority))
       found.warn("unused_rule", fmt::format("`{}` selected no message{}", path, unused_rule_hint(rules_[i])),
                  {{"option", path}});
 
@@ -101,7 +111,7 @@ std::string RuleCoverage::unused_rule_hint(const MessageRule& rule) const {
     if (!rule_layer_position(scenario_.resolved, group.stack)) plain.push_back(group.name);
 
   std::string hint = &rule == rules_.data() ? "" : "; only the first rule that selects a message applies";
-  if (!plain.empty())
+  if (!plain.empty() && !rule.priority)
     hint += fmt::format("; rules do not apply to `{}`, whose stack has no delivery layer", join_text(plain, "` or `"));
   return hint;
 }

@@ -11,7 +11,7 @@
 
 #include "core/advisory.hpp"
 #include "core/event.hpp"
-#include "core/messages/message_rule.hpp"
+#include "core/messages/message_selector.hpp"
 #include "simulator/scenario/scenario.hpp"
 
 namespace conclave {
@@ -29,6 +29,7 @@ class RuleCoverage final : public Observer {
 
  private:
   struct Use {
+    bool has_given_priority = false;
     std::uint64_t messages = 0;
     std::map<std::string, std::uint64_t> missing;  ///< the number of messages that lacked the field of each key
     std::vector<std::string> present_fields;       ///< the fields of the first such message
@@ -40,6 +41,9 @@ class RuleCoverage final : public Observer {
   void warn_of_missing_fields(std::size_t position, Advisories& found) const;
 
   const Scenario& scenario_;
+  bool has_rule_layer_ = false;
+  /// The rules with a priority, each with its position.
+  std::vector<std::pair<std::size_t, MessageSelector>> priority_rules_;
   std::vector<MessageRule> rules_;  ///< the list is empty if no stack applies them
   std::vector<Use> uses_;           ///< one entry for each rule
   std::set<std::string, std::less<>> sent_phases_;

@@ -102,7 +102,7 @@ std::optional<std::string> flow_warning(const GivenScenario& given, Overrides ov
       "this run may not finish in the flow model: about {} messages are in flight at once, and its beginning alone "
       "takes "
       "SimGrid {} to {} (estimated from a trial run)\n"
-      "      = use `network: {{ model: message }}`, with `flow_above` if large messages must share links",
+      "      = use `network: {{ model: message }}`, whose messages share links too",
       load.peak, rough_duration(load.overlaps * kOverlapSecondsLeast),
       rough_duration(load.overlaps * kOverlapSecondsMost));
 }

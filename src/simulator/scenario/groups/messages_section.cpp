@@ -234,7 +234,8 @@ void check_message_rules(Draft& draft) {
                                    fmt::format("expected at most {}", kMessageRulesMax));
 
   RuleEffects effects(draft);
-  const bool has_effect = effects.check_stacks(written.at);
+  const bool needs_layers = !std::ranges::all_of(rules, &MessageRule::has_only_priority);
+  const bool has_effect = needs_layers && effects.check_stacks(written.at);
   const bool has_ids = std::ranges::any_of(rules, [](const MessageRule& rule) { return rule.id.has_value(); });
   for (std::size_t i = 0; i < rules.size(); i++) {
     const Value& entry = written.items[i];
@@ -242,6 +243,10 @@ void check_message_rules(Draft& draft) {
     if (rules[i].after && !has_ids)
       draft.diagnostics.error(place_of(entry, "after"), "no rule has an `id`, so `after` can name no message",
                               "add the field that names a message, as in `id: number`");
+
+    if (rules[i].priority && draft.section.network.model == NetworkModel::flow)
+      draft.diagnostics.error(place_of(entry, "priority"), "`priority` beside `model: flow`",
+                              "flows wait in no queue: leave one of the two out");
 
     effects.check_demands(rules[i], entry);
     if (has_effect) effects.note_unread_keys(rules[i], entry, message_rule_path(i));

@@ -109,10 +109,25 @@ void drop_edition(Value& document, Diagnostics& diagnostics) {
   document.entries.erase(entry);
 }
 
+/// No run folder states this key unless its user did.
+void drop_flow_above(Value& document, Diagnostics& diagnostics) {
+  Value* network = document.find("network");
+  if (!network) return;
+  const auto entry = std::ranges::find(network->entries, "flow_above", &Value::Entry::key);
+  if (entry == network->entries.end()) return;
+
+  if (entry->value.kind != Value::Kind::null)
+    diagnostics.error(entry->value.at.line == 0 ? entry->value.at : entry->at,
+                      "the key `flow_above` has been removed, because large messages share every link by default",
+                      "remove it; to send all messages as SimGrid's flows, write `model: flow`");
+  network->entries.erase(entry);
+}
+
 }  // namespace
 
 void drop_removed_keys(Value& document, Diagnostics& diagnostics) {
   drop_edition(document, diagnostics);
+  drop_flow_above(document, diagnostics);
   drop_keys_of_table(document, ScenarioSection::params(), diagnostics);
 
   drop_keys_of_list(document.find("agents"), ProtocolKind::kName, diagnostics);

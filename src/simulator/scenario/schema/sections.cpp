@@ -156,20 +156,18 @@ const ParamTable& NetworkSection::params() {
   static const auto table =
       Params<NetworkSection>()
           .add("model", &NetworkSection::model,
-               "message: each message queues at both access links; flow: all messages are flows that share bandwidth "
+               "message: messages queue at every link of their route; flow: all messages are flows that share bandwidth "
                "in SimGrid's fluid model")
           .add("fluid", &NetworkSection::fluid,
                "how flows share a link: in equal parts, or with the weights of SimGrid's model of that name, which "
                "favour short routes")
-          .only_if("model is flow or flow_above is given or stack reads host")
-          .add("flow_above", &NetworkSection::flow_above,
-               "with `model: message`, send messages larger than this as flows", {.least = ByteCount{1}})
+          .only_if("model is flow")
           .add("header", &NetworkSection::header, "header size added to each message", {.most = kHeaderMax})
           .add("loopback", &NetworkSection::loopback, "latency between two agents on the same host")
           .add("range", &NetworkSection::range, "radio range between agents that have `places`")
           .add("transport", &NetworkSection::transport,
                "none: each message travels by itself and can be lost; tcp: each pair of agents has a connection with a "
-               "congestion window, in-order delivery and retransmission, and senders share core links")
+               "congestion window, in-order delivery and retransmission")
           .add("queue", &NetworkSection::queue,
                "how connections share a link: first in, first out, or in turns with priority for sparse ones")
           .only_if("transport is tcp")

@@ -24,7 +24,7 @@ nlohmann::ordered_json value_of(const HostUse& use) {
 }
 
 nlohmann::ordered_json value_of(const TrunkUse& use) {
-  return {{"link", use.link}, {"mean", use.mean}, {"peak", use.peak}};
+  return {{"link", use.link}, {"mean", use.mean}, {"peak", use.peak}, {"waited_ns", use.waited.count()}};
 }
 
 nlohmann::ordered_json value_of(const HostEnergy& use) {

@@ -81,7 +81,8 @@ struct Metrics {
   // Known when the run is over.
   /// The part of `messages_dropped` that has no event, because the run ended before these copies would have arrived.
   std::uint64_t messages_dropped_unsent = 0;
-  Duration waited_to_leave{};       ///< a copy, for its sender's access link or a slower link behind that
+  Duration waited_to_leave{};       ///< a copy, for its sender's access link and for core links
+  Duration waited_at_core_links{};  ///< a copy, for core links alone
   Duration waited_to_come_in{};     ///< a message, for its receiver's
   Duration waited_to_be_handled{};  ///< any input, until its agent was free
   std::vector<HostUse> hosts;       ///< as busiest() gives them

@@ -11,7 +11,7 @@
 
 namespace conclave {
 
-/// A host and its access link. Its agents have a link each, so together they can use more than 1.
+/// A host and its access link.
 struct HostUse {
   std::string host;
   std::uint32_t agents = 0;
@@ -24,10 +24,7 @@ struct HostUse {
   /// Like `waited`, but a broadcast counts as one message, and waits at core links are left out. This measures the
   /// host's backlog, because the copies of a broadcast wait for each other even on an idle link.
   Duration backlogged{};
-  // The numbers of resources that `sending`, `receiving` and `handling` add up. Flows share one link.
-  std::uint32_t uplinks = 1;
-  std::uint32_t downlinks = 1;
-  std::uint32_t processors = 1;
+  std::uint32_t processors = 1;  ///< The number of processors whose time `handling` adds up.
 
   double most() const { return std::max({sending, receiving, handling, computing}); }
 };
@@ -36,8 +33,9 @@ struct HostUse {
 struct TrunkUse {
   std::string link;
   double mean = 0;         ///< The mean load in the period.
-  double peak = 0;         ///< The load in its busiest slice; above 1, it was offered more than it can carry.
+  double peak = 0;         ///< The load in its busiest slice.
   bool can_delay = false;  ///< True if messages or flows wait for it in the run's network model.
+  Duration waited{};       ///< The total time that messages waited for it in the whole run.
 
   double most() const { return peak; }
 };

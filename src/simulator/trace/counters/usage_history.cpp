@@ -110,8 +110,6 @@ void UsageHistory::measure(TimeWindow period, Metrics& metrics) const {
     use.receiving = share(i * kHostResources + kReceiving);
     use.handling = share(i * kHostResources + kHandling);
     use.computing = share(i * kHostResources + kComputing);
-    use.uplinks = flows_s(i * kHostResources + kSending) > 0 ? 1 : use.agents;
-    use.downlinks = flows_s(i * kHostResources + kReceiving) > 0 ? 1 : use.agents;
   }
 
   std::vector<TrunkUse> links = links_;

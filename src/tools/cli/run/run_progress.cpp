@@ -29,7 +29,7 @@ std::string wall_time_estimate(double time_s) {
 
 RunProgressLine::RunProgressLine(const Scenario& scenario, const PreparedRun& run, RunOptions& options)
     : forecast_{std::min(end_of_plan(scenario, run.estimate()), Time(scenario.stop_at)), Time(scenario.stop_at)},
-      solver_notice_(line_, scenario.network.model == NetworkModel::flow || scenario.network.flow_above),
+      solver_notice_(line_),
       memory_notice_(run, line_) {
   // SimGrid has installed its own handlers by now.
   hear_interrupts();

@@ -71,7 +71,11 @@ std::string queueing_text(const Metrics& metrics) {
   const auto add = [&](Duration mean, std::string_view what) {
     if (mean > Duration::zero()) waits.push_back(fmt::format("{} {}", rounded(mean), what));
   };
-  add(metrics.waited_to_leave, "at the sender's link");
+
+  // TCP has its own row, with the wait at core links.
+  const Duration at_core = metrics.tcp ? Duration() : metrics.waited_at_core_links;
+  add(metrics.waited_to_leave - at_core, "at the sender's link");
+  add(at_core, "at core links");
   add(metrics.waited_to_come_in, "at the receiver's link");
   add(metrics.waited_to_be_handled, "at the agent");
   return waits.empty() ? "" : "mean queueing delay " + join_text(waits, ", ");
@@ -142,7 +146,7 @@ SummaryFigures network_figures(const Report& report, const Placement& placement,
 
   // Flows fill a link without any queueing delay.
   const NetworkSection& network = report.scenario.network;
-  const bool has_flows = metrics.transfers_begun > 0 || network.model == NetworkModel::flow || network.flow_above;
+  const bool has_flows = metrics.transfers_begun > 0 || network.model == NetworkModel::flow;
   const std::string queueing = queueing_text(metrics);
   if ((queueing.empty() && !has_flows) || busiest_resource(metrics).utilisation < kBusy) return figures;
 
@@ -353,7 +357,7 @@ class RunSummary {
                     counted(scenario_.roster.size(), "agent"), counted(report_.placement.hosts_in_use, "host"), rest),
         LineBreaks::between_items);
     const NetworkSection &chosen = scenario_.network, usual;
-    if (full_ && (chosen.model != usual.model || chosen.fluid != usual.fluid || chosen.flow_above || chosen.tcp()))
+    if (full_ && (chosen.model != usual.model || chosen.fluid != usual.fluid || chosen.tcp()))
       text += wrapped_line("", 0, fmt::format("network: {}; SimGrid {}", plan.network, plan.simgrid_version));
     for (const Advisory& note : report_.notes())
       if (note.kind == kAssumedValues && !text_named(note.values, "shown").empty())

@@ -20,8 +20,7 @@ constexpr std::clock_t kSolverSampleTime = 3 * CLOCKS_PER_SEC;
 
 }  // namespace
 
-SolverNotice::SolverNotice(Progress& line, bool messages_are_flows)
-    : line_(line), messages_are_flows_(messages_are_flows) {
+SolverNotice::SolverNotice(Progress& line) : line_(line) {
   CONCLAVE_ASSERT(current == nullptr);
   current = this;
 }
@@ -48,11 +47,8 @@ void SolverNotice::end_round() {
 void SolverNotice::print() const {
   const std::string notice = fmt::format(
       "conclave: note: this run may take long: SimGrid's solver uses most of its time to share links among up to {} "
-      "simultaneous {}\n      = {}\n",
-      peak_flows_, messages_are_flows_ ? "flows" : "transfers",
-      messages_are_flows_ ? "`network: { model: message }` without `flow_above` needs no solver for messages"
-                          : "a job's results need no solver with `bytes: 4KiB` or less, and equal latencies, as on a "
-                            "`star`, make it cheaper; both change the results");
+      "simultaneous flows\n      = `network: {{ model: message }}` needs no solver\n",
+      peak_flows_);
   line_.clear();
   // A closed standard error must not end the run, so the result is ignored.
   static_cast<void>(std::fputs(notice.c_str(), stderr));

@@ -14,7 +14,7 @@ namespace conclave {
 class SolverNotice final : public SolverWatch {
  public:
   /// Watches the runs of this process until it has printed its notice. Borrows `line`, which it clears before that.
-  SolverNotice(Progress& line, bool messages_are_flows);
+  explicit SolverNotice(Progress& line);
   SolverNotice(const SolverNotice&) = delete;
   SolverNotice& operator=(const SolverNotice&) = delete;
   ~SolverNotice() override { stop(); }
@@ -29,7 +29,6 @@ class SolverNotice final : public SolverWatch {
   void print() const;
 
   Progress& line_;
-  const bool messages_are_flows_;
   std::optional<std::clock_t> round_began_;  ///< It is set only during a round with many flows.
   std::clock_t sample_began_ = 0;
   std::clock_t solver_time_ = 0;  ///< The CPU time of such rounds since `sample_began_`.

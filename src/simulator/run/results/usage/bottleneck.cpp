@@ -41,8 +41,8 @@ ResourceUse busiest_resource(const Metrics& metrics, ResourceUse disk,
   };
 
   for (const HostUse& host : metrics.hosts) {
-    consider(Kind::uplink, host.host, host.sending / host.uplinks, host.backlogged / host.uplinks);
-    consider(Kind::downlink, host.host, host.receiving / host.downlinks, host.backlogged / host.downlinks);
+    consider(Kind::uplink, host.host, host.sending, host.backlogged);
+    consider(Kind::downlink, host.host, host.receiving, host.backlogged);
     consider(Kind::handling, host.host, host.handling / host.processors, host.backlogged / host.processors);
     consider(Kind::cpu, host.host, host.computing, {});
   }

@@ -34,7 +34,7 @@ export function usageTables(metrics) {
   return [
     hosts.length > 0 && folded(`Show the utilisation of ${counted(hosts.length, "host")}`,
       shortenedNote(metrics, "hosts", "hosts, the busiest first"),
-      h("p", { class: "quiet" }, "The first three shares add up over a host's links or processors, so they can exceed 100%."),
+      h("p", { class: "quiet" }, "Message handling adds up over a host's processors, so it can exceed 100%."),
       table([
         { name: "host", value: (row) => row.host },
         { name: "agents", value: (row) => row.agents },
@@ -43,6 +43,11 @@ export function usageTables(metrics) {
       ], hosts, "hosts")),
     links.length > 0 && folded(`Show the utilisation of ${counted(links.length, "core link")}`,
       shortenedNote(metrics, "links", "links, the busiest first"),
-      table([{ name: "link", value: (row) => row.link }, share("mean", "mean"), share("peak", "peak")], links, "links")),
+      table([
+        { name: "link", value: (row) => row.link }, share("mean", "mean"), share("peak", "peak"),
+        ...links.some((row) => "waited_ns" in row)
+          ? [{ name: "total queueing delay", unit: "ns", value: (row) => row.waited_ns, show: (row) => duration(row.waited_ns) }]
+          : [],
+      ], links, "links")),
   ];
 }

@@ -1,4 +1,4 @@
-#include "protocols/delivery/rules/message_selector.hpp"
+#include "core/messages/message_selector.hpp"
 
 #include <fmt/format.h>
 

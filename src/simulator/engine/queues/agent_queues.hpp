@@ -1,0 +1,42 @@
+// What waits at an agent's own link. An agent gets this state only when it first needs it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "simulator/engine/agents/agent.hpp"
+#include "simulator/engine/queues/turn_queue.hpp"
+
+namespace conclave {
+
+/// The slots in these queues refer to the parcels of the agent's QueuedTransport.
+struct AgentQueues {
+  /// A message in pieces that has begun to arrive. It is recorded only if something can lose or delay it.
+  struct Arriving {
+    Envelope envelope;  ///< The times for which the link rules have decided.
+    Fate fate;
+    Time first_arrival;
+    std::optional<DropReason> outage{};
+  };
+
+  /// The copies of steps that have not ended yet, in the order of sending.
+  Fifo<std::uint32_t> written;
+  TurnQueue outgoing;
+  Time sending_turn = kNever;                     ///< The time of the event that serves `outgoing` next.
+  Time outgoing_until{};                          ///< An estimate of when the messages in both lists will have left.
+  std::map<AgentId, std::uint64_t> unsent_bytes;  ///< The bytes of those messages, for each receiver that has some.
+  /// When each slower link behind its own would be free if the agent had that link to itself.
+  std::map<std::uint64_t, Time> slower_links;
+  std::uint64_t serials = 0;
+  Time stopped_at = Time::min();  ///< When it last lost its unsent messages.
+
+  TurnQueue incoming;
+  Time receiving_turn = kNever;
+  std::map<std::pair<AgentId, std::uint64_t>, Arriving> arriving;  ///< The key is the sender and the number.
+
+  bool has_unsent() const { return !written.empty() || !outgoing.empty(); }
+};
+
+}  // namespace conclave

@@ -1,0 +1,35 @@
+#include "simulator/engine/queues/parcel.hpp"
+
+namespace conclave {
+
+Duration LinkParcel::pass(Time start, Duration takes, Duration whole) {
+  const auto mean_left = [this] {
+    return is_batch() ? first_left + (std::max(left, own_link_left) - first_left) / 2 : left;
+  };
+  const Time before = mean_left();
+
+  head = start;
+  left = std::min(std::max(left, start + takes), kFarFuture);
+  if (is_batch()) first_left = std::min(std::max(first_left, start + takes / count()), left);
+
+  // A slower link lengthens the message's time even on an idle route, which is no wait.
+  const Duration longer = std::max(whole - alone, Duration::zero());
+  alone += longer;
+  if (!is_last() || lost) return {};
+  return std::clamp(mean_left() - before - longer, Duration::zero(), kLongestDuration) * count();
+}
+
+LinkParcel LinkParcel::copy_of_batch(std::size_t receiver, const Colocation& colocation) const {
+  LinkParcel copy = *this;
+  copy.to = receivers[receiver];
+  copy.serial += receiver;
+  copy.left = std::max(broadcast->own_link_left(copy.to, colocation),
+                       first_left + static_cast<std::int64_t>(receiver) * spacing());
+  copy.head = copy.left - broadcast->turn;
+  copy.body = broadcast->body;
+  copy.broadcast.reset();
+  copy.receivers = {};
+  return copy;
+}
+
+}  // namespace conclave

@@ -1,0 +1,87 @@
+#include "simulator/engine/queues/queued_transport.hpp"
+
+#include <algorithm>
+#include <memory>
+
+#include "simulator/engine/agents/agent_process.hpp"
+
+namespace conclave {
+
+void prepare_queues(Simulation& simulation) {
+  Network& network = simulation.network;
+  network.shared_links = std::make_shared<SharedLinks>(simulation);
+  network.agent_queues.resize(simulation.agents.size());
+
+  // A receiver's link must remember its busy times for as long as a packet of a parcel can take to arrive.
+  const Duration presence = network.shared_links->packet_presence_max();
+  network.short_arrivals.admit(presence);
+  for (Agent& agent : simulation.agents) {
+    if (presence > Duration::zero())
+      agent.downlink.expect(simulation.topology.destinations[index(agent.id)].down.of(kPacketBytes));
+    agent.always_queues = network.priorities || simulation.topology.routes.meets_shared_queue[agent.host] ||
+                          (agent.process && agent.process->may_lose_unsent());
+    agent.sends_through_queues = agent.always_queues;
+  }
+}
+
+QueuedTransport::QueuedTransport(Simulation& simulation, QueueDriver& driver, Metrics& metrics,
+                                 TrunkCrossings& crossings)
+    : simulation_(simulation),
+      links_(*simulation.network.shared_links),
+      driver_(driver),
+      metrics_(metrics),
+      crossings_(crossings),
+      judges_pieces_(simulation.network.link_faults.any() || simulation.topology.outages.any() ||
+                     simulation.network.mobility) {}
+
+QueueEntry QueuedTransport::store(LinkParcel&& parcel) {
+  QueueEntry entry = arrival_entry(parcel);
+  entry.slot = parcels_.take();
+  parcels_[entry.slot] = std::move(parcel);
+  return entry;
+}
+
+void QueuedTransport::handle(const QueueEntry& entry) {
+  now_ = entry.time;
+  Agent& agent = simulation_.agents[entry.agent];
+  if (entry.what == Occurrence::arrival) return on_parcel(agent, release(entry.slot));
+
+  switch (static_cast<QueueEvent>(entry.copy)) {
+    case QueueEvent::sending_turn: return on_sending_turn(agent);
+    case QueueEvent::receiving_turn: return on_receiving_turn(agent);
+    case QueueEvent::crash: return drop_unsent(agent, entry.number, coming_crashes_.at({agent.id, now_}));
+    case QueueEvent::backlog:
+      // A report from before a stop concerns messages that are lost.
+      if (now_ - simulation_.topology.routes.remote_lookahead >= queues_of(agent).stopped_at)
+        agent.held_until = std::max(agent.held_until, Time(Duration(static_cast<std::int64_t>(entry.number))));
+      return;
+    case QueueEvent::shared_links: return;
+  }
+}
+
+void QueuedTransport::lose_unsent(Time now, Agent& from, Time at, const FaultSources& crash) {
+  now_ = now;
+  if (at == now) return drop_unsent(from, from.messages, crash);
+  coming_crashes_[{from.id, at}] = crash;
+  driver_.remind(queue_entry(QueueEvent::crash, at, from.id, from.messages));
+}
+
+void QueuedTransport::switch_off(Time now, Agent& agent) {
+  now_ = now;
+  if (!simulation_.network.agent_queues[index(agent.id)]) return;
+  drop_unsent(agent, agent.messages, std::nullopt);
+  drop_incoming(agent);
+}
+
+AgentQueues& QueuedTransport::queues_of(const Agent& agent) {
+  std::shared_ptr<AgentQueues>& queues = simulation_.network.agent_queues[index(agent.id)];
+  if (!queues) queues = std::make_shared<AgentQueues>();
+  return *queues;
+}
+
+LinkParcel QueuedTransport::release(std::uint32_t slot) {
+  parcels_.give_back(slot);
+  return std::move(parcels_[slot]);
+}
+
+}  // namespace conclave
