@@ -200,16 +200,17 @@ class Figures(SlowLinks):
         self.assert_near((1 + 2 + 7 * 2.5) * 1e9, self.host(result, "host-0")["waited_ns"])
 
     def test_no_wait_counts_beyond_stop_at(self):
-        for groups, waited_s in (((sender(burst=10), RECEIVER), 1 + 8 * 2.5),
-                                 ((RECEIVER, sender(more="count: 10")), 10 * (2.5 - LAST_PIECE_S)),
-                                 ((sender(), "{ group: b, count: 10, stack: [traffic] }"), 10 * 2.5)):
-            result = self.simulate(*groups, platform=SLOW_STAR, stop_at="2500ms")
+        # Messages that share a link end together, so none arrives and the checks have nothing to judge.
+        for groups, waited_s, code in (((sender(burst=10), RECEIVER), 1 + 8 * 2.5, 0),
+                                       ((RECEIVER, sender(more="count: 10")), 10 * (2.5 - LAST_PIECE_S), CHECK_FAILED),
+                                       ((sender(), "{ group: b, count: 10, stack: [traffic] }"), 10 * 2.5, CHECK_FAILED)):
+            result = self.simulate(*groups, platform=SLOW_STAR, stop_at="2500ms", code=code)
             self.assert_near(waited_s * 1e9, self.host(result, "host-0")["waited_ns"])
 
     def test_copies_wait_at_a_receiver_only_until_its_outage(self):
         result = self.simulate(RECEIVER, sender(more="count: 10"), platform=SLOW_STAR, outages="[{ host: host-0, at: 3500ms }]",
                                code=CHECK_FAILED)
-        self.assert_near((3.5 - LAST_PIECE_S) * 1e9, result["metrics"]["waited_ns"]["to_come_in"])
+        self.assert_near(10 * (3.5 - LAST_PIECE_S) * 1e9, self.host(result, "host-0")["waited_ns"])
 
     def test_segments_after_the_last_delivery_take_nothing_from_the_share_of_a_fast_link(self):
         result = self.simulate(sender(burst=10, more=NEAR), FAR_RECEIVER, platform=REGIONS, network="{ transport: tcp }",

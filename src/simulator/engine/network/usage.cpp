@@ -225,7 +225,8 @@ void UsageSampler::describe_queues(Time until, Metrics& metrics) {
 }
 
 void UsageSampler::conclude(Executor& executor, Metrics& metrics) {
-  const Time end = end_of_activity(simulation_.ending, executor);
+  Time end = end_of_activity(simulation_.ending, executor);
+  if (end <= kStartOfRun) end = end_of_link_use(simulation_, end);  // Nothing but pieces has moved.
   metrics.period = {kStartOfRun, end};
   if (end <= kStartOfRun) return;
 
