@@ -45,7 +45,10 @@ Value read_rule_field(const StackRule& rule, const RecordPath& path, std::string
 }  // namespace
 
 StackRule::StackRule(const MessageRule& rule, const RuleStack& stack)
-    : selector(rule), order(order_in_stack(rule, stack)), without_conversation(no_order_in(stack)) {
+    : selector(rule),
+      is_for_layers(!rule.has_only_priority()),
+      order(order_in_stack(rule, stack)),
+      without_conversation(no_order_in(stack)) {
   if (is_unordered(order)) return;
 
   if (order == MessageOrder::partial && rule.id) id.emplace(*rule.id);
@@ -62,8 +65,9 @@ std::optional<std::string_view> StackRule::foreign_key(const Record& message) co
 
 std::optional<MessageLabeller::Labelling> MessageLabeller::label(const RecordPtr& message, MessageSubmitted* submitted,
                                                                  AgentId receiver) {
-  const auto rule = std::ranges::find_if(
-      *rules_, [&](const StackRule& each) { return each.selector.selects(*message) && !each.foreign_key(*message); });
+  const auto rule = std::ranges::find_if(*rules_, [&](const StackRule& each) {
+    return each.is_for_layers && each.selector.selects(*message) && !each.foreign_key(*message);
+  });
   if (rule == rules_->end()) {
     note_passed_over(message);
     return std::nullopt;
@@ -101,7 +105,7 @@ void MessageLabeller::note_passed_over(const RecordPtr& message) {
   const std::string_view kind = message->innermost().type->name;
   for (std::size_t position = 0; position < rules_->size(); position++) {
     const StackRule& rule = (*rules_)[position];
-    if (passed_over_.contains({position, kind}) || !rule.selector.selects(*message)) continue;
+    if (!rule.is_for_layers || passed_over_.contains({position, kind}) || !rule.selector.selects(*message)) continue;
 
     passed_over_.emplace(position, kind);
     unreported_.push_back({.rule = static_cast<std::uint32_t>(position),

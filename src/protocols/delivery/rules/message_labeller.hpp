@@ -13,8 +13,8 @@
 
 #include "core/messages/kind_passed_over.hpp"
 #include "core/messages/message_selected.hpp"
+#include "core/messages/message_selector.hpp"
 #include "core/messages/rule_stack.hpp"
-#include "protocols/delivery/rules/message_selector.hpp"
 #include "words/delivery/named_messages.hpp"
 
 namespace conclave {
@@ -27,6 +27,7 @@ struct StackRule {
   std::optional<std::string_view> foreign_key(const Record& message) const;
 
   MessageSelector selector;
+  bool is_for_layers;  ///< It is false for a rule that only gives a priority.
   MessageOrder order;
   MessageOrder without_conversation;  ///< the order of a message whose conversation has no value
   std::optional<RecordPath> conversation;

@@ -26,4 +26,7 @@ double nominal_bandwidth(const simgrid::s4u::Link& link);
 /// Multiplies the nominal bandwidth of a link.
 void scale_bandwidth(simgrid::s4u::Link& link, double factor);
 
+/// True for a Wi-Fi link whose declared rate could not be read.
+bool has_unknown_rate(const simgrid::s4u::Link& link);
+
 }  // namespace conclave
