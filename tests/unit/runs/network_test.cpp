@@ -78,7 +78,8 @@ TEST_CASE("a large message loses what small ones take while it comes in and no m
   std::vector<Duration> large, small;
   for (const Event& event : run.of(EventKind::delivered, 0))
     (event.peer == AgentId{1} ? large : small).push_back(event.time - kStartOfRun);
-  CHECK(large == std::vector<Duration>{1ms + 9ms + 4 * 20us});  // those of 2, 4, 6 and 8 ms
+  REQUIRE(large.size() == 1);
+  CHECK(large[0].count() == Duration(1ms + 9ms + 3 * 20us).count());  // that of 8 ms waits for its last piece
 
   // A small one waits for one piece of 1,500 B at most.
   for (std::size_t i = 0; i < 4; i++) {

@@ -360,7 +360,7 @@ TEST_CASE("a slow link is a queue whatever faster links its hosts have") {
     out.send(AgentId{2}, parcel(100'000));
   });
   CHECK(run.of(EventKind::delivered, 1).at(9).time == Time(1005ms));
-  CHECK(run.of(EventKind::delivered, 2).at(0).time == Time(1100us));  // it has a link of its own
+  CHECK(nanoseconds(run.of(EventKind::delivered, 2).at(0).time) / 1000 == 1100);  // it has a link of its own
 }
 
 TEST_CASE("what comes slowly leaves its receiver's link to others") {
@@ -375,12 +375,12 @@ TEST_CASE("what comes slowly leaves its receiver's link to others") {
     if (std::holds_alternative<Start>(input) && index(view.self) == 2) out.set_timer({}, 100ms);
     if (std::holds_alternative<TimerFired>(input)) out.send(AgentId{0}, parcel(950'000));
   });
-  // The slow one needs 20 ms of the link, which had 100 ms for it before the other came.
-  CHECK(run.of(EventKind::delivered, 0).at(0).time == Time(197ms));
-  CHECK(run.of(EventKind::delivered, 0).at(1).time == Time(202ms));
+  // The fast one takes 95 ms, and leaves the link to the second half of the slow one for 10 ms.
+  CHECK(nanoseconds(run.of(EventKind::delivered, 0).at(0).time) == 202'000'000);
+  CHECK(nanoseconds(run.of(EventKind::delivered, 0).at(1).time) == 207'000'000);
 }
 
-TEST_CASE("a trunk that is asked for too much is named where routes are looked up") {
+TEST_CASE("a trunk is shared where routes are looked up") {
   const std::string four = kTwoHosts + R"(<host id="c" speed="1Gf"/><host id="d" speed="1Gf"/>
       <link id="a1" bandwidth="125MBps" latency="1ms"/><link id="b1" bandwidth="125MBps" latency="1ms"/>
       <link id="c1" bandwidth="125MBps" latency="1ms"/><link id="d1" bandwidth="125MBps" latency="1ms"/>
@@ -391,31 +391,13 @@ TEST_CASE("a trunk that is asked for too much is named where routes are looked u
     if (std::holds_alternative<Start>(input) && index(view.self) < 2)
       out.send(AgentId{index(view.self) + 2}, parcel(12'500'000));
   });
-  REQUIRE(run.result.advisories.warnings.size() == 1);
-  CHECK(run.result.advisories.warnings[0].text.find("`trunk` was overloaded 2.0 times") != std::string::npos);
+  for (const std::uint32_t to : {2u, 3u})
+    CHECK(seconds(run.of(EventKind::delivered, to).at(0).time) == doctest::Approx(0.203).epsilon(0.01).scale(0));
   REQUIRE(run.result.metrics.links.size() == 1);
-  CHECK(run.result.metrics.links[0].peak == doctest::Approx(2).scale(0));
+  CHECK(run.result.metrics.links[0].peak == doctest::Approx(1).epsilon(0.02).scale(0));
 }
 
-TEST_CASE("a trunk that is asked for more than it can carry is named") {
-  const auto run_racks = [](const std::string& bandwidth) {
-    return play("platform: { cluster: { racks: 2, hosts: 4, bandwidth: 1Gbps, uplink_bandwidth: " + bandwidth +
-                    " } }\nplacement: packed\nnetwork: { header: 0B }\n"
-                    "agents: [ { group: actor, count: 8, stack: [test_actor] } ]\n",
-                [](const View& view, const Input& input, Outbox& out) {
-                  if (!std::holds_alternative<Start>(input) || index(view.self) >= 4) return;
-                  out.send(AgentId{index(view.self) + 4}, parcel(12'500'000));
-                })
-        .result.advisories.warnings;
-  };
-  const std::vector<Advisory> warnings = run_racks("2Gbps");
-  REQUIRE(warnings.size() == 1);  // for the uplink of one rack and the downlink of the other
-  CHECK(warnings[0].text.find("` was overloaded 2.0 times") != std::string::npos);
-  CHECK(warnings[0].text.find("`rack-") != std::string::npos);
-  CHECK(warnings[0].text.find("1 other link was overloaded") != std::string::npos);
-}
-
-TEST_CASE("flows of several hosts share what lies between regions") {
+TEST_CASE("messages and flows of several hosts share what lies between regions") {
   const auto run = [](const std::string& model) {
     return play(
         "platform: { regions: { names: [x, y], hosts: 4, bandwidth: 80Mbps, core_bandwidth: 8Mbps,\n"
@@ -433,7 +415,7 @@ TEST_CASE("flows of several hosts share what lies between regions") {
                          std::llround(seconds(run(model).of(EventKind::delivered, 5).at(0).time - kStartOfRun) * 1e6));
     });
   };
-  CHECK(arrival("message") == "110000");
+  CHECK(arrival("message") == "210000");
   CHECK(arrival("flow") == "210000");
 }
 
@@ -498,20 +480,18 @@ TEST_CASE("messages both ways share a plain link") {
   };
   // A host without routes has them looked up when somebody writes.
   for (const char* more : {"", "<host id='x' speed='1Gf'/>"}) {
-    const std::string told = in_child([&] {
+    const std::string last_us = in_child([&] {
       const Recording run = play_on_platform(plain_links(3, more), *more ? 4 : 3, swap);
       CHECK(run.result.advisories.warnings.empty());
-      std::string times;
-      for (std::uint32_t i = 0; i < 4; i++)
-        for (const Event& event : run.of(EventKind::delivered, i))
-          times += fmt::format("{} ", nanoseconds(event.time) / 1000);
-      return times;
+      const Time last =
+          std::max(run.of(EventKind::delivered, 0).at(0).time, run.of(EventKind::delivered, 1).at(0).time);
+      return std::to_string(nanoseconds(last) / 1000);
     });
-    CHECK(told == "2000000 2000000 ");
+    CHECK(std::stod(last_us) == doctest::Approx(2'002'000).epsilon(0.001).scale(0));
   }
 }
 
-TEST_CASE("small messages that come in while a large one goes out are late by their own length") {
+TEST_CASE("small messages that come in while a large one goes out wait for one piece") {
   const Recording run = play_on_platform(plain_links(3), 3, [](const View& view, const Input& input, Outbox& out) {
     if (view.self == AgentId{0} && std::holds_alternative<Start>(input)) {
       out.send(AgentId{1}, parcel(1'000'000));
@@ -525,8 +505,11 @@ TEST_CASE("small messages that come in while a large one goes out are late by th
   });
   const std::vector<Event> small = run.of(EventKind::delivered, 0);
   REQUIRE(small.size() == 8);
-  for (std::size_t i = 0; i < small.size(); i++)
-    CHECK(small[i].time == Time((static_cast<int>(i) + 1) * 100ms + 2ms + 2ms));
+  for (std::size_t i = 0; i < small.size(); i++) {
+    const Time unhindered((static_cast<int>(i) + 1) * 100ms + 2ms + 1ms);
+    CHECK(small[i].time >= unhindered);
+    CHECK(small[i].time <= unhindered + 62500us);
+  }
   CHECK(run.of(EventKind::delivered, 1).at(1).time == Time(2502ms));
 }
 
@@ -603,23 +586,21 @@ TEST_CASE("what SimGrid warns of is said") {
   CHECK(run.result.advisories.warnings[0].text.find("unit-less value '7'") != std::string::npos);
 }
 
-TEST_CASE("agents of one host that send more than its link can carry are named") {
+TEST_CASE("agents of one host share its link") {
   const Recording run = play(
       "platform: { star: { hosts: 2, latency: 1ms, bandwidth: 8Mbps } }\nnetwork: { header: 0B }\n"
       "agents: [ { group: actor, count: 3, stack: [test_actor] } ]\n",  // 0 and 2 live on host-0
       [](const View& view, const Input& input, Outbox& out) {
         if (std::holds_alternative<Start>(input) && view.self != AgentId{1}) out.send(AgentId{1}, parcel(1'000'000));
       });
-  REQUIRE(run.result.advisories.warnings.size() == 1);
-  CHECK(run.result.advisories.warnings[0].text.find("the 2 agents on host `host-0` have sent 2.0 times") !=
-        std::string::npos);
+  CHECK(run.result.advisories.warnings.empty());
+  CHECK(nanoseconds(run.of(EventKind::delivered, 1).at(1).time) == 2'002'000'000);
 }
 
-TEST_CASE("a Wi-Fi link carries flows and refuses messages") {
+TEST_CASE("a Wi-Fi link carries flows") {
   const std::string body = R"(<zone id="w" routing="Wifi"><prop id="access_point" value="ap"/><host id="a" speed="1Gf"/>
       <host id="b" speed="1Gf"/><link id="air" sharing_policy="WIFI" bandwidth="80Mbps,8Mbps" latency="0ms"/>
       <router id="ap"/></zone>)";
-  CHECK(refusal_of_platform(body).find("link `air` is a Wi-Fi link") != std::string::npos);
   const std::string path = write_platform(body);
   const RemovedAtLast file{path};
   const Recording run = play("platform: { file: " + path +

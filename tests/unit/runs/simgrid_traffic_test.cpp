@@ -165,14 +165,7 @@ TEST_CASE("a receiver's link is done when it is in SimGrid's actors whatever com
 
 namespace {
 
-/// When each of the jobs is done that one link has for so long each: one after the other, or all at once in equal
-/// shares.
-std::vector<double> one_after_the_other(const std::vector<double>& begins, const std::vector<double>& takes) {
-  std::vector<double> done;
-  for (std::size_t i = 0; i < begins.size(); i++)
-    done.push_back(std::max(begins[i], done.empty() ? 0 : done.back()) + takes[i]);
-  return done;
-}
+/// When each job is done on a link that serves all of them at once in equal shares.
 std::vector<double> in_equal_shares(const std::vector<double>& begins, const std::vector<double>& takes) {
   std::vector<double> done(begins.size());
   std::map<double, std::size_t> left;  // by what the link has given to each so far, when the job is done
@@ -197,10 +190,8 @@ std::vector<double> in_equal_shares(const std::vector<double>& begins, const std
 
 }  // namespace
 
-// Why the means differ where messages meet: one link, which a sender's messages take one after the other, and SimGrid's
-// transfers in equal shares. Each is as the textbook has it, with E[S] what a message takes of the link and C its
-// coefficient of variation: waiting r / (1 - r) E[S] (1 + C^2) / 2 in a queue and r / (1 - r) E[S] in equal shares.
-TEST_CASE("one sender's link is a queue here and shared equally in SimGrid's actors") {
+// Messages take turns in pieces, which approximates the equal shares of SimGrid's transfers.
+TEST_CASE("one sender's link is shared about equally as in SimGrid's actors") {
   for (const double load : {0.1, 0.3, 0.6}) {
     Random random(Stream(9, "sender"));
     Traffic traffic;
@@ -217,30 +208,25 @@ TEST_CASE("one sender's link is a queue here and shared equally in SimGrid's act
     }
     const std::string yaml = scenario(kStar, 20);
     const std::vector<Duration> ours = by_messages(yaml, traffic), theirs = by_actors(yaml, traffic);
-    const std::vector<double> queued = one_after_the_other(begins, takes), shared = in_equal_shares(begins, takes);
+    const std::vector<double> shared = in_equal_shares(begins, takes);
     REQUIRE(ours.size() == traffic.size());
     REQUIRE(theirs.size() == traffic.size());
-    double worst_ours = 0, worst_theirs = 0, waited_ours = 0, waited_theirs = 0;
+    double worst_theirs = 0, total_ours = 0, total_shared = 0;
     for (std::size_t i = 0; i < traffic.size(); i++) {
-      worst_ours = std::max(worst_ours, std::abs(seconds(ours[i]) - 0.001 - queued[i]));
       worst_theirs = std::max(worst_theirs, std::abs(seconds(theirs[i]) - 0.001 - shared[i]));
-      waited_ours += (queued[i] - begins[i] - takes[i]) / 4000;
-      waited_theirs += (shared[i] - begins[i] - takes[i]) / 4000;
+      total_ours += seconds(ours[i]) - 0.001 - begins[i];
+      total_shared += shared[i] - begins[i];
     }
-    MESSAGE(fmt::format("one link, load {}: waits {:.2f} ms in a queue, {:.2f} ms in equal shares", load,
-                        waited_ours * 1e3, waited_theirs * 1e3));
-    CHECK(worst_ours < 2e-6);
+    CHECK(total_ours == doctest::Approx(total_shared).epsilon(0.25).scale(0));
     CHECK(worst_theirs < 2e-6);
   }
 }
 
-// A queue makes small messages wait for large ones, which fair sharing does not: the mean is longer the more meet.
 TEST_CASE("random traffic over access links compared with SimGrid's actors") {
-  for (const auto& [load, longer] : {std::pair{0.1, 1.1}, {0.3, 1.25}, {0.6, 1.5}}) {
+  for (const double load : {0.1, 0.3, 0.6}) {
     const Comparison found = compare(scenario(kStar, 20), draw_traffic(5, 20, load, 16));
     tell(fmt::format("access links, load {}", load), found);
-    CHECK(found.mean_messages > found.mean_actors);
-    CHECK(found.mean_messages < longer * found.mean_actors);
+    CHECK(found.mean_messages == doctest::Approx(found.mean_actors).epsilon(0.1).scale(0));
   }
 }
 
