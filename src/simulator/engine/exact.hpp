@@ -76,7 +76,8 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor>, p
           return std::tie(a.tail, a.to, a.copy) < std::tie(b.tail, b.to, b.copy);
         };
         several.swap(unsorted);
-        if (!std::is_sorted(several.begin(), several.end(), earlier)) std::sort(several.begin(), several.end(), earlier);
+        if (!std::is_sorted(several.begin(), several.end(), earlier))
+          std::sort(several.begin(), several.end(), earlier);
       }
       next = count == 1 ? &only : several.data();
       end = next + count;

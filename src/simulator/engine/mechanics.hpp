@@ -654,7 +654,8 @@ void Mechanics<Derived>::drop(Agent& at, const Carried& message, DropReason reas
 template <class Derived>
 Injected Mechanics<Derived>::injected(const Agent& to, const Carried& message, std::optional<DropReason> lost) const {
   if (lost == DropReason::host_off)
-    if (const auto crash = simulation_.network.crash_losses.find(message.id, to.id)) return {{}, message.id.copy, *crash};
+    if (const auto crash = simulation_.network.crash_losses.find(message.id, to.id))
+      return {{}, message.id.copy, *crash};
   if (!simulation_.network.link_faults.any()) return {};
   const LinkFaults& faults = simulation_.network.link_faults;
   Fate fate = tcp_ ? simulation_.network.tcp->take_fate(message.id, to.id)

@@ -189,8 +189,8 @@ void read_platform(Draft& draft) {
 void check_network(Draft& draft) {
   const NetworkSection& network = draft.section.network;
   if (!network.tcp() || network.model != NetworkModel::flow) return;
-  draft.diagnostics.error(place_of(*draft.document.find("network"), "transport"), "`transport: tcp` beside `model: flow`",
-                          "flows have no transport: leave one of the two out");
+  draft.diagnostics.error(place_of(*draft.document.find("network"), "transport"),
+                          "`transport: tcp` beside `model: flow`", "flows have no transport: leave one of the two out");
 }
 
 }  // namespace conclave

@@ -100,7 +100,6 @@ struct RadioRange;
 struct NetworkSection {
   NetworkModel model = NetworkModel::message;
   FluidModel fluid = FluidModel::equal;
-  std::optional<ByteCount> flow_above;
   ByteCount header{40};
   Duration loopback = std::chrono::microseconds(10);
   NetworkTransport transport = NetworkTransport::none;

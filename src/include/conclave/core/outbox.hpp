@@ -91,7 +91,7 @@ struct Compute {
   WorkKey key;
   std::uint64_t flops;
 };
-/// Bulk data through the fluid network. The body arrives as a Message when the last byte has; the sender gets
+/// Bulk data that shares links with messages. The body arrives as a Message when the last byte has; the sender gets
 /// WorkFinished.
 struct Transfer {
   WorkKey key;

@@ -288,8 +288,8 @@ class Builder {
     };
 
     const bool changes = reader_.changes_rate(*up_[host]) || reader_.changes_rate(*down_[host]);
-    const bool keeps_links =
-        changes && !has_fat_pipe(host) && !sharing_ends_.contains(host) && has_room_for_whole_routes() && std::ranges::all_of(used_, shares_ends);
+    const bool keeps_links = changes && !has_fat_pipe(host) && !sharing_ends_.contains(host) &&
+                             has_room_for_whole_routes() && std::ranges::all_of(used_, shares_ends);
     return {{host}, keeps_links, keeps_links};
   }
 
@@ -366,8 +366,9 @@ class Builder {
 
     const std::size_t first = zones_[table_.zone[from]].has_access_links ? 1 : 0;
     const std::size_t ends = first + (zones_[table_.zone[to]].has_access_links ? 1 : 0);
-    const CoreLinks& core = *std::ranges::lower_bound(core_links_, std::pair(table_.zone[from], table_.zone[to]), {},
-                                                      [](const CoreLinks& each) { return std::pair(each.from, each.to); });
+    const CoreLinks& core =
+        *std::ranges::lower_bound(core_links_, std::pair(table_.zone[from], table_.zone[to]), {},
+                                  [](const CoreLinks& each) { return std::pair(each.from, each.to); });
     return whole.links.size() >= ends &&
            same_links(std::span(whole.links).subspan(first, whole.links.size() - ends), core.links);
   }
@@ -460,7 +461,8 @@ class Builder {
     };
 
     for (const std::uint32_t host : used_) {
-      const bool is_shared = (!shared.hosts.empty() && shared.hosts[host]) || (shared.if_half_duplex && table_.one_link[host]);
+      const bool is_shared =
+          (!shared.hosts.empty() && shared.hosts[host]) || (shared.if_half_duplex && table_.one_link[host]);
       if (!is_shared || !table_.own_link[host] || has_fat_pipe(host)) continue;
       table_.cards.resize(hosts_.size());
       const std::uint32_t up = add_trunk(*up_[host], host);
@@ -514,7 +516,8 @@ SerialisationRate::SerialisationRate(double bits_per_second)
     : ns_per_byte_(static_cast<std::uint64_t>(std::llround(8e9 / bits_per_second * 4294967296.0))) {}
 
 RouteTable read_routes(const std::vector<sg::Host*>& hosts, const std::vector<char>& used,
-                       const ChangingLinks& changing, std::map<std::string, LinkUse>& uses, ZoneRegularity regularity, const SharedCards& shared) {
+                       const ChangingLinks& changing, std::map<std::string, LinkUse>& uses, ZoneRegularity regularity,
+                       const SharedCards& shared) {
   try {
     return Builder(hosts, used, changing, regularity).build(uses, shared);
   } catch (const NoTable&) {

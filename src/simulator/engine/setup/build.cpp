@@ -447,7 +447,8 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
   for (const auto* changes : {&profiles.rates, &profiles.latencies})
     for (const auto& [link, values] : *changes) uses.try_emplace(link);
   topology.changing_links = ChangingLinks(profiles);
-  topology.routes = read_routes(hosts, used, topology.changing_links, uses, regularity_of(scenario.platform), shared_cards(scenario.network, placed, hosts.size()));
+  topology.routes = read_routes(hosts, used, topology.changing_links, uses, regularity_of(scenario.platform),
+                                shared_cards(scenario.network, placed, hosts.size()));
   refuse_wireless(topology.routes, scenario.network.model);
   if (topology.routes.on_demand()) topology.set_lookups(route_lookups(topology, scenario.network.model, hosts, uses));
   take_in_changes(uses, topology);

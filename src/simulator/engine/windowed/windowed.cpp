@@ -61,7 +61,10 @@ std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulatio
 }
 
 WindowedExecutor::WindowedExecutor(Simulation& simulation, Poll poll, unsigned threads)
-    : state_{.simulation = simulation, .lookahead = window_length(simulation, threads), .crashes_lose_messages = has_crash_that_loses_messages(simulation)}, poll_(std::move(poll)) {
+    : state_{.simulation = simulation,
+             .lookahead = window_length(simulation, threads),
+             .crashes_lose_messages = has_crash_that_loses_messages(simulation)},
+      poll_(std::move(poll)) {
   constexpr std::size_t kWorkersPerThread = 16;
   const std::size_t count =
       std::min<std::size_t>(threads == 1 ? 1 : threads * kWorkersPerThread, simulation.agents.size());

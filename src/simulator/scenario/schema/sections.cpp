@@ -155,9 +155,10 @@ const ParamTable& PlatformSection::params() {
 const ParamTable& NetworkSection::params() {
   static const auto table =
       Params<NetworkSection>()
-          .add("model", &NetworkSection::model,
-               "message: messages queue at every link of their route; flow: all messages are flows that share bandwidth "
-               "in SimGrid's fluid model")
+          .add(
+              "model", &NetworkSection::model,
+              "message: messages queue at every link of their route; flow: all messages are flows that share bandwidth "
+              "in SimGrid's fluid model")
           .add("fluid", &NetworkSection::fluid,
                "how flows share a link: in equal parts, or with the weights of SimGrid's model of that name, which "
                "favour short routes")
