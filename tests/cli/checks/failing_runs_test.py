@@ -111,6 +111,10 @@ class UndoneWork(RunTest):
         self.simulate(JOBS + "stop_at: 10s\n" + line_to_copy(report))
         self.simulate(JOBS + re.search(r"stop_at: \d+s", str(report["checks"]))[0])
 
+    def test_a_search_fails_on_undecided_work_too(self):
+        search = self.conclave("explore", self.write("run.yaml", JOBS + "stop_at: 10s\n"), "--schedules", 2)
+        self.assertIn("still open at the end", self.expect(CHECK_FAILED, search).stdout)
+
     def test_a_client_that_is_never_served_is_undecided(self):
         steady = PBFT.replace("requests: 10, ", "") + "  - { group: far, stack: [consensus_client], workload: { every: 1s } }\n"
         self.simulate(steady + "stop_at: 5s")

@@ -13,6 +13,7 @@
 #include "simulator/process/interrupt.hpp"
 #include "simulator/run/judge/checker_set.hpp"
 #include "simulator/run/judge/fault_coverage.hpp"
+#include "simulator/run/judge/strict_check.hpp"
 #include "simulator/run/trials/trial.hpp"
 #include "simulator/scenario/expectations/failing_warnings.hpp"
 #include "simulator/scenario/expectations/stated_warnings.hpp"
@@ -163,7 +164,8 @@ std::optional<WrittenRun> run_as_written(const Scenario& scenario, const SearchC
       written.violated = check.name;
     if (check.state != CheckState::vacuous || !verdict->has_result()) continue;
 
-    if (check.name == kMistakeCheck) {
+    // The note shows that open work has left the check undecided, which `expect` could accept.
+    if (check.name == kMistakeCheck || verdict->has_advisory(AdvisoryLevel::note, kUnstatedWarnings)) {
       written.untested = check.text();
     } else {
       written.vacuous.push_back(check.name);
