@@ -95,6 +95,11 @@ class IdleFaults(RunTest):
             scenario = f'{MARKET}faults: [{{ {fault}, agents: "bidder[1]", at: 20s, lasts: 100ms }}]'
             self.assertIn("never triggered", str(self.simulate(scenario, "--seeds", 4)["warnings"]))
 
+    def test_the_folder_of_a_swarm_repeats_its_verdict(self):
+        self.simulate(PBFT + "swarm: { of: replica, faults: 1, draw: [{ link: loss, kinds: [view_change] }] }",
+                      "--swarm", "--out", "first")
+        self.assertEqual("generator", warnings(self.run_json("first/scenario.yaml"))["idle_link_fault"]["values"]["spared_by"])
+
     def test_duplicates_under_tcp_name_the_transport(self):
         report = self.simulate(PBFT + "network: { transport: tcp }\nfaults: [{ link: duplicate }]", code=CHECK_FAILED)
         self.assertIn("`transport: tcp`", warnings(report)["idle_link_fault"]["text"])

@@ -84,6 +84,18 @@ std::string identity_if_readable(const fs::path& file) try {
   return {};
 }
 
+/// The stored file has a swarm's faults among the declared ones. `expect.causes` tells its run that they need not act.
+void mark_sampled_faults(Value& resolved, const std::vector<std::string>& drawn) {
+  if (drawn.empty()) return;
+
+  const Value* stated = resolved.find("expect");
+  Value expect = stated && stated->is_map() ? *stated : Value::map();
+  Value causes = Value::list();
+  for (const std::string& fault : drawn) causes.items.push_back(Value::scalar("A swarm has sampled " + fault, true));
+  expect.set("causes", std::move(causes));
+  resolved.set("expect", std::move(expect));
+}
+
 }  // namespace
 
 StoredScenario::StoredScenario(const Scenario& scenario, Value resolved, const fs::path& folder, bool copies_data) {
@@ -125,6 +137,7 @@ StoredScenario::StoredScenario(const Scenario& scenario, Value resolved, const f
   for (std::size_t i = 0; i < scenario.fault_wholes.size(); i++)
     if (const std::string& whole = scenario.fault_wholes[i]; !whole.empty())
       resolved.find("faults")->items.at(i).set(std::string(kPartOfKey), Value::scalar(whole, true));
+  mark_sampled_faults(resolved, scenario.drawn);
   text_ = write_yaml(resolved);
 }
 
