@@ -95,6 +95,22 @@ class IdleFaults(RunTest):
             scenario = f'{MARKET}faults: [{{ {fault}, agents: "bidder[1]", at: 20s, lasts: 100ms }}]'
             self.assertIn("never triggered", str(self.simulate(scenario, "--seeds", 4)["warnings"]))
 
+    def test_a_fault_that_needs_a_role_which_the_seed_assigns_passes_on_every_seed(self):
+        raft, market = PBFT.replace("pbft", "raft"), MARKET.replace("rate: 0.5/s, duration: 60s, arrivals: poisson", "requests: 1")
+        gossip = ("agents: [{ group: peer, count: 20, stack: [flood, gossip_peer], gossip_peer: { messages: 1 },\n"
+                  "           overlay: { random_regular: { degree: 4 } } }]\n")
+        for scenario, fault in ((gossip, 'link: partition, between: ["peer[0]", "peer[1]"]'),
+                                (raft, 'link: partition, between: ["replica[0]", "replica[1]"], from: 700ms'),
+                                (raft, 'behaviour: crash, agents: "replica[0]", when: { role: proposal }'),
+                                (market, 'link: slow, by: 10ms, kinds: [award], receivers: "bidder[0]"')):
+            with self.subTest(fault):
+                seeds = self.simulate(f"{scenario}faults: [{{ {fault} }}]", "--seeds", 6)
+                self.assertIn("only other agents of the group", str(seeds["warnings"]))
+
+    def test_a_reset_needs_connections(self):
+        report = self.simulate(PBFT + "faults: [{ link: reset, at: 500ms }]", code=CHECK_FAILED)
+        self.assertIn("only Python programs have connections", warnings(report)["idle_link_fault"]["text"])
+
     def test_the_folder_of_a_swarm_repeats_its_verdict(self):
         self.simulate(PBFT + "swarm: { of: replica, faults: 1, draw: [{ link: loss, kinds: [view_change] }] }",
                       "--swarm", "--out", "first")

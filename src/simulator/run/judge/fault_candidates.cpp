@@ -69,7 +69,8 @@ class FaultCandidates::Watch {
         links_(std::move(links)) {}
 
   /// True if no further event can change whether the fault could have acted.
-  bool is_done() const { return has_acted_ || counts_.after > 0; }
+  bool is_done() const { return has_acted_ || counts_.after > 0 || (needs_only_one_ && counts_.during > 0); }
+  void stop_at_first() { needs_only_one_ = true; }
   void give_up() { counts_.is_complete = false; }
 
   void observe(const Event& event) {
@@ -127,6 +128,7 @@ class FaultCandidates::Watch {
   /// The sender and the number of each message that has these kinds and this step. An arrival has no record.
   std::set<std::pair<AgentId, std::uint64_t>> selected_;
   bool has_acted_ = false;
+  bool needs_only_one_ = false;
 
   // These members describe a behaviour.
   std::vector<AgentId> agents_;
@@ -142,9 +144,13 @@ FaultCandidates::FaultCandidates(const Scenario& scenario, const Placement& plac
   if (has_generated_faults(scenario)) return;
 
   // A crash at a given time needs no message, and a limit on the bandwidth acts whatever its links carry.
-  for (const BehaviourFault& fault : scenario.faults)
-    if (!ends_process(fault.behaviour) || fault.behaviour.options.find("when"))
-      open_.push_back(std::make_unique<Watch>(fault, counts_[fault.entry]));
+  for (const BehaviourFault& fault : scenario.faults) {
+    if (ends_process(fault.behaviour) && !fault.behaviour.options.find("when")) continue;
+
+    open_.push_back(std::make_unique<Watch>(fault, counts_[fault.entry]));
+    if (const std::optional<BehaviourFault> wider = with_rivals(fault, scenario))
+      open_.emplace_back(std::make_unique<Watch>(*wider, counts_[entry_with_rivals(fault.entry)]))->stop_at_first();
+  }
 
   std::shared_ptr<const std::vector<std::uint32_t>> placed;
   for (const LinkFault& fault : scenario.link_faults) {
@@ -152,10 +158,15 @@ FaultCandidates::FaultCandidates(const Scenario& scenario, const Placement& plac
       continue;
 
     if (!placed) placed = std::make_shared<const std::vector<std::uint32_t>>(placement.host_of_agent);
-    std::optional<LinkScope> links;
-    if (groups_with_unnamed_leader(fault).empty())
-      links.emplace(fault, false, scenario.roster.size(), placement.hosts, placed);
-    open_.push_back(std::make_unique<Watch>(fault, std::move(links), counts_[fault.entry]));
+    const auto watch = [&](const LinkFault& watched, std::uint32_t entry) -> Watch& {
+      std::optional<LinkScope> links;
+      if (groups_with_unnamed_leader(watched).empty())
+        links.emplace(watched, false, scenario.roster.size(), placement.hosts, placed);
+      return *open_.emplace_back(std::make_unique<Watch>(watched, std::move(links), counts_[entry]));
+    };
+    watch(fault, fault.entry);
+    if (const std::optional<LinkFault> wider = with_rivals(fault, scenario))
+      watch(*wider, entry_with_rivals(fault.entry)).stop_at_first();
   }
   if (open_.empty()) return;
 

@@ -12,6 +12,7 @@
 #include "core/faults/fault_traits.hpp"
 #include "core/faults/moment.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/hosting/host_sockets.hpp"
 #include "core/link_rule.hpp"
 #include "core/meaning.hpp"
 #include "core/record.hpp"
@@ -96,6 +97,17 @@ bool only_duplicates_under_tcp(const LinkFault& fault, const Scenario& scenario)
   if (!scenario.network.tcp()) return false;
   const std::unique_ptr<const LinkRule> rule = fault.rule.make({scenario.roster, Stream(0, "check")});
   return rule->doubles() && !rule->loses();
+}
+
+bool resets_without_streams(const LinkFault& fault, const Scenario& scenario) {
+  const std::unique_ptr<const LinkRule> rule = fault.rule.make({scenario.roster, Stream(0, "check")});
+  return scenario.python.empty() && dynamic_cast<const StreamResetRule*>(rule.get()) != nullptr;
+}
+
+std::optional<Sparing> spared_by_roles(const FaultCandidates& candidates, std::uint32_t entry) {
+  const CandidateCounts rivals = candidates.of(entry_with_rivals(entry));
+  if (rivals.during + rivals.after == 0) return std::nullopt;
+  return Sparing{"chance", "with this seed, only other agents of the group had messages that it applies to"};
 }
 
 std::uint64_t affected_messages(const FaultInjected& fault) {
@@ -347,8 +359,9 @@ Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult&
   std::string why = has_reported ? "" : unsent_kinds_text(kinds, result.metrics.sent_by_kind.by_name());
   if (fault.leader_only && !result.leaders_found.contains(fault.entry))
     why = no_leader_text(fault.behaviour.window.from);
-  const std::optional<Sparing> sparing =
+  std::optional<Sparing> sparing =
       why.empty() ? sparing_of(fault, whole.candidates, has_reported, scenario_) : std::nullopt;
+  if (why.empty() && !sparing && whole.candidates.during == 0) sparing = spared_by_roles(candidates_, fault.entry);
 
   if (why.empty() && has_reported) why = "its agents did just what they would have done without it";
   if (why.empty())
@@ -374,8 +387,10 @@ Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult
                       join_text(found_leader_names(fault.entry, result, scenario_.roster), " and "));
   if (only_duplicates_under_tcp(fault, scenario_))
     why = "with `transport: tcp`, the receiver discards duplicates; remove the rule";
+  if (resets_without_streams(fault, scenario_)) why = "only Python programs have connections; remove the rule";
   if (fault.from > result.end.at) why = due_after_end(fault.from, result.end.at);
-  const std::optional<Sparing> sparing = why.empty() ? sparing_of(fault, whole.candidates, scenario_) : std::nullopt;
+  std::optional<Sparing> sparing = why.empty() ? sparing_of(fault, whole.candidates, scenario_) : std::nullopt;
+  if (why.empty() && !sparing && whole.candidates.during == 0) sparing = spared_by_roles(candidates_, fault.entry);
 
   const std::string line = fault.line > 0 ? fmt::format(" of line {}", fault.line) : "";
   return idle_fault_warning({kIdleLinkFault,

@@ -2,10 +2,15 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
+#include <utility>
+#include <vector>
 
 #include "core/component.hpp"
-#include "core/estimate.hpp"
 #include "core/faults/fault_options.hpp"
+#include "core/groups/group_stack.hpp"
+#include "core/leader_order.hpp"
+#include "simulator/scenario/groups/overlay_section.hpp"
 #include "simulator/scenario/workload/rate_profile.hpp"
 #include "simulator/scenario/workload/section.hpp"
 
@@ -26,6 +31,39 @@ bool may_arrive_from(const WorkloadSection& workload, Time from) {
   const double expected = RateProfile(workload.profile).nominal_at(static_cast<double>(elapsed.count())) /
                           static_cast<double>(workload.every.count()) / burst;
   return expected < arrivals + kDeviations * (std::sqrt(arrivals) + 1);
+}
+
+bool has_drawn_neighbours(const GroupSection& group) {
+  const OverlaySection* overlay = group.overlay.get();
+  return overlay && !overlay->seed &&
+         (overlay->random_regular || overlay->k_out || overlay->small_world || overlay->scale_free);
+}
+
+std::vector<AgentRange> groups_of_rivals(const Scenario& scenario) {
+  std::vector<AgentRange> found;
+  for (const GroupSection& section : scenario.groups) {
+    const Group& group = *scenario.roster.find(section.name);
+    const ComponentInfo& protocol = *find_component(ProtocolKind::kName, section.protocol.name);
+    const bool elects = protocol.traits.replica.quorum != QuorumRule::undeclared &&
+                        !leader_order(section.protocol.name, section.protocol.options, group);
+    if (elects || protocol.family == "auction" || has_drawn_neighbours(section)) found.push_back(group.agents);
+  }
+  return found;
+}
+
+/// Returns true if the side has had only a part of one of these groups.
+bool complete_groups(LinkSide& side, const std::vector<AgentRange>& groups) {
+  bool has_grown = false;
+  for (const AgentRange group : groups) {
+    std::uint32_t members = 0;
+    for (const AgentRange range : side.agents)
+      for (const AgentId id : range) members += group.contains(id);
+    if (members == 0 || members == group.count) continue;
+
+    side.agents.push_back(group);
+    has_grown = true;
+  }
+  return has_grown;
 }
 
 }  // namespace
@@ -67,6 +105,29 @@ bool may_offer_by_chance(const Scenario& scenario, Time from) {
   return std::ranges::any_of(scenario.groups, [from](const GroupSection& group) {
     return group.workload && may_arrive_from(*group.workload, from);
   });
+}
+
+std::optional<BehaviourFault> with_rivals(const BehaviourFault& fault, const Scenario& scenario) {
+  std::set<AgentId> agents(fault.agents.begin(), fault.agents.end());
+  for (const AgentRange group : groups_of_rivals(scenario))
+    if (std::ranges::any_of(fault.agents, [group](AgentId id) { return group.contains(id); }))
+      for (const AgentId id : group) agents.insert(id);
+  if (agents.size() == fault.agents.size()) return std::nullopt;
+
+  BehaviourFault wider = fault;
+  wider.agents.assign(agents.begin(), agents.end());
+  return wider;
+}
+
+std::optional<LinkFault> with_rivals(const LinkFault& fault, const Scenario& scenario) {
+  const std::vector<AgentRange> groups = groups_of_rivals(scenario);
+  LinkFault wider = fault;
+  bool has_grown = false;
+  for (LinkDirection& direction : wider.directions) {
+    has_grown |= complete_groups(direction.senders, groups);
+    for (LinkSide& side : direction.receivers) has_grown |= complete_groups(side, groups);
+  }
+  return has_grown ? std::optional(std::move(wider)) : std::nullopt;
 }
 
 }  // namespace conclave
