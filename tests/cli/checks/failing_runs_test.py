@@ -95,6 +95,27 @@ class IdleFaults(RunTest):
             scenario = f'{MARKET}faults: [{{ {fault}, agents: "bidder[1]", at: 20s, lasts: 100ms }}]'
             self.assertIn("never triggered", str(self.simulate(scenario, "--seeds", 4)["warnings"]))
 
+    def test_a_fault_that_needs_a_role_which_the_seed_assigns_passes_on_every_seed(self):
+        raft, market = PBFT.replace("pbft", "raft"), MARKET.replace("rate: 0.5/s, duration: 60s, arrivals: poisson", "requests: 1")
+        gossip = ("agents: [{ group: peer, count: 20, stack: [flood, gossip_peer], gossip_peer: { messages: 1 },\n"
+                  "           overlay: { random_regular: { degree: 4 } } }]\n")
+        for scenario, fault in ((gossip, 'link: partition, between: ["peer[0]", "peer[1]"]'),
+                                (raft, 'link: partition, between: ["replica[0]", "replica[1]"], from: 700ms'),
+                                (raft, 'behaviour: crash, agents: "replica[0]", when: { role: proposal }'),
+                                (market, 'link: slow, by: 10ms, kinds: [award], receivers: "bidder[0]"')):
+            with self.subTest(fault):
+                seeds = self.simulate(f"{scenario}faults: [{{ {fault} }}]", "--seeds", 6)
+                self.assertIn("only other agents of the group", str(seeds["warnings"]))
+
+    def test_a_reset_needs_connections(self):
+        report = self.simulate(PBFT + "faults: [{ link: reset, at: 500ms }]", code=CHECK_FAILED)
+        self.assertIn("only Python programs have connections", warnings(report)["idle_link_fault"]["text"])
+
+    def test_the_folder_of_a_swarm_repeats_its_verdict(self):
+        self.simulate(PBFT + "swarm: { of: replica, faults: 1, draw: [{ link: loss, kinds: [view_change] }] }",
+                      "--swarm", "--out", "first")
+        self.assertEqual("generator", warnings(self.run_json("first/scenario.yaml"))["idle_link_fault"]["values"]["spared_by"])
+
     def test_duplicates_under_tcp_name_the_transport(self):
         report = self.simulate(PBFT + "network: { transport: tcp }\nfaults: [{ link: duplicate }]", code=CHECK_FAILED)
         self.assertIn("`transport: tcp`", warnings(report)["idle_link_fault"]["text"])
@@ -110,6 +131,10 @@ class UndoneWork(RunTest):
         self.assertEqual({"completion": "vacuous"}, failures(report))
         self.simulate(JOBS + "stop_at: 10s\n" + line_to_copy(report))
         self.simulate(JOBS + re.search(r"stop_at: \d+s", str(report["checks"]))[0])
+
+    def test_a_search_fails_on_undecided_work_too(self):
+        search = self.conclave("explore", self.write("run.yaml", JOBS + "stop_at: 10s\n"), "--schedules", 2)
+        self.assertIn("still open at the end", self.expect(CHECK_FAILED, search).stdout)
 
     def test_a_client_that_is_never_served_is_undecided(self):
         steady = PBFT.replace("requests: 10, ", "") + "  - { group: far, stack: [consensus_client], workload: { every: 1s } }\n"
