@@ -10,7 +10,7 @@ agents:
     raft: { first_leader: 0, heartbeat: 50ms, election_timeout: 1s }
     per_agent:
       - { agents: "replica[3]", raft: { election_timeout: 250ms } }
-      - { agents: "replica[3..4]", raft: { pre_vote: true } }
+      - { agents: "replica[3..4]", raft: { heartbeat: 25ms } }
   - { group: client, stack: [consensus_client], workload: { requests: 40, rate: 20/s } }
 faults:
   - { behaviour: crash, agents: "replica[0]", at: 1s }

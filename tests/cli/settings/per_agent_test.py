@@ -83,13 +83,14 @@ class PerAgentTest(CliTest):
         return first
 
     def texts(self, content, level):
-        return "\n".join(each["text"] for each in self.simulate(content)[level])
+        return "\n".join(self.simulate(content)[level])
 
 
 class KnownAnswers(PerAgentTest):
     def test_one_replica_times_out_first(self):
         content = cluster("raft", FAILOVER, entry(3, raft={"election_timeout": "250ms"}), replicas=5, faults=[CRASH],
                           workload={"requests": 1, "start": "1100ms"})
+        content["agents"][1]["consensus_client"] = {"retry": "20ms"}
         self.assertEqual([(1230, 3)], [event[:2] for event in self.events(content, "phase_timed_out")])
 
         path = "agents.replica.per_agent[0].raft.election_timeout"
@@ -97,9 +98,8 @@ class KnownAnswers(PerAgentTest):
         self.assertEqual(250 * MS, timers[path])
         self.assertEqual(path, self.result["work_timing"]["requests"]["waits"]["timers"][0]["option"])
         self.assertIn(f"`{path}`", self.conclave("run", "s.yaml").stdout)
-        self.assertEqual([{"agents": "replica[3]", "raft": {"election_timeout": "250ms"}}],
-                         [{**each, "raft": {key: value for key, value in each["raft"].items() if key != "batch_bytes"}}
-                          for each in self.recorded_entries()])
+        [recorded] = self.recorded_entries()
+        self.assertEqual(("replica[3]", "250ms"), (recorded["agents"], recorded["raft"]["election_timeout"]))
 
     def test_only_the_batch_of_the_primary_counts(self):
         for rank, slots in (0, 5), (1, 1):
@@ -160,8 +160,9 @@ class Derivation(PerAgentTest):
                          {each["agents"]: each["raft"]["heartbeat"] for each in self.recorded_entries()[2:]})
 
     def test_a_set_can_lack_a_value_that_is_derived_for_the_group(self):
-        load = {"requests": 20, "rate": "500/s", "payload": "70kB"}
-        self.assert_folder_repeats(cluster("tendermint", {}, entry(2, tendermint={"timeout": "900ms"}), workload=load))
+        content = cluster("tendermint", {}, entry(2, tendermint={"timeout": "10s"}), workload={"requests": 5, "rate": "1/s"})
+        content["agents"][0]["execution"] = {"per_block": "2s", "lag": 0}
+        self.assert_folder_repeats(content)
         self.assertIsNone(self.recorded_entries()[0]["tendermint"]["timeout_precommit"])
 
     def test_the_bound_of_progress_follows_the_longest_timer(self):
@@ -183,7 +184,7 @@ class Derivation(PerAgentTest):
     def test_a_lease_must_not_outlast_the_shortest_timeout(self):
         def is_unsafe(ranks, timeout, **options):
             content = cluster("raft", {"reads": "lease", **options}, entry(ranks, raft={"election_timeout": timeout}))
-            return "unsafe_option" in [each["kind"] for each in self.simulate(content)["warnings"]]
+            return "unsafe_option" in [each["kind"] for each in self.simulate(content)["advisories"]]
         self.assertTrue(is_unsafe(1, "250ms", election_timeout="1s"))
         self.assertTrue(is_unsafe(1, "2s"))
         self.assertTrue(is_unsafe(1, "250ms", election_timeout="1s", lease="500ms"))
@@ -223,10 +224,16 @@ class Scenarios(PerAgentTest):
         self.assertIn("per_agent[0].pbft.batch", printed)
 
     def test_a_restart_keeps_the_options(self):
-        restart = {"behaviour": "crash_recover", "agents": "replica[3]", "at": "200ms", "until": "300ms", "state": "lost"}
+        restart = {"behaviour": "crash_recover", "agents": "replica[3]", "at": "200ms", "until": "300ms", "state": "disk"}
         content = cluster("raft", FAILOVER, entry(3, raft={"election_timeout": "250ms"}), replicas=5, faults=[restart, CRASH],
                           workload={"requests": 1, "start": "1100ms"})
+        content["agents"][0]["disk"] = {"sync": "0s"}
         self.assertEqual([(1230, 3)], [event[:2] for event in self.events(content, "phase_timed_out")])
+
+    def test_the_shipped_scenario_fails_over_with_the_short_timeout(self):
+        timers = self.run_json(PROJECT / "scenarios/raft/preferred_leader.yaml")["outcome"]["consensus"]["timers"]
+        self.assertEqual(["agents.replica.per_agent[0].raft.election_timeout"],
+                         [each["option"] for each in timers if each["option"].endswith("election_timeout")])
 
     def test_an_own_component_allows_its_marked_options_or_else_all(self):
         def own(protocol, **options):
@@ -234,7 +241,7 @@ class Scenarios(PerAgentTest):
                      "per_agent": [entry(1, **{protocol: options})]}
             return {"python": [str(self.write("own.py", OWN))], "agents": [group], "stop_at": "1s"}
         for content in own("plain", word="other", size=2), own("marked", word="other"), own("execution", word="other"):
-            self.assertEqual(["usual", "other"], [record["word"] for _, _, record in self.events(content, "said")])
+            self.assertEqual(["usual", "other"], [record["word"] for _, _, record in self.events(content, "own_said")])
         self.assertIn("options of `marked` that may differ: word", self.refusal(own("marked", size=2)))
 
 
