@@ -105,7 +105,9 @@ class ExecutionLayer final : public Layer {
       queued.unfinished = section_.lag.value_or(0);
       queued.ready_at = wait->ready_at;
       queued.then = wait->then;
-      out.set_timer(timer(kExecutorTimer), Duration::zero());
+
+      // The timer of an earlier step expires during the wait. It is kept, so that `waits` follows the executor's queue.
+      if (!has_timer || queued_) out.set_timer(timer(kExecutorTimer), Duration::zero());
     } else if (!has_timer) {
       out.set_timer(timer(kExecutorTimer), blocks_.first().cost);
     }
