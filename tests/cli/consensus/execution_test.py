@@ -59,8 +59,8 @@ def at_once(requests):
     return {"requests": requests, "burst": requests}
 
 
-def kinds(advisories):
-    return [each["kind"] for each in advisories]
+def kinds(result):
+    return [each["kind"] for each in result["advisories"]]
 
 
 class ExecutionTest(CliTest):
@@ -105,12 +105,16 @@ class KnownAnswers(ExecutionTest):
         self.assertEqual([550], self.latencies(cluster("pbft", SLOW, client={"retry": "100ms"})))
 
     def test_unfinished_blocks_begin_again_after_a_restart(self):
-        for state, replica in ("kept", {}), ("disk", {"disk": {"sync": "0s"}}):
-            for lag in {}, {"lag": 0}:
-                with self.subTest(state=state, lag=lag):
-                    down = {"behaviour": "crash_recover", "agents": "replica", "at": "300ms", "until": "500ms", "state": state}
+        # A lost decision takes one more phase. PBFT does not sync it, and a step that waits has not even written it.
+        disk = {"disk": {"sync": "0s"}}
+        for stop, replica, latencies in (({"behaviour": "crash_recover", "state": "kept"}, {}, (910, 910)),
+                                         ({"behaviour": "process_kill"}, disk, (910, 920)),
+                                         ({"behaviour": "power_failure"}, disk, (920, 920))):
+            for lag, latency in zip(({}, {"lag": 0}), latencies):
+                with self.subTest(stop=stop, lag=lag):
+                    down = {**stop, "agents": "replica", "at": "300ms", "until": "500ms"}
                     content = cluster("pbft", {**SLOW, **lag}, client={"retry": "100ms"}, replica=replica, faults=[down])
-                    self.assertEqual([910], self.latencies(content))
+                    self.assertEqual([latency], self.latencies(content))
 
     def test_a_hotstuff_leader_executes_before_the_others_decide(self):
         self.assertEqual([180], self.latencies(cluster("hotstuff", {**COSTS, "lag": 0})))
@@ -165,13 +169,21 @@ class Executor(ExecutionTest):
             return self.simulate({"agents": [group]})["work_timing"]["transactions"]["latency_ns"]["min"] // MS
         self.assertEqual(latency() + 500, latency(execution=SLOW))
 
+    def test_the_report_of_a_poll_waits_for_its_block(self):
+        self.run_json(PROJECT / "scenarios/models/agreed_wrong_answers.yaml", "--out", "out", "--trace",
+                      "--set=agents.user.workload.requests=1", "--set=agents.board.execution.per_block=1ms")
+        lines = [json.loads(line) for line in (self.folder / "out/trace.jsonl").read_text().splitlines()[1:]]
+        closed = {line["agent"]: line["t"] for line in lines if line.get("record", {}).get("name") == "poll_closed"}
+        reports = [line for line in lines if line["event"] == "sent" and line["kind"] == "tally_report"]
+        self.assertEqual([MS] * 4, [report["t"] - closed[report["agent"]] for report in reports])
+
     def test_an_overloaded_executor_is_the_bottleneck(self):
         for protocol in PROTOCOLS:
             for lag in ({}, {"lag": 0}) if protocol in LAGGING and protocol != "hotstuff" else ({},):
                 with self.subTest(protocol=protocol, lag=lag):
                     content = cluster(protocol, {"per_request": "20ms", **lag}, {"requests": 400, "rate": "100/s"})
                     result = self.simulate(content)
-                    self.assertIn("saturated", kinds(result["notes"]))
+                    self.assertIn("saturated", kinds(result))
                     self.assertRegex(result["work_timing"]["requests"]["bottleneck"], r"^replica\[\d\]'s executor$")
                     self.assertNotIn("timeout", json.dumps(result["outcome"]["consensus"]["timers"]))
         self.assertRegex(self.conclave("run", "s.yaml").stdout, r"execution +bottleneck: replica\[\d\] executor")

@@ -16,10 +16,15 @@
 //
 // If the requester counted and only its result were committed, the replicas would have to trust it. So a poll takes one
 // consensus request for each vote, and one more.
+//
+// A report is a result of the state machine. So if the replica has an executor, it waits for the entry's block.
 
+#include <deque>
 #include <map>
 #include <utility>
 
+#include "core/groups/execution.hpp"
+#include "core/hosting/executor_events.hpp"
 #include "protocols/models/voting/poll_tally.hpp"
 #include "protocols/models/voting/vote_log.hpp"
 #include "words/consensus/commitment.hpp"
@@ -30,7 +35,9 @@ namespace {
 
 class VoteTally final : public Layer {
  public:
-  VoteTally(const NoOptions&, const Deployment& deployment) : estimate_(deployment.estimate) {}
+  VoteTally(const NoOptions&, const Deployment& deployment)
+      : estimate_(deployment.estimate),
+        execution_(execution_of(deployment.estimate, deployment.group).value_or(ExecutionSection())) {}
 
   static void check(const NoOptions&, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, deployment.group.protocol);
@@ -50,13 +57,22 @@ class VoteTally final : public Layer {
     if (const auto* executed = emit->event->as<Executed>()) {
       if (!follows(*executed)) open_.clear();
       history_ = executed->result;
+      slot_ = executed->sequence;
     } else if (const auto* recorded = emit->event->as<MessageRecorded>()) {
       if (const auto entry = PollEntry::from(recorded->message)) apply(view, recorded->sender, *entry, out);
+    } else if (const auto* block = emit->event->as<BlockExecuted>()) {
+      for (; !held_.empty() && held_.front().slot <= block->sequence; held_.pop_front())
+        out.send(held_.front().requester, held_.front().message);
     }
   }
 
  private:
   using PollName = std::pair<AgentId, std::uint64_t>;
+  struct HeldReport {
+    std::uint64_t slot;
+    AgentId requester;
+    RecordPtr message;
+  };
 
   bool follows(const Executed& executed) const {
     std::string both(history_.bytes.begin(), history_.bytes.end());
@@ -77,7 +93,7 @@ class VoteTally final : public Layer {
 
     const PollName name{entry.requester, entry.poll};
     if (const auto closed = reports_.find(name); closed != reports_.end()) {
-      if (entry.kind == PollEntry::Kind::close) out.send(entry.requester, closed->second);
+      if (entry.kind == PollEntry::Kind::close) send_report(entry.requester, closed->second, out);
       return;
     }
 
@@ -102,11 +118,22 @@ class VoteTally final : public Layer {
         TallyReport{.poll = poll, .answer = closed.answer, .reason = closed.reason, .all_voted = closed.absent == 0});
     reports_.emplace(name, message);
     out.emit(std::move(closed));
-    out.send(requester, message);
+    send_report(requester, message, out);
+  }
+
+  void send_report(AgentId requester, const RecordPtr& message, Outbox& out) {
+    if (execution_.cost(1, 1) > Duration::zero()) {
+      held_.push_back({slot_, requester, message});
+    } else {
+      out.send(requester, message);
+    }
   }
 
   const NetworkEstimate& estimate_;
+  const ExecutionSection execution_;
   Digest history_;
+  std::uint64_t slot_ = 0;  ///< The slot of the latest entry.
+  std::deque<HeldReport> held_;
   std::map<AgentId, VoteRule> rules_;
   std::map<PollName, PollTally> open_;
   std::map<PollName, RecordPtr> reports_;  ///< The reports of closed polls, for a requester that has missed them.
