@@ -6,7 +6,7 @@ import unittest
 
 from consensus_protocols import BYZANTINE, PROTOCOLS, for_each, with_trait
 from sizes import count
-from support import OK, PROJECT, USAGE, CliTest
+from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
 MS = 10**6
 COSTS = {"per_block": "40ms", "per_request": "5ms"}
@@ -187,6 +187,11 @@ class Executor(ExecutionTest):
                     self.assertRegex(result["work_timing"]["requests"]["bottleneck"], r"^replica\[\d\]'s executor$")
                     self.assertNotIn("timeout", json.dumps(result["outcome"]["consensus"]["timers"]))
         self.assertRegex(self.conclave("run", "s.yaml").stdout, r"execution +bottleneck: replica\[\d\] executor")
+
+    def test_a_block_that_outlasts_the_run_counts_until_the_end(self):
+        file = self.write("s.yaml", json.dumps(cluster("pbft", {"per_block": "10s"}, stop_at="4100ms")))
+        execution = self.run_json(file, code=CHECK_FAILED)["outcome"]["consensus"]["execution"]
+        self.assertAlmostEqual(3960 / 4000, execution["busy_share"], 3)
 
     def test_both_executors_of_the_engine_and_the_run_folder_agree(self):
         twins = {"behaviour": "twins", "agents": "replica[1]"}

@@ -4,7 +4,9 @@
 #include <cmath>
 #include <simgrid/s4u.hpp>
 
+#include "core/groups/executor_layer.hpp"
 #include "core/offers.hpp"
+#include "simulator/engine/agents/agent_process.hpp"
 #include "simulator/engine/queues/agent_queues.hpp"
 #include "simulator/engine/queues/shared_links.hpp"
 #include "simulator/engine/tcp/tcp_network.hpp"
@@ -12,6 +14,15 @@
 namespace conclave {
 
 namespace {
+
+/// True if the agent's executor is still in a block at the end. That of a step which has not ended is not reported yet.
+bool is_executing_at(Agent& agent, Time end) {
+  if (agent.executor_layer == 0 || agent.busy_until > end) return false;
+  if (agent.process && agent.process->state() == Process::State::down) return false;
+
+  const PendingTimer* timer = agent.timers.find({.name = kExecutorTimer, .layer = agent.executor_layer});
+  return timer && timer->deadline > end && timer->deadline != kNever;
+}
 
 /// The total time that inputs have waited for the agent. Inputs that are still in its inbox count up to `until`.
 Duration waited_for(const Agent& agent, Time until) {
@@ -226,6 +237,9 @@ void UsageSampler::describe_queues(Time until, Metrics& metrics) {
 
 void UsageSampler::conclude(Executor& executor, Metrics& metrics) {
   Time end = end_of_activity(simulation_.ending, executor);
+  const Time last = simulation_.ending.last_instant();
+  const auto is_executing = [last](Agent& agent) { return is_executing_at(agent, last); };
+  if (!executor.interrupted() && std::ranges::any_of(simulation_.agents, is_executing)) end = std::max(end, last);
   if (end <= kStartOfRun) end = end_of_link_use(simulation_, end);  // Nothing but pieces has moved.
   metrics.period = {kStartOfRun, end};
   if (end <= kStartOfRun) return;
