@@ -35,6 +35,15 @@ class Throughput(ConsensusTest):
                 result = self.simulate(scenario(protocol, NARROW, split, rate="15/s", duration="60s"))
                 self.assertLess(result["performance"]["latency_ns"]["max"], 26e9)
 
+    def test_a_second_failover_does_not_multiply_the_backlog_of_raft(self):
+        # A request waits at most for the partition of 15 s, a failover, and a backlog of 5.4 s.
+        split = {"link": "partition", "agents": ["replica[0]", "replica[1]"], "from": "5s", "until": "20s"}
+        restart = {"behaviour": "crash_recover", "agents": "replica[leader]", "at": "21s", "until": "21500ms"}
+        for seed in 3, 4:
+            with self.subTest(seed):
+                result = self.simulate(scenario("raft", NARROW, split, restart, rate="15/s", duration="30s") | {"seed": seed})
+                self.assertLess(result["performance"]["latency_ns"]["max"], 22e9)
+
     def test_an_open_loop_below_the_capacity_does_not_congest_raft_with_retries(self):
         # The leader receives one copy and sends three, each in 20 ms, and a request makes four trips of 4 ms.
         for clients in 2, 20:

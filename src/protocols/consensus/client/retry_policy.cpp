@@ -46,8 +46,10 @@ RetryDecision RetryPolicy::on_timeout(Time now, const RequestAttempt& attempt, C
   if (const std::optional<RetryDecision> postponed = postpone(now, attempt, position, open)) return *postponed;
 
   const bool probes = settings_.probes() || has_backlog(open), is_first = attempt.retries == 0;
-  // To broadcast all large requests that an outage has lost would congest a leader that answers again.
-  const bool leader_suffices = has_backlog(open) && settings_.ask == Asked::leader && is_first &&
+  // To broadcast all large requests that an outage has lost would congest a leader that answers again. A later retry
+  // must reach the backups only where they watch the leader for holding a request back.
+  const bool may_skip_backups = is_first || settings_.only_leader_replies;
+  const bool leader_suffices = has_backlog(open) && settings_.ask == Asked::leader && may_skip_backups &&
                                attempt.sent_at < resumed_at_ && !is_stalled(now) && is_large(attempt);
   if ((probes && position.at_former_leader) || leader_suffices) return {Action::redirect, attempt.session};
 
