@@ -69,8 +69,11 @@ std::vector<OwnerLoad> owner_loads(const Deployment& deployment) {
 JobSize largest_job(const std::vector<OwnerLoad>& owners) {
   JobSize largest{.least_flops = UINT64_MAX};
   for (const auto& [size, offers, requests] : owners)
-    largest = {std::max(largest.tasks, size.tasks), std::max(largest.offer_bytes, size.offer_bytes),
-               std::max(largest.data_bytes, size.data_bytes), std::min(largest.least_flops, size.least_flops)};
+    largest = {.tasks = std::max(largest.tasks, size.tasks),
+               .offer_bytes = std::max(largest.offer_bytes, size.offer_bytes),
+               .data_bytes = std::max(largest.data_bytes, size.data_bytes),
+               .least_flops = std::min(largest.least_flops, size.least_flops),
+               .transfer_bytes = std::max(largest.transfer_bytes, size.transfer_bytes)};
   return largest;
 }
 
@@ -121,6 +124,21 @@ Duration burst_time(const MemberOptions& options, const PathEstimate& path, cons
   const Duration outgoing = path.broadcast({.bytes = members * kNodeBytes}, copies) + path.broadcast(order, orders);
   const Duration incoming = path.message({.bytes = job.offer_bytes}) + path.fan_in(order, std::min(orders, members));
   return std::max(outgoing, incoming) - 2 * (path.worst + path.hold);
+}
+
+/// The longest time that a heartbeat waits behind transfers. Each link lets it pass after one piece, but under TCP it
+/// waits for all that the connections have sent.
+Duration wait_behind_transfers(const PathEstimate& path, const JobSize& job) {
+  constexpr std::uint64_t kPiecesPerTransfer = 16, kPieceBytesMax = 64'000, kLinksPerRoute = 3;
+  constexpr std::uint64_t kSendBufferBytes = 4 << 20;
+  if (path.initial_window == 0) {
+    const std::uint64_t piece = std::min(job.transfer_bytes / kPiecesPerTransfer, kPieceBytesMax);
+    return AgentsEstimate{.bandwidth = path.bandwidth}.transmission(kLinksPerRoute * piece);
+  }
+
+  const std::uint64_t transfers = std::min<std::uint64_t>(job.tasks, path.senders.count - 1);
+  const std::uint64_t bytes = transfers * std::min(job.transfer_bytes, kSendBufferBytes);
+  return std::max(path.receiving(bytes), path.sending(bytes));
 }
 
 /// The tasks of the root's longest busy period, if it begins after `start` and needs `each` for a result.
@@ -270,10 +288,14 @@ JobSize size_of_job(const JobSection& section) {
   job.tasks = make_job(section, Stream(0, "job"));
   JobSize size{.tasks = job.tasks.size(), .offer_bytes = job.encode().wire_bytes()};
   if (!job.tasks.empty()) size.least_flops = std::ranges::min_element(job.tasks, {}, &JobTask::flops)->flops;
-  for (const JobTask& task : job.tasks)
-    if (task.bytes <= kBulkBytes)
+  for (const JobTask& task : job.tasks) {
+    if (task.bytes > kBulkBytes) {
+      size.transfer_bytes = std::max(size.transfer_bytes, task.bytes);
+    } else {
       size.data_bytes =
           std::max(size.data_bytes, std::min(kBulkBytes, task.bytes * std::max<std::uint64_t>(1, task.after.size())));
+    }
+  }
 
   const auto is_parallel = [](const JobTask& task) { return details_of(task).cores > 1; };
   size.has_parallel_task = std::ranges::any_of(job.tasks, is_parallel) ||
@@ -362,6 +384,10 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
                               wanted_lease(options.heartbeat, placing, burst, heartbeat_stall(path)));
     if (queue > burst) derive_speculation(options, queue, derivation);
     burst = std::max(burst, queue);
+
+    // Most transfers fit into the margin that the timers have anyway, and need not delay the detection of a failure.
+    const Duration behind_transfers = wait_behind_transfers(path, largest_job(owners));
+    if (behind_transfers > 2 * options.heartbeat) burst = std::max(burst, behind_transfers);
     derive_failure_detection(options, placing, burst, heartbeat_stall(path), heartbeat_for, derivation);
   }
 

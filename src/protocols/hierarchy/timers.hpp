@@ -20,6 +20,8 @@ struct JobSize {
   /// The estimated work on one core of an average task. It is 0 if some task's time does not follow from its work.
   double mean_flops = 0;
   bool has_parallel_task = false;  ///< Some task needs several cores.
+  /// The largest result that travels as a transfer, or 0 if none does.
+  std::uint64_t transfer_bytes = 0;
 };
 JobSize size_of_job(const JobSection& section);
 

@@ -54,6 +54,15 @@ class SharedTimers(CliTest):
             {"group": "owner", "stack": ["job_owner"], "job_owner": {"job": {"tasks": 24, "work": "50Mf", "bytes": "2kB"}},
              "workload": {"requests": 1}}])
 
+    def test_heartbeats_behind_the_transfers_of_a_hierarchy(self):
+        for transport, size in ("none", "500kB"), ("tcp", "50kB"):
+            with self.subTest(transport):
+                content = {"platform": star(19, "1Mbps"), "network": {"transport": transport}, "agents": [
+                    {"group": "member", "count": 18, "stack": ["hierarchy_member"]},
+                    {"group": "owner", "stack": ["job_owner"], "workload": {"requests": 1},
+                     "job_owner": {"job": {"tasks": 12, "layers": 2, "work": "50Mf", "bytes": size}}}]}
+                self.assertEqual("pass", self.run_json(self.write("s.yaml", json.dumps(content)), "--cause-runs", 0)["verdict"])
+
     def test_reliable_senders_behind_a_thin_core_link(self):
         stack = ["exactly_once", "traffic"]
         self.assert_passes(THIN_CORE, [
