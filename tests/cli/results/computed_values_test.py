@@ -30,16 +30,21 @@ class ComputedValues(CliTest):
                 self.assertNotIn("tolerates", self.expect(OK, enough).stdout)
                 self.assertIn("tolerates 1", fewer.stdout)
 
-    def test_a_limited_batch_of_raft_comes_with_the_timeouts_of_the_run(self):
-        file = self.scenario("raft", "faults: [{ link: loss, probability: 2% }]\nnetwork: { transport: tcp }\n"
-                             "platform: { star: { latency: 20ms } }",
-                             "rate: 10/s, duration: 2s, payload: 10kB")
-        derived = self.run_json(file, "--out", "out")
-        note, = (each for each in derived["advisories"] if each["kind"] == "batch_limited_by_fault")
-        timers = re.findall(r"`(election_\w+): (\w+)`", note["text"])
-        self.assertEqual(2, len(timers), note["text"])
-        for key, value in timers:
-            self.assertIn(f"{key}: {value}\n", (self.folder / "out/scenario.yaml").read_text())
+    def test_a_limited_batch_comes_with_the_values_that_reproduce_the_run(self):
+        for protocol, latency, handling in ("raft", "20ms", "0s"), ("raft", "5ms", "1ms"), ("pbft", "50ms", "0s"):
+            with self.subTest(protocol, latency=latency):
+                file = self.scenario(protocol, "faults: [{ link: loss, probability: 2% }]\nnetwork: { transport: tcp }\n"
+                                     f"platform: {{ star: {{ latency: {latency} }} }}", "rate: 20/s, duration: 2s, payload: 10kB")
+                options = [f"--set=agents.replica.handling={handling}"]
+                derived = self.run_json(file, *options)
+                note, = (each for each in derived["advisories"] if each["kind"] == "batch_limited_by_fault")
+
+                named = [("batch_bytes", f"{note['values']['value_bytes']}B"), *re.findall(r"`([\w.]+): (\w+)`", note["text"])]
+                for key, value in named:
+                    options.append(f"--set={key if '.' in key else f'agents.replica.{protocol}.{key}'}={value}")
+                stated = self.run_json(file, *options)
+                self.assertEqual(derived["fingerprint"], stated["fingerprint"], note["text"])
+                self.assertEqual(derived["performance"]["latency_ns"], stated["performance"]["latency_ns"])
 
     def test_an_overload_has_one_bottleneck(self):
         file = self.scenario("raft", "platform: { star: { bandwidth: 1Mbps } }", "rate: 200/s, duration: 3s, payload: 1kB")

@@ -9,7 +9,7 @@
 #include "core/groups/agent_options.hpp"
 #include "core/link_rule.hpp"
 #include "core/messages/message_rule.hpp"
-#include "core/options/timers_to_keep.hpp"
+#include "simulator/engine/setup/options_to_keep.hpp"
 #include "simulator/scenario/groups/per_agent.hpp"
 
 namespace conclave {
@@ -84,8 +84,13 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
         stacks.emplace_back(DerivedStack{section.protocol, section.layers, execution_of(estimate, group)});
     derive_stack(stack, deployment, advisories_);
     if (section.per_agent) sets.try_emplace(position, section, stack, deployment, advisories_);
-    adapt_notes(earlier_notes, group, stack);
+    remove_needless_notes(earlier_notes, group);
   }
+
+  // Other options follow the size of a batch, so they are not known yet when a protocol makes this note.
+  for (Advisory& note : advisories_.notes)
+    if (note.kind == "batch_limited_by_fault")
+      note.text += options_to_keep(scenario_, stacks, estimate, text_named(note.values, "option"));
 
   std::erase_if(advisories_.notes, [&](const Advisory& note) {
     return note.kind == kProtocolGrowth && text_named(note.values, "condition") == kAfterDisconnection &&
@@ -95,18 +100,13 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
   sets_ = std::move(sets);
 }
 
-void DerivedOptions::adapt_notes(std::size_t first, const Group& group, const DerivedStack& stack) {
+void DerivedOptions::remove_needless_notes(std::size_t first, const Group& group) {
   std::vector<Advisory>& notes = advisories_.notes;
   const auto earlier_notes = static_cast<std::ptrdiff_t>(first);
   const auto is_needless = [&](const Advisory& note) {
     return note.kind == kNoteOnLostState && !has_restart_without_state(scenario_, group.agents);
   };
   notes.erase(std::remove_if(notes.begin() + earlier_notes, notes.end(), is_needless), notes.end());
-
-  // The timers follow from the size, so they are not known yet when a protocol makes this note.
-  const ReplicaTraits& traits = traits_of(ProtocolKind::kName, stack.protocol.name).replica;
-  for (auto note = notes.begin() + earlier_notes; note != notes.end(); ++note)
-    if (note->kind == "batch_limited_by_fault") note->text += timers_to_keep(traits, &stack.protocol.options);
 }
 
 const DerivedStack& DerivedOptions::stack(std::size_t group) const {

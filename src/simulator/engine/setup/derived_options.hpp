@@ -34,8 +34,8 @@ class DerivedOptions {
   Value resolved() const;
 
  private:
-  /// Removes the notes from this position on that the faults of the group make needless, and completes the others.
-  void adapt_notes(std::size_t first, const Group& group, const DerivedStack& stack);
+  /// Removes the notes from this position on that the faults of the group make needless.
+  void remove_needless_notes(std::size_t first, const Group& group);
 
   const Scenario& scenario_;
   std::vector<DerivedStack> stacks_;         ///< the list is empty until the stacks of all groups are derived
