@@ -39,6 +39,10 @@ checks: [auction_holders, cbba_bundles]
 """
 
 
+def expecting(*warnings):
+    return f"expect: {{ warnings: [{', '.join(warnings)}] }}\n" if warnings else ""
+
+
 class AuctionTest(CliTest):
     def simulate(self, text, code=OK):
         return self.run_json(self.write("faults.yaml", text), "--no-trace", "--tables", code=code)
@@ -103,8 +107,9 @@ class EarlyClose(AuctionTest):
 
 class OneWayPartitions(AuctionTest):
     def test_a_quorum_needs_agents_that_hear_the_holder(self):
-        cases = itertools.product(("", "reallocate: true,"), ("", "neighbours: ring,"), (0, 1), ("0s", "1s"))
-        for mode, neighbours, last, start in cases:
+        # Without `reallocate`, the robots are silent once they agree, so the later partition begins before that.
+        starts = (("", "0s"), ("", "15ms"), ("reallocate: true,", "0s"), ("reallocate: true,", "1s"))
+        for (mode, start), neighbours, last in itertools.product(starts, ("", "neighbours: ring,"), (0, 1)):
             with self.subTest(mode=mode, neighbours=neighbours, last=last, start=start):
                 mute = f'senders: "robot[0..{last}]", receivers: "robot[{last + 1}..5]", from: {start}, until: 30s'
                 text = robots(f"{mode} {neighbours} quorum: true, operations: 8Gf", f"{{ link: partition, {mute} }}")
@@ -205,12 +210,13 @@ class Verdicts(AuctionTest):
 
 class Bundles(AuctionTest):
     def test_an_agent_that_returns_leaves_the_others_their_tasks(self):
+        after_agreement = "behaviour: crash_recover, at: 5s, until: 6s, state: lost"
         for neighbours in ("all", "ring"):
             for fault in ("behaviour: pause, from: 15ms, until: 20s", "behaviour: crash_recover, at: 0s, until: 20s",
-                          "behaviour: crash_recover, at: 15ms, until: 20s",
-                          "behaviour: crash_recover, at: 5s, until: 6s, state: lost"):
+                          "behaviour: crash_recover, at: 15ms, until: 20s", after_agreement):
                 with self.subTest(neighbours=neighbours, fault=fault):
-                    report = self.simulate(robots(f"neighbours: {neighbours}", f'{{ {fault}, agents: "robot[1]" }}'))
+                    text = robots(f"neighbours: {neighbours}", f'{{ {fault}, agents: "robot[1]" }}')
+                    report = self.simulate(text + (expecting("fault_after_work") if fault == after_agreement else ""))
                     self.assert_work(report, 12, 12, kind="bundle_tasks")
                     self.assertEqual(6, report["outcome"]["bundles"]["agreed"])
 
@@ -224,7 +230,8 @@ class Bundles(AuctionTest):
     def test_an_agent_that_returns_respects_holders_that_it_cannot_reach(self):
         partitions = ('{ link: partition, between: ["robot[0]", "robot[1..5]"], until: 5s }, '
                       '{ link: partition, between: ["robot[0..2]", "robot[3..5]"], from: 3s, until: 50s }')
-        self.assert_work(self.simulate(robots("quorum: true", partitions)), 12, 12, kind="bundle_tasks")
+        report = self.simulate(robots("quorum: true", partitions) + expecting("fault_after_work"))
+        self.assert_work(report, 12, 12, kind="bundle_tasks")
 
     def test_an_agent_that_returns_to_a_partly_agreed_ring_takes_no_task_twice(self):
         for agent in (3, 16):
@@ -265,17 +272,18 @@ class Excuses(AuctionTest):
     LATE_START = "{ link: slow, by: 900ms, kinds: [contract_start], until: 1500ms }"
     NO_CANCELLATION = "{ link: loss, probability: 100%, kinds: [contract_cancelled] }"
 
-    def holders(self, behaviour, *more, code, costs=""):
+    def holders(self, behaviour, *more, code, costs="", warnings=()):
         faults = ", ".join([f'{{ agents: "bidder[1]", behaviour: {behaviour} }}', self.NO_CANCELLATION, *more])
         text = auction(WHOLE_WINDOW, faults, workload="requests: 1, start: 1s", bidders=2, task="operations: 1Gf",
                        checks="auction_holders").replace("seed: 1", "seed: 3").replace("modelled", "modelled" + costs)
-        return self.simulate(text, code)["checks"][0]["detail"]
+        return self.simulate(text + expecting(*warnings), code)["checks"][0]["detail"]
 
     def test_a_fault_at_another_time_excuses_nothing(self):
-        for behaviour in ("pause, from: 100ms, until: 101ms", "crash, at: 50s", "slow, by: 1ms", "slow, by: 1s, kinds: [bid]"):
+        for behaviour, *warnings in (("pause, from: 100ms, until: 101ms",), ("crash, at: 50s", "fault_after_work"),
+                                     ("slow, by: 1ms",), ("slow, by: 1s, kinds: [bid]", "idle_behaviour")):
             with self.subTest(behaviour):
                 self.assertIn("still holds", self.holders(behaviour, self.CLOCK_BEHIND, self.LATE_START, code=CHECK_FAILED))
-                self.holders(behaviour, self.LATE_START, code=OK)
+                self.holders(behaviour, self.LATE_START, code=OK, warnings=warnings)
 
     def test_a_holding_after_a_pause_counts(self):
         detail = self.holders("pause, from: 1102500us, until: 2500ms", self.CLOCK_BEHIND, code=CHECK_FAILED)
@@ -297,10 +305,11 @@ class Excuses(AuctionTest):
         self.holders("slow, by: 100ms, kinds: [contract_start]", self.CLOCK_BEHIND, self.LATE_START, code=CHECK_FAILED)
 
     def test_a_slow_fault_that_never_triggers_leaves_rounds_checked(self):
-        def checks(faults):
+        def checks(faults, *settings):
             return self.run_json(PROJECT / "scenarios/auction/bertsekas.yaml", "--no-trace", "--set", f"faults=[{faults}]",
-                                 "--set", "checks=[auction_epsilon, auction_optimum]")["checks"]
-        self.assertEqual(checks(""), checks('{ behaviour: slow, agents: "bidder[0]", by: 1s, kinds: [contract_cancelled] }'))
+                                 "--set", "checks=[auction_epsilon, auction_optimum]", *settings)["checks"]
+        idle = '{ behaviour: slow, agents: "bidder[0]", by: 1s, kinds: [contract_cancelled] }'
+        self.assertEqual(checks(""), checks(idle, "--set", "expect.warnings=[idle_behaviour]"))
 
 
 class Duplicates(CliTest):
