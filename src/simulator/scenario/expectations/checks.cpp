@@ -6,7 +6,9 @@
 #include <utility>
 
 #include "core/checker.hpp"
+#include "core/promises.hpp"
 #include "core/text/join_text.hpp"
+#include "core/variants.hpp"
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/expectations/merged_checks.hpp"
 #include "simulator/scenario/expectations/promised_checks.hpp"
@@ -72,6 +74,16 @@ bool may_run_family(const Scenario& scenario, std::string_view family) {
   return family == "any";
 }
 
+/// True if a component promises the checker, so that the condition of its promise decides whether it runs.
+bool is_named_in_promise(const Scenario& scenario, std::string_view checker) {
+  for (const GroupSection& group : scenario.groups)
+    for (const StackComponent& component : stack_components(group))
+      if (std::ranges::count(promised_checks(promises_of(component.info->name)), checker, &PromisedCheck::name) > 0 &&
+          !is_shipped(*component.info))
+        return true;
+  return false;
+}
+
 /// Adds the checkers of the Python files that need no options. A scenario that lists any of them has made a choice,
 /// and so has one with `checks: []`.
 void add_own_checkers(const Value& listed, Value& promised, const Draft& draft) {
@@ -85,7 +97,7 @@ void add_own_checkers(const Value& listed, Value& promised, const Draft& draft) 
     Diagnostics found;
     CheckerCatalog::configure(name, Value::map(), found);
     if (found.empty() && may_run_family(draft.scenario, find_component(CheckerKind::kName, name)->family) &&
-        std::ranges::count(promised.items, name, name_of_check_entry) == 0)
+        !is_named_in_promise(draft.scenario, name) && std::ranges::count(promised.items, name, name_of_check_entry) == 0)
       promised.items.push_back(Value::scalar(name));
   }
 }
