@@ -400,6 +400,7 @@ class BlamedTasks(PolicyTest):
                                "after": {"kinds": ["task_started"], "when": {"fields": {"task": 0}, "nth": nth}, "wait": "300ms"}}
                               for nth in range(1, 6)]
                     document = short_hierarchy(members, {"worker_loss_limit": 2, **options}, SIXTEEN, ONE_JOB, faults=faults)
+                    document["expect"] = {"warnings": ["idle_behaviour"]}  # the crashes after a third start
                     result = outcome(self.run_document(document))
                     starts, job = sum(each["task"] == 0 for each in result["executions"]), result["jobs"][0]
                     self.assertEqual((2, 1, 15), (starts, job["failed"], job["completed"]))

@@ -153,7 +153,8 @@ class DerivedEnd(ShortScenario):
                 self.assertEqual(first[key], again[key])
 
     def test_it_waits_for_a_planned_fault_and_its_detection(self):
-        self.assertGreater(self.seconds(consensus(faults=[crash("node[1]", "20s")]), "--strict"), 20)
+        late = consensus(faults=[crash("node[1]", "20s")], expect={"warnings": ["fault_after_work"]})
+        self.assertGreater(self.seconds(late, "--strict"), 20)
         swim = {"agents": [group("member", "swim", count=5)]}
         self.assertIn("missing key `stop_at`", self.error(swim))
         report = self.simulate({**swim, "faults": [crash("member[1]", "500s")]}, "--strict")
