@@ -229,7 +229,9 @@ class Selections(StakeTest):
     STAKE = [9, 30, 0, 3, 24, 6, 18]  # a third is 30
 
     def selected(self, term, **keys):
-        result = self.simulate(staked("tendermint", self.STAKE, 1, faults=[crash(f"replica[{term}]", "1s")], **keys))
+        """The crash follows the work, because some selections exceed the fault model."""
+        result = self.simulate(staked("tendermint", self.STAKE, 1, faults=[crash(f"replica[{term}]", "1s")],
+                                      expect={"warnings": ["fault_after_work"]}, **keys))
         return result["consensus"]["stake"]["replica"]["faulty"], json.dumps(result)
 
     def test_a_behaviour_selects_its_receivers_by_share(self):
@@ -265,7 +267,7 @@ class Selections(StakeTest):
             self.assertIn("selects no member", said.stdout + said.stderr)
 
     def test_members_without_stake_count_one_each(self):
-        result = self.complete(scenario("pbft", 9, {"requests": 1}, faults=[crash("replica[stake < 1/3]", "1s")]))
+        result = self.complete(scenario("pbft", 9, {"requests": 1}, faults=[crash("replica[stake < 1/3]")]))
         self.assertIn("selects replica[0..1], with a stake of 2 of 9", json.dumps(result))
 
     def test_a_partition_of_more_than_a_third_stops_both_sides(self):
@@ -283,7 +285,7 @@ class Searches(StakeTest):
         return json.loads(result.stdout)
 
     def test_the_budget_is_the_stake_that_the_scenario_leaves(self):
-        content = staked("tendermint", [40, 30, 12, 10, 8], faults=[crash("replica[3]", "1s")], checks=["agreement"])
+        content = staked("tendermint", [40, 30, 12, 10, 8], faults=[crash("replica[3]", "200ms")], checks=["agreement"])
         report = self.explore(content, "--schedules", "30")
         self.assertEqual({"total": 100, "tolerated": 33, "faulty": 10, "byzantine": 23}, report["fault_model"]["stake"])
         self.assertEqual(2, report["liars"])

@@ -67,6 +67,7 @@ class Causal(DeliveryTest):
         for name in draw.sample([f"peer[{rank}]" for rank in range(6)] + ["crier[0]"], draw.randrange(5)):
             at = draw.randrange(1, 5000)
             scenario["faults"].append({**wipe(0, f"{at}ms", f"{at + draw.choice([1, 100, 2000])}ms"), "agents": name})
+        scenario["expect"] = {"warnings": ["optional idle_link_fault"]}  # The drawn partition need not meet a message.
         return scenario
 
     def test_lists_of_receivers_keep_causal_order(self):

@@ -48,7 +48,8 @@ class DurableDeliveryTest(DeliveryTest):
         scenario = durable(["exactly_once", "fifo"], 3000, "5ms")
         scenario["agents"][0]["exactly_once"].update(attempts=1, timeout="20ms")
         faults = [{"link": "loss", "probability": "2%"}, *(stop(group, "15500ms") for group in ("producer", "consumer"))]
-        path = self.write("log.yaml", json.dumps({**scenario, "faults": faults}))
+        expect = {"warnings": ["fault_after_work"]}  # The restarts only show what the logs hold at the end.
+        path = self.write("log.yaml", json.dumps({**scenario, "faults": faults, "expect": expect}))
         self.expect(OK, self.conclave("run", path, "--out", "log", "--trace"))
         trace = (self.folder / "log/trace.jsonl").read_text()
         events = [json.loads(line) for line in trace.splitlines() if '"record":{"name":"disk_' in line]
@@ -92,7 +93,8 @@ class DurableDeliveryTest(DeliveryTest):
         self.assertEqual((["conservation"], 1), (failed(report), report["work"]["messages"]["open"]))
 
     def test_a_request_is_excused_during_the_longer_of_two_overlapping_stops(self):
-        self.simulate(durable(requests=10), faults=[stop("producer", "150ms", lasts="500ms"), stop("producer", "250ms")])
+        self.simulate(durable(requests=10), faults=[stop("producer", "150ms", lasts="500ms"), stop("producer", "250ms")],
+                      expect={"warnings": ["idle_behaviour"]})  # The second stop finds the producer down.
 
     @in_both_sizes
     def test_each_weaker_option_has_its_window(self):

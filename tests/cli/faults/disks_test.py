@@ -111,7 +111,8 @@ class Metrics(DiskTest):
         self.assertRegex(console, r"cause: replica\[\d\]'s disk was saturated")
         console = self.expect(OK, self.conclave(*loaded, "--set", "agents.replica.handling=4ms",
                                                 "--set", "agents.client.consensus_client={outstanding: 1}",
-                                                "--set", "agents.replica.disk.sync=3ms")).stdout
+                                                "--set", "agents.replica.disk.sync=3ms",
+                                                "--set", "expect.warnings=[incomplete_work]")).stdout
         self.assertRegex(console, r"cause: \S+ message handling was the bottleneck")
         self.assertNotIn(" disk, ", console)
 

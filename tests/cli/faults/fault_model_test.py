@@ -101,7 +101,8 @@ class Periods(FaultModelTest):
     def test_two_instances_act_as_one_outside_their_period(self):
         for behaviour in ("twins", "two_faced"):
             with self.subTest(behaviour):
-                self.simulate(f'faults: [{{ behaviour: {behaviour}, agents: "replica[0]", at: 5s }}]', text=PBFT)
+                self.simulate(f'faults: [{{ behaviour: {behaviour}, agents: "replica[0]", at: 5s }}]\n'
+                              "expect: { warnings: [idle_behaviour] }", text=PBFT)
                 self.assertEqual([], [one for one in self.records("accused") if one["t"] < 5000 * MS])
                 self.assertEqual(30, len(self.records("request_completed")))
                 self.assertLess(self.records("request_completed")[-1]["t"], 3100 * MS)

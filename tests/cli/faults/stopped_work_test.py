@@ -59,7 +59,8 @@ class Answering(Worker):
     @conclave.on(Data)
     def data(self, sender, message):
         self.note("heard")
-
+'''
+PUNCTUAL = '''
 
 @conclave.checker("punctual")
 class Punctual(conclave.Checker):
@@ -101,8 +102,8 @@ def shared_ends(jobs, cores):
 
 
 class StoppedWorkTest(PythonTest):
-    def prepare(self, groups, faults=(), cores=1, **sections):
-        self.define(WORKERS, scenario=json.dumps({
+    def prepare(self, groups, faults=(), cores=1, code=WORKERS, **sections):
+        self.define(code, scenario=json.dumps({
             "seed": 1, "python": ["mine.py"], "agents": groups, "faults": list(faults), "stop_at": "400s",
             "platform": {"star": {"hosts": 9, "latency": "1ms", "bandwidth": "8Mbps", "cores": cores}}, **sections}))
 
@@ -133,14 +134,14 @@ class StoppedWorkTest(PythonTest):
     def test_a_search_suspends_too(self):
         for lasts, code in (("50s", CHECK_FAILED), ("20s", OK)):
             groups = [group("a", "answering", 1), group("b", "answering", count=2)]
-            self.prepare(groups, [{**PAUSE, "lasts": lasts}], checks=["punctual"])
+            self.prepare(groups, [{**PAUSE, "lasts": lasts}], code=WORKERS + PUNCTUAL, checks=["punctual"])
             self.expect(code, self.conclave("explore", "mine.yaml", "--schedules", "1"))
 
     def test_twins_crash_together(self):
         faults = [{"behaviour": "crash", "agents": "a[0]", "after": {"kinds": ["noted"]}},
                   {"behaviour": "twins", "agents": "a[0]"}]
         for listed in (faults, faults[::-1]):
-            notes = self.timed_notes([group("a", "answering", 1, 3)], listed)
+            notes = self.timed_notes([group("a", "answering", 1, 3)], listed, expect={"warnings": ["idle_behaviour"]})
             self.assertEqual([(10, "heard"), (100, "1 True"), (100, "1 True")], notes)
 
     def test_a_transfer_needs_both_processes(self):
@@ -162,13 +163,13 @@ class StoppedWorkTest(PythonTest):
         groups = [group("a", "traffic", traffic={"to": "b"}, workload=load), group("b", "traffic")]
         for network, left in (({}, 5), ({"transport": "tcp"}, 5), ({"transport": "tcp", "queue": "fair"}, 5),
                               ({"model": "flow"}, 0)):
-            for option, arrived in (({}, 100), ({"queued": "lost"}, left)):
+            for option, arrived in (({"queued": "sent"}, 100), ({}, left)):
                 with self.subTest(network=network, option=option):
                     self.prepare(groups, [{**crash("a", "5500ms"), **option}], network=network, python=[])
                     report = self.simulate(code=OK if arrived else CHECK_FAILED)
                     metrics = report["metrics"]
                     self.assertEqual((arrived, 100 - arrived), (metrics["messages_delivered"], metrics["messages_dropped"]))
-                    self.assertEqual(not option, any("`queued: lost`" in note for note in report["notes"]))
+                    self.assertEqual(bool(option), any("`queued: lost`" in note for note in report["notes"]))
 
     def test_a_restarted_bidder_is_as_fast_as_the_others(self):
         buyer = group("buyer", "auctioneer", 4, auctioneer={"bidders": "a", "tasks": [{"operations": "100Gf", "due": "1h"}]})
@@ -186,7 +187,8 @@ class StoppedWorkTest(PythonTest):
                       for i, job in enumerate(jobs)]
             faults = [{**crash(f"g{i}", f"{at:.2f}s"), **({"behaviour": "pause", "until": f"{until:.2f}s"} if until else {})}
                       for i, (_, at, until) in enumerate(jobs)]
-            self.timed_notes(groups, faults, cores)
+            # A drawn stop can begin after its job has ended.
+            self.timed_notes(groups, faults, cores, expect={"warnings": ["optional idle_behaviour"]})
             ends, expected = {line["agent"]: line["t"] / 1e9 for line in self.emitted("noted")}, shared_ends(jobs, cores)
             self.assertEqual(sorted(expected), sorted(ends), seed)
             for agent, end in expected.items():
