@@ -12,8 +12,9 @@
 //       |<-- NEW-VIEW, pre-prepares, batches --------| what anyone can pass on, as it proves itself
 //       |<-- the stable checkpoint's proof ----------| then FETCH and STATE (checkpoints.cpp)
 //
-// Large messages are repeated sparingly (pacing.hpp). Besides the primary only one replica passes them on. A large
-// VIEW-CHANGE is announced instead of repeated, and the replicas that lack it fetch it.
+// Large messages are repeated sparingly (pacing.hpp). Besides the primary only one replica passes them on, and not to a
+// replica that is known to hold them. A large VIEW-CHANGE is announced instead of repeated, and the replicas that lack
+// it fetch it.
 //
 // After repeated failed views the period grows with the view timeout, and a replica that lacks only the NEW-VIEW asks
 // just the primary and those few. Otherwise retransmissions would be most of the messages of a long timeout.
@@ -249,11 +250,18 @@ void Pbft::send_slots_again(const View& view, AgentId to, const PbftStatus& stat
                             Outbox& out) {
   const std::uint32_t self = view.peers.rank(view.self);
   const std::uint64_t first = std::max(status.executed, low()) + 1;
+  // An earlier vote alone proves nothing, because the peer may have lost its state since.
+  const auto holds_proposal = [&](std::uint64_t sequence, const PbftSlot& slot) {
+    return sequence == status.highest && status.missing.empty() &&
+           (to == primary() || slot.prepares.voters(slot.proposal->digest).contains(view.peers.rank(to)));
+  };
+
   for (auto& [sequence, slot] : log_.from(first)) {
     if (sequence >= first + kSlotsAgainMax) break;
     if (pacing_.queued(view, to, slot.stated_at)) continue;
     const BatchPtr batch = slot.proposal ? slot.find_batch(slot.proposal->digest) : nullptr;
-    if (batch && (passes_on(turn, batch->bytes()) || leads(view)) && budget.take(batch->bytes())) {
+    const bool needed = batch && (pacing_.small(batch->bytes()) || !holds_proposal(sequence, slot));
+    if (needed && (passes_on(turn, batch->bytes()) || leads(view)) && budget.take(batch->bytes())) {
       if (!slot.told_again) slot.told_again = share(PbftPrePrepare{.proposal = slot.proposal, .batch = batch});
       out.send(to, slot.told_again);
     }
