@@ -110,14 +110,15 @@ class AgentTables(CliTest):
 
     def test_such_numbers_are_reported_under_different_titles_too(self) -> None:
         identifiers, ranks = ("101", "205", "309"), ("1", "2", "3")
-        for first, second, numbers, kind in (("ID", "Supplier", identifiers, "warnings"),
-                                             ("Supplier", "ID", identifiers, "warnings"),
-                                             ("Firm", "Supplier", identifiers, "notes"),
-                                             ("ID", "Supplier", ranks, "notes")):
+        for first, second, numbers, is_refused in (("ID", "Supplier", identifiers, True), ("Supplier", "ID", identifiers, True),
+                                                   ("Firm", "Supplier", identifiers, False), ("ID", "Supplier", ranks, False)):
             with self.subTest((first, second, numbers)):
-                scenario = self.scenario(costs=relabelled(COSTS, first, *numbers), qualities=relabelled(RANKED, second, *numbers))
-                expected = "`Supplier` has the same numbers" if kind == "warnings" else "by position; the column `Supplier` is read"
-                self.assertIn(expected, str(self.run_json(scenario)[kind]))
+                tables = {"costs": relabelled(COSTS, first, *numbers), "qualities": relabelled(RANKED, second, *numbers)}
+                if is_refused:
+                    self.assertIn("`Supplier` has the same numbers", self.error(**tables))
+                else:
+                    notes = self.run_json(self.scenario(**tables))["notes"]
+                    self.assertIn("by position; the column `Supplier` is read", str(notes))
 
     def test_such_numbers_are_reported_in_later_columns_too(self) -> None:
         def tables(title: str) -> dict:

@@ -7,7 +7,7 @@ import random
 import re
 import unittest
 
-from auction_faults_test import AuctionTest
+from auction_faults_test import AuctionTest, expecting
 from support import CHECK_FAILED
 
 
@@ -199,7 +199,7 @@ class Overlays(AuctionTest):
     def test_tables_travel_only_along_edges(self):
         far_apart = '{ link: partition, between: ["robot[0..1]", "robot[3..5]"] }'
         for options in "tasks: 12", "tasks: 12, reallocate: true":
-            report = self.simulate(robots(6, options, self.line(6), far_apart))
+            report = self.simulate(robots(6, options, self.line(6), far_apart) + expecting("idle_link_fault"))
             self.assert_work(report, 12, 12, kind="bundle_tasks")
             self.assertEqual(0, report["metrics"]["messages_dropped"])
 

@@ -59,6 +59,7 @@ class ExecutionsTest(CliTest):
 
     def test_streams_with_faults_account_for_all_computing(self):
         ends = set()
+        running_at_the_end = {"warnings": ["optional incomplete_work"]}
         for seed in range(10):
             draw = random.Random(seed)
             cores = draw.choice([1, 4])
@@ -69,7 +70,7 @@ class ExecutionsTest(CliTest):
                           {"behaviour": "pause"}, {"behaviour": "crash_recover"},
                           {"behaviour": "crash_recover", "state": "lost"}))]
             options = {"all_cores": True, "heartbeat": "1s", "enforce_deadlines": seed % 2 == 0}
-            outcome = self.hierarchy(5, job, options, cores, 10, seed=seed, faults=faults,
+            outcome = self.hierarchy(5, job, options, cores, 10, seed=seed, faults=faults, expect=running_at_the_end,
                                      outages=[{"host": "host-3", "at": "20500ms", "until": "23s"}])
             ends |= {each["end"] for each in outcome["executions"]}
         self.assertLessEqual({"running", "finished", "dropped", "crashed"}, ends)

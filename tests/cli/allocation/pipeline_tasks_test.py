@@ -54,7 +54,8 @@ class Data(PipelineTest):
         report = self.pipeline([owner(job)], (4,), 8, {"capacity": 4}, leader_cores=4, checks=LONG_TRANSFERS)
         result = report["outcome"]["auction"]
         self.assertEqual((4, 4), (result["done"], result["contract_ends"]["fulfilled"]))
-        self.assertTrue(401.1 <= result["waste"]["makespan_ns"] / 1e9 < 1.01 * 401.1)  # a call, the work, and 400 MB
+        # The work takes 1 s, and 400 MB take 400 s. The only bid closes the call after a few milliseconds.
+        self.assertTrue(401 < result["waste"]["makespan_ns"] / 1e9 < 401.01)
 
     def test_sizes_of_the_auctioneer_replace_those_of_the_job(self):
         report = self.pipeline([owner(self.CHAIN)], megabits=8, tasks=[{"input": "1MB", "result": "2MB"}])

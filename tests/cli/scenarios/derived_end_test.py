@@ -141,7 +141,8 @@ class DerivedEnd(CliTest):
         result = self.simulate(agents, {"link": "partition", "between": ["client[1]", "member"], "from": "5s"}, stop_at="8s")
         self.assertIn("work had been open for 2.5 s when the run ended", str(result["notes"]))
         agents[1].update(count=1, workload={"rate": "1000/s", "duration": "3s"}, consensus_client={"outstanding": 1})
-        self.assertNotIn("work had been open", str(self.simulate(agents, stop_at="3s")["notes"]))
+        overloaded = self.simulate(agents, stop_at="3s", expect={"warnings": ["incomplete_work"]})
+        self.assertNotIn("work had been open", str(overloaded["notes"]))
 
     def test_a_bound_that_stop_at_has_shortened_decides_nothing(self):
         agents = replicas("hotstuff", 10, hotstuff={"backoff": 4, "timeout_max": "1h"})
