@@ -208,9 +208,10 @@ for line in sys.stdin:
     if time.time() < start + 5:
         print(json.dumps(dict(src="n0", dest=request["src"], body=reply)), flush=True)
 """)
-        report = self.report("broadcast", "none", "--node-count", 1, node=node)
+        report = self.report("broadcast", "none", "--node-count", 1, node=node, code=CHECK_FAILED)
         self.assertIn("no final read succeeded", self.detail(report, "set_full"))
         self.assertIn("no final read succeeded", report["warnings"][-1])
+        self.assertEqual(["no_mistakes"], [check["name"] for check in report["checks"] if check["verdict"] == "fail"])
 
     def test_an_unanswered_echo_is_explained(self):
         node = self.script("""import json, sys
