@@ -293,6 +293,7 @@ agents:
   - {{ group: replica, count: 4, stack: [pbft] }}
   - {{ group: client, stack: [consensus_client], workload: {{ requests: 4, every: 100ms }} }}
 faults: [{faults}]
+expect: {{ warnings: [optional idle_link_fault] }}
 """)
             return self.expect(code, self.conclave("test", "s.yaml", "--seeds", 20, "--tolerance", "10%", *options)).stdout
         loss = "{ link: loss, probability: 1%, kinds: [request] }"
@@ -311,7 +312,7 @@ faults: [{faults}]
 
 class Formats(CliTest):
     def test_each_has_the_warnings_and_the_figures_as_text(self):
-        name, idle = "a`|<b>&,%.yaml", "faults: [{ link: loss, kinds: [new_view] }]\n"
+        name, idle = "a`|<b>&,%.yaml", "faults: [{ link: loss, probability: 0.001% }]\n"
         self.expect(OK, self.conclave("test", "--update", self.write(name, SMALL + idle)))
         warning, = self.run_json(self.write(name, SLOW + idle))["warnings"]
         done = self.expect(OK, self.conclave("test", name, "--decisions", "--tap", "--github", "--junit", "j.xml",
