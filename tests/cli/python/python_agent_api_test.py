@@ -262,7 +262,7 @@ agents:
   - {{ group: client, count: 1, stack: [consensus_client], workload: {{ requests: 100, every: 10ms }} }}
   - {{ group: peer, count: 3, stack: [mine] }}
 checks: [agreement, deadlock]
-expect: {{ verdict: pass, values: {{}} }}
+expect: {{ verdict: pass, values: {{}}, warnings: [incomplete_work] }}
 """)
         exact, windowed = (self.simulate("--no-trace", "--set", f"executor={executor}") for executor in ("exact", "windowed"))
         self.assertEqual(exact["fingerprint"], windowed["fingerprint"])

@@ -121,7 +121,7 @@ class Calls(RemoteTest):
             """)
         self.assertEqual(["Refused refused with 7", "FileNotFoundError [Errno 2] none: 'a", "RemoteError ValueError: <concl",
                           *["RemoteError Host got a remote "] * 2, "TimeoutError shop[0] has not an", "[1] a.txt True"],
-                         self.notes())
+                         self.notes("--set", "expect.warnings=[unknown_remote_method]"))
         self.assertIn("the Shop has no such method", (self.folder / "run/verdict.json").read_text())
 
     def test_an_attribute_is_no_value(self):

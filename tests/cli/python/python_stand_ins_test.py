@@ -36,10 +36,10 @@ class Programs(ApplicationTest, PythonTest):
         self.assertEqual(names, [name for name, output in outputs.items() if output and isinstance(output, list)], outputs)
         return outputs
 
-    def simulated(self, names):
+    def simulated(self, names, *options):
         """The outputs, and the notes about differences."""
         self.scenario(group("node", "all_programs.py", f"arguments: {json.dumps(names)}"), stop_at="2h")
-        done = self.expect(0, self.conclave("run", "run.yaml", "--json", "--no-trace"))
+        done = self.expect(0, self.conclave("run", "run.yaml", "--json", "--no-trace", *options))
         outputs = dict(json.loads(line.partition(" | ")[2]) for line in done.stderr.splitlines() if ' | ["' in line)
         return outputs, [each["text"] for each in json.loads(done.stdout)["advisories"] if each["kind"] in KINDS]
 
@@ -67,7 +67,7 @@ class Programs(ApplicationTest, PythonTest):
 
     def test_each_remaining_difference_has_its_note(self):
         """The real outputs are not compared, because some of them depend on the order of threads."""
-        outputs, notes = self.simulated(list(harness.NOTED))
+        outputs, notes = self.simulated(list(harness.NOTED), "--set", "expect.warnings=[refused_operation]")
         for name, part in harness.NOTED.items():
             with self.subTest(name):
                 self.assertIsInstance(outputs[name], list)

@@ -128,8 +128,9 @@ class StoppedStreams(PythonTest):
     def test_a_crash_and_a_dead_host_are_silent(self):
         crash = '{behaviour: crash, agents: "peer[0]", at: 5s}'
         self.assertEqual(["waits"] * 3, self.simulated("killed", crash))
-        self.assertEqual(["waits"] * 3, self.simulated("killed", f"{KILL}, {crash}"))
-        self.assertEqual(["waits"] * 3, self.simulated("killed", KILL, "outages=[{host: host-0, at: 4s}]"))
+        idle_kill = "expect.warnings=[idle_behaviour]"
+        self.assertEqual(["waits"] * 3, self.simulated("killed", f"{KILL}, {crash}", idle_kill))
+        self.assertEqual(["waits"] * 3, self.simulated("killed", KILL, "outages=[{host: host-0, at: 4s}]", idle_kill))
 
     def test_a_process_that_is_killed_before_its_first_step_refuses_connections(self):
         self.assertEqual(["refused"], self.simulated("unopened", KILL.replace("5s", "0s")))

@@ -337,7 +337,8 @@ class HttpBehaviours(PythonTest):
                 ({"agents": "peer[1]", "from": "5s"}, honest), ({"agents": "peer[1]", "behaviour": "idle"}, honest)):
             with self.subTest(fault):
                 self.define(self.CODE, f"faults: {json.dumps([{'behaviour': 'liar', **fault}])}")
-                self.assertEqual(expected, self.notes())
+                stated = ("--set", "expect.warnings=[idle_behaviour]") if expected == honest else ()
+                self.assertEqual(expected, self.notes(*stated))
                 self.assertEqual(sum(map(str.__ne__, honest, expected)), len(self.emitted("fault_injected")))
                 self.assertEqual(fault["agents"] == "peer[1]", "unaltered_http" in (self.folder / "run/verdict.json").read_text())
 
