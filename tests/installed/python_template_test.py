@@ -25,7 +25,7 @@ FAULTS = [
     fault("crash", at="300ms"), fault("corrupt_bytes", 0, bits=3, probability="30%"), fault("forge_signature"),
     fault("replay", probability="50%"), fault("omit", sends="30%"), fault("delay", by="50ms"), fault("slow", by="5ms"),
     fault("pause", **{"from": "100ms", "until": "300ms"}), fault("silent"), fault("withhold_votes"),
-    fault("second_self", 0, misses=[{"agents": ["client[0]"]}]),
+    fault("second_self", 0, misses=[{"agents": ["client[0]"]}], tells=[{"agents": ["replica[3]"]}]),
     {"link": "loss", "probability": "20%", "when": {"role": "vote", "view": 0}}, {"link": "duplicate", "probability": "20%"},
     {"link": "jitter", "mean": "1ms"}]
 RELIABLE = {"agents.replica.stack": ["exactly_once", "unison"], "agents.client.stack": ["exactly_once", "consensus_client"]}

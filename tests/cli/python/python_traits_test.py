@@ -26,7 +26,8 @@ class TraitsTest(PythonTest):
 
     def test_an_option_of_another_mode(self):
         self.define(protocol("traits=conclave.Traits(promises=[])",
-                             'fast: bool = conclave.option(False)\n    gear: int = conclave.option(1, only_if="fast is true")'))
+                             'fast: bool = conclave.option(False)\n    gear: int = conclave.option(1, only_if="fast is true")\n'
+                             "    def on_start(self): pass"))
         self.assertEqual(["`agents.peer.mine.gear` has no effect: it applies only if `fast` is `true`"],
                          self.simulate("--set", "agents.peer.mine.gear=2")["notes"])
         self.assertEqual([], self.simulate("--set", "agents.peer.mine={gear: 2, fast: true}")["notes"])

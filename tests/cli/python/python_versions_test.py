@@ -12,7 +12,7 @@ from support import OK
 
 NOTE = "was tested up to Python"
 # Of seed 1 of python_event_order_test.py without its blocking agents, which need greenlet.
-RECORDED = "97f4f2b0b19098946b7be327b76d9f27"
+RECORDED = "da3827dc1c5bb50cd49adff8e82850cc"
 
 
 def newer_interpreter(test):
@@ -28,6 +28,7 @@ class Versions(PythonTest):
         document = scenario(1, portable=True)
         document["agents"] = [group for group in document["agents"] if group["group"] == "awaiting"]
         document["faults"] = [fault for fault in document["faults"] if "link" in fault]
+        document["expect"] = {"warnings": ["deadlocked_tasks"]}  # the random programs leave questions unanswered
         self.write("random.yaml", json.dumps(document))
 
     def result(self, interpreter):
