@@ -8,6 +8,8 @@ from typing import Any, Callable, NamedTuple
 
 from .._declarations import _registry
 from .._native import PACKAGE, native
+from .._stdlib._seeding import drawing_modules
+from ._imports import is_installed
 
 
 class SetupError(Exception):
@@ -23,9 +25,7 @@ class Unobserved(NamedTuple):
 lost_exceptions: list[Unobserved] = []  # nobody can handle them any more, so they fail the run
 _noted: dict[str, str] = {}  # the kind of each text
 _remarks: dict[str, str] = {}
-# Installed modules that have drawn random numbers during their import. They are imported only once in a process.
-drawing_modules: set[str] = set()
-import_remarks: dict[str, str] = {}  # these outlast an execution for the same reason
+import_remarks: dict[str, str] = {}  # these outlast an execution, since an installed module is imported only once
 delayed_mains: dict[int, str] = {}  # by agent, the on_start() that has not returned
 _collecting = False
 
@@ -93,8 +93,6 @@ def refused(text: str) -> RuntimeError:
 
 def _is_called_by_user() -> bool:
     """True if only this package and the standard library stand between the caller and the user's code."""
-    from ._imports import is_installed
-
     for frame, _ in traceback.walk_stack(sys._getframe()):
         if not is_installed(frame.f_code.co_filename) and not frame.f_code.co_filename.startswith("<"):
             return True

@@ -3,7 +3,6 @@
 import sys
 from typing import Any, Callable
 
-from .._interpreter import _warnings
 from .._native import native
 
 Reseed = Callable[[str], None]
@@ -11,6 +10,7 @@ Reseed = Callable[[str], None]
 # The unseeded generators of installed modules, by module and position. These modules are executed only once in a process.
 _installed: dict[str, Reseed] = {}
 _execution_seed = 0
+drawing_modules: set[str] = set()  # the installed modules that have drawn random numbers during their import
 
 
 class ImportScope:
@@ -48,7 +48,7 @@ def note_draw() -> None:
     """Call it for each draw of a number that no explicit seed has fixed."""
     module = ImportScope.current and ImportScope.current.installed_module
     if module and module.partition(".")[0] not in sys.stdlib_module_names:
-        _warnings.drawing_modules.add(module)
+        drawing_modules.add(module)
 
 
 def fix_generator(library: str, generator: object) -> None:
