@@ -214,7 +214,8 @@ class Expectations(CliTest):
         said = self.outcome(CHECK_FAILED, {"values": {self.P99: "< 1ms"}})
         command = shlex.split(said.split("reproduce: ")[1].splitlines()[0])
         self.assertRegex(self.expect(CHECK_FAILED, self.conclave(*command[1:])).stdout, failure)
-        self.assertRegex(self.run_json("s.yaml")["notes"][0], failure)
+        details = {check["name"]: check["detail"] for check in self.run_json("s.yaml", code=CHECK_FAILED)["checks"]}
+        self.assertRegex(details["expect"], failure)
 
     def test_other_expectations_excuse_no_failed_check(self):
         self.assertIn("`expect` does not say so", self.outcome(CHECK_FAILED, {"checks": {"agreement": "pass"}}, base=LATE))

@@ -78,9 +78,10 @@ class OwnNames(CliTest):
                 self.assertEqual(name != "host_speed", bool(notes(report, "shadowed_component")))
 
     def test_built_in_components_run_alike_under_their_second_names(self):
-        plain = self.run_json(self.scenario("", BOARD))
+        unlisted = ("--set", "checks=[]")  # or the namesakes of the checkers would run too
+        plain = self.run_json(self.scenario("", BOARD), *unlisted)
         agents = BOARD.replace("pbft", "built_in_pbft").replace("consensus_client", "built_in_consensus_client")
-        report = self.run_json(self.scenario(self.namesakes(*BASES), agents))
+        report = self.run_json(self.scenario(self.namesakes(*BASES), agents), *unlisted)
         self.assertEqual(plain["fingerprint"], report["fingerprint"])
         self.assertEqual([check["name"] for check in plain["checks"]],
                          [check["name"].removeprefix("built_in_") for check in report["checks"]])

@@ -115,7 +115,7 @@ HANDLERS = {
         sys.exit(3)
         """,
 }
-FAILING = {"raises", "shows its exception", "raises a cancellation", "exits"}
+FAILING = {"raises", "shows its exception", "raises a cancellation", "exits", "waits for good"}
 
 
 class LazyTasks(PythonTest):

@@ -38,8 +38,10 @@ class ShadowedCheckers(AllocationTest):
         self.assertEqual([], notes(plain, "shadowed_checker"))
 
     def test_an_unlisted_checker_does_not_replace_the_promised_one(self):
-        details = self.details(self.run_document(self.document("task_precedence")))
+        details = self.details(self.run_document(self.document("task_precedence", checks=[])))
         self.assertEqual((False, True), ("task_precedence" in details, "built_in_task_precedence" in details))
+        both = self.details(self.run_document(self.document("task_precedence")))
+        self.assertEqual((MINE, details["built_in_task_precedence"]), (both["task_precedence"], both["built_in_task_precedence"]))
 
     def test_a_users_promise_means_the_users_checker(self):
         document = self.document("catch_up", more=PROMISING_LAYER)
