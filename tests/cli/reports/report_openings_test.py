@@ -21,6 +21,7 @@ faults:
   - { behaviour: delay, agents: "contractor[20]", by: 1ms }
   - { behaviour: delay, agents: "contractor[30]", by: 1ms, from: 4s }
 stop_at: 5s
+expect: { warnings: [idle_behaviour] }  # the last delay begins after the job
 """
 DESIGNS = """\
 scenario: a.yaml

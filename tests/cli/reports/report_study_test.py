@@ -15,6 +15,7 @@ scenario:
     - { group: server, stack: [at_least_once, traffic] }
   faults: [{ link: loss, probability: 40% }, { link: loss, from: 100s }]
   over_time: { every: 100ms }
+  expect: { warnings: [idle_link_fault] }  # the second loss never begins, so every run warns
 parameters: [{ grid: { agents.node.count: [2, 4] } }]
 repetitions: 8
 metrics:
