@@ -36,7 +36,7 @@ const REFERENCE_MARKERS = ["m0-6.5l6.5 6.5-6.5 6.5-6.5-6.5z", "m-5-5h10v10h-10z"
 /** Lines take the first seven colours of the `palette`, which are safe for colour-blind readers. */
 const withLines = (colours) => ({ ...colours, lines: colours.palette.slice(0, 7) });
 export const PAGE_COLOURS = withLines({
-  paper: "var(--paper)", ink: "var(--ink)", grid: "var(--line)", palette: Array.from({ length: 13 }, (_, i) => `var(--c${i + 1})`) });
+  paper: "var(--paper)", ink: "var(--ink)", grid: "var(--line)", palette: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13].map((i) => `var(--c${i})`) });
 export const PRINT_COLOURS = withLines({
   paper: "#fff", ink: "#000", grid: "#e2e2e2",
   palette: ["#0072b2", "#c25400", "#008a65", "#b35c90", "#a87400", "#6a3d9a", "#555", "#00a3b8", "#7a9a01", "#1b2f7a", "#d11fc4", "#5e3a1a",
