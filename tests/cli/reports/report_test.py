@@ -187,6 +187,7 @@ agents:
   - { group: client, count: 1, stack: [consensus_client], workload: { every: 1s, duration: 8s, payload: 4kB } }
 stop_at: 9s
 checks: [agreement]
+expect: { warnings: [optional incomplete_work] }
 """
     LOAD = """\
 scenario: a.yaml

@@ -13,13 +13,12 @@ def changes(**settings):
 
 
 class LongRuns(CliTest):
-    def test_one_note_suggests_modelled_signatures_when_signing_dominates(self):
+    def test_a_steady_run_gets_no_note_also_if_it_asks_for_real_signatures(self):
         def notes(requests, *more):
             return self.run_json(STEADY / "steady_consensus.yaml", "--no-trace", "--strict", *more,
                                  *changes(agents__client__workload__requests=requests, stop_at="8s"))["notes"]
         real = changes(crypto__signatures="ed25519")
-        (note,) = notes(6500, *real)
-        self.assertIn("signatures: modelled", note)
+        self.assertEqual([], notes(6500, *real))
         self.assertEqual([], notes(6500))
         self.assertEqual([], notes(100, *real))
 

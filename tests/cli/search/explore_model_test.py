@@ -40,6 +40,8 @@ class FaultModel(ExploreTest):
         self.assertIn("replica", self.expect(USAGE, self.conclave("explore", "s.yaml", "--group", "replika")).stderr)
 
     def test_lasting_faults_count_against_f(self):
+        # A fault counts however late it begins, because the search moves the requests.
+        scenario = SEVEN + "expect: { warnings: [optional fault_after_work] }\n"
         for faulty, section in (
                 (1, 'faults: [{ behaviour: silent, agents: "replica[6]" }]'),
                 (1, 'faults: [{ behaviour: crash, agents: "replica[leader]", at: 1s }]'),
@@ -55,7 +57,7 @@ class FaultModel(ExploreTest):
                 (0, "outages: [{ host: host-7, at: 8s }]"),  # the client's
                 (0, 'faults: [{ link: partition, agents: "replica[1]", from: 5s, until: 6s }]')):
             with self.subTest(section):
-                self.assertEqual(("replica", 2, faulty, 2 - faulty), self.model(SEVEN + section + "\n"))
+                self.assertEqual(("replica", 2, faulty, 2 - faulty), self.model(scenario + section + "\n"))
 
     def test_restarts_end_by_heal_at(self):
         scenario = SMALL.replace("500us", "25ms").replace("within: 1s", "within: 5s") + "heal_at: 1s\n"
@@ -215,7 +217,7 @@ class Warnings(ExploreTest):
         expected = scenario + "expect: { checks: { reliable_broadcast: pass } }\n"
         self.expect(OK, self.conclave("run", self.write("s.yaml", expected), "--no-trace"))
         self.explore(expected, "--schedules", 2)
-        absent = self.explore(SMALL.replace("checks: [", "checks: [fifo_order, "), "--schedules", 2)
+        absent = self.explore(SMALL.replace("checks: [", "checks: [fifo_order, "), "--schedules", 2, code=CHECK_FAILED)
         self.assertIn("`fifo_order` is untested", absent["warnings"][1])  # after the warning of the run as written
 
     def test_an_empty_workload_is_rejected_even_if_replicas_send_heartbeats(self):

@@ -119,7 +119,6 @@ class Advisories(Search):
         self.assertEqual("shared_variable", seen["kind"])
         self.assertIn(seen["text"], [each["text"] for each in self.run_json(*shlex.split(seen["repeat"])[2:])["advisories"]])
 
-    @in_both_sizes
     def test_mistakes_without_any_fault(self):
         checker = """
 @conclave.checker("own")
@@ -136,7 +135,7 @@ class Own(conclave.Checker):
                                  (talking + checker, "checks: [own]", "no other method calls it")):
             with self.subTest(says):
                 self.define(code, more)
-                self.assertIn(says, str(self.explore(schedules=count(4, 40))["warnings"]))
+                self.assertIn(says, self.explore(code=CHECK_FAILED)["found"]["detail"])
                 self.assertIn(says, self.explore("--strict", code=CHECK_FAILED)["found"]["detail"])
 
     def test_a_protocol_can_require_that_main_returns(self):

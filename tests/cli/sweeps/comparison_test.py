@@ -180,6 +180,7 @@ class Numbers(Comparison):
     def victims(self, group: str, seed: int, *counts: object) -> list[set[str]]:
         self.write("a.yaml", json.dumps({
             "agents": [{"group": group, "count": 9, "stack": ["traffic"], "workload": {"requests": 1}}],
+            "expect": {"warnings": ["optional fault_after_work"]},  # all agents may crash, which only finished work survives
             "faults": [{"behaviour": "crash", "agents": group, "count": count, "at": "1s"} for count in counts]}))
         self.run_json("a.yaml", "--seed", seed, "--out", "out")
         faults = yaml.safe_load((self.folder / "out/scenario.yaml").read_text())["faults"]

@@ -48,6 +48,7 @@ SHIPPED = ["auction/first_price", "delivery/exactly_once", "gossip/flood", "memb
 # It ends while members compute and transfer.
 JOBS = """\
 seed: 1
+expect: { warnings: [optional incomplete_work] }
 platform: { star: { hosts: 5, latency: 500us } }
 agents:
   - { group: member, count: 4, stack: [hierarchy_member] }
