@@ -76,7 +76,8 @@ class EarlyEnd(CliTest):
     def test_these_runs_last_until_stop_at(self):
         cases = {"endless loss": raft(faults=[{"link": "loss", "probability": "1%"}]),
                  "endless behaviour": raft(faults=[{"behaviour": "omit", "agents": "replica[2]", "sends": "1%"}]),
-                 "untriggered crash": raft(faults=[{"behaviour": "crash", "agents": "replica[2]", "when": {"view": 9}}]),
+                 "untriggered crash": raft(faults=[{"behaviour": "crash", "agents": "replica[2]", "when": {"view": 9}}],
+                                           expect={"warnings": ["idle_behaviour"]}),
                  "drift": raft(replica={"clock": {"drift": "10ppm"}}),
                  "missed peers": scenario(gossip("forward_once", forward_once={"fanout": 1}), *raft()["agents"]),
                  "no work": scenario(group("replica", 3, "raft")),
@@ -94,7 +95,7 @@ class EarlyEnd(CliTest):
 
     def test_a_delayed_message_is_awaited(self):
         delay = {"link": "slow", "by": "90s", "from": "2s", "until": "2100ms", "receivers": "replica[2]"}
-        self.assertGreater(self.ends_at(raft(faults=[delay], stop_at="3min")), 92)
+        self.assertGreater(self.ends_at(raft(faults=[delay], stop_at="3min", expect={"warnings": ["fault_after_work"]})), 92)
 
     def test_executors_and_threads_end_at_the_same_event(self):
         busy = {"handling": "3ms"}
@@ -186,7 +187,7 @@ class UsersComponents(PythonTest):
             with self.subTest(missing):
                 self.define_timers(more=OTHERS.format(**{kind: "" if kind == missing else IDLE for kind in kinds}))
                 report = self.simulate("--set=agents.peer.stack=[my_layer, mine]", "--set=agents.peer.count=2",
-                                       "--set=checks=[my_checker]",
+                                       "--set=checks=[my_checker]", "--set=expect={ warnings: [idle_behaviour] }",
                                        '--set=faults=[{ behaviour: my_behaviour, agents: "peer[1]", until: 1s }]')
                 self.assertEqual(not missing, "settled_at_ns" in report)
                 self.assertEqual([[f"my_{missing}"]] if missing else [], self.undeclared(report))

@@ -99,7 +99,7 @@ class MainFigures(CliTest):
                 self.assertAlmostEqual(gap_s, result["performance"]["longest_gap_ns"] / 1e9, delta=0.15)
 
     def test_a_warning_does_not_list_checks_that_could_not_apply(self):
-        jobs = ("faults: [{ link: loss, kinds: [new_view] }]\nagents:\n"
+        jobs = ("faults: [{ link: loss, kinds: [new_view] }]\nexpect: { warnings: [idle_link_fault] }\nagents:\n"
                 "  - { group: member, count: 4, stack: [hierarchy_member] }\n"
                 "  - { group: owner, stack: [job_owner], workload: { requests: 1 } }\n")
         said = self.said("run", self.write("s.yaml", jobs))
