@@ -26,7 +26,7 @@ export const UNIT_GROUPS = [["middle 10%", "median_ns"], ["mean", "mean_ns"], ["
 export function partsFigure(kind, given, notes, remarks = []) {
   const title = `Parts of the latency of ${inWords(kind)}`;
   const { unit, factor } = timeUnit(Math.max(...given.map(({ parts }) => totalOf(parts))));
-  const scaled = (parts, divisor) => Object.fromEntries(PARTS.map(({ key }) => [key, parts[key] / divisor]));
+  const scaled = (parts, divisor) => Object.fromEntries(PARTS.map(({ key }) => [key, (parts[key] ?? 0) / divisor]));
   const barsIn = (divisor) => given.map(({ label, parts }) => ({ label, parts: scaled(parts, divisor) }));
   const view = { bars: barsIn(factor), label: "latency", unit, caption: title };
   const size = { width: isNarrow() ? BAR_WIDTHS.narrow : BAR_WIDTHS.usual };
