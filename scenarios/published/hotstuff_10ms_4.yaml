@@ -12,3 +12,4 @@ faults:
   - { link: jitter, between: [replica, replica], mean: 1ms }
 stop_at: 1s
 checks: [agreement, validity, integrity, certificates]
+expect: { warnings: [shortened_workload] }   # the clients must not run out of requests

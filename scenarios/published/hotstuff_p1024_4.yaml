@@ -9,3 +9,4 @@ agents:
   - { group: client, count: 2, stack: [consensus_client], consensus_client: { outstanding: 1400, ask: all, retry: 10s }, workload: { requests: 30000, every: 1us, payload: 1KiB } }
 stop_at: 80ms
 checks: [agreement, validity, integrity, certificates]
+expect: { warnings: [shortened_workload] }   # the clients must not run out of requests

@@ -21,7 +21,8 @@ class LateCrash(CliTest):
     def run_with(self, scenario, crashes):
         """Leaves out crashes of agents that the scenario has silenced already. Returns the report and the others."""
         changes = [word for crash in crashes for word in ("--set", crash)]
-        result = self.conclave("run", scenario, "--json", "--no-trace", "--cause-runs=0", "--out", "out", *changes)
+        result = self.conclave("run", scenario, "--json", "--no-trace", "--cause-runs=0", "--out", "out", *changes,
+                               "--set", "expect.warnings[+]=optional fault_after_work")
         if result.returncode == USAGE:
             accepted = [crash for crash in crashes if crash not in result.stderr]
             self.assertLess(len(accepted), len(crashes), result.stderr)
