@@ -61,7 +61,7 @@ faults:
   - { behaviour: crash, agents: "replica[leader]", at: 1s }
   - { behaviour: pause, agents: "replica[1..8]", count: 1, from: 2s, until: 3s }
   - { behaviour: equivocate, agents: "replica[9]" }   # Byzantine
-  - { link: slow, by: 50ms, agents: "replica[leader]", from: 4s }
+  - { link: slow, by: 50ms, agents: "replica[leader]", from: 4.5s }
 ---
 agents:
   - { group: replica, count: 4, stack: [pbft] }

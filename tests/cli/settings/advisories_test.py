@@ -100,8 +100,8 @@ class Names(Advised):
         fields = SMALL + 'faults: [{ behaviour: equivocate, agents: "replica[3]", fields: [view, digset] }]\n'
         self.assertRegex(self.error(fields), "(?s)field `digset`.*did you mean `digest`")
 
-        for fault, wrong, right in (('behaviour: second_self, agents: "replica[3]", misses: [{ when: { phase: NAME } }]',
-                                     "comit", "commit"),
+        twin = 'behaviour: second_self, agents: "replica[3]", misses: [{ when: { phase: NAME } }], tells: [{}]'
+        for fault, wrong, right in ((twin, "comit", "commit"),
                                     ("link: loss, probability: 1%, when: { phase: NAME }", "prepar", "prepare")):
             with self.subTest(fault):
                 document = SMALL + f"faults: [{{ {fault} }}]\n"
