@@ -40,13 +40,6 @@ import judge
 import totals
 from program import parse_with_program
 
-# Scenarios in which chance makes a correct system miss one check. Each must miss exactly that check.
-UNLUCKY = {
-    # `omit` loses half of all round trips for the whole run. Ten in a row fail between two peers, and the backoff of these
-    # probes takes 40 s. A fifth of this scenario's seeds have such a streak.
-    "delivery:26": "conservation",
-}
-
 
 def scenario_name(text: str) -> tuple[str, int]:
     family, _, seed = text.partition(":")
@@ -86,18 +79,6 @@ def keep(folder: pathlib.Path, result: judge.Result) -> None:
     judge.write_files(folder, result.case)
 
 
-def unexplained_problems(result: judge.Result) -> list[str]:
-    check = UNLUCKY.get(result.case.name)
-    if check is None:
-        return result.problems
-
-    others = [problem for problem in result.problems if not problem.startswith(f"{check}: ")]
-    if others == result.problems:
-        return [*others, f"`{check}` holds, so remove this scenario from UNLUCKY"]
-    print(f"MISS {result.case.name} misses `{check}` by chance, as recorded", flush=True)
-    return others
-
-
 def main() -> int:
     arguments = parse_arguments()
     chosen = arguments.family or list(families.FAMILIES)
@@ -116,12 +97,11 @@ def main() -> int:
                 measured.add(family, result)
             if arguments.keep and (result.problems or arguments.only):
                 keep(arguments.keep, result)
-            problems = unexplained_problems(result)
-            if not problems:
+            if not result.problems:
                 passed[family] += 1
             else:
                 failed += 1
-                print(f"FAIL {result.case.name}  {result.case.scenario['title']}", *problems, sep="\n    ", flush=True)
+                print(f"FAIL {result.case.name}  {result.case.scenario['title']}", *result.problems, sep="\n    ", flush=True)
     finally:
         pool.shutdown(cancel_futures=True)
     if arguments.record:

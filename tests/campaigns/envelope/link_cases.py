@@ -299,10 +299,7 @@ def switch_off(case: Case, model: str) -> None:
 
 
 def share_a_host(case: Case, model: str) -> None:
-    """Moves the largest group to the host of its first agent, and takes its limits away.
-
-    Flows share the link of a host, whereas each agent has such a link for its messages.
-    """
+    """Moves the largest group to the host of its first agent, and takes its limits away. Its agents share that host's link."""
     name = max(case.groups, key=lambda group: group["count"])["group"]
     tenants, routes = case.agents_of(name), case.routes
     if "faults" in case.scenario:
@@ -312,14 +309,13 @@ def share_a_host(case: Case, model: str) -> None:
     shared = Duplex(routes[tenants[0], outsider][0], routes[outsider, tenants[0]][-1])
     for link in shared:
         link.limits = []
-    own = {agent: shared if model == "flow" else Duplex(*map(dataclasses.replace, shared)) for agent in tenants}
 
     def route(a: int, b: int) -> list[Link]:
         if a in tenants and b in tenants:
             return []
         if a in tenants:
-            return [own[a].up, *routes[tenants[0], b][1:]]
-        return [*routes[a, tenants[0]][:-1], own[b].down] if b in tenants else routes[a, b]
+            return [shared.up, *routes[tenants[0], b][1:]]
+        return [*routes[a, tenants[0]][:-1], shared.down] if b in tenants else routes[a, b]
 
     case.connect(route)
     for agent in tenants:

@@ -3,6 +3,7 @@
 import itertools
 import json
 import re
+import statistics
 import unittest
 
 from consensus_support import ConsensusTest
@@ -179,8 +180,9 @@ class LossyTcp(ConsensusTest):
     def test_rotating_leaders_keep_deciding(self):
         for protocol in sample(("tendermint", "simplex", "hotstuff"), 3):
             with self.subTest(protocol):
-                result = self.simulate(self.wan(protocol, seed=11, faults=[LOSS]))
-                self.assertGreater(result["performance"]["completed_per_s"], 70)
+                # A few retransmission timeouts of TCP decide a single run's throughput.
+                results = [self.simulate(self.wan(protocol, seed=seed, faults=[LOSS])) for seed in range(11, 15)]
+                self.assertGreater(statistics.mean(each["performance"]["completed_per_s"] for each in results), 70)
 
     def test_only_permanent_loss_between_replicas_limits_the_batch(self):
         plain, limited = self.batch_bytes(), self.batch_bytes(faults=[LOSS])

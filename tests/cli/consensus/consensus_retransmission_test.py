@@ -25,12 +25,15 @@ class Raft(ConsensusTest):
                            faults=[{"behaviour": "crash", "agents": "replica[2]", "at": "0s"}], stop_early=False)
         self.assertLess(self.complete(content)["bytes"], 1 * MB)  # 60 entries with each of 1,200 heartbeats are 14 MB
 
-    def test_eager_retransmission_to_a_dead_follower_starves_the_live_one(self):
-        """The leader repeats a follower's entries once `entries_in_flight` of them are unanswered."""
+    def test_eager_retransmission_to_a_dead_follower_floods_the_link(self):
+        """The leader repeats a follower's entries once `entries_in_flight` of them are unanswered.
+
+        The link serves the followers in turn, so the live one still gets its entries."""
         limits = {"batch_bytes": "1GB", "entries_in_flight": 256}
-        self.complete(self.dead_follower(limits))
-        result = self.stall(self.dead_follower(limits | EAGER))
-        self.assertLess(result["consensus"]["requests_completed"], 1500)
+        paced, eager = (self.complete(self.dead_follower(options)) for options in (limits, limits | EAGER))
+        self.assertEqual([], paced["notes"])
+        self.assertGreater(eager["bytes"], 100 * paced["bytes"])
+        self.assertRegex(" ".join(eager["notes"]), r"the uplink of replica\[1\] held \d\d\.\d+ s of data")
 
     def test_a_follower_catches_up_without_deposing_the_leader(self):
         content = scenario("raft", 3, {"requests": 600, "every": "50ms", "payload": "1MB", "start": "1s"}, stop_at="40s",

@@ -23,7 +23,8 @@ FEW = {"requests": 3, "every": "100ms"}
 
 def option_warnings(result):
     """Leaves out the warnings about incomplete work and a short run."""
-    return [warning for warning in result["warnings"] if not warning.startswith(("only ", "none of ", "derived timers "))]
+    starts = ("only ", "none of ", "derived timers ", "`client`: requests after `stop_at` are not offered")
+    return [warning for warning in result["warnings"] if not warning.startswith(starts)]
 
 
 class Derived(ConsensusTest):

@@ -85,7 +85,8 @@ class BenignFaults(ConsensusTest):
         self.assertIn("2 of 4 `replica` were down at 1 s, so pbft had no quorum until they returned", result["causes"])
 
     def test_replicas_are_checked_until_they_crash(self):
-        result = self.run_with(["certificates", "accountability", "forensics"], faults=[crash("replica", "9s")])
+        result = self.run_with(["certificates", "accountability", "forensics"], faults=[crash("replica", "9s")],
+                               expect={"warnings": ["fault_after_work"]})
         self.assertEqual(50, result["consensus"]["rounds_decided"])
 
 
@@ -159,8 +160,10 @@ class BelowDeliveryLayers(ConsensusTest):
                       "hidden_lock": {"confidant": "replica[2]"}, "starve": {"victims": ["client[0]"]}}
         for behaviour, options in behaviours.items():
             with self.subTest(behaviour):
-                faults = [{"behaviour": behaviour, "agents": "replica[0]", **options},
-                          {"behaviour": "crash", "agents": "replica[1]", "at": "0s"}]
+                # These two act only as backups, and a forgery needs a view change.
+                liar, crashed = (2, 0) if behaviour in ("impatient", "forge_view_change") else (0, 1)
+                faults = [{"behaviour": behaviour, "agents": f"replica[{liar}]", **options},
+                          {"behaviour": "crash", "agents": f"replica[{crashed}]", "at": "0s"}]
                 content = scenario("pbft", 7, {"requests": 3}, faults=faults, stop_at="20s")
                 direct = self.complete(content)["warnings"]
                 self.assertEqual(direct, self.complete(self.layered(content))["warnings"])

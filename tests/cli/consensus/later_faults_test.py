@@ -138,12 +138,13 @@ class Explanations(ConsensusTest):
             content = scenario("raft", latency="1ms", payload="100B", **{"rate": "10/s", "duration": "70s", **workload})
             content["agents"][0]["handling"] = "1ms"
             content["agents"] += groups
-            self.simulate(content | {"stop_at": "3s"})
+            self.simulate(content | {"stop_at": "3s", "expect": {"warnings": ["optional never_began"]}})
             return float(self.recorded("election_timeout"))
 
         usual = election_timeout()
         peak = [{"for": "60s", "factor": 1}, {"for": "10s", "factor": 1000}]
-        late = {"rate": "5000/s", "start": "60s", "duration": "10s", "payload": "10MB"}
+        late = {"rate": "5000/s", "duration": "70s", "profile": [{"for": "60s", "factor": 0}, {"for": "10s", "factor": 1}],
+                "payload": "100B"}
         self.write("rows.csv", "time (s)\n" + "".join(f"{row / 10}\n" for row in range(600)) + "60\n" * 20000)
 
         self.assertEqual(usual, election_timeout(profile=peak))

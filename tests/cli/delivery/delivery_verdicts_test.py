@@ -45,7 +45,7 @@ class Scope(DeliveryTest):
             self.assertIn("again", report["checks"][0]["detail"])
 
     def test_a_duplicate_after_lost_state_is_excused(self):
-        faults = [wipe(1, "500ms", "501ms"), {"link": "loss", "probability": "90%", "kinds": ["delivery_ack"]}]
+        faults = [wipe(1, "490ms", "491ms"), {"link": "loss", "probability": "90%", "kinds": ["delivery_ack"]}]
         report = self.simulate(peers(2, ONCE, 100, "5ms"), faults=faults, checks=["no_duplication"])
         self.assertGreater(report["outcome"]["delivery"]["duplicates"], 0)
 
@@ -88,7 +88,8 @@ class Results(DeliveryTest):
 
     def test_a_retry_storm_is_named(self):
         scenario = pair(ONCE, 30, "2s", "10Mbps", "1MB", exactly_once={"timeout": "200ms", "congestion_control": False})
-        self.assert_some("transmissions were retransmissions", self.simulate(scenario)["causes"])
+        report = self.simulate(scenario, expect={"warnings": ["incomplete_work"]})
+        self.assert_some("transmissions were retransmissions", report["causes"])
 
     def test_carried_heartbeats_are_no_open_work(self):
         crash = "faults[+]={behaviour: crash, agents: 'member[6]', at: 9s}"

@@ -435,7 +435,7 @@ class ProtocolTest(RulesTest):
 
     def test_a_byzantine_replica_sends_through_the_rules(self):
         file = self.write("lies.yaml", """\
-messages: [{ when: { role: proposal }, conversation: view }]
+messages: [{ when: { role: proposal }, conversation: proposal.view }]
 agents:
   - { group: replica, count: 4, stack: [exactly_once, fifo, pbft] }
   - { group: client, stack: [exactly_once, fifo, consensus_client], workload: { requests: 5 } }
@@ -464,7 +464,8 @@ faults: [{ behaviour: withhold_votes, agents: "replica[1]" }]
             with self.subTest(fields):
                 self.traced(self.scenario("{ conversation: thread }", requests=2, faults=f"""
                     {{ link: loss, probability: 100%, when: {{ fields: {fields} }} }},
-                    {{ link: loss, probability: 100%, kinds: [letter], when: {{ fields: {{ number: 2 }} }}, until: 1s }}"""))
+                    {{ link: loss, probability: 100%, kinds: [letter], when: {{ fields: {{ number: 2 }} }}, until: 1s }}"""),
+                            "--set", "expect.warnings=[idle_link_fault]")
                 self.assertEqual([10, 1510], self.latencies_ms())
 
     def test_a_sweep_varies_a_rule(self):

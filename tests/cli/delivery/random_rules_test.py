@@ -14,6 +14,8 @@ SWARM = PROJECT / "scenarios/swarm/exactly_once.yaml"
 ORDERS = {"fifo": ["strict"], "per_key": ["strict"], "dag": ["partial"], "causal": ["causal"],
           "conversations": ["strict", "causal", "partial"]}
 CONVERSATIONS = ["key", "conversation", "generation", "life"]
+# A drawn `after` need not name an earlier message.
+DRAWN = "expect.warnings=[optional unknown_dependency]"
 
 
 def random_rules(draw, layers, conversations=CONVERSATIONS):
@@ -48,10 +50,10 @@ class RandomRulesTest(CliTest):
                 rules = random_rules(random.Random(f"{name} {seed}"), layers, conversations)
                 with self.subTest(name, rules=rules):
                     self.expect(OK, self.conclave("explore", file, "--set", rules, "--schedules", sizes.count(100, 500),
-                                                  "--jobs", "1"))
+                                                  "--set", DRAWN, "--jobs", "1"))
 
     def failing_seeds(self, first, settings):
-        options = [word for setting in settings for word in ("--set", setting)]
+        options = [word for setting in (*settings, DRAWN) for word in ("--set", setting)]
         done = self.conclave("swarm", SWARM, "--first", first, "--seeds", 20, "--jobs", "1", *options)
         seeds = set(re.findall(r"✘ .* seed (\d+)", done.stdout))
         self.expect(CHECK_FAILED if seeds else OK, done)

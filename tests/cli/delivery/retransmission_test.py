@@ -48,7 +48,8 @@ class RetransmissionTest(DeliveryTest):
 
     def test_a_retry_storm_is_available_on_request(self):
         options = {"timeout": "200ms", "congestion_control": False}
-        result = self.simulate(pipe("10ms", "10Mbps", (100, "2s", "1MB"), options=options))
+        result = self.simulate(pipe("10ms", "10Mbps", (100, "2s", "1MB"), options=options,
+                                    expect={"warnings": ["incomplete_work"]}))
         self.assertGreater(result["retransmissions"], 1000)
         self.assertLess(result["delivered"], 100)
 

@@ -20,6 +20,8 @@ checks: [agreement, validity, accountability, {{ progress: {{ within: 15s }} }}]
 
 class Alterations(CliTest):
     def trace(self, protocol, alteration, more=""):
+        if not alteration:
+            more += "expect: { warnings: [idle_behaviour] }\n"
         self.run_json(self.write("s.yaml", SCENARIO.format(protocol=protocol, alteration=alteration, more=more)), "--out", "out")
         return [json.loads(line) for line in (self.folder / "out/trace.jsonl").read_text().splitlines()]
 

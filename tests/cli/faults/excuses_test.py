@@ -155,7 +155,10 @@ class FaultsWithoutEffect(ExcuseTest):
             self.assertIn("fail", [verdict for _, verdict in expected], text)
             steps = self.steps()
             compared = 0
-            for _ in range(count(2, 8)):
+            # Many draws change the steps: even the shortest partition makes replicas ask their peers when they reconnect.
+            for drawn in range(count(10, 40)):
+                if drawn >= count(2, 8) and compared >= count(1, 4):
+                    break
                 fault = self.draw_fault(draws, group, times)
                 result = self.simulate(text, fault, trace=True)
                 if self.steps() != steps:

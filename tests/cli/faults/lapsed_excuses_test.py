@@ -53,7 +53,8 @@ class Silence(ExcuseTest):
         self.assert_violates("progress", agents, starved, silent("client[0]"))
         self.assert_violates("progress", agents, starved, silent("client[0]"), silent("client[0]", "60s", "61s"))
         self.assert_violates("progress", agents, starved, silent("client[0]", until="21s"))
-        self.simulate(agents, starved, {"behaviour": "silent", "agents": "client[0]", "from": "1s"})
+        self.simulate(agents, starved, {"behaviour": "silent", "agents": "client[0]", "from": "1s"},
+                      expect={"warnings": ["idle_link_fault"]})  # The silence leaves nothing to cut off.
 
     def test_a_former_leader_must_catch_up(self):
         self.assert_violates("catch_up", replicated("pbft", 4), cut_off("replica[0]", "5s"), silent("replica[leader]"))

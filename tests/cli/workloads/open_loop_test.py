@@ -29,9 +29,9 @@ class OpenLoop(WorkloadTest):
     def recorded(self, option):
         return re.search(rf"\b{option}: (\w+)", (self.folder / "out/scenario.yaml").read_text())[1]
 
-    def warnings_at_start(self, scenario):
-        """The run ends before its load begins, so it fails with untested checks."""
-        return self.report({**scenario, "stop_at": "1ms"}, "--no-trace", code=CHECK_FAILED)["warnings"]
+    def warnings_at_start(self, scenario, stop_at="11ms"):
+        """The run ends before the first election, so it fails with untested checks."""
+        return self.report({**scenario, "stop_at": stop_at}, "--no-trace", code=CHECK_FAILED)["warnings"]
 
     def test_unused_sessions_change_nothing(self):
         for protocol, option, default, more in (("raft", "election_timeout", "150ms", ["warm_up"]),
@@ -40,17 +40,19 @@ class OpenLoop(WorkloadTest):
                 few, many = (self.report(idle_sessions(protocol, count), "--no-trace") for count in (100, 10_000))
                 self.assertEqual(default, self.recorded(option))
                 self.assertEqual(few["fingerprint"], many["fingerprint"])
-                notes = [each["kind"] for each in many["advisories"] if each["level"] == "note"]
-                self.assertEqual(["shortened_workload", *more], notes)  # Raft has its first election.
+                kinds = [each["kind"] for each in many["advisories"]]
+                self.assertEqual(["shortened_workload", *more], kinds)  # Raft has its first election.
 
     def test_the_settings_of_etcd_get_no_warning(self):
-        self.assertEqual([], self.report(idle_sessions("raft", 10_000, options=ETCD), "--no-trace")["warnings"])
-        busy = cluster("raft", {"arrivals": "poisson", "every": "320us", "duration": "1min", "start": "1s"}, latency="75ms",
+        advisories = self.report(idle_sessions("raft", 10_000, options=ETCD), "--no-trace")["advisories"]
+        self.assertEqual(["shortened_workload"], [each["kind"] for each in advisories if each["level"] == "warning"])
+        busy = cluster("raft", {"arrivals": "poisson", "every": "320us", "duration": "1min"}, latency="75ms",
                        options=ETCD)
-        self.assertEqual([], [text for text in self.warnings_at_start(busy) if "election_timeout" in text])
+        # Only the load before the end counts, so the run lasts for a whole election timeout.
+        self.assertEqual([], [text for text in self.warnings_at_start(busy, "1s") if "election_timeout" in text])
 
     def test_a_real_burst_raises_the_timers(self):
-        burst = {"requests": 10_000, "every": "1us", "start": "1s"}
+        burst = {"requests": 10_000, "every": "1us"}
         self.warnings_at_start(cluster("raft", burst, client={"outstanding": 10_000}))
         self.assertRegex(self.recorded("election_timeout"), r"^((1[5-9]|[2-9]\d|\d{3,})\d\dms|([2-9]|\d\d+)s)$")  # 1.5 s or more
         warnings = self.warnings_at_start(cluster("raft", burst, client={"outstanding": 10_000}, options=ETCD))
