@@ -44,6 +44,15 @@ bool may_meet_work(const ListedFault& fault, Time work_end, const RunEvidence& e
   return from <= work_end + longest || may_offer_by_chance(evidence.run.scenario, from - longest);
 }
 
+/// An agent that has missed work and restarts after its end must still catch up, which later faults can disturb.
+bool recovery_follows(Time work_end, std::span<const TriggeredFault> faults) {
+  return std::ranges::any_of(faults, [work_end](const TriggeredFault& triggered) {
+    const auto& [fault, first_effect] = triggered;
+    return restarts_agent(fault) && first_effect <= work_end && fault.window.until > work_end &&
+           fault.window.until != kNever;
+  });
+}
+
 }  // namespace
 
 Advisories find_faults_after_work(const RunEvidence& evidence, std::span<const TriggeredFault> faults) {
@@ -60,6 +69,8 @@ Advisories find_faults_after_work(const RunEvidence& evidence, std::span<const T
     if (entry.account->kind().role != WorkRole::auxiliary)
       last = std::max(last, entry.account->active_until(ledger.end()));
 
+  const bool is_excused = has_generated_faults(scenario) || recovery_follows(last, faults);
+
   // One finding suffices, and a warning takes precedence.
   Advisories found;
   for (const auto& [fault, first_effect] : faults) {
@@ -71,7 +82,7 @@ Advisories find_faults_after_work(const RunEvidence& evidence, std::span<const T
                                          rounded(last - kStartOfRun));
     const NamedValues values{{"option", fault.entry}, {"time_ns", last}};
 
-    if (!has_generated_faults(scenario) && !may_be_examined(fault, scenario) && !may_meet_work(fault, last, evidence))
+    if (!is_excused && !may_be_examined(fault, scenario) && !may_meet_work(fault, last, evidence))
       return {.warnings = {{"fault_after_work", text + "it tested nothing", values}}};
     if (found.notes.empty()) found.note("fault_after_work", text + "no latency or throughput shows it", values);
   }
