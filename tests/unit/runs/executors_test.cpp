@@ -414,7 +414,7 @@ TEST_CASE("no windows are spent on waiting for a broadcast that crosses an ocean
           agents(8),
       announce, count);
   CHECK(run.result.metrics.messages_delivered == 7);
-  CHECK(windows.size() <= 4);  // the start, the shared cards, the sender's region, the other one
+  CHECK(windows.size() == 4);  // the start, the shared cards, the sender's region, the other one
 }
 
 TEST_CASE("windows are refused where they cannot work") {

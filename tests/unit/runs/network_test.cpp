@@ -81,12 +81,11 @@ TEST_CASE("a large message loses what small ones take while it comes in and no m
   REQUIRE(large.size() == 1);
   CHECK(large[0].count() == Duration(1ms + 9ms + 3 * 20us).count());  // that of 8 ms waits for its last piece
 
-  // A small one waits for one piece of 1,500 B at most.
-  for (std::size_t i = 0; i < 4; i++) {
-    const Duration unhindered = (2 * static_cast<int>(i) + 2) * 1ms + 1ms + 20us;
-    CHECK(small[i] >= unhindered);
-    CHECK(small[i] <= unhindered + 1520us);
-  }
+  // Each small one waits for the end of the piece of 1,500 B that is coming in. The first piece begins at 1 ms.
+  CHECK(small.size() >= 4);
+  small.resize(4);
+  CHECK(small == std::vector<Duration>{1ms + 2 * 1500us + 20us, 1ms + 3 * 1500us + 40us, 1ms + 4 * 1500us + 60us,
+                                       1ms + 6 * 1500us + 80us});
 }
 
 namespace {

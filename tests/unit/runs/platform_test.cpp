@@ -486,7 +486,9 @@ TEST_CASE("messages both ways share a plain link") {
           std::max(run.of(EventKind::delivered, 0).at(0).time, run.of(EventKind::delivered, 1).at(0).time);
       return std::to_string(nanoseconds(last) / 1000);
     });
-    CHECK(std::stod(last_us) == doctest::Approx(2'002'000).epsilon(0.001).scale(0));
+    // Each link carries both messages for 2 s. Their last bit then has one link or both still to cross.
+    CHECK(std::stoi(last_us) >= 2'001'000);
+    CHECK(std::stoi(last_us) <= 2'002'000);
   }
 }
 
@@ -640,7 +642,7 @@ TEST_CASE("hosts and links that do not exist are refused by name with the neares
 TEST_CASE("agents take all hosts in turn groups that name hosts take those in turn") {
   Scenario scenario;
   for (const auto& [name, count, hosts] :
-       {std::tuple{"a", 3u, std::vector<std::string>{}}, {"b", 3u, {"h1", "x*"}}, {"c", 2u, {}}}) {
+       {std::tuple{"a", 3u, std::vector<std::string>{}}, {"b", 4u, {"h1", "x*"}}, {"c", 2u, {}}}) {
     GroupSection group;
     group.name = name;
     group.count = count;
@@ -649,7 +651,7 @@ TEST_CASE("agents take all hosts in turn groups that name hosts take those in tu
   }
   const HostZones one_zone{.names = {"all"}, .of_host = {0, 0, 0, 0}};
   CHECK(place_agents(scenario, {"h0", "h1", "x2", "x3"}, one_zone) ==
-        std::vector<std::uint32_t>{0, 1, 2, 1, 2, 3, 3, 0});
+        std::vector<std::uint32_t>{0, 1, 2, 1, 2, 1, 3, 3, 0});
 }
 
 TEST_CASE("host patterns") {

@@ -1,11 +1,12 @@
 // The same random traffic twice: as messages of ours, and as transfers of SimGrid's own actors, which share links
-// fairly instead of queueing. docs/validation.md has the figures that these tests print.
+// equally instead of in turns. docs/validation/network.md has the figures that these tests print.
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>
+#include <deque>
 #include <map>
 #include <simgrid/s4u.hpp>
 #include <sstream>
@@ -33,9 +34,11 @@ std::string written(const std::vector<Duration>& times) {
   return text;
 }
 
+/// Agent i is on host i, as the actors are.
 std::string scenario(const std::string& platform, std::uint32_t hosts) {
   return fmt::format(
-      "platform: {}\nnetwork: {{ header: 0B }}\nagents: [ {{ group: actor, count: {}, stack: [test_actor] }} ]\n",
+      "platform: {}\nplacement: packed\nnetwork: {{ header: 0B }}\n"
+      "agents: [ {{ group: actor, count: {}, stack: [test_actor] }} ]\n",
       platform, hosts);
 }
 
@@ -165,59 +168,101 @@ TEST_CASE("a receiver's link is done when it is in SimGrid's actors whatever com
 
 namespace {
 
-/// When each job is done on a link that serves all of them at once in equal shares.
-std::vector<double> in_equal_shares(const std::vector<double>& begins, const std::vector<double>& takes) {
-  std::vector<double> done(begins.size());
-  std::map<double, std::size_t> left;  // by what the link has given to each so far, when the job is done
+struct LinkJob {
+  double begins = 0;
+  double takes = 0;  ///< s on the idle link
+  std::size_t line = 0;
+};
+
+/// When each job is done on a link that gives equal shares to all lines with a job. A line's jobs are served in order.
+std::vector<double> in_equal_shares(const std::vector<LinkJob>& jobs) {
+  std::vector<double> done(jobs.size());
+  std::map<std::size_t, std::deque<std::size_t>> lines;
+  std::multimap<double, std::size_t> served;  // by what the link has given to each line so far, when the job is done
   double now = 0, given = 0;
-  for (std::size_t next = 0; next < begins.size() || !left.empty();) {
-    const double until = next < begins.size() ? begins[next] : 1e300;
-    const auto count = static_cast<double>(left.size());
-    if (!left.empty() && now + (left.begin()->first - given) * count <= until) {
-      now += (left.begin()->first - given) * count;
-      given = left.begin()->first;
-      done[left.begin()->second] = now;
-      left.erase(left.begin());
+  for (std::size_t next = 0; next < jobs.size() || !served.empty();) {
+    const double until = next < jobs.size() ? jobs[next].begins : 1e300;
+    const auto count = static_cast<double>(served.size());
+    if (!served.empty() && now + (served.begin()->first - given) * count <= until) {
+      const auto [needed, job] = *served.begin();
+      served.erase(served.begin());
+      now += (needed - given) * count;
+      given = needed;
+      done[job] = now;
+
+      std::deque<std::size_t>& line = lines[jobs[job].line];
+      line.pop_front();
+      if (!line.empty()) served.emplace(given + jobs[line.front()].takes, line.front());
       continue;
     }
-    if (!left.empty()) given += (until - now) / count;
+
+    if (!served.empty()) given += (until - now) / count;
     now = until;
-    left.emplace(given + takes[next], next);
+    std::deque<std::size_t>& line = lines[jobs[next].line];
+    if (line.empty()) served.emplace(given + jobs[next].takes, next);
+    line.push_back(next);
     next++;
   }
   return done;
 }
 
+/// Agent 0 writes to 19 others at Poisson times, so that its link is busy for this share of the time.
+Traffic draw_one_sender(double load) {
+  constexpr double kMeanBytes = 48 * 65535.0 / 16;
+  Random random(Stream(9, "sender"));
+  Traffic traffic;
+  double at = 0;
+  for (int i = 0; i < 4000; i++) {
+    const double share = (static_cast<double>(random.below(1u << 30)) + 1) / (1u << 30);
+    at -= std::log(share) * kMeanBytes / 125e6 / load;
+    traffic.push_back({0, 1 + static_cast<std::uint32_t>(random.below(19)), draw_size(random, 16),
+                       Duration(static_cast<std::int64_t>(at * 1e9))});
+  }
+  return traffic;
+}
+
 }  // namespace
 
-// Messages take turns in pieces, which approximates the equal shares of SimGrid's transfers.
-TEST_CASE("one sender's link is shared about equally as in SimGrid's actors") {
+// A pair's messages stay in order, so the link is shared among pairs, whereas SimGrid shares it among transfers. Turns
+// in pieces are no fluid: they move single messages, but hardly the mean, and never the end of a busy period.
+TEST_CASE("one sender's link is shared equally by pairs here and by transfers in SimGrid's actors") {
+  constexpr double kLatency = 0.001;
   for (const double load : {0.1, 0.3, 0.6}) {
-    Random random(Stream(9, "sender"));
-    Traffic traffic;
-    std::vector<double> begins, takes;
-    constexpr double kMeanBytes = 48 * 65535.0 / 16;
-    double at = 0;
-    for (int i = 0; i < 4000; i++) {
-      const double share = (static_cast<double>(random.below(1u << 30)) + 1) / (1u << 30);
-      at -= std::log(share) * kMeanBytes / 125e6 / load;
-      traffic.push_back({0, 1 + static_cast<std::uint32_t>(random.below(19)), draw_size(random, 16),
-                         Duration(static_cast<std::int64_t>(at * 1e9))});
-      begins.push_back(seconds(traffic.back().at));
-      takes.push_back(traffic.back().bytes / 125e6);
+    CAPTURE(load);
+    const Traffic traffic = draw_one_sender(load);
+    std::vector<LinkJob> of_pairs, of_transfers;
+    for (const Shipment& shipment : traffic) {
+      of_pairs.push_back({seconds(shipment.at), shipment.bytes / 125e6, shipment.to});
+      of_transfers.push_back({seconds(shipment.at), shipment.bytes / 125e6, of_transfers.size()});
     }
+    const std::vector<double> by_pairs = in_equal_shares(of_pairs), by_transfers = in_equal_shares(of_transfers);
+
     const std::string yaml = scenario(kStar, 20);
     const std::vector<Duration> ours = by_messages(yaml, traffic), theirs = by_actors(yaml, traffic);
-    const std::vector<double> shared = in_equal_shares(begins, takes);
     REQUIRE(ours.size() == traffic.size());
     REQUIRE(theirs.size() == traffic.size());
-    double worst_theirs = 0, total_ours = 0, total_shared = 0;
+
+    double mean_ours = 0, mean_pairs = 0, mean_transfers = 0;
+    double last_ours = 0, last_pairs = 0, worst_end = 0, worst_theirs = 0;
+    const auto count = static_cast<double>(traffic.size());
     for (std::size_t i = 0; i < traffic.size(); i++) {
-      worst_theirs = std::max(worst_theirs, std::abs(seconds(theirs[i]) - 0.001 - shared[i]));
-      total_ours += seconds(ours[i]) - 0.001 - begins[i];
-      total_shared += shared[i] - begins[i];
+      const double left = seconds(ours[i]) - kLatency, begins = of_pairs[i].begins;
+      mean_ours += (left - begins) / count;
+      mean_pairs += (by_pairs[i] - begins) / count;
+      mean_transfers += (by_transfers[i] - begins) / count;
+      worst_theirs = std::max(worst_theirs, std::abs(seconds(theirs[i]) - kLatency - by_transfers[i]));
+
+      last_ours = std::max(last_ours, left);
+      last_pairs = std::max(last_pairs, by_pairs[i]);
+      const bool ends_busy_period = i + 1 == traffic.size() || of_pairs[i + 1].begins > last_pairs;
+      if (ends_busy_period) worst_end = std::max(worst_end, std::abs(last_ours - last_pairs));
     }
-    CHECK(total_ours == doctest::Approx(total_shared).epsilon(0.25).scale(0));
+
+    MESSAGE(fmt::format(
+        "one link, load {}: {:.2f} ms as messages; in equal shares {:.2f} ms by pairs, {:.2f} ms by transfers", load,
+        mean_ours * 1e3, mean_pairs * 1e3, mean_transfers * 1e3));
+    CHECK(mean_ours == doctest::Approx(mean_pairs).epsilon(0.02).scale(0));
+    CHECK(worst_end < 2e-6);
     CHECK(worst_theirs < 2e-6);
   }
 }
@@ -236,6 +281,6 @@ TEST_CASE("random traffic over a shared trunk compared with SimGrid's actors") {
         "{{ cluster: {{ racks: 2, hosts: 10, latency: 500us, bandwidth: 1Gbps, uplink_bandwidth: {} }} }}", uplink);
     const Comparison found = compare(scenario(racks, 20), draw_traffic(5, 20, 0.3, 16));
     tell(fmt::format("uplinks of {}, load 0.3", uplink), found);
-    CHECK(found.mean_messages < 1.25 * found.mean_actors);
+    CHECK(found.mean_messages == doctest::Approx(found.mean_actors).epsilon(0.1).scale(0));
   }
 }
