@@ -10,7 +10,10 @@ class ProcessKill final : public DiskFault {
  public:
   struct Options : DiskFaultOptions {
     static const ParamTable& params() {
-      static const auto table = disk_fault_params<Options>().add("queued", &Options::queued, kQueuedMeaning);
+      static const auto table = disk_fault_params<Options>().add(
+          "queued", &Options::queued,
+          "what happens to messages that have not left the agent's link when it is killed; if not given, they are "
+          "`sent`, because the host keeps running");
       return table;
     }
   };
