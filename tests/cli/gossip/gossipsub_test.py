@@ -258,7 +258,8 @@ class Queues(GossipSubTest):
                   member | {"group": "fast", "count": 4},
                   member | {"group": "slow", "count": 1, "access_link": {"download": "5Mbps"}}]
         outcome = self.result({"seed": 1, "platform": {"star": {"hosts": 6, "latency": "5ms", "bandwidth": "1Gbps"}},
-                               "network": {"transport": "tcp"}, "agents": agents, "stop_at": "10s"})["outcome"]["gossip"]
+                               "network": {"transport": "tcp"}, "agents": agents, "stop_at": "10s",
+                               "expect": {"warnings": ["incomplete_work", "unjudged_cases"]}})["outcome"]["gossip"]
         self.assertGreaterEqual(outcome["receipts"], 4 * 200)
 
     def test_a_full_validation_queue_drops_copies(self):

@@ -16,6 +16,7 @@ stop_at: 1s
 """
 FLOWS = SMALL.replace("hosts: 5", "hosts: 301").replace("requests: 3", "requests: 1")
 LARGE_RESULTS = """\
+network: { model: flow }
 platform: { regions: { names: [a, b, c], round_trips: [[2ms, 40ms, 90ms], [40ms, 2ms, 60ms], [90ms, 60ms, 2ms]] } }
 agents:
   - { group: member, count: 1500, stack: [hierarchy_member] }
@@ -48,7 +49,7 @@ class Estimates(CliTest):
 
         def test_many_simultaneous_transfers(self):
             self.assertRegex(self.first_warning(self.write("results.yaml", LARGE_RESULTS)),
-                             r"note: this run may take long: SimGrid's solver .* \d{3,4} simultaneous transfers")
+                             r"note: this run may take long: SimGrid's solver .* \d{3,4} simultaneous flows")
 
         def test_other_groups_run_until_the_memory_is_exhausted(self):
             self.write("leader.yaml", LARGE_GROUP.format("hotstuff"))

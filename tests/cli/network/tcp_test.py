@@ -92,7 +92,7 @@ class Window(TcpTest):
         for payload in 100, 5000:
             agents = [source(payload), sink()]
             stateless = self.metrics(star(2, 1, 10), agents)
-            self.assert_latency(self.metrics(star(2, 1, 10), agents, faults=never), "max",
+            self.assert_latency(self.metrics(star(2, 1, 10), agents, faults=never, expect={"warnings": ["idle_link_fault"]}), "max",
                                 stateless["latency_ns"]["max"] / 1e6, 1e-5)
             sent = stateless["bytes_sent"]
             self.assert_latency(stateless, "max", 0.5 + (sent + min(sent, SEGMENT + HEADERS)) * 8 / 10e3, 1e-5)
@@ -380,6 +380,9 @@ def random_scenario(seed):
         scenario["outages"] = [{"host": "host-1", "at": "30ms", "until": generator.choice(["31ms", "300ms"])}]
     if generator.random() < 0.3:
         scenario["faults"].append({"behaviour": "crash_recover", "agents": "b[0..1]", "at": "35ms", "until": "60ms"})
+
+    # TCP discards duplicates, and a short workload can be over before a sampled fault begins.
+    scenario["expect"] = {"warnings": ["optional idle_link_fault", "optional fault_after_work"]}
     return scenario
 
 
@@ -426,8 +429,8 @@ class Protocols(TcpTest):
                 agents = [{"group": "replica", "count": n, "stack": [protocol], "handling": "5us"},
                           {"group": "client", "count": 1, "stack": ["consensus_client"],
                            "workload": {"requests": 3, "burst": 20, "every": "100ms", "start": "2s", "payload": "32B"}}]
-                plain, faulty = (self.run_scenario(star(n + 1, 100, 100), agents, stop_at="6s", faults=faults)
-                                 for faults in ([], [{"link": "loss", "from": "5999999999ns"}]))
+                idle = {"faults": [{"link": "loss", "from": "5999999999ns"}], "expect": {"warnings": ["idle_link_fault"]}}
+                plain, faulty = (self.run_scenario(star(n + 1, 100, 100), agents, stop_at="6s", **keys) for keys in ({}, idle))
                 self.assertEqual(plain["fingerprint"], faulty["fingerprint"])
                 self.assertEqual(plain["metrics"], {**faulty["metrics"], "faults": []})
 

@@ -34,8 +34,9 @@ class UserComponents(AllocationTest):
             {"group": "client", "stack": ["consensus_client"], "workload": {"requests": 3, "every": "100ms"}}]})
         self.assertEqual("12 decisions", report["checks"][0]["detail"])
 
-    def trust(self, *faults, layer=None, code=OK, stop_at="8s"):
-        document = short_market(2, {}, {"requests": 4, "every": "1s"}, faults=faults, stop_at=stop_at, checks=["auction_trust"])
+    def trust(self, *faults, layer=None, code=OK, stop_at="8s", **sections):
+        document = short_market(2, {}, {"requests": 4, "every": "1s"}, faults=faults, stop_at=stop_at, checks=["auction_trust"],
+                                **sections)
         for group in document["agents"] if layer is not None else ():
             group.update({"stack": ["exactly_once", *group["stack"]], "exactly_once": layer})
         report = self.run_json(self.write("a.yaml", json.dumps(document)), "--trace", "--out=out", "--cause-runs=0", code=code)
@@ -64,7 +65,8 @@ class UserComponents(AllocationTest):
     def test_a_payment_may_still_leave_if_the_run_or_the_auctioneer_ends_early(self):
         self.trust({**KEEP, "from": "3s"}, stop_at="3500ms")
         self.assertEqual(1, self.unsent)
-        self.trust({**KEEP, "from": "3s"}, {"behaviour": "crash", "agents": "auctioneer", "at": "3500ms"})
+        self.trust({**KEEP, "from": "3s"}, {"behaviour": "crash", "agents": "auctioneer", "at": "3500ms"},
+                   expect={"warnings": ["fault_after_work", "optional idle_behaviour"]})
         self.assertEqual(1, self.unsent)
 
 
