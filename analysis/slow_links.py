@@ -83,7 +83,10 @@ def scenario_of(case: Case) -> dict[str, Any]:
         if link.limit_mbps:
             faults.append({"link": "bandwidth", "agents": group["group"], "limit": f"{link.limit_mbps}Mbps",
                            "from": f"{link.from_ms}ms", "until": f"{link.until_ms}ms"})
-    return {"agents": groups, "faults": faults, "stop_at": f"{STOP_MS}ms"}
+
+    # A sampled limit can begin after the bursts, or end before them.
+    expect = {"warnings": ["optional fault_after_work", "optional idle_link_fault"]}
+    return {"agents": groups, "faults": faults, "stop_at": f"{STOP_MS}ms", "expect": expect}
 
 
 def fluid_time_s(case: Case, header_bytes: float) -> float:

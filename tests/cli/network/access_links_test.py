@@ -152,11 +152,14 @@ class GroupLinks(CliTest):
         latencies, _ = self.latencies_ms(self.scenario(home="bandwidth: 8Mbps"), "--set", "network.transport=tcp")
         self.assertTrue(all(1036 < latency < 1100 for latency in latencies), latencies)  # with the headers of the segments
 
-    def test_a_fast_group_can_overload_the_link_between_regions(self):
+    def test_a_fast_group_can_fill_the_link_between_regions(self):
         platform = ("regions: { names: [a, b], round_trips: [[2ms, 80ms], [80ms, 2ms]], hosts: 2, bandwidth: 1Mbps, "
                     "core_bandwidth: 10Mbps }")
         result = self.run_json(self.scenario(platform, "bandwidth: 10Mbps"), "--set", "placement=packed", "--out", "run")
-        self.assertEqual(["a~b_UP"], [link["link"] for link in result["metrics"]["links"]])
+        links = {link["link"]: link for link in result["metrics"]["links"]}
+        self.assertAlmostEqual(1, links["a~b_UP"]["peak"], delta=0.02)
+        self.assertGreater(links["a~b_UP"]["waited_ns"], 1000 * MS)  # Each of two messages of 0.8 s waits for the other.
+        self.assertLess(links["a~b_DOWN"]["peak"], 0.25)  # The answers leave at 2 × 1 Mbit/s.
 
     def test_a_setting_that_group_links_replace_gets_a_note(self):
         def noted(home, *settings):

@@ -150,7 +150,9 @@ class Platforms(Graphs):
                             heapq.heappush(queue, (so_far + latency, a + b - node))
             graph = "from,to,latency (us)\n" + "".join(f"site-{a},site-{b},{latency}\n" for a, b, latency in edges)
             scenario = self.scenario(graph, "{ graph: { file: graph, bandwidth: 1000Tbps, edge_bandwidth: 1000Tbps } }")
-            self.assertEqual([distance[node] * 1000 for node in range(nodes)], self.deliveries(scenario))
+
+            # Latencies are whole microseconds. A copy that queues behind another one is a nanosecond later.
+            self.assertEqual([distance[node] for node in range(nodes)], [time // 1000 for time in self.deliveries(scenario)])
             if nodes == 40:
                 exact, windowed = (self.run_json(scenario, "--set", f"executor={name}") for name in ("exact", "windowed"))
                 self.assertEqual(exact["fingerprint"], windowed["fingerprint"])

@@ -112,7 +112,7 @@ class SampledLinks(unittest.TestCase):
 
 
 class Capacity(SlowLinks):
-    def test_transfers_share_the_link_between_regions_and_the_prediction_names_it(self):
+    def test_transfers_share_the_link_between_regions_and_the_prediction_allows_for_it(self):
         members = "{ group: member, count: 5, hosts: [near, far, far, far, far], stack: [hierarchy_member] }"
         result = self.simulate(members, OWNER, platform=REGIONS, checks="[{ completion: { within: 5s } }]", stop_at="60s",
                                code=CHECK_FAILED)
@@ -120,7 +120,7 @@ class Capacity(SlowLinks):
         self.assertGreater(job["latency_ns"], 16e9)
         self.assertGreater(link["mean"], 0.98)
         self.assertAlmostEqual(1, link["peak"], delta=0.07)
-        self.assertIn(link["link"], job["predicted"]["assumes"])
+        self.assertAlmostEqual(1, job["predicted"]["makespan"] / job["measured"]["makespan_ns"], delta=0.01)
 
     def test_bursts_that_overlap_on_a_half_duplex_link_share_it(self):
         self.write("p.xml", PLATFORM_FILE.format(host="", routes=HALF_DUPLEX))
