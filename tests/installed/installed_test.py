@@ -254,7 +254,7 @@ class Outside(Prefix):
         self.assertEqual(["pass"], [check["verdict"] for check in report["checks"]])
         self.assertGreater(report["outcome"]["letters"]["read"], 0)
         self.assertIn("letter_read", (self.home / "results/parts-3/trace.jsonl").read_text())
-        self.assertIn("3 of 3 tasks done", call(self.own, "run", "auction.yaml", cwd=self.home))
+        self.assertRegex(call(self.own, "run", "auction.yaml", cwd=self.home), "auctioned tasks +3 of 3 ")
 
     def test_searches_and_measures_with_them(self):
         call(self.own, "sweep", "run", "sweep.yaml", cwd=self.home)
