@@ -127,7 +127,8 @@ class Faults(unittest.TestCase):
 
     @in_both_sizes
     def test_all_checks_hold_under_each_behaviour_on_either_side(self):
-        behaviours = [{"behaviour": "corrupt_bytes", "probability": "50%"}, {"behaviour": "twins"}, {"behaviour": "equivocate"},
+        behaviours = [{"behaviour": "corrupt_bytes", "probability": "50%"}, {"behaviour": "twins", "split": "halves"},
+                      {"behaviour": "equivocate"},
                       {"behaviour": "replay", "probability": "50%", "to": "anyone"}, {"behaviour": "slow", "by": "300ms"},
                       {"behaviour": "omit", "sends": "30%", "receives": "30%"}, {"behaviour": "delay", "by": "4s"},
                       {"behaviour": "pause", "from": "2s", "until": "9s"}, {"behaviour": "crash", "at": "3s"},
@@ -138,8 +139,14 @@ class Faults(unittest.TestCase):
         for number, behaviour in enumerate(behaviours):
             for agents in sample(["provider[0]", "user[0]"], 2, first=number):
                 with self.subTest(behaviour=behaviour["behaviour"], agents=agents):
-                    result = outcome(scenario(providers, client(15, "500ms", 4, caller, {"turns": 2, "budget": 0.03}),
-                                              faults=[{**behaviour, "agents": agents}], latency="1ms", stop_at="5min"))
+                    groups, fallbacks = [providers], caller["fallbacks"]
+                    if (behaviour["behaviour"], agents) == ("twins", "user[0]"):
+                        # Twins of a caller act only if it has a provider on each side, and user[1] then has.
+                        agents, groups = "user[1]", [providers, provider(SMALL, name="spare")]
+                        fallbacks = [*fallbacks, {"provider": "spare", "model": "small"}]
+                    users = client(15, "500ms", 4, {**caller, "fallbacks": fallbacks}, {"turns": 2, "budget": 0.03})
+                    result = outcome(scenario(*groups, users, faults=[{**behaviour, "agents": agents}], latency="1ms",
+                                              stop_at="5min"))
                     self.assertGreater(result["conversations"]["completed"], 0)
 
     def test_calls_pass_through_layers(self):
