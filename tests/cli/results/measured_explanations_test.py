@@ -155,10 +155,14 @@ class Facts(ExplanationTest):
         text = self.summary(CLUSTER % ("pbft", "") + "over_time: { every: 1s, after: 200ms }")
         self.assertIn("completions from 200 ms to 10 s", text)
 
-    def test_an_overloaded_core_link_marks_the_latencies(self):
+    def test_an_overloaded_core_link_is_part_of_the_latencies(self):
+        """The backbone needs 6.4 s for the 320 messages of 20 kB, which are all sent within 2 s."""
         self.write("p.xml", BACKBONE)
-        self.assertRegex(self.summary(PEERS % "{ file: p.xml }"), r"messages .*\n +these latencies are too short")
-        self.assertNotIn("too short", self.summary(PEERS % "{ file: p.xml }", "--set=network.transport=tcp"))
+        for transport in ((), ("--set=network.transport=tcp",)):
+            with self.subTest(transport):
+                self.assertIn("bottleneck: c_backbone core link", self.summary(PEERS % "{ file: p.xml }", *transport))
+                result = self.run_json(self.write("s.yaml", PEERS % "{ file: p.xml }"), "--no-trace", *transport)
+                self.assertGreater(result["performance"]["latency_ns"]["max"], 4.4e9)
 
     def test_a_prediction_for_shared_workers_is_marked(self):
         content = HIERARCHY % ("count: 9", "tasks: 24, layers: 3, work: 200Mf")

@@ -112,8 +112,6 @@ WorkRow work_row(const Report& report, const WorkCount& work, bool full) {
     row.remarks.push_back(fmt::format("measured from {}; the throughput counts the completions from {} to {}",
                                       rounded(steps->after), rounded(duration_at(timing, "from_ns")),
                                       rounded(duration_at(timing, "until_ns"))));
-  if (std::ranges::count(report.result.advisories.warnings, "overloaded_link", &Advisory::kind) > 0)
-    row.remarks.emplace_back("these latencies are too short, because a core link was overloaded");
 
   const std::string throughput = rounded_rate(rate.get<double>());
   row.cells.push_back(throughput.substr(0, throughput.find(' ')) + '/' + throughput[throughput.rfind(' ') + 1]);
