@@ -100,10 +100,9 @@ class FollowedAdvice(CliTest):
         end, = ends("30s")
         self.assertEqual([], ends(end))
 
-    @in_both_sizes
     def test_a_named_option_has_an_effect_and_does_no_harm(self):
         followed = 0
-        for name, trouble in sample(itertools.product(SYSTEMS, (BURST, *OUTAGES, SLOW_PLATFORM, LIMITED_LINKS)), 2):
+        for name, trouble in itertools.product(SYSTEMS, (BURST, *OUTAGES, SLOW_PLATFORM, LIMITED_LINKS)):
             large = trouble in (SLOW_PLATFORM, LIMITED_LINKS)
             before = self.simulate(name, trouble, large=large)
             for edit in sorted(set(self.advised_edits(before))):

@@ -140,7 +140,7 @@ class Verdicts(InstancesTest):
         self.write("users.py", USERS)
         for protocol, apart in (("unknown", False), ("known", True)):
             scenario = with_group(SHARDS, f"{{ group: own, count: 1, stack: [{protocol}], workload: {{ requests: 1 }} }}")
-            results = self.results(scenario, "python=[users.py]", "platform.star.hosts=10")
+            results = self.results(scenario, "python=[users.py]", "platform.star.hosts=10", "checks=[]")
             self.assertEqual(apart, "instances" in results)
             self.assertEqual(not apart, any(each["kind"] == "one_instance" for each in results["advisories"]))
 

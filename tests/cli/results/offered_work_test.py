@@ -76,7 +76,8 @@ class OfferedWork(CliTest):
         agents = [group("source", 1, "consensus_client", consensus_client={"closed_loop": True}), group("replica", 4, "pbft")]
         content = scenario(agents, "agreement", 1000, stop_at="500ms")
         content["agents"][0]["workload"]["every"] = "1ms"
-        self.assertEqual([], self.simulate(content)["warnings"])
+        warnings = [each["kind"] for each in self.simulate(content)["advisories"] if each["level"] == "warning"]
+        self.assertEqual(["shortened_workload"], warnings)  # it reaches few of its 1000 requests, and leaves none undone
         report = self.simulate({**content, "faults": [{"behaviour": "crash", "agents": "replica", "at": "200ms"}]}, CHECK_FAILED)
         self.assertEqual(1, report["work"]["requests"]["open"])
 

@@ -146,7 +146,8 @@ class Causes(CliTest):
 
     def test_removing_a_link_fault_keeps_the_random_numbers_of_the_others(self):
         never, loss = {**JITTER, "from": "1900ms"}, {"link": "loss", "probability": "10%"}
-        base, differing = BASE.replace("within: 1s", "within: 10ms"), 0
+        accepted = "expect: { warnings: [optional idle_link_fault, optional fault_after_work] }\n"
+        base, differing = BASE.replace("within: 1s", "within: 10ms") + accepted, 0
         for seed in range(1, 9):
             result = json.loads(self.conclave("run", self.scenario([never, loss], base), "--seed", seed, "--json").stdout)
             if result["verdict"] == "fail":

@@ -24,6 +24,7 @@ agents:
     workload: { requests: 100, every: 100ms, payload: 100kB }
 stop_at: 10s
 checks: [agreement]
+expect: { warnings: [incomplete_work] }
 """
 
 

@@ -70,7 +70,8 @@ class Markets(SearchTest):
             self.assertIn("which must succeed", report["changed"][0])
 
     def test_the_scenario_may_stop_its_own_market(self):
-        report = self.explore(MARKET, "explore=false", "faults=[{behaviour: crash, agents: bidder, at: 5s}]", schedules=2)
+        report = self.explore(MARKET, "explore=false", "faults=[{behaviour: crash, agents: bidder, at: 5s}]",
+                              "expect={warnings: [fault_after_work]}", schedules=2)
         self.assertIn("the recovery", report["relaxed"][-1])
 
 

@@ -188,9 +188,9 @@ class ViewsAndSlots(ProtocolTest):
     def test_a_fault_selects_the_view_and_the_slot_of_a_message_without_a_role(self):
         for arguments, field, key in (("", "view", "view"), ('(view="epoch")', "epoch", "view"), ("", "slot", "slot")):
             self.define_protocol("ping", PING.format(arguments=arguments, field=f"{field}: int", value=0))
-            for number, heard in ((0, 0), (1, 6)):
+            for number, heard, warnings in ((0, 0, "[]"), (1, 6, "[idle_link_fault]")):
                 with self.subTest(field=field, number=number):
-                    self.simulate(f"--set=faults=[{{link: loss, when: {{{key}: {number}}}}}]")
+                    self.simulate(f"--set=faults=[{{link: loss, when: {{{key}: {number}}}}}]", f"--set=expect.warnings={warnings}")
                     self.assertEqual(heard, len(self.emitted("mine_heard")))
 
     def test_a_view_that_is_no_number_is_an_error_only_with_a_role(self):
