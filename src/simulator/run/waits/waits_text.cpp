@@ -66,8 +66,8 @@ struct WaitColumn {
   }
   Duration of_part(const WaitsObject& waits, std::string_view part) const {
     const std::string name(part);
-    return Duration(waits.at(key).at(name).get<std::int64_t>() -
-                    (minus ? waits.at(minus).at(name).get<std::int64_t>() : 0));
+    constexpr std::int64_t kAbsent = 0;  // Stored results lack the parts that later releases have added.
+    return Duration(waits.at(key).value(name, kAbsent) - (minus ? waits.at(minus).value(name, kAbsent) : 0));
   }
   Duration total(const WaitsObject& waits) const {
     Duration sum{};
