@@ -511,7 +511,8 @@ std::unique_ptr<Simulation> rebuild_simulation(const Simulation& built, const Sc
   simulation->network.pair_orders = PairOrders(built.network.pair_orders.size());
   simulation->network.trickles = built.network.trickles || simulation->network.link_faults.cuts();
   if (built.network.tcp) simulation->network.tcp = std::make_shared<TcpNetwork>(*simulation);
-  add_agents(HostFacts(variant, profiles, hosts, names, placed, simulation->topology.routes), names, placed, *simulation);
+  add_agents(HostFacts(variant, profiles, hosts, names, placed, simulation->topology.routes), names, placed,
+             *simulation);
   prepare_transport(*simulation);
   return simulation;
 }
