@@ -84,7 +84,8 @@ class LifeCycle(FidelityTest):
 
     def test_messages_are_counted_until_the_final_reads(self):
         text = self.scenario("broadcast", "ticks", "--time-limit", 2.5)
-        self.write("ticks.yaml", text + "expect: { values: { outcome.maelstrom.stable_latency_ns.max: 100ms..1s } }\n")
+        head, tail = text.split("expect: {")
+        self.write("ticks.yaml", head + "expect: { values: { outcome.maelstrom.stable_latency_ns.max: 100ms..1s }," + tail)
         self.expect(OK, self.conclave("test", "ticks.yaml"))
         outcome = self.run_json("ticks.yaml")["outcome"]["maelstrom"]
         self.assertEqual(outcome["between_servers"], 12 * 4)
