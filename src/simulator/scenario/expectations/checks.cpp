@@ -97,7 +97,8 @@ void add_own_checkers(const Value& listed, Value& promised, const Draft& draft) 
     Diagnostics found;
     CheckerCatalog::configure(name, Value::map(), found);
     if (found.empty() && may_run_family(draft.scenario, find_component(CheckerKind::kName, name)->family) &&
-        !is_named_in_promise(draft.scenario, name) && std::ranges::count(promised.items, name, name_of_check_entry) == 0)
+        !is_named_in_promise(draft.scenario, name) &&
+        std::ranges::count(promised.items, name, name_of_check_entry) == 0)
       promised.items.push_back(Value::scalar(name));
   }
 }
