@@ -22,6 +22,19 @@ constexpr Duration kLinkSpanLength = std::chrono::milliseconds(250);
 /// Messages are sampled if the slowest link carries more of them in a second, so a full span has 1,000 samples or more.
 constexpr std::uint64_t kSampledPerSecond = 64'000;
 
+/// True if a fault limits the link of one of these agents to just this bandwidth from the start.
+bool is_limit_of_member(Bandwidth bandwidth, AgentRange agents, AccessDirection direction, const LinkFaults& faults) {
+  constexpr std::uint64_t kProbeBytes = 10'000;
+  const Duration estimated = AgentsEstimate{.bandwidth = bandwidth}.transmission(kProbeBytes);
+  for (const AgentId id : agents) {
+    if (!faults.cuts(id)) continue;
+    const Duration limited =
+        faults.rate_of(id, direction, SerialisationRate::instant()).crossing(kProbeBytes, kStartOfRun);
+    if (std::chrono::abs(limited - estimated) <= Duration(1)) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 TimeWindow longest_stall(const WorkLedger& ledger) {
@@ -63,6 +76,19 @@ StallTraffic::StallTraffic(const Scenario& scenario, const RunFacts& facts)
 void StallTraffic::set_link_faults(const LinkFaults& faults) {
   link_faults_ = &faults;
   if (links_.empty()) return;
+
+  // A group's estimate includes the permanent limits of its members. Then it says nothing about the other members'
+  // links, and only the limits count.
+  for (const Group& group : roster_.groups()) {
+    if (group.agents.count == 0) continue;
+    for (const AccessDirection direction : {AccessDirection::up, AccessDirection::down}) {
+      const auto bandwidth_of = [&](AgentId id) -> Bandwidth& {
+        return links_[std::size_t{2} * index(id) + (direction == AccessDirection::down ? 1u : 0u)].bandwidth;
+      };
+      if (!is_limit_of_member(bandwidth_of(group.agents.first), group.agents, direction, faults)) continue;
+      for (const AgentId id : group.agents) bandwidth_of(id) = Bandwidth{0};
+    }
+  }
 
   first_of_kind_.clear();
   for (const Group& group : roster_.groups())
