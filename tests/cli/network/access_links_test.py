@@ -58,7 +58,8 @@ class AccessLinks(CliTest):
 
     def test_lv08_completes_transfers_that_share_their_links_with_messages(self):
         """LV08 multiplies latencies by 13, so the job cannot take longer than 13 times as long as under CM02."""
-        deep = (PROJECT / "scenarios/hierarchy/deep.yaml", "--no-trace", "--set", "checks=[completion]", "--set", "network.model=flow")
+        deep = (PROJECT / "scenarios/hierarchy/deep.yaml", "--no-trace", "--set", "checks=[completion]",
+                "--set", "network.model=flow")
         plain, lv08 = (self.run_json(*deep, "--set", f"network.fluid={fluid}")["work_timing"]["jobs"]["latency_ns"]["max"]
                        for fluid in ("CM02", "LV08"))
         self.assertTrue(plain < lv08 < 13 * plain, (plain, lv08))

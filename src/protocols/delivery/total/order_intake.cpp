@@ -59,7 +59,10 @@ std::optional<Recipients> OrderIntake::send_to_other_groups(const Send& send, Ou
   if (are_all_within(send.to, group_)) return send.to;
 
   std::vector<AgentId> members, others;
-  send.to.each(self_, [&](AgentId to, std::uint32_t) { (group_.contains(to) ? members : others).push_back(to); });
+  send.to.each(self_, [&](AgentId to, std::uint32_t) {
+    std::vector<AgentId>& receivers = group_.contains(to) ? members : others;
+    receivers.push_back(to);
+  });
   if (members.empty()) {
     out.put(send);
     return std::nullopt;

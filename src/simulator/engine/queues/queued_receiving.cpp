@@ -172,7 +172,9 @@ void QueuedTransport::pass_own_link(Agent& to, LinkParcel&& parcel) {
   if (!parcel.is_transfer && off_during(simulation_.topology.outages.downlinks, to.host, now_, now_ + takes)) {
     auto& arriving = queues_of(to).arriving;
     const auto known = arriving.find({parcel.id.from, parcel.id.number});
-    (known == arriving.end() || parcel.is_packet() ? parcel.lost : known->second.outage) = DropReason::link_off;
+    std::optional<DropReason>& loss =
+        known == arriving.end() || parcel.is_packet() ? parcel.lost : known->second.outage;
+    loss = DropReason::link_off;
   }
   if (!parcel.is_last()) return;
 

@@ -237,7 +237,8 @@ void SharedLinks::carry(Link& link, std::uint32_t slot) {
 
   const std::uint32_t from_host = topology.destinations[index(parcel.id.from)].host;
   const bool is_card = topology.routes.is_card(parcel.link), is_incoming = is_card && trunk.host != from_host;
-  (is_incoming ? incoming_waited_s_[trunk.host] : outgoing_waited_s_[from_host]) += seconds(waited);
+  double& host_waited_s = is_incoming ? incoming_waited_s_[trunk.host] : outgoing_waited_s_[from_host];
+  host_waited_s += seconds(waited);
   if (is_card) {
     simulation_.meters.cards.add(trunk.host, is_incoming ? AccessDirection::down : AccessDirection::up, begins, takes);
   } else {
