@@ -207,11 +207,11 @@ class EntryReader {
   Draft& draft_;
 };
 
-/// Divides the agents that have entries into sets, which have no options yet. `selected` has the agents of each entry.
-std::vector<OptionSet> sets_of_entries(AgentRange members, const std::vector<std::vector<AgentRange>>& selected) {
+/// Divides the agents that have entries into sets, which have no options yet. `targets` has the agents of each entry.
+std::vector<OptionSet> sets_of_entries(AgentRange members, const std::vector<std::vector<AgentRange>>& targets) {
   std::vector<std::vector<std::size_t>> entries_by_rank(members.count);
-  for (std::size_t entry = 0; entry < selected.size(); entry++)
-    for (const AgentRange range : selected[entry])
+  for (std::size_t entry = 0; entry < targets.size(); entry++)
+    for (const AgentRange range : targets[entry])
       for (const AgentId id : range) entries_by_rank[members.rank(id)].push_back(entry);
 
   std::vector<OptionSet> sets;
