@@ -15,3 +15,4 @@ faults:
 heal_at: 20s
 stop_at: 200s
 checks: [agreement, validity, integrity, { progress: { within: 60s } }]
+expect: { warnings: [optional idle_behaviour] }

@@ -9,3 +9,4 @@ faults:
   - { behaviour: inventing_primary, agents: "replica[0]" }
 stop_at: 3s
 checks: [agreement, validity, integrity]
+expect: { warnings: [optional idle_behaviour] }

@@ -9,3 +9,4 @@ faults:
   - { behaviour: false_replier, agents: "replica[1]" }
 stop_at: 10s
 checks: [agreement, validity, integrity, belief]
+expect: { warnings: [optional idle_behaviour] }

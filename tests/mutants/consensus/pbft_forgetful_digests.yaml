@@ -17,3 +17,4 @@ outages:
 heal_at: 5s
 stop_at: 8s
 checks: [agreement, validity, integrity]
+expect: { warnings: [optional idle_behaviour] }

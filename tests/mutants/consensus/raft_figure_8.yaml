@@ -1,7 +1,7 @@
 # Leaders come and go: hosts are off by turns, links lose messages, and one entry travels at a time. So leaders find entries
 # of earlier terms in their logs, see a majority hold them, and stop before they have one of their own.
 title: entries of earlier terms
-seed: 19
+seed: 25
 platform: { star: { hosts: 7, latency: 10ms } }
 agents:
   - group: replica

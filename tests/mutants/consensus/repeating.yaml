@@ -9,3 +9,4 @@ faults:
   - { behaviour: repeating_primary, agents: "replica[0]" }
 stop_at: 3s
 checks: [agreement, validity, integrity, progress]
+expect: { warnings: [optional idle_behaviour] }

@@ -15,3 +15,4 @@ faults:
   - { link: slow, by: 5ms, when: { view: 2, role: proposal } }
 stop_at: 10s
 checks: [agreement, nullification, { progress: { within: 5s } }]
+expect: { warnings: [optional idle_link_fault] }

@@ -13,3 +13,4 @@ faults:
 heal_at: 2200ms
 stop_at: 200s
 checks: [agreement, validity, integrity, { progress: { within: 60s } }]
+expect: { warnings: [optional idle_behaviour] }
