@@ -6,7 +6,7 @@ if /sbin/ldconfig -p | grep 'simgrid\|ns3\|yaml-cpp\|libfmt\|sodium\|utf8proc\|p
 cd "$(mktemp -d)"
 python3 -m venv "my venv"
 bin=$PWD/"my venv/bin"  # not activated: the command must still embed this interpreter
-"$bin/pip" install --quiet --no-index --no-deps "$1"  # only blocking code needs greenlet
+"$bin/pip" install --quiet --no-index "$1"
 packages=$("$bin/python" -c 'import sysconfig; print(sysconfig.get_path("platlib"))')
 
 echo "-- the command: a scenario of each folder has its recorded fingerprint"

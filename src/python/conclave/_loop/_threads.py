@@ -52,7 +52,8 @@ def _greenlet() -> Any:
         return importlib.import_module("greenlet")
     except ImportError as error:
         absent = isinstance(error, ModuleNotFoundError)
-        _greenlet_problem = "install it (Debian: python3-greenlet)" if absent else " ".join(str(error).split())
+        remedy = "run `pip install greenlet`, which is the wheel's extra `blocking`, or install Debian's python3-greenlet"
+        _greenlet_problem = remedy if absent else " ".join(str(error).split())
         return None
 
 
