@@ -1,5 +1,5 @@
 # Complete inputs for `conclave explain`, which shows the shortest one that has the section or key.
-# An error shows the first one that shares the most names with the mistake, including those in comments.
+# An error shows the section that shares the most names with the mistake, and prefers the user's own family.
 # The tables beside this file hold invented numbers.
 ---
 agents:

@@ -102,7 +102,7 @@ class DeclaredTables(AllocationTest):
             with self.subTest((text, columns)):
                 error = self.error(self.market(2, costs=self.table("costs.csv", text, columns)))
                 self.assertRegex(error, expected)
-                self.assertNotIn("count: ", error.partition("an input that works")[0])
+                self.assertNotIn("count: ", error.partition("for example:")[0])
 
     def test_a_file_of_the_or_library_may_have_comments(self):
         plain = "3\n5 9 4 7 3\n8 6 6 2\n"

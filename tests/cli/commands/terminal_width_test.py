@@ -8,7 +8,6 @@ import re
 import struct
 import subprocess
 import termios
-import textwrap
 import unittest
 
 from support import OK, PROGRAM, TIME_LIMIT_S, CliTest, clean_environment
@@ -68,13 +67,12 @@ class TerminalWidth(CliTest):
         self.assertEqual("conclave run s.yaml --seed 1 --set 'title=a title with some spaces' --set stop_at=20s",
                          re.sub(r" \\\n +", " ", command))
 
-    def test_an_error_keeps_its_mark_and_its_input_loads(self):
+    def test_an_error_keeps_its_mark_and_its_example(self):
         self.write("bad.yaml", PBFT.replace("1s } }", "1s }, region: us-east-1 }"))
-        errors, _, example = self.shown("validate", "bad.yaml").partition("an input that works:\n")
+        errors, _, example = self.shown("validate", "bad.yaml").partition("for example:\n")
         quoted, mark = errors.splitlines()[1:3]
         self.assertTrue(quoted[mark.index("^"):].startswith("region:"), errors)
-        example = textwrap.dedent(re.match(r"(?: {10}.*\n)+", example)[0])
-        self.expect(OK, self.conclave("validate", self.write("example.yaml", example)))
+        self.assertRegex(example, r"^ {10}hosts: \[.*\]\n")
 
 
 if __name__ == "__main__":

@@ -1,11 +1,11 @@
-"""The errors of first guesses lead to an input that works."""
+"""The errors of first guesses lead to an input that works, in terms of the user's own scenario."""
 
 import json
 import re
 import textwrap
 import unittest
 
-from support import OK, PROJECT, USAGE, CliTest
+from support import OK, USAGE, CliTest
 
 PBFT = """\
 agents:
@@ -13,25 +13,41 @@ agents:
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 1s } }
 """
 
-# Each mistake, with what its hint says and what its example has.
+AUCTION = """\
+agents:
+  - { group: buyer, count: 2, stack: [bidder] }
+  - { group: seller, stack: [auctioneer], workload: { requests: 3 } }
+"""
+PEERS = "agents: [{ group: peer, count: 9, stack: [push, gossip_peer], push: { fanout: 3 } }]"
+
+# Each mistake, with what its hint says and what its example has. A hint with a replacement has no example.
 GUESSES = (
-    (PBFT + "seeds: 20", ["`--seeds 20`"], []),
-    (PBFT + 'faults: [{ behaviour: lie, agents: "node[0]" }]', ["two_faced"], ["behaviour: equivocate"]),
-    (PBFT + 'faults: [{ behaviour: hang, agents: "node[0]" }]', ["silent"], ["behaviour: pause"]),
-    (PBFT + "platform: { regions: [us-east-1, eu-west-1] }", [], ["file: platforms/wan_21_regions.xml", "hosts: "]),
-    (PBFT.replace("group: client", "group: client, region: us-east-1"), [], ['hosts: ["us-east-1-*"]']),
-    (PBFT + 'faults: [{ behaviour: crash, agents: "node[follower]", at: 1s }]', ["`node[leader]`", "`count: 1`"], ["count: 1,"]),
-    (PBFT + 'faults: [{ behaviour: crash, agents: "node[manager]", at: 1s }]', ["`node[0..2]`", "`node[rest]`"], ["[leader]"]),
+    (PBFT + "seeds: 20", ["`--seeds 20`"], None),
+    (PBFT + 'faults: [{ behaviour: lie, agents: "node[0]" }]', ["two_faced"], None),
+    (PBFT + "platform: { regions: [us-east-1, eu-west-1] }", [], ["regions: {", "round_trips: "]),
+    (PBFT.replace("group: client", "group: client, region: us-east-1"), [], ["hosts: [", "us-east-1"]),
+    (PBFT + 'faults: [{ behaviour: crash, agents: "node[follower]", at: 1s }]', ["`node[leader]`", "`count: 1`"], ["node[3]"]),
+    (PBFT + 'faults: [{ behaviour: crash, agents: "node[manager]", at: 1s }]', ["`node[0..2]`", "`node[rest]`"], ["node[3]"]),
     ("agents: [{ group: peer, count: 3, stack: [reliable, causal] }]", [], ["[exactly_once, causal, traffic]"]),
-    (PBFT + "faults: [{ disk: slow }]", [], ["behaviour: disk_slow", "disk: {"]),
+    ("agents: [{ group: peer, count: 3, stack: [exactly_once, fifo] }]", ["traffic"], None),
+    (PBFT + "faults: [{ disk: slow }]", [], ["behaviour: disk_slow"]),
     (PBFT + "faults: [{ clock: skew }]", [], ["behaviour: clock_step", "behaviour: clock_drift"]),
-    (PBFT + "stpo_at: 5s", ["did you mean `stop_at`?"], ["stop_at: "]),
-    (PBFT + "faults: [{ link: jiter, mean: 1ms }]", ["did you mean `jitter`?"], ["link: jitter"]),
+    (PBFT + "stpo_at: 5s", ["did you mean `stop_at`?"], None),
+    (PBFT + "faults: [{ link: jiter, mean: 1ms }]", ["did you mean `jitter`?"], None),
+    (PBFT + "faults: [{ link: delay, by: 5ms }]", ["`slow`: adds the same delay"], None),
+    (PBFT + "faults: [{ behaviour: crash, agents: 50%, at: 1s }]", ["`agents: node, count: 50%`"], None),
+    (PBFT + "faults: [{ behaviour: crash, agents: node, share: 50%, at: 1s }]", ["`count: 50%`"], None),
+    (PBFT + "faults: [{ behaviour: omit, agents: node, between: [node, client] }]", ["needs `link:`"], ["behaviour: omit"]),
+    (PBFT.replace("pbft", "raft").replace("stack: [consensus_client], ", ""), [], ["stack: [raft]"]),
+    (PEERS, ["`fanout` is an option of `forward_once`"], None),
+    (AUCTION.replace("requests", "auctions"), ["`requests: 3`"], None),
+    (AUCTION.replace("workload:", "auctioneer: { payment: second_price }, workload:"), ["`mechanism: second_price`"], None),
+    (AUCTION.replace("requests: 3", "requests: 3, qqqq: 1"), [], ["workload: {requests: 3}"]),
 )
 
 
 def examples_in(errors):
-    return [textwrap.dedent(text) for text in re.findall(r"an input that works:\n((?: {10}.*\n)+)", errors)]
+    return [textwrap.dedent(text) for text in re.findall(r"for example:\n((?: {10}.*\n)+)", errors)]
 
 
 class ErrorExamples(CliTest):
@@ -41,43 +57,48 @@ class ErrorExamples(CliTest):
     def files_of(self, texts, name):
         return [self.write(f"{name}{number}.yaml", text) for number, text in enumerate(texts)]
 
-    def test_first_guesses_get_their_remedy_and_an_input_that_passes(self):
-        shown = set()
+    def test_first_guesses_get_their_remedy_or_an_example(self):
         for guess, in_hint, in_example in GUESSES:
             with self.subTest(guess):
                 errors = self.errors(self.write("guess.yaml", guess))
-                example = examples_in(errors)[0]
-                shown.add(example)
                 for text in in_hint:
-                    self.assertIn(text, errors.partition("an input that works")[0])
-                for text in in_example:
-                    self.assertIn(text, example)
-        for file in self.files_of(sorted(shown), "example"):
-            self.expect(OK, self.conclave("run", file))
+                    self.assertIn(text, errors.partition("for example:")[0])
+                if in_example is None:
+                    self.assertEqual([], examples_in(errors))
+                for text in in_example or []:
+                    self.assertIn(text, examples_in(errors)[0])
 
-    def test_the_inputs_in_the_errors_of_bad_files_load(self):
-        shown = set(examples_in(self.errors(*(PROJECT / "tests/cli/bad_input").glob("*.yaml"))))
-        self.assertGreater(len(shown), 10)
-        self.expect(OK, self.conclave("validate", *self.files_of(sorted(shown), "example")))
+    def test_the_example_of_a_fault_loads_in_the_users_own_scenario(self):
+        for fault in ("behaviour: crash", "behaviour: omit", "behaviour: delay", "behaviour: pause", "link: loss", "link: slow"):
+            with self.subTest(fault):
+                guess = self.write("guess.yaml", AUCTION + f"faults: [{{ {fault}, agents: buyer, qqqq: 1 }}]")
+                example, = examples_in(self.errors(guess))
+                self.assertIn(fault + ",", example)
+                self.expect(OK, self.conclave("validate", self.write("example.yaml", AUCTION + "faults:\n" + example)))
 
-    def test_an_error_in_a_fault_shows_that_fault_in_an_input_that_loads(self):
+    def test_no_example_has_a_protocol_or_a_group_of_another_family(self):
+        guesses = [AUCTION + "qqqq: { count: 4 }", AUCTION.replace("stack: [bidder]", "qqqq: 1"),
+                   AUCTION.replace("[bidder]", "[qqqq]"), AUCTION.replace("count: 2", "count: 2, disk: { qqqq: 1 }"),
+                   AUCTION + "platform: { qqqq: 1 }", AUCTION + "faults: [{ link: partition, qqqq: 1 }]"]
+        for file in self.files_of(guesses, "guess"):
+            example, *_ = examples_in(self.errors(file))
+            self.assertNotRegex(example, "pbft|raft|replica|consensus|traffic")
+
+    def test_an_error_in_a_fault_shows_that_fault(self):
         components = json.loads(self.expect(OK, self.conclave("explain", "--all", "--json")).stdout)
         faults = [f"{each['kind']}: {each['name']}" for each in components
                   if each["kind"] in ("behaviour", "link") and each["family"] in ("any", "auction", "hierarchy", "delivery")]
         entries = [f"faults: [{{ {fault}, agents: node, qqqq: 1 }}]" for fault in faults]
         shown = set(examples_in(self.errors(*self.files_of([PBFT + entry for entry in entries], "guess"))))
         self.assertEqual([], [fault for fault in faults if not any(fault + "," in example for example in shown)])
-        self.expect(OK, self.conclave("validate", *self.files_of(sorted(shown), "example")))
 
-    def test_an_error_in_a_sweep_shows_a_sweep(self):
+    def test_an_error_in_a_sweep_shows_a_section_of_a_sweep(self):
         self.write("s.yaml", PBFT)
-        errors = self.conclave("sweep", "plan", self.write("w.yaml", "scenario: s.yaml\nrepetitons: 3\n")).stderr
-        example, = examples_in(errors)
-        self.assertIn("repetitions: ", example)
-        self.expect(OK, self.conclave("sweep", "plan", self.write("example.yaml", example)))
+        errors = self.conclave("sweep", "plan", self.write("w.yaml", "scenario: s.yaml\nuntil: { qqqq: 3 }\n")).stderr
+        self.assertIn("until: {metric: p99", examples_in(errors)[0])
 
     def test_an_example_is_shown_once_and_not_for_a_wrong_value(self):
-        self.assertEqual(1, len(examples_in(self.errors(self.write("s.yaml", PBFT + "qqqq: 1\nzzzz: 2\n")))))
+        self.assertEqual(1, len(examples_in(self.errors(self.write("s.yaml", PBFT + "crypto: { qqqq: 1, zzzz: 2 }\n")))))
         self.assertEqual([], examples_in(self.errors(self.write("s.yaml", PBFT + "stop_at: soon\n"))))
 
     def test_a_list_of_regions_is_one_error(self):

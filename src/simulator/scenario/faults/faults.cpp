@@ -21,7 +21,7 @@
 #include "simulator/scenario/groups/selection.hpp"
 #include "simulator/scenario/groups/stake_selection.hpp"
 #include "simulator/scenario/schema/component_hint.hpp"
-#include "simulator/scenario/schema/fault_examples.hpp"
+#include "simulator/scenario/schema/example_inputs.hpp"
 
 namespace conclave {
 

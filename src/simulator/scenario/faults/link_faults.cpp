@@ -184,9 +184,7 @@ std::optional<Value> read_link_fault(const Value& entry, Draft& draft) {
   }
   if (!LinkCatalog::has(section.link)) {
     draft.diagnostics.error(named->at, fmt::format("unknown link rule `{}`", section.link),
-                            BehaviourCatalog::has(section.link)
-                                ? fmt::format("`{}` is a behaviour: write `behaviour: {}`", section.link, section.link)
-                                : suggestion(section.link, LinkCatalog::names()));
+                            unknown_link_hint(section.link));
     return std::nullopt;
   }
   reject_unknown_keys<LinkCatalog>(*find_component(LinkKind::kName, section.link), LinkFaultSection::params().names(),

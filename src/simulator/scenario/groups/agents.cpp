@@ -68,13 +68,21 @@ GroupSection read_keys(const Value& entry, Diagnostics& diagnostics) {
   return group;
 }
 
+std::string missing_protocol_hint(const std::string& layer) {
+  const std::string hint = "a stack is layers, outermost first, and then one protocol";
+  const std::string_view family = find_component(LayerKind::kName, layer)->family;
+  for (const ComponentInfo& protocol : all_components())
+    if (protocol.kind == ProtocolKind::kName && protocol.built_in && protocol.family == family)
+      return fmt::format("{}, such as `{}`", hint, protocol.name);
+  return hint;
+}
+
 /// Why `name` cannot stand at its place in a stack.
 void report_misfit(const std::string& name, Location at, bool last, Diagnostics& diagnostics) {
   if (BehaviourCatalog::has(name))
     return diagnostics.error(at, fmt::format("`{}` is a behaviour", name), "behaviours are named in `faults`");
   if (last && LayerCatalog::has(name))
-    return diagnostics.error(at, fmt::format("the stack ends with the layer `{}`", name),
-                             "a stack is layers, outermost first, and then one protocol");
+    return diagnostics.error(at, fmt::format("the stack ends with the layer `{}`", name), missing_protocol_hint(name));
   if (!last && ProtocolCatalog::has(name))
     return diagnostics.error(at, fmt::format("the protocol `{}` is not the last of the stack", name),
                              "a stack is layers, outermost first, and then one protocol");

@@ -23,24 +23,37 @@ inline bool is_family_name(std::string_view name) {
          });
 }
 
-/// Suggests a near name. Without one, it lists the components whose summaries have the word, and names the command that
-/// describes all of this kind.
-inline std::string component_hint(std::string_view kind, std::string_view wanted,
-                                  const std::vector<std::string>& names) {
+/// Returns a line for each component of this kind whose summary has the word.
+inline std::string components_described_by(std::string_view kind, std::string_view word) {
   constexpr std::size_t kWordLeast = 5;  // Shorter words are mostly articles and prepositions.
-  std::string hint = suggestion(wanted, names);
-  if (!nearest(wanted, names).empty()) return hint;
-
   const auto words_of = [](std::string_view text) {
     std::string words = " ";
     for (const char each : text) words += is_letter(each) ? static_cast<char>(std::tolower(each)) : ' ';
     return words + ' ';
   };
-  std::string described;
-  for (const ComponentInfo& each : all_components())
-    if (each.kind == kind && wanted.size() >= kWordLeast && words_of(each.summary).find(words_of(wanted)) != hint.npos)
-      described += fmt::format("`{}`: {}\n", each.name, each.summary);
 
+  std::string lines;
+  for (const ComponentInfo& each : all_components())
+    if (each.kind == kind && word.size() >= kWordLeast && words_of(each.summary).find(words_of(word)) != lines.npos)
+      lines += fmt::format("`{}`: {}\n", each.name, each.summary);
+  return lines;
+}
+
+/// The name of a behaviour may also describe a link rule, so the hint offers both.
+inline std::string unknown_link_hint(const std::string& wanted) {
+  if (!BehaviourCatalog::has(wanted)) return suggestion(wanted, LinkCatalog::names());
+  return fmt::format("{}`{}` is a behaviour: write `behaviour: {}` for a faulty agent",
+                     components_described_by(LinkKind::kName, wanted), wanted, wanted);
+}
+
+/// Suggests a near name. Without one, it lists the components whose summaries have the word, and names the command that
+/// describes all of this kind.
+inline std::string component_hint(std::string_view kind, std::string_view wanted,
+                                  const std::vector<std::string>& names) {
+  std::string hint = suggestion(wanted, names);
+  if (!nearest(wanted, names).empty()) return hint;
+
+  const std::string described = components_described_by(kind, wanted);
   if (!described.empty()) return fmt::format("{}`conclave list {}s` describes the others", described, kind);
   return fmt::format("{}{}`conclave list {}s` describes them", hint, hint.empty() ? "" : "; ", kind);
 }

@@ -32,6 +32,7 @@ constexpr std::pair<std::string_view, std::string_view> kKeySynonyms[] = {
     {"hosts", "nodes count size"},
     {"lasts", "duration for length"},
     {"latency", "delay lag"},
+    {"mechanism", "payment pricing auction"},
     {"parameters", "params vary"},
     {"payload", "size bytes message_size"},
     {"platform", "topology"},
@@ -343,7 +344,14 @@ std::vector<Correction> value_corrections(const Value& document, const ValuePath
   }
 
   std::vector<Correction> found;
+  const bool is_amount =
+      entry.key == "agents" && entry.value.is_scalar() && !word.text.empty() && is_digit(word.text[0]);
   for (const std::string& group : written_group_names(document)) {
+    if (is_amount) {
+      found.push_back({here, "", entry_with_name(entry, word, group), found.size()});
+      found.back().content.set("count", word);
+    }
+
     const std::string selector = selector_meant_by(word.text, group), name = fmt::format("{}[{}]", group, selector);
     if (!selector.empty() && name != word.text)
       found.push_back({here, "", entry_with_name(entry, word, name), found.size()});

@@ -1,6 +1,7 @@
 #include "simulator/scenario/schema/error_examples.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 #include <sstream>
@@ -8,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/component.hpp"
 #include "simulator/scenario/document/yaml.hpp"
 #include "simulator/scenario/schema/example_inputs.hpp"
 #include "simulator/scenario/schema/fault_examples.hpp"
@@ -18,8 +20,12 @@ namespace conclave {
 
 namespace {
 
-/// True if the user does not know a name or a form. An example does not help with a value that is merely wrong.
+/// True if the user does not know a name or a form. An example does not help with a value that is merely wrong, and
+/// would distract from a hint that says what to write.
 bool needs_example(const Diagnostic& error) {
+  for (const char* replacement : {"replace `", "did you mean `", "write `"})
+    if (error.hint.find(replacement) != std::string::npos) return false;
+
   const std::string& message = error.message;
   return message.starts_with("unknown ") || message.starts_with("missing key ") ||
          message.ends_with(" does not name agents") || message.ends_with(" a map of options");
@@ -49,11 +55,64 @@ std::string backticked_parts(const std::string& text) {
   return parts;
 }
 
+/// A key of an example with its value.
+struct Excerpt {
+  const ExampleInput* example;
+  std::string text;
+};
+
+std::string entry_line(const Value::Entry& entry) {
+  return entry.key + ": " + flow_text(entry.value) + '\n';
+}
+
+/// The document and its groups have keys about many subjects, so an example shows only one of these.
+bool has_many_subjects(const ParamTable& table, const ParamTable& top_level) {
+  return &table == &top_level || &table == &GroupSection::params();
+}
+
+/// Returns the innermost entry that holds the value at this path.
+const Value::Entry& entry_around(const Value& document, ValuePath path) {
+  while (true) {
+    const std::size_t position = path.back();
+    path.pop_back();
+    if (const Value& parent = value_at_path(document, path); parent.is_map()) return parent.entries[position];
+  }
+}
+
+/// Returns the maps of this table in all examples, or their single entries.
+std::vector<Excerpt> excerpts_of(const ParamTable& table, const ParamTable& top_level) {
+  const bool is_sweep = &top_level != &ScenarioSection::params();
+
+  std::vector<Excerpt> excerpts;
+  for (const ExampleInput& example : example_inputs()) {
+    if (example.is_sweep() != is_sweep) continue;
+    for (const KeyHome& home : key_homes(example.document, top_level)) {
+      if (home.table != &table || !home.missing.empty()) continue;
+      if (!has_many_subjects(table, top_level)) {
+        excerpts.push_back({&example, entry_line(entry_around(example.document, home.written))});
+        continue;
+      }
+      for (const Value::Entry& entry : value_at_path(example.document, home.written).entries)
+        excerpts.push_back({&example, entry_line(entry)});
+    }
+  }
+  return excerpts;
+}
+
+std::ptrdiff_t shared_names(const std::set<std::string>& names, const std::set<std::string>& others) {
+  return std::ranges::count_if(names, [&](const std::string& name) { return others.contains(name); });
+}
+
 class ExampleChoice {
  public:
   /// Borrows its arguments.
   ExampleChoice(const Value& document, const ParamTable& top_level, const TrialLoad& load)
-      : document_(document), top_level_(top_level), load_(load), homes_(key_homes(document, top_level)) {
+      : document_(document),
+        top_level_(top_level),
+        load_(load),
+        families_(families_in_use(document)),
+        stacked_(stacked_names(document)),
+        homes_(key_homes(document, top_level)) {
     std::ranges::reverse(homes_);
   }
 
@@ -71,13 +130,11 @@ class ExampleChoice {
       if (std::exchange(is_innermost, false) && entry)
         named.merge(names_in_text(entry->key + ' ' + flow_text(entry->value)));
 
-      // The general example of faults has more forms of `agents` than that of a single fault.
       const bool is_fault = home.written.size() == 2 && document_.entries[home.written[0]].key == "faults";
-      const bool is_selection = entry && entry->key == "agents";
-      std::string example = is_fault && !is_selection ? fault_example(map) : "";
+      if (is_fault) return fault_example(map);
 
-      const bool has_context = !is_fault && !home.written.empty();
-      if (example.empty()) example = most_alike(*home.table, named, names_in_text(has_context ? flow_text(map) : ""));
+      const std::string example =
+          most_alike(*home.table, named, names_in_text(home.written.empty() ? "" : flow_text(map)));
       if (!example.empty()) return example;
     }
     return {};
@@ -90,25 +147,30 @@ class ExampleChoice {
     return known->second;
   }
 
-  /// Of the examples with a map of this table, returns the first that has the most names of the error, and then the
-  /// most names of the map around it.
+  /// Whether an excerpt has a protocol of a family that the user's scenario does not have, if that has any.
+  bool is_foreign(const std::set<std::string>& names) const {
+    return families_.size() > 1 && std::ranges::any_of(names, [&](const std::string& name) {
+             const ComponentInfo* protocol = find_component(ProtocolKind::kName, name);
+             return protocol && !families_.contains(std::string(protocol->family));
+           });
+  }
+
+  /// Returns the first excerpt that has the most names of the error. Among equal ones, it prefers an example of the
+  /// user's family and protocol, and then one that has the most names of the error and of the map around it.
   std::string most_alike(const ParamTable& table, const std::set<std::string>& named,
                          const std::set<std::string>& context) const {
-    const auto has_table = [&](const KeyHome& home) { return home.table == &table && home.missing.empty(); };
-    const bool is_sweep = &top_level_ != &ScenarioSection::params();
+    const std::ptrdiff_t shared_least = has_many_subjects(table, top_level_) ? 1 : 0;
 
     std::string best;
-    std::pair<std::ptrdiff_t, std::ptrdiff_t> most{-1, -1};
-    for (const ExampleInput& example : example_inputs()) {
-      if (example.is_sweep() != is_sweep || std::ranges::none_of(key_homes(example.document, top_level_), has_table))
-        continue;
-
-      const std::set<std::string> own = names_in_text(example.text);
-      const auto is_own = [&](const std::string& name) { return own.contains(name); };
-      const std::pair shared(std::ranges::count_if(named, is_own), std::ranges::count_if(context, is_own));
-      if (shared <= most) continue;
-      most = shared;
-      best = example.text;
+    std::array<std::ptrdiff_t, 5> most{-1};
+    for (const Excerpt& excerpt : excerpts_of(table, top_level_)) {
+      const std::set<std::string> own = names_in_text(excerpt.text), all = names_in_text(excerpt.example->text);
+      const std::array likeness{shared_names(named, own),
+                                shared_names(families_, families_in_use(excerpt.example->document)),
+                                shared_names(stacked_, own), shared_names(named, all), shared_names(context, all)};
+      if (likeness <= most || likeness.front() < shared_least || is_foreign(own)) continue;
+      most = likeness;
+      best = excerpt.text;
     }
     return best;
   }
@@ -116,15 +178,16 @@ class ExampleChoice {
   const Value& document_;
   const ParamTable& top_level_;
   const TrialLoad& load_;
+  const std::set<std::string> families_;
+  const std::set<std::string> stacked_;
   std::vector<KeyHome> homes_;                          ///< The inner ones come before the outer ones.
   std::map<const Value*, std::string> fault_examples_;  ///< Each takes trial loads, so it is made only once.
 };
 
-std::string hint_with_example(std::string hint, const std::string& example, bool is_new) {
+std::string hint_with_example(std::string hint, const std::string& example) {
   if (!hint.empty() && !hint.ends_with('\n')) hint += '\n';
-  if (!is_new) return hint + "an earlier error shows an input that works";
 
-  hint += "an input that works:";
+  hint += "for example:";
   std::istringstream lines(example);
   for (std::string line; std::getline(lines, line);) hint += "\n  " + line;
   return hint;
@@ -145,8 +208,8 @@ Diagnostics with_example_inputs(const Diagnostics& found, const Value& document,
   std::set<std::string> shown;
   std::map<const Diagnostic*, std::string> hints;
   for (const auto& [at, error] : in_order)
-    if (const std::string example = choice.example_for(*error); !example.empty())
-      hints[error] = hint_with_example(error->hint, example, shown.insert(example).second);
+    if (const std::string example = choice.example_for(*error); !example.empty() && shown.insert(example).second)
+      hints[error] = hint_with_example(error->hint, example);
 
   return with_hints(found, [&](const Diagnostic& error) {
     const auto longer = hints.find(&error);

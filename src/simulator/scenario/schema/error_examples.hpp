@@ -1,4 +1,4 @@
-// Ends the errors about unknown names and missing keys with a complete input that works.
+// Ends the errors about unknown names and missing keys with an example of the section concerned.
 #pragma once
 
 #include "simulator/scenario/schema/remedies.hpp"

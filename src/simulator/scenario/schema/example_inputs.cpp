@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "core/component.hpp"
 #include "core/text/utf8.hpp"
 #include "simulator/scenario/document/yaml.hpp"
 #include "simulator/scenario/files/input_files.hpp"
@@ -41,6 +42,25 @@ std::string starter_text(std::string_view name) {
 const std::vector<ExampleInput>& example_inputs() {
   static const std::vector<ExampleInput> inputs = read_example_inputs();
   return inputs;
+}
+
+std::set<std::string> stacked_names(const Value& document) {
+  std::set<std::string> names;
+  const Value* groups = document.find("agents");
+  if (!groups) return names;
+
+  for (const Value& group : groups->items)
+    if (const Value* stack = group.find("stack"))
+      for (const Value& name : stack->items) names.insert(name.text);
+  return names;
+}
+
+std::set<std::string> families_in_use(const Value& document) {
+  std::set<std::string> families{"any"};
+  for (const std::string& name : stacked_names(document))
+    for (const std::string_view kind : {ProtocolKind::kName, LayerKind::kName})
+      if (const ComponentInfo* component = find_component(kind, name)) families.emplace(component->family);
+  return families;
 }
 
 std::set<std::string> names_in_text(std::string_view text) {

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
+#include <utility>
 #include <vector>
 
 #include "core/component.hpp"
@@ -13,12 +15,6 @@
 namespace conclave {
 
 namespace {
-
-/// It is a copy, because loading a scenario can change the catalogs.
-struct FaultExample {
-  std::string family;
-  std::string entry;
-};
 
 std::set<std::string> parts_of_names(std::string text) {
   std::ranges::replace(text, '_', ' ');
@@ -33,13 +29,13 @@ const ComponentInfo* fault_named_like(const std::string& name, bool is_link) {
   return find_component(kind, nearest(name, is_link ? LinkCatalog::names() : BehaviourCatalog::names()));
 }
 
-/// Returns the faults of these families whose names share the most whole words with the text, as `disk_slow` does with
-/// `disk: slow`.
-std::vector<FaultExample> faults_with_words_of(const std::string& text, const std::set<std::string>& families) {
+/// Returns the examples of the faults of these families whose names share the most whole words with the text, as
+/// `disk_slow` does with `disk: slow`.
+std::vector<std::string> faults_with_words_of(const std::string& text, const std::set<std::string>& families) {
   constexpr std::size_t kShownFaultsMax = 4;
   const std::set<std::string> written = parts_of_names(text);
 
-  std::vector<FaultExample> best;
+  std::vector<std::string> best;
   std::ptrdiff_t most = 1;
   for (const ComponentInfo& fault : all_components()) {
     const bool is_fault = fault.kind == BehaviourKind::kName || fault.kind == LinkKind::kName;
@@ -49,13 +45,13 @@ std::vector<FaultExample> faults_with_words_of(const std::string& text, const st
         parts_of_names(std::string(fault.name)), [&](const std::string& part) { return written.contains(part); });
     if (shared > most) best.clear();
     most = std::max(most, shared);
-    if (shared == most && best.size() < kShownFaultsMax)
-      best.push_back({std::string(fault.family), std::string(fault.example)});
+    if (shared == most && best.size() < kShownFaultsMax) best.emplace_back(fault.example);
   }
   return best;
 }
 
-std::vector<FaultExample> faults_meant_by(const Value& entry, const Value& document) {
+/// The examples are copies, because loading a scenario can change the catalogs.
+std::vector<std::string> faults_meant_by(const Value& entry, const Value& document) {
   const Value* link = entry.find(LinkKind::kName);
   const Value* name = link ? link : entry.find(BehaviourKind::kName);
   if (!name) return faults_with_words_of(flow_text(entry), families_in_use(document));
@@ -63,51 +59,81 @@ std::vector<FaultExample> faults_meant_by(const Value& entry, const Value& docum
   const ComponentInfo* fault = fault_named_like(name->text, link != nullptr);
   if (!fault) return faults_with_words_of(name->text, families_in_use(document));
   if (fault->example.empty()) return {};
-  return {{std::string(fault->family), std::string(fault->example)}};
+  return {std::string(fault->example)};
 }
 
-/// Adds the faults to the first example that has only groups, is of their family, and loads with them.
-std::string scenario_with_faults(const std::vector<FaultExample>& faults, const TrialLoad& load) {
-  std::string section = "faults:\n";
-  for (const FaultExample& fault : faults) section += fmt::format("  {}\n", fault.entry);
+std::string group_of_selection(const std::string& selection) {
+  return selection.substr(0, selection.find('['));
+}
 
-  for (const ExampleInput& base : example_inputs()) {
-    const auto is_basic = [](const Value::Entry& key) { return key.key == "agents"; };
-    if (!std::ranges::all_of(base.document.entries, is_basic)) continue;
-    if (!families_in_use(base.document).contains(faults.front().family)) continue;
+/// The group that the entry names if the document has it, or else the document's first group.
+std::string own_group(const Value& entry, const Value& document) {
+  const Value *agents = entry.find("agents"), *groups = document.find("agents");
+  if (!groups) return {};
 
-    Diagnostics errors;
-    if (const std::optional<Value> document = parse_yaml(base.text + section, errors)) load(*document, errors);
-    if (errors.empty()) return base.text + section;
+  std::string first;
+  for (const Value& group : groups->items) {
+    const Value* name = group.find("group");
+    if (name && agents && name->text == group_of_selection(agents->text)) return name->text;
+    if (name && first.empty()) first = name->text;
   }
-  return {};
+  return first;
+}
+
+/// Replaces the group of each selection with an index, as in `replica[3]`.
+void select_from(Value& value, const std::string& group) {
+  if (const std::size_t index = value.text.find('['); index != std::string::npos) value.text.replace(0, index, group);
+  for (Value& item : value.items) select_from(item, group);
+  for (Value::Entry& entry : value.entries) select_from(entry.value, group);
+}
+
+std::size_t errors_with_faults(Value document, const Value& faults, const TrialLoad& load) {
+  document.set("faults", faults);
+  Diagnostics errors;
+  load(document, errors);
+  return errors.count();
+}
+
+/// An example may name an agent or a message that the user's scenario lacks. Returns the form with the fewest errors.
+Value adapted_fault(Value fault, const std::string& group, const Value& document, const TrialLoad& load) {
+  if (group.empty()) return fault;
+
+  select_from(fault, group);
+  const Value* agents = fault.find("agents");
+  if (agents && agents->is_scalar() && agents->text.find('[') == std::string::npos)
+    fault.set("agents", Value::scalar(group));
+
+  std::size_t errors = errors_with_faults(document, Value::list({fault}), load);
+  const auto take_if_better = [&](Value edited) {
+    const std::size_t remaining = errors_with_faults(document, Value::list({edited}), load);
+    if (remaining >= errors) return;
+    errors = remaining;
+    fault = std::move(edited);
+  };
+
+  if (Value edited = fault; errors > 0 && fault.find("agents")) {
+    edited.set("agents", Value::scalar(group + "[0]"));
+    take_if_better(std::move(edited));
+  }
+  const auto names_messages = [](const Value::Entry& option) { return option.key == "kinds" || option.key == "when"; };
+  if (Value edited = fault; errors > 0 && std::erase_if(edited.entries, names_messages) > 0)
+    take_if_better(std::move(edited));
+  return fault;
 }
 
 }  // namespace
 
-std::set<std::string> families_in_use(const Value& document) {
-  std::set<std::string> families{"any"};
-  const Value* groups = document.find("agents");
-  if (!groups) return families;
-
-  for (const Value& group : groups->items) {
-    const Value* stack = group.find("stack");
-    if (!stack) continue;
-    for (const Value& name : stack->items)
-      for (const std::string_view kind : {ProtocolKind::kName, LayerKind::kName})
-        if (const ComponentInfo* component = find_component(kind, name.text)) families.emplace(component->family);
-  }
-  return families;
-}
-
 std::string example_of_fault(const Value& entry, const Value& document, const TrialLoad& load) {
-  const std::vector<FaultExample> faults = faults_meant_by(entry, document);
-  if (faults.empty()) return {};
+  const std::string group = own_group(entry, document);
 
-  // Several faults may conflict with each other.
-  std::string scenario = scenario_with_faults(faults, load);
-  if (scenario.empty() && faults.size() > 1) scenario = scenario_with_faults({faults.front()}, load);
-  return scenario;
+  std::string lines;
+  for (const std::string& example : faults_meant_by(entry, document)) {
+    Diagnostics ignored;
+    const Value faults = parse_yaml(example, ignored).value_or(Value());
+    for (const Value& fault : faults.items)
+      lines += fmt::format("- {}\n", flow_text(adapted_fault(fault, group, document, load)));
+  }
+  return lines;
 }
 
 }  // namespace conclave

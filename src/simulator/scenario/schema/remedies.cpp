@@ -60,6 +60,33 @@ std::string repetition_remedy(const Value::Entry& entry, const Value& fault) {
   return stacked_hints(remedy, "for failures at random times, use " + join_text(recurring, " or "));
 }
 
+/// Returns a remedy that names the similar components with this option: those of the same kind and family.
+std::string other_components_remedy(const std::string& key, const ComponentInfo& written) {
+  constexpr std::size_t kOwnersMax = 4;  // A key that many components have says little about any of them.
+  std::vector<std::string> owners;
+  for (const ComponentInfo& other : all_components())
+    if (other.kind == written.kind && other.family == written.family &&
+        std::ranges::count(other.params->names(), key) > 0)
+      owners.push_back(fmt::format("`{}`", other.name));
+
+  if (owners.empty() || owners.size() > kOwnersMax) return {};
+  return fmt::format("`{}` is an option of {}, not of `{}`", key, join_text(owners, " and "), written.name);
+}
+
+/// Returns the remedy for a key of another component or kind of fault. `name` is the key that holds the map.
+std::string foreign_option_remedy(const std::string& key, const Value& map, std::string_view name) {
+  const Value* behaviour = map.find(BehaviourKind::kName);
+  if (behaviour && key == "between")
+    return "`between` selects links, so it needs `link:` instead of `behaviour:`; `conclave list links` has the rules";
+
+  const Value* link = map.find(LinkKind::kName);
+  const ComponentInfo* written = find_component(LayerKind::kName, name);
+  if (!written) written = find_component(ProtocolKind::kName, name);
+  if (behaviour) written = find_component(BehaviourKind::kName, behaviour->text);
+  if (link) written = find_component(LinkKind::kName, link->text);
+  return written ? other_components_remedy(key, *written) : "";
+}
+
 /// The near key `seed` would load, but give one run instead of many.
 std::string seeds_remedy(const Value& seeds) {
   const bool is_count = !seeds.text.empty() && std::ranges::all_of(seeds.text, is_digit);
@@ -122,8 +149,11 @@ class RemedySearch {
       const std::string correction = accepted(error, path, key_corrections(document_, path, homes_));
       const ValuePath here(path.begin(), path.end() - 1);
       const bool is_key_of_fault = !here.empty() && fault_around(document_, here) == here;
-      const std::string repetition = correction.empty() && is_key_of_fault ? repetition_remedy(entry, map) : "";
-      return repetition.empty() ? correction : stacked_hints(repetition, error.hint);
+      if (!correction.empty()) return correction;
+
+      std::string remedy = is_key_of_fault ? repetition_remedy(entry, map) : "";
+      if (remedy.empty()) remedy = foreign_option_remedy(entry.key, map, key_holding(here));
+      return remedy.empty() ? remedy : stacked_hints(remedy, error.hint);
     }
 
     // The loader does not know the keys of a fault without a name, so it rejects the whole entry.
@@ -144,6 +174,13 @@ class RemedySearch {
     if (hint.empty() && entry.at == error.at && error.at.line > 0 && map.at != error.at)
       hint = accepted(error, path, key_corrections(document_, path, homes_));
     return hint;
+  }
+
+  /// Returns an empty text for the document and for an item of a list.
+  std::string key_holding(const ValuePath& path) const {
+    if (path.empty()) return {};
+    const Value& parent = value_at_path(document_, ValuePath(path.begin(), path.end() - 1));
+    return parent.is_map() ? parent.entries[path.back()].key : "";
   }
 
   /// The best-ranked corrections that work, as a hint.
