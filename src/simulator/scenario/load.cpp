@@ -15,6 +15,7 @@
 #include "simulator/scenario/faults/fault_period.hpp"
 #include "simulator/scenario/faults/swarm.hpp"
 #include "simulator/scenario/files/input_files.hpp"
+#include "simulator/scenario/files/yaml_name_hint.hpp"
 #include "simulator/scenario/files/shipped.hpp"
 #include "simulator/scenario/groups/gossip_stacks.hpp"
 #include "simulator/scenario/groups/messages_section.hpp"
@@ -151,7 +152,9 @@ Loaded load_scenario(const std::filesystem::path& file, const Overrides& overrid
   try {
     return load_scenario_text(*read_input(file, InputKind::yaml).text, file, overrides);
   } catch (const InputError& error) {
-    return {std::nullopt, fmt::format("{}: error: {}\n", file.string(), error.problem()), {}};
+    std::error_code unknown;
+    const std::string hint = std::filesystem::exists(file, unknown) ? "" : yaml_name_hint(file);
+    return {std::nullopt, fmt::format("{}: error: {}{}\n", file.string(), error.problem(), hint), {}};
   }
 }
 

@@ -43,6 +43,18 @@ std::set<const CLI::Option*>& shipped_options() {
   return all;
 }
 
+/// The names that the command line has given to shipped files, by their paths.
+std::map<std::string, std::string>& shipped_names() {
+  static std::map<std::string, std::string> all;
+  return all;
+}
+
+std::string resolve_shipped(const std::string& name) {
+  std::string path = or_shipped(name).string();
+  shipped_names()[path] = name;
+  return path;
+}
+
 DeclaredOption declared_option(const CLI::Option& option) {
   DeclaredOption declared{.about = option.get_description(),
                           .argument = option.get_positional(),
@@ -68,6 +80,11 @@ DeclaredCommand declared_command(const CLI::App& app) {
 
 }  // namespace
 
+std::string typed_name(const std::string& path) {
+  const auto name = shipped_names().find(path);
+  return name == shipped_names().end() ? path : name->second;
+}
+
 Option Option::required() const {
   return Option(option_->required());
 }
@@ -90,7 +107,7 @@ Option Option::of(std::string type) const {
 }
 Option Option::shipped() const {
   shipped_options().insert(option_);
-  return Option(option_->transform([](const std::string& file) { return or_shipped(file).string(); }));
+  return Option(option_->transform(resolve_shipped));
 }
 
 Command Command::add(std::string name, std::string about) const {
@@ -164,7 +181,7 @@ Option Command::changes(std::string name, std::vector<std::string>& values, std:
 }
 Option Command::jobs(unsigned& value) const {
   value = usable_cores();
-  return option("--jobs", value, "number of parallel runs (default: the available cores)").between(1, 1024);
+  return option("-j,--jobs", value, "number of parallel runs (default: the available cores)").between(1, 1024);
 }
 Option Command::time_limit(Duration& value) const {
   const auto read = [&value](const std::string& written) {

@@ -38,6 +38,9 @@ class Option {
   CLI::Option* option_;
 };
 
+/// Returns the name that the user has typed for a value of an Option::shipped(), and any other path as it is.
+std::string typed_name(const std::string& path);
+
 /// The declaration of an option, for the manual and for shell completion.
 struct DeclaredOption {
   std::vector<std::string> names;  ///< The names with their dashes. An argument has one name, without dashes.

@@ -63,12 +63,21 @@ std::vector<std::string> option_names(const CLI::App& command) {
   return names;
 }
 
+/// Returns an option that takes one value and has got several, or null.
+const CLI::Option* repeated_option(const CLI::App& command) {
+  for (const CLI::Option* option : command.get_options())
+    if (option->get_multi_option_policy() == CLI::MultiOptionPolicy::Throw && option->get_items_expected_max() == 1 &&
+        option->count() > 1)
+      return option;
+  return nullptr;
+}
+
 /// True if the standard output of this command is meant for programs or files, even if it goes to a terminal.
 bool prints_data(const CLI::App& command) {
   for (const char* name : {"schema", "completion", "manual", "table", "export"})
     if (command.get_name() == name) return true;
 
-  for (const char* name : {"--json", "--tap", "--all", "--reference", "--scenario", "--dry-run"})
+  for (const char* name : {"--json", "--tap", "--all", "--reference", "--scenario", "--dry-run", "--list"})
     if (const CLI::Option* option = command.get_option_no_throw(name); option && option->count() > 0) return true;
 
   const CLI::Option* output = command.get_option_no_throw("-o");
@@ -95,9 +104,10 @@ void report_bad_usage(const CLI::App& app, const CLI::ParseError& error) {
   std::erase(unknown, "--");  // it only parts the arguments
   const std::string help = fmt::format("see `{} --help`", full_name(command));
   if (unknown.empty() && !command_names(command).empty()) {
-    fmt::print(stderr, "{}", command.help());
+    fmt::print(stderr, "{}", app.help());  // It shows the command that was reached, with its full name.
   } else if (unknown.empty()) {
-    complain(error.what(), help);
+    const CLI::Option* repeated = repeated_option(command);
+    complain(repeated ? fmt::format("`{}` is given more than once", repeated->get_name()) : error.what(), help);
   } else if (unknown[0].starts_with('-')) {
     const std::string hint = nearest(unknown[0].substr(0, unknown[0].find('=')), option_names(command));
     complain(fmt::format("unknown option `{}`", unknown[0]),
@@ -120,7 +130,7 @@ void add_group(CLI::App& app, const Command& program, const std::string& title,
 int run_command_line(int argc, char** argv) {
   CLI::App app("Conclave: a deterministic simulator for distributed protocols under Byzantine and network faults",
                program_name());
-  app.set_version_flag("--version", "conclave " CONCLAVE_VERSION);
+  app.set_version_flag("-V,--version", "conclave " CONCLAVE_VERSION);
   app.require_subcommand(1);
   app.footer(kExamples);
   int exit_code = kExitOk;

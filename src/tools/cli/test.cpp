@@ -36,6 +36,9 @@ using Json = nlohmann::ordered_json;
 struct TestCommand : SuiteOptions {
   std::vector<std::string> paths;
   std::vector<std::string> filters;
+  bool list = false;
+  bool quiet = false;
+  bool verbose = false;
   bool tap = false;
   bool json = false;
   bool github = false;
@@ -229,8 +232,10 @@ int run_tests(const TestCommand& command) {
   std::size_t done = 0;
   const std::optional<SuiteResult> result = run_suite(selection, command, [&](const SuiteCase& each) {
     done++;
-    if (!command.by_lines()) return;
+    if (!command.by_lines() || (command.quiet && each.test.failure.empty())) return;
     print_case(each, case_result(each, command), width, style);
+    if (command.verbose && each.verdict)
+      for (const CheckVerdict& check : each.verdict->checks) fmt::print("    {}: {}\n", check.name, check.shown());
     if (each.seeds.runs > 1 && !command.first_seed) fmt::print("    ran with {} seeds\n", each.seeds.runs);
     if (each.search && each.search->failure.empty())
       fmt::print("    the search found nothing in {}\n", counted(each.search->schedules, "schedule"));
@@ -268,6 +273,11 @@ int run_tests(const TestCommand& command) {
   return failed == 0 ? kExitOk : kExitCheckFailed;
 }
 
+int list_tests(const TestCommand& command) {
+  for (const fs::path& scenario : selection_of(command).scenarios) fmt::print("{}\n", scenario.string());
+  return kExitOk;
+}
+
 /// Requires `--seed`. Throws UserError.
 void check_fresh_seeds(const TestCommand& command) {
   if (command.update || command.tolerance || command.decisions || !command.against.empty())
@@ -279,7 +289,10 @@ void check_fresh_seeds(const TestCommand& command) {
 int execute(const TestCommand& command) {
   if (perform_requested_run(command)) return kExitOk;
 
+  if (command.quiet && command.verbose) throw UserError("give either `--quiet` or `--verbose`");
   if (command.first_seed) check_fresh_seeds(command);
+  if (command.list) return list_tests(command);
+
   const char* ci = std::getenv("CI");
   if (command.update && ci && std::string_view(ci) == "true")
     throw UserError("--update is refused where CI=true: expectations are changed by people, and committed");
@@ -303,6 +316,9 @@ void add_test(const Command& app) {
   test.changes("-k,--filter", command->filters, "test only scenarios whose path contains this text; can be repeated")
       .of("TEXT");
   test.flag("-x,--fail-fast", command->fail_fast, "stop after the first scenario that fails");
+  test.flag("--list", command->list, "print the selected scenarios without running them");
+  test.flag("-q,--quiet", command->quiet, "print only the failures and the last line");
+  test.flag("-v,--verbose", command->verbose, "print the checks of each scenario too");
   test.flag("--update", command->update,
             "record the current results in expected.txt, except failures that `expect` does not state");
   test.flag("--decisions", command->decisions, "compare only verdicts and decisions, not their timing");

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 #include <new>
 #include <set>
@@ -19,10 +20,17 @@
 #include "tools/cli/commands.hpp"
 #include "tools/cli/style.hpp"
 #include "tools/cli/sweep/sweep.hpp"
+#include "tools/regression/test_selection.hpp"
 
 namespace conclave {
 
 namespace {
+
+struct ValidateCommand {
+  std::vector<std::string> paths;
+  std::vector<std::string> set;
+  bool quiet = false;
+};
 
 /// A line for each file.
 void print_columns_read(const std::string& scenario, const std::vector<ColumnReading>& columns) {
@@ -119,14 +127,31 @@ bool is_valid(const std::string& file, const std::vector<std::string>& set) {
   }
 }
 
-int validate(const std::vector<std::string>& files, const std::vector<std::string>& set) {
+/// Replaces each folder by the scenarios and sweeps below it. Throws UserError if it has none.
+std::vector<std::string> files_to_validate(const std::vector<std::string>& paths) {
+  std::vector<std::string> files;
+  for (const std::string& path : paths) {
+    if (std::error_code missing; !std::filesystem::is_directory(path, missing)) {
+      files.push_back(path);
+      continue;
+    }
+
+    const std::set<std::filesystem::path> found = inputs_below(path);
+    if (found.empty())
+      throw UserError(fmt::format("{}: there is no scenario or sweep (*.yaml, *.yml) in this folder", path));
+    for (const std::filesystem::path& file : found) files.push_back(file.lexically_normal().string());
+  }
+  return files;
+}
+
+int validate(const ValidateCommand& command) {
   const Style style(colour_allowed(stdout));
   int exit_code = kExitOk;
-  for (const std::string& file : files) {
-    if (is_valid(file, set)) {
-      fmt::print("{}: {}\n", file, style.green("ok"));
-    } else {
+  for (const std::string& file : files_to_validate(command.paths)) {
+    if (!is_valid(file, command.set)) {
       exit_code = kExitUsage;
+    } else if (!command.quiet) {
+      fmt::print("{}: {}\n", file, style.green("ok"));
     }
   }
   return exit_code;
@@ -135,13 +160,13 @@ int validate(const std::vector<std::string>& files, const std::vector<std::strin
 }  // namespace
 
 void add_validate(const Command& app) {
-  auto files = std::make_shared<std::vector<std::string>>();
+  auto given = std::make_shared<ValidateCommand>();
   const Command command = app.add("validate", "check scenarios and sweeps for errors without running them");
-  command.option("FILE", *files, "scenario or sweep files").shipped().required();
-  auto set = std::make_shared<std::vector<std::string>>();
-  command.changes("--set", *set, "override one value, as in agents.replica.count=7");
-  command.examples("conclave validate scenarios/gallery/*.yaml      report every error with its position");
-  command.runs([files, set] { return validate(*files, *set); });
+  command.option("FILE", given->paths, "scenario or sweep files, or folders of them").shipped().required();
+  command.changes("--set", given->set, "override one value, as in agents.replica.count=7");
+  command.flag("-q,--quiet", given->quiet, "do not list the valid files");
+  command.examples("conclave validate scenarios/gallery      report every error with its position");
+  command.runs([given] { return validate(*given); });
 }
 
 }  // namespace conclave

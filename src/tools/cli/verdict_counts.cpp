@@ -7,6 +7,7 @@
 #include "core/text/wording.hpp"
 #include "simulator/process/shell_word.hpp"
 #include "simulator/run/results/verdicts/shown_verdict.hpp"
+#include "tools/cli/command.hpp"
 #include "tools/cli/style.hpp"
 
 namespace conclave {
@@ -26,7 +27,7 @@ std::vector<VerdictTally::Count> by_first_seed(const VerdictTally::Counts& count
 
 std::string SeededScenario::command(std::uint64_t seed) const {
   std::string line =
-      fmt::format("{} run {}{} --seed {}", program_name(), shell_word(file), swarm ? " --swarm" : "", seed);
+      fmt::format("{} run {}{} --seed {}", program_name(), shell_word(typed_name(file)), swarm ? " --swarm" : "", seed);
   for (const std::string& change : set) line += " --set " + shell_word(change);
   return line;
 }

@@ -14,6 +14,7 @@
 #include "simulator/scenario/files/file_kind.hpp"
 #include "simulator/scenario/files/folder_entries.hpp"
 #include "simulator/scenario/files/named_file.hpp"
+#include "simulator/scenario/files/yaml_name_hint.hpp"
 #include "tools/regression/foreign_yaml.hpp"
 #include "tools/regression/test_expectations.hpp"
 
@@ -150,7 +151,8 @@ ScenarioSelection select_scenarios(const std::vector<std::string>& paths, const 
     fs::path path = fs::path(written).lexically_normal();
     if (!path.has_filename()) path = path.parent_path();  // `scenarios/` is `scenarios`
     try {
-      if (!fs::exists(path)) throw UserError(fmt::format("{}: there is no such file or folder", written));
+      if (!fs::exists(path)) 
+        throw UserError(fmt::format("{}: there is no such file or folder{}", written, yaml_name_hint(path)));
       if (!fs::is_directory(path)) {
         require_scenario(path);
         scenarios.insert(path);
@@ -194,6 +196,13 @@ void leave_out_expected_failures(ScenarioSelection& selection) {
 
   if (selection.scenarios.empty())
     throw UserError("--seed leaves out the scenarios that expect a failure, and there is no other");
+}
+
+std::set<fs::path> inputs_below(const fs::path& folder) {
+  std::set<fs::path> searched, skipped, all_scenarios;
+  std::set<fs::path> inputs = scenarios_below(folder, {}, searched, skipped);
+  select_folder(folder, all_scenarios, inputs, searched);
+  return inputs;
 }
 
 bool holds_scenarios(const fs::path& folder, const fs::path& found_folder) {

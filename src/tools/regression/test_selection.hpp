@@ -34,6 +34,9 @@ void filter_scenarios(ScenarioSelection& selection, const std::vector<std::strin
 /// Throws UserError if no other remains.
 void leave_out_expected_failures(ScenarioSelection& selection);
 
+/// The scenarios that select_scenarios() finds in this folder, and its sweeps. Throws std::filesystem::filesystem_error.
+std::set<std::filesystem::path> inputs_below(const std::filesystem::path& folder);
+
 /// Whether select_scenarios() finds any in this folder. Throws UserError if the folder cannot be searched.
 bool holds_scenarios(const std::filesystem::path& folder, const std::filesystem::path& found_folder);
 

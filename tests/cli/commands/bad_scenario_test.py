@@ -59,7 +59,7 @@ class File(BadScenario):
 
     def test_folder(self):
         (self.folder / "bad.yaml").mkdir()
-        self.refuse(None, "bad.yaml: error: this is a folder")
+        self.assertIn("bad.yaml: error: this is a folder", self.expect(USAGE, self.conclave("run", "bad.yaml")).stderr)
 
     def test_not_readable(self):
         path = self.write("bad.yaml")

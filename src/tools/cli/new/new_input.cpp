@@ -54,11 +54,12 @@ int write_new_input(const fs::path& target, const std::string& content, std::str
 
 int create_scenario(const NewInputCommand& command) {
   const std::string family = family_named(command.subject);
-  const std::vector<std::string> families = starter_families();
-  if (!families.empty() && std::ranges::count(families, family) == 0)
-    throw UserError(fmt::format("there is no scenario for the family `{}`\n      = {}", command.subject,
-                                suggestion(command.subject, families)));
-  return write_new_input(command.out.empty() ? family + ".yaml" : command.out, starter_text(family),
+  const std::string name = family.empty() ? command.subject : family;
+  const std::string starter = family.empty() ? starter_with_component(name) : starter_text(family);
+  if (const std::vector<std::string> names = starter_names(); starter.empty() && !names.empty())
+    throw UserError(fmt::format("there is no scenario for the family or protocol `{}`\n      = {}", command.subject,
+                                suggestion(command.subject, names)));
+  return write_new_input(command.out.empty() ? name + ".yaml" : command.out, starter,
                          "a scenario with the usual faults of its family", "run");
 }
 
@@ -318,10 +319,10 @@ int create_sweep(const NewInputCommand& command) {
 void add_new_inputs(const Command& parent) {
   auto command = std::make_shared<NewInputCommand>();
   const Command scenario = parent.add("scenario", "write a short scenario with the usual faults of a family");
-  scenario.option("FAMILY", command->subject, "a family, such as consensus, auction, hierarchy or delivery")
+  scenario.option("NAME", command->subject, "a family, such as consensus or auction, or a protocol, such as raft")
       .required()
-      .such_as(starter_families);
-  scenario.option("-o,--out", command->out, "the file to create (default: FAMILY.yaml)").of("FILE");
+      .such_as(starter_names);
+  scenario.option("-o,--out", command->out, "the file to create (default: NAME.yaml)").of("FILE");
   scenario.examples("conclave new scenario consensus\nconclave new scenario auction -o market.yaml");
   scenario.runs([command] { return create_scenario(*command); });
 

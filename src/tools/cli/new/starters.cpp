@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <tuple>
 
+#include "simulator/scenario/document/yaml.hpp"
 #include "simulator/scenario/files/shipped.hpp"
 #include "simulator/scenario/schema/key_homes.hpp"
 #include "simulator/scenario/schema/sections.hpp"
@@ -12,10 +13,24 @@
 
 namespace conclave {
 
-std::vector<std::string> starter_families() {
-  std::vector<std::string> families = family_names();
-  std::erase_if(families, [](const std::string& family) { return starter_text(family).empty(); });
-  return families;
+std::vector<std::string> starter_names() {
+  std::vector<std::string> names = family_names();
+  for (const std::string& protocol : ProtocolCatalog::names())
+    if (std::ranges::count(names, protocol) == 0) names.push_back(protocol);
+  std::erase_if(names, [](const std::string& name) { return starter_text(name).empty(); });
+  return names;
+}
+
+std::string starter_with_component(const std::string& component) {
+  const std::vector<std::string> names = starter_names();
+  if (std::ranges::count(names, component) > 0) return starter_text(component);
+
+  for (const std::string& name : names) {
+    std::string text = starter_text(name);
+    Diagnostics ignored;
+    if (stacked_names(parse_yaml(text, ignored).value_or(Value())).contains(component)) return text;
+  }
+  return {};
 }
 
 std::string example_input(const ParamTable& table, std::string_view section, std::string_view key) {

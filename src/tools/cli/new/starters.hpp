@@ -10,8 +10,11 @@
 
 namespace conclave {
 
-/// The families that have a first scenario.
-std::vector<std::string> starter_families();
+/// The families, and then the protocols, that have a first scenario of their own name.
+std::vector<std::string> starter_names();
+
+/// The scenario of a protocol or layer, or else the first one that has it in a stack. Empty if there is none.
+std::string starter_with_component(const std::string& component);
 
 /// The shortest input with a map of this table, preferably under `section`. If `key` is given, the map has it.
 /// Empty if there is none.

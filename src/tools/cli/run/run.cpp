@@ -21,6 +21,7 @@
 #include "core/units.hpp"
 #include "core/user_error.hpp"
 #include "simulator/engine/system/cores.hpp"
+#include "simulator/process/interrupt_timer.hpp"
 #include "simulator/process/jobs.hpp"
 #include "simulator/process/shell_word.hpp"
 #include "simulator/run/advice/cost_notes.hpp"
@@ -60,6 +61,7 @@ struct RunCommand {
   std::vector<std::string> set;
   bool json = false;
   bool verbose = false;
+  bool quiet = false;
   bool with_trace = false;
   bool no_trace = false;
   bool tables = false;
@@ -138,7 +140,7 @@ void judge_expected_values(std::ifstream& outcome, bool is_stated, Report& repor
 }
 
 std::string repeat_command(const RunCommand& command, const Scenario& scenario) {
-  std::string text = fmt::format("{} run {} --seed {}", program_name(), shell_word(command.file), scenario.seed);
+  std::string text = fmt::format("{} run {} --seed {}", program_name(), shell_word(typed_name(command.file)), scenario.seed);
   if (command.swarm) text += " --swarm";
   for (const std::string& change : command.set) text += " --set " + shell_word(change);
   return text;
@@ -225,7 +227,9 @@ Report record_with_progress(const RunCommand& command, const Scenario& scenario,
 
 void print_report(const RunCommand& command, const Report& report, const PreparedRun& run, std::istream& outcome) {
   if (!command.json) {
-    print_or_throw(report_text(report, run.placement(), colour_allowed(stdout), command.verbose));
+    const bool colour = colour_allowed(stdout);
+    print_or_throw(command.quiet ? quiet_report_text(report, run.placement(), colour)
+                                 : report_text(report, run.placement(), colour, command.verbose));
     return;
   }
 
@@ -289,8 +293,7 @@ int execute(const RunCommand& command) {
   if (command.waits && command.no_waits) throw UserError("`--waits` and `--no-waits` contradict each other: omit one");
   if (command.seeds > 1 && command.with_trace) throw UserError("`--seeds` writes no results: omit `--trace`");
   if (command.seeds > 1 && command.copy_data) throw UserError("`--seeds` writes no results: omit `--copy-data`");
-  if (command.seeds == 1 && command.time_limit != kNoTimeLimit)
-    throw UserError("`--time-limit` needs `--seeds` above 1");
+  if (command.quiet && command.verbose) throw UserError("give either `--quiet` or `--verbose`");
   if (command.no_trace && command.with_trace) throw UserError("give either `--trace` or `--no-trace`");
   if (command.verbose && command.json) fmt::print(stderr, "conclave: warning: --verbose has no effect with --json\n");
   if (command.no_trace && command.compress)
@@ -325,6 +328,7 @@ int execute(const RunCommand& command) {
     return run_seeds({.scenario = {command.file, command.set, command.swarm},
                       .json = command.json,
                       .verbose = command.verbose,
+                      .quiet = command.quiet,
                       .requires_values = has_stated_settings(command),
                       .first = loaded.scenario->seed,
                       .count = command.seeds,
@@ -344,6 +348,22 @@ int execute(const RunCommand& command) {
   }
 }
 
+/// A single run that exceeds its time limit keeps the results that it has, and fails like one of several seeds.
+int execute_within_limit(const RunCommand& command) {
+  if (command.seeds > 1 || command.time_limit == kNoTimeLimit) return execute(command);
+
+  const InterruptTimer timer(command.time_limit);
+  try {
+    const int exit_code = execute(command);
+    if (exit_code != kExitInterrupted || !timer.has_expired()) return exit_code;
+  } catch (const UserError&) {
+    if (!timer.has_expired()) throw;
+  }
+  fmt::print(stderr, "{}: error: the run has exceeded its `--time-limit` of {}\n", command.file,
+             text(command.time_limit));
+  return kExitCheckFailed;
+}
+
 }  // namespace
 
 void add_run(const Command& app) {
@@ -355,7 +375,8 @@ void add_run(const Command& app) {
       .of("DIR");
   run.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   run.flag("--json", command->json, "print one JSON object instead of the summary");
-  run.flag("--verbose", command->verbose, "print every result");
+  run.flag("-v,--verbose", command->verbose, "print every result");
+  run.flag("-q,--quiet", command->quiet, "print only the failures and the last line");
   run.flag("--trace", command->with_trace, "write the trace even if it is large");
   run.flag("--no-trace", command->no_trace, "do not write the trace; the fingerprint is the same");
   run.flag("--tables", command->tables,
@@ -373,18 +394,17 @@ void add_run(const Command& app) {
   run.flag("--twice", command->twice, "run again in a new process, and fail if the events or outcomes differ");
   run.flag("--any-memory", command->any_memory, "run even if the memory estimate exceeds the free memory");
   command->cause_runs.declare(run);
-  const Option seeds =
-      run.option("--seeds", command->seeds,
-                 "run N consecutive seeds and print means with confidence intervals; writes no run folder")
-          .between(1, kSeedsMax);
-  run.jobs(command->jobs).needs(seeds);
-  run.time_limit(command->time_limit).needs(seeds);
+  run.option("--seeds", command->seeds,
+             "run N consecutive seeds and print means with confidence intervals; writes no run folder")
+      .between(1, kSeedsMax);
+  run.jobs(command->jobs);
+  run.time_limit(command->time_limit);
   run.examples(R"(conclave run scenarios/gallery/pbft.yaml
 conclave run FILE --seed 8 --set stop_at=10s      with another seed and an override
 conclave run FILE --seeds 20                      means and confidence intervals over 20 seeds)");
   run.runs([command] {
     if (command->strict) command->set.emplace_back("strict=true");
-    return execute(*command);
+    return execute_within_limit(*command);
   });
 }
 

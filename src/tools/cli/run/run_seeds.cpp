@@ -127,6 +127,8 @@ class SeedsPrinter {
   }
 
   std::string text() const {
+    if (command_.quiet) return failure_lines() + last_line();
+
     std::string out = fmt::format("{}, seeds {} to {}\n\n", style_.bold(command_.scenario.file), command_.first,
                                   command_.first + command_.count - 1);
     out += failure_lines();
@@ -137,17 +139,22 @@ class SeedsPrinter {
       out +=
           fmt::format("\n  {} every seed gave the same numbers: nothing in this scenario is random\n", style_.red("!"));
 
-    out += fmt::format("\n{}   {} of {} runs passed",
-                       all_passed() ? style_.green("PASS") : style_.red(is_interrupted() ? "INTERRUPTED" : "FAIL"),
-                       tally_.statuses.of(RunStatus::passed), command_.count);
+    return out + "\n" + last_line();
+  }
+
+ private:
+  bool is_interrupted() const { return tally_.runs < command_.count; }
+
+  std::string last_line() const {
+    std::string out =
+        fmt::format("{}   {} of {} runs passed",
+                    all_passed() ? style_.green("PASS") : style_.red(is_interrupted() ? "INTERRUPTED" : "FAIL"),
+                    tally_.statuses.of(RunStatus::passed), command_.count);
     if (tally_.statuses.without_result() > 0) out += ", " + tally_.statuses.without_result_text();
     if (tally_.with_missed_expectations > 0)
       out += fmt::format(", {} missed an expectation", tally_.with_missed_expectations);
     return out + "\n";
   }
-
- private:
-  bool is_interrupted() const { return tally_.runs < command_.count; }
 
   std::string failure_lines() const {
     std::string lines;

@@ -13,6 +13,7 @@ struct SeedsCommand {
   SeededScenario scenario;
   bool json = false;
   bool verbose = false;
+  bool quiet = false;
   bool requires_values = false;  ///< a seed fails if it misses `expect.values`
   std::uint64_t first = 0;
   std::uint64_t count = 0;

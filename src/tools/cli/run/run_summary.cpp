@@ -330,6 +330,16 @@ class RunSummary {
            verdict_text(report_, style_);
   }
 
+  std::string failures() const {
+    if (report_.passed()) return {};
+
+    std::string out;
+    for (std::size_t i = 0; i < report_.verdicts.checks.size(); i++)
+      if (const CheckResult& check = report_.verdicts.checks[i]; check.state() != CheckState::holds)
+        out += check_lines(check, i);
+    return out + findings_text(report_, lines_, style_, causes_most());
+  }
+
  private:
   /// The causes of a warning are never abridged.
   std::size_t causes_most() const {
@@ -536,6 +546,11 @@ class RunSummary {
 };
 
 }  // namespace
+
+std::string quiet_report_text(const Report& report, const Placement& placement, bool colour) {
+  return RunSummary(report, placement, colour, false, Abridgement::none).failures() +
+         verdict_text(report, Style(colour));
+}
 
 std::string report_text(const Report& report, const Placement& placement, bool colour, bool verbose) {
   std::string whole = RunSummary(report, placement, colour, verbose, Abridgement::none).text();

@@ -69,7 +69,7 @@ void add_sweep_submit(const Command& sweep) {
   SubmitOptions& options = command->options;
   const Command submit = sweep.add("submit", "submit the missing runs of a sweep to Slurm");
   submit.option("FILE", command->file, "the sweep file").shipped().required();
-  submit.option("--jobs", options.parts, "number of array tasks that share the runs (default: as last time)")
+  submit.option("-j,--jobs", options.parts, "number of array tasks that share the runs (default: as last time)")
       .between(1, 1'000'000);
   submit.option("--max-running", options.max_running, "number of tasks that may run at once (default: as last time)")
       .between(1, 1'000'000);
