@@ -3,6 +3,10 @@
 //
 // It is outside all layers of the stack, so each twin has a disk of its own. Stalls and slowdowns are directly outside
 // it, and control it with DiskCommand messages. Kills and power failures come from the agent's Process.
+//
+// The disk and the clock are layers, so a scenario without them pays nothing, and the same code runs in both executors
+// and in the search. New inputs and effects in the engine would need support in every driver of a protocol, and in
+// every other layer. As a cost, an agent with a disk or a clock cannot use vote batching.
 #pragma once
 
 #include <cstdint>

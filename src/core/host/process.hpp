@@ -18,6 +18,11 @@
 //
 // A driver calls ring() at each alarm, and applies the new state to the inbox, the timers and the step in progress
 // (engine/mechanics_stops.hpp). The process is outside the agent's stack, so no restart replaces a stop or its trigger.
+//
+// A stop is no layer, because a layer acts only when its agent takes an input. A crashed agent would then finish its
+// step, pay for the inputs that it ignores, and leave its inbox to the next process. The engine and the test drivers
+// use this same class. After a restart, the disk layer, or a small layer in its place, replaces the instance. An agent
+// with stops takes no votes in batches.
 #pragma once
 
 #include <algorithm>

@@ -1,5 +1,9 @@
 // The streams of a protocol, as its host handles them while the process cannot. None of these functions runs the
 // protocol's own code. They only send messages, which take no processing time and pass through no layer.
+//
+// This is an interface of the protocol, because the connections are in Python. A reset that replaced selected packets
+// could not break an idle connection. Timers of the host, which would repeat a lost end of a stream, would have to
+// outlive the instance that holds the connection.
 #pragma once
 
 #include <functional>

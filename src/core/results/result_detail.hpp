@@ -1,4 +1,7 @@
 // How much detail the results of a run have. Long lists are shortened for display, unless something reads all of them.
+//
+// A million slots as JSON take gigabytes. So whatever reads a list asks for all of it before the run, and no value is
+// computed from a shortened one.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,14 @@
 // The one observer of a run that records its faults. Checkers and outcomes read its records through RunFacts::faults.
+//
+// Checkers that each reconstructed the faults would disagree. If they read the scenario's plan, a fault that never
+// touched the run could turn a failure into a pass. So this observer sees each event first. A pause enters the timeline
+// when it holds back an input, and a partition or link outage when it drops a message. From then on the plan supplies
+// its links and its period, because dropped messages show only the links that a protocol happened to use.
+// tests/cli/faults/excuses_test.py requires that a fault that changes no message and no step changes no verdict.
+//
+// An excuse is an upper bound on what a fault can have caused, so some are generous. A second run without the fault
+// would show its effect exactly, but doubles the cost, and diverges at the first random choice that differs. A driver
+// without a recorder, such as a unit test, gives each checker a timeline of its own.
 #pragma once
 
 #include <memory>

@@ -12,6 +12,16 @@
 // about 2/n. Later completions can extend the period, so that one rule covers a steady load, an overload and a batch.
 // Counting only the completions inside the declared period would give a batch the rate 0. Dividing all completions by
 // it would give an overloaded system the offered rate.
+//
+// All results read one list, so no job can be failed in one of them and done in another. A ledger that received each
+// change as it happens would need a second record and a lookup for every open unit, and would have to take back its
+// decisions, as when a message is given up and then received. Users' protocols have no outcome, so they mark their
+// units with two events.
+//
+// Each figure is one more pass over the units, and percentiles take 8 bytes for each completed unit while they are
+// computed. Histograms need constant memory, but their rounding makes a stop rule see equal values. Only the latencies
+// of network messages and disk syncs are in histograms, because they are counted on the engine's hot path or can be far
+// more numerous.
 #pragma once
 
 #include <cstdint>

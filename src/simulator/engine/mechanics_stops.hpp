@@ -6,6 +6,12 @@
 //
 // A step that would last beyond the next alarm runs only up to that alarm, and its effects are kept. So a process
 // occupies a core only while it is up, and only the writes to its disk have to be taken back.
+//
+// A step that is interrupted on a shared core queues for the core again.
+//
+// The beginning and the end of a crash are timer events, and the inputs of a process that is down are `delivered`
+// events. Dropping those inputs as `host_off` would be closer to an outage, but the counts of messages would then not
+// mean what they do in stored traces.
 #pragma once
 
 #include <algorithm>

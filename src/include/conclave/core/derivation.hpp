@@ -11,6 +11,12 @@
 //
 // When a scenario is loaded, `check` sees the plain defaults. It should reject a conflict between two options only if
 // both are given (see is_given). It is called again on the derived options, all of which then count as given.
+//
+// Fixed defaults would fit only a small, idle LAN. Among a thousand agents across regions, they expire before a message
+// can arrive, and the retransmissions fill the sender's link. Larger ones would slow down failover on a LAN. Adaptive
+// timers still need a first value, and a wrong one causes view changes before the first sample. A default is only
+// raised, so a deployment for which it suffices gets the documented value. The loader cannot derive it, because only
+// SimGrid knows the routes of a platform file.
 #pragma once
 
 #include <string>

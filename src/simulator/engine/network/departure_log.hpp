@@ -3,6 +3,10 @@
 // An event says how much delay link rules added to a copy. That is not stored: the rules are asked again, with the time
 // of the sender's step. The answer is the same unless a rule began or ended while the copy waited for the sender's
 // link. Only such copies are noted here, and only if an observer wants the events.
+//
+// A lost copy is a `dropped` event at its receiver, at the time at which it would have arrived. A delay or a duplicate
+// is only a field of the `delivered` event, because events of their own would double the cost of a delivery under
+// jitter.
 #pragma once
 
 #include <atomic>

@@ -1,5 +1,9 @@
 // The part of a scenario that an operator knows before the run. Derived options come only from this description, so
 // they cannot depend on an event: a behaviour, an outage, a link fault that begins or ends, or `heal_at`.
+//
+// Otherwise a protocol would be tuned to the faults that test it. A link fault that holds from the start and never ends
+// is the exception, because an operator could measure it. Replicas and clients react to all other faults by observing
+// their transport.
 #pragma once
 
 #include <vector>

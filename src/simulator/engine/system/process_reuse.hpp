@@ -1,5 +1,14 @@
 // Several runs in one process. SimGrid's engine can be destroyed and built again, but its settings and plugins belong
 // to the process. So runs can follow each other only until one of them leaves such state behind.
+//
+// A fork, its page faults and a process's first engine cost several times as much as a run of one request. Each run
+// still builds its own engine, so it takes the same path as `conclave run`. Keeping one engine, as the search's
+// rehearse() does, would fix the platform, which most sweeps vary, and would only estimate computations and flows.
+//
+// Code that touches state of the process calls require_own_process(). That retires a fresh worker after its run, and
+// aborts the run in a used one, so that it begins twice. Under an untested version of SimGrid, every run that moves the
+// clock does so (platform/simgrid_clock.cpp). tests/cli/sweeps/shared_workers_test.py compares runs in shared and in
+// separate processes.
 #pragma once
 
 namespace conclave {

@@ -2,6 +2,15 @@
 //
 // Links forward a burst cut-through: it joins a link's queue when its first segment arrives. It is acknowledged as a
 // whole when that segment has reached the receiver. So the sender keeps the path full with a few events per window.
+//
+// Slow start, in-order delivery, retransmission and full buffers change the latency of real protocols severalfold. A
+// packet simulator has them, but does not reach thousands of agents. A layer sees only whole messages, cannot share a
+// core link, and disables vote batching. Flows have no window and need the exact executor, and a closed formula covers
+// one transfer alone.
+//
+// A burst takes one event at each queue, however many connections share it, and one for its acknowledgement. As a cost,
+// bursts do not interleave on a first-in, first-out link. A step's messages enter the send buffers when the step
+// begins, so bursts that an acknowledgement releases during the step wait until it ends.
 #pragma once
 
 #include <algorithm>

@@ -7,6 +7,11 @@
 //
 // A copy that queues at core links travels as a burst, but also needs no connection and no acknowledgement: the last of
 // these links enters the time of the acknowledgement here.
+//
+// This is only an optimisation: tests/unit/runs/tcp_paths_test.cpp requires the same fingerprint and metrics without
+// it. With a separate approximation for small messages, a run would differ from its baseline as soon as it had any
+// fault, even one that never acts. On both paths, the acknowledgement of a thin burst ignores the queue at the
+// receiver's link, and only a sample of thin messages is reported as read.
 #pragma once
 
 #include <algorithm>

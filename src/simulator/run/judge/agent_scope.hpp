@@ -12,6 +12,11 @@
 //     The agent stays an attacker, but its excuse ends with the behaviour. The work that was open meanwhile is still
 //     owed if its owner's stack retries.
 //   - All remaining behaviours make their agent Byzantine.
+//
+// A checker cannot hold a Byzantine agent to the protocol, although its earlier violations stand. With a single class
+// of faulty agents, it would also ignore every agent that crashes. It would then miss a replica that contradicts its
+// own decision after a restart, and a power failure of the whole group would leave nothing to check. Benign faults do
+// not count against f while the agent keeps its state and returns. Outcomes and the search use the same classes.
 #pragma once
 
 #include <map>

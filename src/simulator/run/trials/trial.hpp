@@ -2,6 +2,14 @@
 //
 //   in the child:   return trial_output(run_trial(load_scenario(file, overrides)));
 //   in the parent:  const RunVerdict verdict = read_trial(ended).verdict;
+//
+// Every command reads the same RunVerdict, so that no two of them can classify a run differently. A child that returns
+// nothing gets a status of its own, and is never taken for a pass. The verdict is a type, and not the run's JSON,
+// because a sweep of tiny runs would otherwise parse each result twice. A command that needs figures gets that JSON
+// beside it.
+//
+// The executions of a search cannot use run_trial(), because they share one engine and keep no work ledger. They have
+// the same checkers and sources of warnings, and lack only the advisories about work and the platform.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,18 @@
 // Reports the settings of a scenario that cannot have an effect, from the conditions that options and components
 // declare (core/setting_scope.hpp).
+//
+// A setting that its scenario ignores makes a study compare equal runs, and a separate check for each setting is easily
+// forgotten. A condition is a text, so that the loader evaluates it, `explain` prints it, and both C++ and Python can
+// state it. The compiler does not check it; tests check that its keys exist, and that each option has an effect or is
+// reported.
+//
+//   - A setting is reported only if it differs from its default, because a recorded scenario lists every default.
+//   - An option of another mode is a note, because sweeps change a mode while its options stay in the file. An unread
+//     workload or overlay is a warning, because the results then describe another experiment.
+//   - A component that declares nothing is assumed to read everything, so it gets no false report.
+//
+// Errors would reject sound scenarios. Recording which options a run reads does not work, because components copy their
+// options when they are constructed.
 #pragma once
 
 #include "core/diagnostics.hpp"
