@@ -64,8 +64,8 @@ class Manual(unittest.TestCase):
         self.assertEqual([], unmarked)
 
     def test_indexes_list_every_page_of_their_folder(self):
-        indexes = {PROJECT / "docs" / name: PROJECT / "docs" / name / "README.md" for name in ("reference", "decisions")}
-        for folder, index in (indexes | {PROJECT / "docs/validation": PROJECT / "docs/validation.md"}).items():
+        docs = PROJECT / "docs"
+        for folder, index in ((docs / "reference", docs / "reference/README.md"), (docs / "validation", docs / "validation.md")):
             listed = {index, *(file for file, _ in links(index))}
             self.assertEqual([], [page.name for page in folder.rglob("*.md") if page not in listed])
 

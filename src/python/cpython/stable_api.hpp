@@ -2,6 +2,9 @@
 // dlsym(), so building needs no Python headers, and libpython is loaded only when a scenario names a Python file.
 // The functions for contexts and the type of coroutines are public and the same in all these versions, but are not
 // listed in the stable ABI. PyObject_VectorcallMethod is listed since version 3.12.
+//
+// The compiler cannot check these declarations against Python's headers. The event loop (python/loop/) takes some
+// further shortcuts.
 #pragma once
 
 #include <cstddef>

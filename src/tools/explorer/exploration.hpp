@@ -1,5 +1,22 @@
 // A whole exploration: prepares a scenario, searches for a violation, shrinks it, confirms it on the timed engine and
 // writes it as a counterexample.
+//
+//   - Prepare. The scenario first runs as written, and a failure there goes directly to shrinking. Otherwise a
+//     TimerSurvey measures its timers. The search then loads variants with few requests, a time `heal_at` at which link
+//     faults end, and time to recover.
+//   - Bound the faults. The Adversary is the fault model, and confines every schedule.
+//   - Generate (search.hpp). Some jobs enumerate single deviations. In the others, a generator derives a schedule from
+//     a parent schedule, which may be empty, and from the messages and timers of that parent's execution.
+//   - Execute. ScheduleRunner adds the schedule's faults and calls rehearse() with the checkers, but without outcomes.
+//     This leaves SimGrid's clock alone, so one process executes many schedules. Messages and transfers take their
+//     usual time, but computations and flows do not share cores or links. A failure counts only if it persists in a
+//     longer execution, because work may merely be late.
+//   - Keep new coverage. A schedule that reaches new features joins the Corpus, from which later generations choose
+//     their parents.
+//   - Shrink. The first violation ends the search. shrinking/exact_shrinking.hpp removes the faults that the failure
+//     does not need, and rewrites the others to name messages and steps instead of probabilities and times.
+//   - Confirm. An ordinary run checks the result, and runs with other seeds and latencies test its robustness
+//     (shrinking/finding.hpp). Further searches may replace a long or fragile counterexample.
 #pragma once
 
 #include <cstdint>

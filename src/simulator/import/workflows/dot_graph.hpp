@@ -1,5 +1,10 @@
 // Parses a directed graph in the DOT language into the nodes, edges and attributes that Graphviz would give it.
-// docs/decisions/0030-dot-parser.md explains why Graphviz itself is not used.
+// docs/architecture.md explains why Graphviz itself is not used.
+//
+// tests/unit/import/workflows.cpp fixes each rule, and tests/campaigns/fuzz/imports.cpp fuzzes the parser. When you
+// change it, compare the nodes, edges and `size` attributes with Graphviz's:
+//
+//   gvpr 'N { print($.name, " ", $.size) } E { print($.name, " ", $.size) }' FILE.dot
 #pragma once
 
 #include <cstdint>
