@@ -1,4 +1,7 @@
 // Advice on a run's settings and speed. It rests on thresholds, so nothing in this folder changes a check or a figure.
+//
+// Add no advice for a question that `sweep sensitivity` answers by experiment.
+// tests/cli/results/followed_advice_test.py follows the advice of generated runs.
 #pragma once
 
 #include <cstdint>

@@ -4,6 +4,11 @@
 // events, so equal runs store equal results; its wall time only guards against a repetition that does not end. The
 // shrinker cannot replace this test: it takes hundreds of runs and changes agents and periods, so it says nothing about
 // the original faults. A report of a run folder only reads the stored result, because a folder can name any program.
+//
+// The repetitions start from a process that was forked before the run (process/standby.hpp). A control run with all
+// faults must have the fingerprint of the failed run, or nothing is tested. A check that also fails without any fault
+// needs no further runs. Otherwise single faults are left out, and then halves, quarters and so on while the check
+// still fails (cause_search.hpp).
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,11 @@
 // The rules that can end a run before `stop_at`: its settled point, the stated end, and the derived one.
+//
+//   - DecidedEnd applies without `stop_at`. It ends the run when the plan is over and all work has ended or is overdue.
+//   - WorkEnd applies with `stop_at` and `stop_after_work`, and SettledEnd with `stop_at` and `stop_early`.
+//
+// An observer postpones the end through an EndDemand: if it is undecided, if its deadlines depend on the work, or if a
+// fault can have effects after its end. RunContexts joins the demands of each check or outcome, and the rules read
+// those.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,7 @@
 // Applies service_stop() to the work that each instance owes, and adds a stop to the counts of the answering check.
+//
+// This covers work that was failed or excused, and a liveness checker applies the same rule to waiting work. Both
+// report in CaseCounts::unserved_since, before the state of the check is derived.
 #pragma once
 
 #include <utility>

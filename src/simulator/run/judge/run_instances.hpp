@@ -1,6 +1,9 @@
 // Divides a run's events among the instances of its families (scenario/groups/instances.hpp). An observer of one part
 // sees only the events of that part's agents, and a roster that lists only its groups. It reads the run's faults like
 // any other. A family with one instance has no parts, so its observers subscribe to the run directly and pay nothing.
+//
+// An observer therefore must not assume that its roster's groups cover all agents; AgentTable holds a value for each
+// agent that it sees.
 #pragma once
 
 #include <array>

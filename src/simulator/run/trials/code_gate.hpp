@@ -3,6 +3,9 @@
 //
 // The gate does not search the scenario for keys. A child process loads it, and stops where the loader would start the
 // code. So the gate covers every way in which a scenario can name some.
+//
+// A new way to run Python is covered if it goes through the PythonLoader. The repetition itself sets
+// `python_confinement`, under which its code cannot change real files.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,7 @@
 // Run folders for commands that accept either a folder or a scenario.
+//
+// A run that cannot be repeated is returned as its stored folder with an UnrepeatableRun, and each command decides what
+// it can show of that.
 #pragma once
 
 #include <filesystem>

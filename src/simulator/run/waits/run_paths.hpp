@@ -2,6 +2,10 @@
 //
 //   for (const KindPaths& kind : paths.kinds())
 //     for (const PathSegment& segment : paths.path(kind, kind.units.front())) ...
+//
+// RunPaths combines what the WaitMeter has collected. StepGraph finds the parent of a step, TimerCatalog names a timer,
+// and PathWalker divides one unit's latency into segments. PathRules renames segments and puts faults beside them, and
+// WaitSums adds the paths up. A PathReader among RunOptions::path_readers gets single paths.
 #pragma once
 
 #include <cstdint>

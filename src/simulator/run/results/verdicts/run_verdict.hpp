@@ -1,4 +1,6 @@
 // The result of one run, as every command receives it. Commands select from it and print; they do not classify.
+//
+// Verdicts, warnings and notes have a kind and values, and no code searches their texts.
 #pragma once
 
 #include <cstdint>

@@ -7,6 +7,15 @@
 // The test reads only units of work, so it serves every kind of work. A threshold on utilisation would miss limits that
 // are not resources, such as a client's sessions or a provider's quota. The test is statistical, so a short run can
 // miss a slight overload.
+//
+// tests/cli/results/rates_test.py tries it on an M/D/1 queue with 4,000 arrivals and 40 seeds. No run is saturated at a
+// load of 0.8, and all are at 1.1. It also serves 6 s of arrivals in four orders. None of these is saturated at a load
+// of 0.7 or 0.8, and all are from 1.3 to 3.
+//
+// Open units are merely in flight, and give no warning, if their kind has a workload or many offers, the system is
+// neither saturated nor stopped, and none has waited unusually long. That means longer than twice the worst latency, or
+// than a quarter of the time since the offers began. For a closed loop's last requests, only the first of these bounds
+// applies.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,9 @@
 // The work ledger of a run: the accounts of its families and of users' protocols. Every output reads its figures here.
+//
+// The ledger tests each account for saturation (backlog.hpp), and derives `work`, `work_timing`, `over_time` and
+// work_units.csv. An outcome reads its counts and latencies from its own account, and adds a capped list with
+// put_list(). tests/cli/trace_recount.py recomputes all of this from the trace, and tests/cli/figure_audit/ does so for
+// the families' headline figures.
 #pragma once
 
 #include <cstdint>
