@@ -1,4 +1,9 @@
 // Routes each event to the observers that have declared an interest in it.
+//
+// An observer's reads_record() asks each of its members for its kinds, and adds those that it reads itself. Its
+// observe() must not skip a member or a handler by such a list, because tests/unit/routing could then not see that a
+// kind is missing. An observer that needs every record, such as the auction outcome, puts its expensive part behind an
+// ObserverList of its own, which the test's switch also turns off.
 #pragma once
 
 #include <array>

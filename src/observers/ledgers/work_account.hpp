@@ -22,6 +22,9 @@
 // computed. Histograms need constant memory, but their rounding makes a stop rule see equal values. Only the latencies
 // of network messages and disk syncs are in histograms, because they are counted on the engine's hot path or can be far
 // more numerous.
+//
+// A source lists the units of all agents. The account leaves out those of Byzantine agents, and owed() also the
+// unfinished ones that withheld messages explain.
 #pragma once
 
 #include <cstdint>

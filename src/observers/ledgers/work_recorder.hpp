@@ -4,6 +4,10 @@
 // also keeps the number of each unit's first event, so that a verdict can point to it.
 //
 // The search computes no results, so there each checker has its own source of the same class.
+//
+// A user's component can hand a shipped checker other records, so it gets a stand-in for the recorder. A WorkView then
+// has its own instance of each source that reads only emitted records. The sources of units of work also need the
+// offers and the faults, which the component may never get, so they stay those of the run.
 #pragma once
 
 #include <memory>

@@ -30,7 +30,12 @@ class Need:
     reason: str
 
 
-# By checker, case or family. src/observers/ledgers/README.md states each of these needs.
+# By checker, case or family. A growth of MEBIBYTES_LISTED or more fails the survey unless its need explains it.
+#
+# Some components keep too little to need an entry. `agreement`, `total_order` and `integrity` keep a hash of each decision and
+# execution, and `integrity` also the slot of each request at each replica. `validity` and `commitment` keep a hash of each request
+# or message, and `auction_progress` with `within` each task. The membership outcome and checkers keep each member's view of each
+# failure.
 REQUESTS = Need(1200, "The outcome keeps the times of each request, and replicas fill their `history`.")
 WAITING = "The fault makes messages wait, and their number grows with its length."
 HISTORY = "Members fill their `history` of 65,536 bundles."
@@ -46,7 +51,7 @@ NEEDS: dict[str, Need] = {
     "certificates": Need(1000, "It keeps the voters of each phase and slot."),
     **dict.fromkeys(("belief", "durability"), Need(1200, "It judges the history of each request at the end.")),
     "catch_up": Need(100, "After a loss of state, any slot can be the first that a replica lacks."),
-    "external_validity": Need(120, "Any request can still be executed."),
+    "external_validity": Need(120, "Any request can still be executed, so it keeps its hash, or the reason why it is invalid."),
     "reliable_broadcast": Need(600, "It keeps the times and receivers of each broadcast."),
     "delivery/": Need(40, "Exact percentiles need the times of each copy."),
     "delivery/atomic_broadcast": Need(200, HISTORY),
