@@ -1,6 +1,9 @@
 // The hidden layer that gives a replica the executor of its `execution`. It lies directly around the protocol.
 //
 // The consensus protocols supply it, because it reads their events and the engine may not include those.
+//
+// Its timer runs in true time. When ordering must wait, the engine lengthens the step (await_executor), which keeps
+// that time out of `handling`.
 #pragma once
 
 #include <cstdint>

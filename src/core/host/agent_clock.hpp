@@ -1,4 +1,6 @@
 // An agent's clocks as exact functions of true time. They have no state, so they continue across restarts.
+//
+// Each is piecewise linear. The clock layer translates the View and the timers with it.
 #pragma once
 
 #include <cstdint>

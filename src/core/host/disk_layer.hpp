@@ -7,6 +7,12 @@
 // The disk and the clock are layers, so a scenario without them pays nothing, and the same code runs in both executors
 // and in the search. New inputs and effects in the engine would need support in every driver of a protocol, and in
 // every other layer. As a cost, an agent with a disk or a clock cannot use vote batching.
+//
+// A protocol's operations are `disk_request` records, which this layer removes. A step writes when it begins. If a stop
+// ends it early and the memory is lost, the Process retracts those writes and their events. A durable reliable layer
+// stores each of its steps as one transaction, which includes the positions of the ordering layer inside it. The layer
+// also numbers the changes of an application's own files (core/hosting/file_host.hpp), times their syncs, and tells
+// them of a power failure.
 #pragma once
 
 #include <cstdint>
