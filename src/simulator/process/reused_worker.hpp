@@ -1,6 +1,9 @@
 // Does numbered jobs one after the other in a child process, which stays for the next job while that is safe. A job
 // that crashes after another one is repeated in a fresh process, so a crash is always the job's own. With the
 // environment variable CONCLAVE_PROCESS_PER_RUN=1, no process does a second job.
+//
+// A run with Python always has its own process, because the standard library and installed packages keep state. Sweeps
+// and `--seeds` load the scenario before they fork, and `conclave test` starts the interpreter.
 #pragma once
 
 #include <chrono>

@@ -1,4 +1,7 @@
 // Recognises the platform files that a process can load one after the other.
+//
+// A fresh worker first probes its file in a child (probe.hpp), but a used one loads a plain file directly. If SimGrid
+// then warns or fails, the run is repeated in a fresh worker, which reports that.
 #pragma once
 
 #include "simulator/scenario/scenario.hpp"

@@ -3,6 +3,9 @@
 // The kernel holds each such system call (seccomp), and a supervisor decides it by the present state of the caller. A
 // restriction such as Landlock's could not be lifted for the results that the same thread writes, and would not tell
 // the path. This guards against accidents, and is no sandbox.
+//
+// Descendants of the process inherit the filter and use the same supervisor, which lets every call of the simulator and
+// of external programs pass.
 #pragma once
 
 #include <string>
