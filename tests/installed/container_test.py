@@ -1,4 +1,4 @@
-"""The recipe for containers in docs/reference/packages.md, carried out step by step where no containers run: each FROM is a
+"""The recipe for containers in docs/installing.md, carried out step by step where no containers run: each FROM is a
 Debian that debootstrap makes, each RUN a command in it. Then the image tests the shipped scenarios.
 
 container_test.py SOURCE_FOLDER FOLDER_FOR_DEBIANS. Needs root. Debians that are there already are taken as they are.
@@ -47,7 +47,7 @@ class Stage:
 def carry_out(recipe):
     """The last stage of the recipe, which is the image."""
     stages = {}
-    for line in recipe.splitlines():
+    for line in recipe.replace("\\\n", "").splitlines():
         if not line:
             continue
         print(f"== {line}", flush=True)
@@ -72,6 +72,6 @@ def carry_out(recipe):
     return stage
 
 
-page = (SOURCE / "docs/reference/packages.md").read_text(encoding="utf-8")
+page = (SOURCE / "docs/installing.md").read_text(encoding="utf-8")
 image = carry_out(re.search(r"```dockerfile\n(.+?)```", page, re.DOTALL)[1])
 image.run(" ".join([*image.entrypoint, "test"]))

@@ -164,7 +164,7 @@ explore: { schedules: 30, lossy: true }
             shutil.copy(PROJECT / name, self.folder / "clone")
         subprocess.run("git init -q && git add . && git -c user.name=a -c user.email=a@b commit -qm a", shell=True, check=True,
                        cwd=self.folder / "clone")
-        documented, = re.findall(r'pip install --no-cache-dir "(.*)"', (PROJECT / "docs/reference/packages.md").read_text())
+        documented, = re.findall(r'pip install --no-cache-dir "(.*)"', (PROJECT / "docs/installing.md").read_text())
         requirement = documented.replace("/path/to/conclave", f"{self.folder}/clone")
         subprocess.run([sys.executable, "-m", "pip", "install", "-q", "--no-index", "--no-build-isolation", "--target", "packages",
                         "--no-deps", requirement], cwd=self.folder, check=True, capture_output=True)
