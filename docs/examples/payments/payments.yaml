@@ -10,4 +10,4 @@ agents:
     stack: [python_application]
     python_application: { run: client.py, arguments: ["http://service-0:8000"] }
 stop_at: 10s
-strict: true  # an exception in a handler causes only a warning
+strict: true  # every warning fails the run
