@@ -1,8 +1,8 @@
 // What a checker or an outcome asks the run beyond its events. The context travels in RunFacts, so it also reaches a
 // component that another one holds. Constructors call the functions at the end, which also accept facts without a run.
 //
-// They keep each Subscription as a member. With facts that have no run, as in unit tests, the functions return defaults
-// and subscribe nothing.
+// An observer keeps each Subscription as a member. Without a run, as in unit tests, the functions return defaults and
+// subscribe nothing.
 #pragma once
 
 #include <functional>
