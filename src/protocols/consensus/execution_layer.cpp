@@ -6,6 +6,8 @@
 //
 // A step that leaves more than `lag` blocks unfinished lasts until only `lag` are. Results leave only when the layer's
 // timer fires, which overtakes the inbox. So a crash during that wait finds the blocks still unfinished.
+//
+// The messages, events and writes of a step that `lag` prolongs appear at its end, and other inputs wait for it.
 
 #include <algorithm>
 #include <memory>

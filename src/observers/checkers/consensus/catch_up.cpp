@@ -1,6 +1,10 @@
 // Catching up: every live replica reaches the slots that other honest replicas have decided. `progress` cannot show
 // that, because a client needs only some of the replicas.
 // LaggingReplicas defines which replicas are behind, and since when.
+//
+// Without `stop_at`, the run waits for a replica that is behind until `within` has passed, counted at the earliest from
+// the end of the planned faults. If `stop_at` comes before the deadline of a replica that has long been behind, the
+// check is untested and names the `stop_at` that decides it.
 
 #include <fmt/format.h>
 

@@ -1,5 +1,8 @@
 // The two checks of a validity predicate: no invalid request is executed, and no valid one is refused. Each evaluates
 // the context itself, on the content that the client has issued, and so relies on no replica's judgement.
+//
+// Both excuse a request whose content they do not know: one that no group of `consensus_client` has issued, or one
+// without a proposal from a closed loop without a pace.
 
 #include <fmt/format.h>
 

@@ -4,6 +4,10 @@
 //
 // A live member is behind from the time of the first slot that it lacks. A replica that executes requests must have
 // executed a slot, because it can decide one while it lacks an earlier one.
+//
+// The lag begins at the earliest with the replica's membership. A loss of state starts a lag, but never resets one. A
+// downtime or silence restarts the bound unless that has passed. If the run was stopped, the note ignores a lag of less
+// than 1 s.
 #pragma once
 
 #include <cstdint>

@@ -4,6 +4,8 @@
 // result. A timer is charged with a stall up to its last expiry in it, if the stall had lasted for half the timer by
 // then. Shorter gaps show that only some agent was waiting. Several timers can be charged with the same stall.
 // An expiry need not have ended the stall. The results' `waits` say for which timers requests really waited.
+//
+// The first expiry in a stall counts for at most the timer's length, and `expiries` counts every agent.
 #pragma once
 
 #include <cstdint>

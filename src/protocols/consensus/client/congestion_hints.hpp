@@ -1,5 +1,8 @@
 // The rates that congested replicas have reported to a client. A rate counts only if no quorum can avoid such a link,
 // so that neither one slow replica nor the Byzantine ones can delay the client's retries.
+//
+// Only a `bandwidth` fault that is not permanent causes hints, and a partition or a crash causes none. Clients that are
+// embedded in another protocol get none either.
 #pragma once
 
 #include <algorithm>

@@ -1,5 +1,8 @@
 // Decides when the refusals of a request make an answer. One honest replica suffices, because all honest ones judge
 // alike. The reasons must be equal, so that a Byzantine replica cannot choose the one that is reported.
+//
+// A replica signs its `consensus_refusal`. An answer takes f + 1 of them, or more than a third of the stake, and frees
+// the session.
 #pragma once
 
 #include <cstdint>

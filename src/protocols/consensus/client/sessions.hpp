@@ -1,4 +1,6 @@
 // The requests of one client: the open ones, each in a session of its own, and the ones that wait for a session.
+//
+// An embedded client, such as that of `committed`, emits `request_queued` for a request that has to wait.
 #pragma once
 
 #include <cstdint>

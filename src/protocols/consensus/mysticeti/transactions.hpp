@@ -8,6 +8,8 @@
 // validator would be ten million of each per simulated second. One memoised execution for all validators would be cheap
 // too, but would hide a validator that computes another order. The price of bundles is that a validator's own
 // transactions take no time for signatures.
+//
+// A Byzantine validator can give two bundles the same number, so `integrity` tells them apart by their digests.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,7 @@
 // The options of Raft, and the defaults that follow from the deployment.
+//
+// `retransmit: eager` also turns off the three rules of replication.cpp that protect a busy leader: followers pass on
+// only some requests, an overdue heartbeat overtakes the leader's queue, and a slow leader steps down.
 
 #include <fmt/format.h>
 

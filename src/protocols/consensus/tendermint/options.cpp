@@ -1,4 +1,7 @@
 // The options of Tendermint, and the defaults that follow from the deployment.
+//
+// In each round, the timeouts of all phases are multiplied by `backoff`, and `timeout_step` is added. A proposal that
+// arrives during `timeout_commit` gets its prevote at once.
 
 #include "protocols/consensus/tendermint/options.hpp"
 

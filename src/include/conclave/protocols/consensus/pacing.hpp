@@ -10,6 +10,8 @@
 //
 // Repeating messages only on an empty queue would be simpler. But the queue of a busy replica is never empty, so a peer
 // that has missed a message would wait forever.
+//
+// A delivery layer queues messages itself, so a protocol inside it does not see the backlog of its link.
 #pragma once
 
 #include <algorithm>

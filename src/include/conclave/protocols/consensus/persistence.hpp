@@ -7,6 +7,9 @@
 //
 // After a restart, a HotStuff, Tendermint or Simplex replica has only the decisions since its latest snapshot for its
 // peers.
+//
+// The log is compacted at each stable checkpoint or snapshot, in Mysticeti at most once in `gc_depth` rounds. A
+// replica's own snapshots count as incremental.
 #pragma once
 
 #include <cstdint>

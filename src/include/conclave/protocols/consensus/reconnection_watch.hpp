@@ -1,5 +1,7 @@
 // Decides when a replica that was cut off asks its peers for the latest slot. Under load, their next messages show what
 // it has missed, but an idle group is silent. So after a reconnection, the replica asks once when it has come to rest.
+//
+// A replica derives from ReconnectionListener to learn of a reconnection, and passes its on_reconnected() to this type.
 #pragma once
 
 #include <chrono>

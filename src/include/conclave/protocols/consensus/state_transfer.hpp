@@ -24,6 +24,9 @@
 // keep. A peer that does not send the snapshot is replaced after a timeout.
 // Traffic: a replica sends at most one query per period and fetches from one peer at a time, whatever Byzantine peers
 // tell it.
+//
+// A transfer gets about the capacity that the load leaves, and the replica's own workload waits meanwhile. If the
+// sender fails, the receiver can need a second snapshot.
 #pragma once
 
 #include <compare>
