@@ -30,14 +30,14 @@ agents:
 """
 
 
-def stack_of_recipe(page: str, protocol: str) -> str:
-    (recipe,) = re.findall(rf"```yaml\n({protocol}:\n.*?)```", (PROJECT / "docs" / page).read_text(), re.DOTALL)
-    return f"stack: [{protocol}]\n{recipe}"
+def stack_of_recipe(file: str, protocol: str) -> str:
+    (recipe,) = re.findall(rf"^    {protocol}:\n(?:      .*\n)+", (PROJECT / "docs/examples" / file).read_text(), re.MULTILINE)
+    return f"stack: [{protocol}]\n{textwrap.dedent(recipe)}"
 
 
 class Recipes(CliTest):
-    def check_recipe(self, page: str, protocol: str) -> None:
-        self.write("s.yaml", SWEEP + textwrap.indent(stack_of_recipe(page, protocol), " " * 6))
+    def check_recipe(self, file: str, protocol: str) -> None:
+        self.write("s.yaml", SWEEP + textwrap.indent(stack_of_recipe(file, protocol), " " * 6))
         self.expect(OK, self.conclave("run", "s.yaml", "--strict", "--no-trace", "--set", "stop_at=60s"))
         self.expect(OK, self.conclave("sweep", "run", "s.yaml"))
         lines = self.expect(OK, self.conclave("sweep", "export", "s.yaml", "--settings", "--format", "jsonl")).stdout
@@ -47,18 +47,25 @@ class Recipes(CliTest):
         self.assertEqual({"stated", "default"}, {each["origin"] for each in points[0].values()})
 
     def test_etcd(self) -> None:
-        self.check_recipe("raft.md", "raft")
+        self.check_recipe("etcd.yaml", "raft")
 
     def test_cometbft(self) -> None:
-        self.check_recipe("consensus.md", "tendermint")
+        self.check_recipe("cometbft.yaml", "tendermint")
+
+    def test_a_scenario_can_include_a_recipe(self) -> None:
+        for file in ("etcd.yaml", "cometbft.yaml"):
+            with self.subTest(file):
+                self.write(file, (PROJECT / "docs/examples" / file).read_text())
+                self.write("s.yaml", f"include: {file}\nagents: [{{ group: replica, count: 7 }}]\n")
+                self.expect(OK, self.conclave("run", "s.yaml", "--strict", "--no-trace"))
 
     def test_a_replica_that_returns_needs_no_snapshot(self) -> None:
-        cases = (("raft.md", "raft", "{ requests: 12000, every: 1ms }", "10s", 5000),
-                 ("consensus.md", "tendermint", "{ requests: 1300, every: 8s }", "10000s", 1000))
-        for page, protocol, workload, lasts, short in cases:
+        cases = (("etcd.yaml", "raft", "{ requests: 12000, every: 1ms }", "10s", 5000),
+                 ("cometbft.yaml", "tendermint", "{ requests: 1300, every: 8s }", "10000s", 1000))
+        for file, protocol, workload, lasts, short in cases:
             with self.subTest(protocol):
                 self.write("s.yaml", RETURNING_REPLICA.format(workload=workload, lasts=lasts)
-                           + textwrap.indent(stack_of_recipe(page, protocol), " " * 4))
+                           + textwrap.indent(stack_of_recipe(file, protocol), " " * 4))
                 as_written = self.run_json("s.yaml", "--no-trace")
                 self.assertNotRegex(json.dumps(as_written["metrics"]), "install_snapshot|state_content")
                 shortened = self.run_json("s.yaml", "--no-trace", f"--set=agents.replica.{protocol}.history={short}")
