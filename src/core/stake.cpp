@@ -1,3 +1,6 @@
+// With weights, the leaders of HotStuff, Simplex and Mysticeti follow one order. The weights lie side by side in the
+// order of the ranks, and turn k, counted from 0, goes to the member at the position total * frac(k * 0.6180339887...).
+// Turn k is reign k of HotStuff and view k + 1 of Simplex, and slot i of Mysticeti's round r is turn r + i.
 #include "core/stake.hpp"
 
 #include <fmt/format.h>

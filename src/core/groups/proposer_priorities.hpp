@@ -3,6 +3,8 @@
 // weight is subtracted from its priority. Priorities start at 0, and the lowest rank wins a tie.
 //
 // Each turn costs O(n), so all replicas of a group share one object.
+//
+// Round r of Tendermint's height h is turn h - 1 + r.
 #pragma once
 
 #include <cstdint>

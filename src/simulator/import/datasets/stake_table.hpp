@@ -1,4 +1,7 @@
 // Amounts of stake from a list, a column of a table or JSON records, and their conversion to integer weights.
+//
+// Real lists of validators have amounts with many digits, so these are read exactly, with any decimals or exponents. If
+// the weights cannot keep all digits, each is rounded half up.
 #pragma once
 
 #include <cstdint>

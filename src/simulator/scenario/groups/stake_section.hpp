@@ -3,6 +3,8 @@
 // Amounts can come from distributions, and from tables with 20 or more digits. The loader resolves every form to
 // integers, and every selection by share to names, because the search and `conclave shrink` run a loaded scenario with
 // other seeds.
+//
+// Sampled amounts are scaled to a mean of 1,000,000, and rounded to integers of at least 1.
 #pragma once
 
 #include <cstdint>
