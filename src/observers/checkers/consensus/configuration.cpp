@@ -9,6 +9,9 @@
 //   - Rotating leaders follow from the members, so no two replicas propose in the same view of a slot.
 //
 // An event can precede the decision that justifies it in the same instant. So a suspect is judged again at the end.
+//
+// This complements `certificates`, which checks each quorum against the stage that a replica reports, and would believe
+// a wrong one.
 
 #include <fmt/format.h>
 

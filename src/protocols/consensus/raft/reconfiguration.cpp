@@ -8,6 +8,8 @@
 // stage only after the previous one is committed, and quorums of successive stages intersect.
 //
 // Replicas answer appends and votes whatever their stage, because it may be out of date.
+//
+// Before it appends a stage, a leader must also have committed an entry of its own term.
 
 #include "words/consensus/reconfiguration.hpp"
 
