@@ -1,6 +1,3 @@
-// With weights, the leaders of HotStuff, Simplex and Mysticeti follow one order. The weights lie side by side in the
-// order of the ranks, and turn k, counted from 0, goes to the member at the position total * frac(k * 0.6180339887...).
-// Turn k is reign k of HotStuff and view k + 1 of Simplex, and slot i of Mysticeti's round r is turn r + i.
 #include "core/stake.hpp"
 
 #include <fmt/format.h>
@@ -47,6 +44,10 @@ std::uint32_t Stake::leader(std::uint64_t turn) const {
   // The multiples of the golden ratio, modulo 1, cover the unit interval evenly. They give the leader of any turn at
   // once, even of one that a Byzantine replica invents. Random leaders would give a faulty member runs of turns of any
   // length, during which timeouts double.
+  //
+  // The weights lie side by side in the order of the ranks, and turn k, counted from 0, goes to the member at the
+  // position total * frac(k * 0.6180339887...). Turn k is reign k of HotStuff and view k + 1 of Simplex, and slot i of
+  // Mysticeti's round r is turn r + i.
   constexpr std::uint64_t kGoldenFraction = 0x9e3779b97f4a7c15;
   const std::uint64_t position = turn * kGoldenFraction;
   return owner_of(static_cast<std::uint64_t>((static_cast<__uint128_t>(position) * total_) >> 64));

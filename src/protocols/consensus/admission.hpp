@@ -1,4 +1,8 @@
 // The rules by which the replicas of all Byzantine protocols accept a request, and the batch of a proposal.
+//
+// find_batch_fault() checks the clients' signatures, then the number of requests, and then the context. PBFT passes no
+// limit to it, so its backups accept a proposal with more than `batch` requests. Mysticeti validates its blocks itself,
+// because they also carry bundles that no client has signed.
 #pragma once
 
 #include <cstddef>

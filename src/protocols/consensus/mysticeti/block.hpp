@@ -1,4 +1,6 @@
 // The block of Mysticeti. It is a proposal, a vote and a certificate at once, and the only signed message.
+//
+// All validators share each block, with its digest and its structural check.
 #pragma once
 
 #include <compare>

@@ -8,6 +8,10 @@
 //
 // A context is a pure function, and the same at all honest replicas of a group. So if one of them rejects a proposal,
 // all do, and the proposer has violated the protocol.
+//
+// A request carries only the digest of its named proposal. The wrapper that DataContextChoice puts around each context
+// finds the content in the options of the client (proposing_clients.hpp), so neither the protocols nor their messages
+// know of facts.
 #pragma once
 
 #include <cstdint>
