@@ -3,6 +3,8 @@
 //
 // In rounds, only the first quote gets an answer from every bidder. So these rules end the first round, and the later
 // ones then last as long as answers are expected to take.
+//
+// An early end leaves a bidder little time to withdraw, so a withdrawal also covers a bid that it has overtaken.
 
 #include <algorithm>
 

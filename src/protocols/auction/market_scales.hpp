@@ -1,5 +1,8 @@
 // The defaults that have a unit of money, quality or speed. They follow the scenario, so that its units do not choose
 // the winner. They do not follow the bids, because no bid may change another's score.
+//
+// If no task states a `reserve`, the scale of cost ends at the highest cost of a bidder, or of a sample of its model's
+// calls, between 0.001 and the default reserve. `epsilon`, and `risk_aversion` for scores in money, follow it.
 #pragma once
 
 #include "core/derivation.hpp"

@@ -1,4 +1,7 @@
 // The effort of auctions that completed no task, and the makespan against its lower bound. Keeps only open tasks.
+//
+// For the lower bounds, a bidder has the highest speed that it has declared or shown, and as many cores as it has used
+// at once.
 #pragma once
 
 #include <algorithm>

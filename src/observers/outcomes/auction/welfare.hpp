@@ -3,6 +3,10 @@
 //
 // Its benchmark gives each offered task to its best eligible bidder, and each bidder at most one task of a lot. Lots
 // are solved apart, so for several it is an upper bound that ignores the bidders' capacity.
+//
+// A bidder can get several tasks of a lot if `due`, `earliest` or `busy_wait` can divide the lot, or if there are
+// several lots with more tasks than bidders. A lot counts with its actual welfare if that is higher, as when a retry
+// gives a bidder a second task.
 #pragma once
 
 #include <cstdint>

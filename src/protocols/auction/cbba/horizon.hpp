@@ -4,6 +4,9 @@
 // their routes. Only the winning bids matter. While an agent has room, no task goes to a bid that is worth less than
 // its own. So the last of N tasks is worth as much as one that is reached at the N-th earliest of all times at which
 // some agent can begin a further task.
+//
+// A stated `half_life` that is too short gets a warning. Neither that nor the default allows for bursts, faults or
+// shared cores.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,9 @@
 // The failure detector of continuous CBBA. An agent is suspected when no news of it has arrived for `silence`, directly
 // or through others. Agents are ranks in the group.
+//
+// The tasks of a suspected agent are open again, unless `reallocate` is false, and an agent releases its own when it
+// restarts. Without `quorum`, an agent that has lost its state and hears nobody for `silence` takes its earlier
+// requests for finished. They are then lost, which fails `cbba_bundles`.
 #pragma once
 
 #include <algorithm>

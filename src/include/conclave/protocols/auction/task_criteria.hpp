@@ -1,5 +1,8 @@
 // The option `criteria` of a task, which replaces the auctioneer's weights in the auctions for that task. The measures
 // keep the auctioneer's scales and bounds, so that one record of each bidder serves all tasks.
+//
+// A built-in measure that only the task names has its default scale. Under `quasi_linear`, a task replaces the worths
+// instead. That rule ignores an auction's `weights`, and its `worths` list those that are not 0.
 #pragma once
 
 #include <optional>

@@ -3,6 +3,9 @@
 //
 // The trial ends after a few contracts, or with the first that falls short. Each trial doubles the wait for the next,
 // so a bidder that does not deserve them gets only a logarithmic number.
+//
+// A contract falls short if it is broken, or below its promised quality. A bound on `reliability` applies to the
+// bidder's own record, also during a trial.
 #pragma once
 
 #include <cstdint>

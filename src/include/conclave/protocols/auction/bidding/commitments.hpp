@@ -5,6 +5,8 @@
 //
 // A bidder may have thousands of promises, and consults them for each call for bids. The sums are therefore kept up to
 // date, and never computed again.
+//
+// A free core can always start at once. Agents on one host divide its lowest speed among them.
 #pragma once
 
 #include <array>

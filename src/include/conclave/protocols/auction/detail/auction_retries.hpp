@@ -9,6 +9,10 @@
 //
 // When that budget is used up, the task gets `recalls` further auctions. If the ranking still had bidders, the next
 // auction starts at once and leaves out those that have failed.
+//
+// After a failed contract for a task with `due`, the next bid gets the award only if its own promise ends by then. If
+// the transfer of the input has used up the promised time, the contract is cancelled at the due time, and the bidder is
+// not blamed.
 #pragma once
 
 #include <cstddef>

@@ -3,6 +3,9 @@
 //
 // A bidder that breaks too many contracts in a row, whatever their tasks, is distrusted for all tasks. So a cheat gets
 // no fresh start with each name.
+//
+// Each name also has its own record of newcomers, and its own count for the criterion `experience`. Only the completed
+// contracts behind innovation are shared. In `auctioned`, a sale has the name of its row of `tasks`.
 #pragma once
 
 #include <cstdint>

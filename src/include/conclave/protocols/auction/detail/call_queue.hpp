@@ -7,6 +7,9 @@
 //
 // Auctions and contracts of other auctioneers are not visible, so there is randomised exponential backoff between calls
 // that they may have blocked. If all busy bidders work for this auctioneer, the end of a contract calls the next task.
+//
+// An award that is declined as busy is a failed attempt only for a task that has neither `due` nor time left of its
+// `busy_wait`. A task can overtake one that is called at the same time, or that no idle bidder can do.
 #pragma once
 
 #include <cstddef>

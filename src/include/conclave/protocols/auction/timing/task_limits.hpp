@@ -2,6 +2,9 @@
 //
 // That default should exclude no bidder. Shared hosts and speed profiles make bidders slower than estimated, so the
 // auctioneer relaxes the limit if every bid exceeds it, and calls again.
+//
+// A transfer that an outage of the auctioneer has cut is sent again. Any other ends its contract when it fails, or
+// after `data_within`.
 #pragma once
 
 #include <cstdint>
