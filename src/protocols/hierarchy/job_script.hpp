@@ -16,6 +16,11 @@
 // Two executions with calls can disagree, but any choice of results is a valid path through the script. The report
 // lists the skipped tasks, so the owner can still verify the sum. Nobody learns what a lost execution has cost, so the
 // root cannot keep a job's budget or divide it among the orders. Every call names the job's account and limit instead.
+//
+// A random number also depends on the seed, the owner's name and the request. The `lognormal` ratio of `variation` is
+// exp(sigma Z - sigma^2 / 2) for a standard normal Z, and a `pareto` ratio has the minimum (alpha - 1) / alpha. Each
+// review, further attempt and created task has its own number, after those of the written tasks, and `created_most`
+// counts them breadth first.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,8 @@
 // Decides which overdue jobs an owner offers again. An owner cannot tell a queued job from a lost one, and if each job
 // of a backlog were repeated by a timer of its own, the offers would grow with the square of the backlog. So after its
 // first repeats a job needs a turn. Only a limited number of jobs have a turn and a timer, and the others wait in line.
+//
+// The timer is the owner's `retry`, so at most kTurns jobs are offered in each such period, and more as jobs end.
 #pragma once
 
 #include <algorithm>

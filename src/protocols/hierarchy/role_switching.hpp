@@ -5,6 +5,9 @@
 // - A worker changes its role when it starts a task of another one, and never gives up a role in which it is working.
 //
 // Sets of roles are bits, by the kind of their tasks.
+//
+// A fixed division would leave workers idle between the stages of a job, or if five workers share three equal roles.
+// Switching replaces the redesigns for another mix of roles, and `adaptive` then uses no static schedule.
 #pragma once
 
 #include <cstddef>

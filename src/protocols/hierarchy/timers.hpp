@@ -1,4 +1,8 @@
 // The default timers of a hierarchy, and the costs that its root plans with, derived from the deployment.
+//
+// The default `window` is 1 + the round trip to the root / the mean task's time, rounded up, and at least 2. A task
+// counts as at least the root's `handling` of one result from each worker. The window is 2 for sold tasks, model calls
+// and tables of times.
 #pragma once
 
 #include <cstdint>

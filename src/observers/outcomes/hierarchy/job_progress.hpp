@@ -1,4 +1,6 @@
 // Counts the tasks of a hierarchy's jobs from the moment the workload offers them, and explains unfinished jobs.
+//
+// The open tasks of a stopped job count as the job does. An owner that is down stops its jobs when it returns.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,9 @@
 // Says what the prediction for a job assumes. Some assumptions are known to fail before the job begins, and are always
 // stated. Others usually do no harm, so they are stated only if the run has broken them and has missed its prediction.
 // A miss without a known cause gets the assumptions that every forecast makes.
+//
+// After a fault, only contention for a core link and the later jobs that shared the workers with the first are named. A
+// miss needs no large cause: on unequal links, one further task at a worker with a slow link can add seconds.
 #pragma once
 
 #include <cstdint>

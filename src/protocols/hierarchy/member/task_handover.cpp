@@ -1,5 +1,8 @@
 // Hands tasks over when the member changes its place, or a subordinate joins or is lost. A task must not be lost, and
 // should not be executed twice, so the member drops the waiting tasks that another manager will assign again.
+//
+// A member that gets subordinates passes on each of its own tasks for which one of them would save 20% of the remaining
+// time.
 
 #include <algorithm>
 #include <utility>

@@ -1,5 +1,9 @@
 // Bounds on the makespan of a job: one that no organisation of the members can beat, and one that a given organisation
 // keeps to if the job runs alone and without faults.
+//
+// There is no upper bound with another job, a fault, a reorganisation, a change of role, `elastic` or the pipeline. Nor
+// is there one for tasks that are dynamic or have priorities, cores, memory, `times` or model calls. The trace then has
+// an `upper` of 0.
 #pragma once
 
 #include <functional>

@@ -6,6 +6,8 @@
 //   withheld charters   the members that are placed below it never hear from it
 //
 // The audit sends its queries and returns its findings. It removes nobody and changes no organisation.
+//
+// A manager that seems to withhold charters becomes a worker, but is not accused, because a broken link looks the same.
 #pragma once
 
 #include <cstdint>

@@ -13,6 +13,8 @@
 //
 // Every change begins an epoch. The electors get a copy of the organisation, in case one of them has to take over.
 // Workers that leave or join while a revision is on its way down the tree are merged into the next one.
+//
+// A root that has halved the span does not widen it again.
 
 #include "protocols/hierarchy/root/reorganiser.hpp"
 

@@ -1,4 +1,11 @@
 // What the members' profiles and roles imply for an organisation. Every holder of a node must have a profile.
+//
+// An agent does not manage if that would leave a role without a holder. While a root has no subordinates and members of
+// its group are away, the tasks that `fallback: report` forbids it wait. They fail once it has subordinates without
+// that role, or once all members have registered and none may hold it.
+//
+// A task that no holder of its role has the cores or the memory for goes to another member, but to a worker without
+// that role only if `fallback` is not `report`.
 #pragma once
 
 #include <cstdint>

@@ -11,6 +11,13 @@
 // and the task that it follows, so managers need no copy of the plan. Workers do not wait for planned start times,
 // because estimates are inexact and clocks differ. Once a worker holds a task, a task of an older job cannot overtake
 // it.
+//
+// Fair shares divide the estimated work of the written tasks by the owners' `weight`. Only owners with open jobs count,
+// so an idle owner saves no share for later.
+//
+// A static schedule covers only the written tasks, and a worker fills its gaps with tasks of other jobs. It is planned
+// with `latency` and `bandwidth` even on an uneven network, and only it knows which workers share a host. The plan of
+// `adaptive` is optional: late tasks may leave it, and it is abandoned when another job begins.
 #pragma once
 
 #include <cstdint>

@@ -5,6 +5,8 @@
 // each pass. A later task may start on another worker, or on the reserved one if it does not delay that task.
 //
 // Under `elastic` alone nothing is reserved. As with any window of 1, later jobs wait behind a wide task instead.
+//
+// A task that has run beyond its estimate is expected to end now.
 
 #include <algorithm>
 #include <utility>

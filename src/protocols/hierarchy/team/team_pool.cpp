@@ -3,6 +3,11 @@
 // After each pass of dispatching, the waiting tasks are packed into the free cores and memory of the workers that are
 // on. For a task that finds no room, the lowest rank that is off and can run it is started. The packing binds no task
 // to a worker. With one core each, as many workers are on as tasks run or wait.
+//
+// A start is never cancelled. If one of the first `least` workers fails, the next rank takes its part until it is back,
+// which needs a start. A new root takes the busy workers and the first `least` for ready, and the others for off. A
+// removed worker that returns with a task resumes it without a start, and is paid again from when it has rejoined.
+// Being off excuses a worker from no check.
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,7 @@
 // How an assignment ends: with a result, a recall or a failure.
+//
+// After the first result, the holder of a speculative copy stops the task at once. With a task timeout it keeps the
+// task until the job ends, so that a worker that only claims to work is still detected.
 
 #include <algorithm>
 

@@ -4,6 +4,8 @@
 // If the only holder of a result is gone, its task is *repeated*. The tasks that need the result are *parked* until it
 // exists again, so that they do not fill the windows of the workers. The directory decides both, and RootOffice recalls
 // and enqueues the tasks.
+//
+// The results of tasks without successors still go to the root.
 #pragma once
 
 #include <cstdint>

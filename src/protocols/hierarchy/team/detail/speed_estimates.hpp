@@ -4,6 +4,11 @@
 // message only made it seem slow. A correction therefore expires, and the worker is tried again at its declared speed.
 // The longer a worker has been slow without interruption, the longer the correction lasts. So one lost message costs a
 // sound worker about as much time again, and the trials of a slow worker become exponentially rarer.
+//
+// The evidence is the times of a worker's tasks, and late copies that never finished. After a passing fault, a worker
+// gets its share again within about twice the fault's duration. While its speed is corrected, it loses its tasks of a
+// static schedule, unless `rebalance` is false. In the pipeline no speed is corrected, because the time of a sold task
+// is that of a contractor.
 #pragma once
 
 #include <cstdint>
