@@ -1,4 +1,7 @@
 // Collects the evidence that delivery layers give of why messages are missing or late.
+//
+// Under `witness`, a copy does not count as missing if it is recent or if either end was down. Heartbeats at the end of
+// a run therefore cause no warning.
 #pragma once
 
 #include <cstdint>

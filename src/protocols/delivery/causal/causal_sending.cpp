@@ -24,6 +24,9 @@
 // in a large group talks rarely, so most counts have changed. A pruned header leaves out the counts that the sender
 // knows to be delivered, which needs a second matrix. The entries for a receiver that is down cannot be dropped,
 // because it must still deliver in causal order when it returns.
+//
+// An agent that crashes with more than `dependencies` unacknowledged receivers silences the receivers of its last
+// messages until it is back.
 
 #include <algorithm>
 #include <utility>

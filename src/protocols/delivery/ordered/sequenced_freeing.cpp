@@ -14,6 +14,10 @@
 // all lanes that the latest release lists, so an unknown lane from before that release is one that it has freed.
 //
 // A release is not retransmitted, because it only saves memory, and the next one includes it.
+//
+// A sender frees its settled lanes after 256 new ones for a receiver, or more under a backlog, also on its disk. After
+// its g-th release, a new or freed lane numbers its messages from g * 10^12 + 1. The order checkers keep only the
+// hashes of settled conversations.
 
 #include <algorithm>
 #include <vector>

@@ -1,5 +1,10 @@
 // The gaps that dead letters have left in the numbering of the ordering layer. A sender keeps them unless that layer
 // skips gaps, because later messages must then never be delivered.
+//
+// A gap outlasts the state of the receiver. Under `hold`, the sender retransmits each held message once per `cap`, and
+// `conservation` counts it. Under `give_up`, the sender cannot know whether the dead letter has arrived, so it gives up
+// the later messages anyway, and its protocol is told of each. The order's checker fails a delivery past a gap, except
+// under `skip`, where its verdict counts them.
 #pragma once
 
 #include <algorithm>

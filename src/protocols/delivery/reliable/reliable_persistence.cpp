@@ -8,6 +8,24 @@
 //     write that it is settled
 //
 // A process that restarts continues in its old epoch, so to its peers the restart looks like lost messages.
+//
+// These wait for a sync:
+// - A message that enters the outbox delays its first transmission, and the event `message_accepted`.
+// - A received message delays its acknowledgement, unless `acknowledge` is `before_sync`, and its delivery, unless
+//   `record` is `after_step`.
+// - A message that is given up, or confirmed with `confirm`, delays the events `dead_lettered` and `message_settled`.
+//
+// Nothing waits for the record of a transmission or an acknowledgement, because its loss only causes a retransmission.
+// A restart keeps the sequence numbers, and each message's attempts and deadline, but a power failure can forget the
+// latest attempts.
+//
+// With `record: with_step`, the protocol gets a message when it arrives, but `message_received` enters the trace only
+// when the transaction is durable. The protocol's other events are not held back. An answer can therefore precede its
+// cause in the trace, and `causal_order` does not see that dependency.
+//
+// With `acknowledge: before_sync`, a confirmation can precede its delivery, so `sender_belief` can fail without any
+// fault. With `record: after_step` the protocol has already processed the message, so that combination delivers at
+// least once.
 
 #include "core/clock.hpp"
 #include "protocols/delivery/label.hpp"

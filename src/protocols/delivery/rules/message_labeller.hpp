@@ -1,4 +1,7 @@
 // Applies the rules of `messages` to the messages of one sender, and remembers the messages that `id` has named.
+//
+// The messages of `traffic` keep their own conversation, key and dependencies, unless the rule replaces them. A sender
+// forgets its `id`s when it loses its state, also inside a durable layer.
 #pragma once
 
 #include <cstdint>

@@ -6,6 +6,17 @@
 //
 // The component inside may name the message in an event, directly before it sends it. The layer copies the label into
 // that event. Checkers thus learn what the rule has asked for, and not what the layers have made of it.
+//
+// The label is a `labelled_message`, and each skipped layer puts a `bulk_envelope` in the place of its header. If a
+// layer that does not follow rules wraps a message, the layers outside it treat that message as if no rule had selected
+// it. Events show a conversation as a hash of 32 bits. Two conversations with the same hash share an order, which
+// breaks no guarantee.
+//
+// An order checker judges only the messages that have its order. Under `conversations` without rules, it covers the
+// conversations that have its order, or all if none has.
+//
+// A durable layer does not store a best-effort message, but lets it leave only after the sync of its step. Timers are
+// derived as if all messages were reliable.
 
 #include <optional>
 #include <utility>

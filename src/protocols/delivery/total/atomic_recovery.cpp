@@ -21,6 +21,8 @@
 // Under load, step 4 waits behind all that a reliable layer has kept for the member, and meanwhile the leader can fail.
 // So after step 2 it votes in later terms for a candidate that has executed the barrier, whose log therefore holds all
 // that the member has forgotten. The backlog of an outage of length t at load rho takes t * rho / (1 - rho) to drain.
+//
+// Skipped bundles appear in the trace as `gap_skipped`.
 
 #include <algorithm>
 #include <limits>

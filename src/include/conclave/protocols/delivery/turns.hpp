@@ -1,4 +1,11 @@
 // Lets an ordering layer report the messages that it buffers to the reliable layer around it.
+//
+// A message that does not fit into the ordering layer's `buffer` is refused, and is sent again as the receiver delivers
+// earlier ones. These copies count as retransmissions, and so do those of buffered messages that a receiver has lost.
+// They use up neither `attempts` nor `budget`.
+//
+// Any layer between the two also sees their messages to each other, such as `declaration_refused`, and must pass them
+// on.
 #pragma once
 
 #include <cstdint>

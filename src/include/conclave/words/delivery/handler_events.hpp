@@ -1,6 +1,9 @@
 // A handler that waits, such as a coroutine, outlasts the step that delivers its message. A protocol inside a durable
 // layer therefore reports the beginning and the end of each handler. The layer removes the two events if they fall into
 // one step, and otherwise knows which messages a restart leaves unfinished.
+//
+// Each step of such a handler is a transaction of its own. Under `record: after_step`, a handler that runs again counts
+// as a second delivery.
 #pragma once
 
 #include <cstdint>

@@ -4,6 +4,10 @@
 // total order, an author may exchange no message with the receiver that has lost its state. So `sequencer` tells all
 // authors, and `atomic_broadcast` makes the notice from the member's request to rejoin. An inner `fifo` or `per_key`
 // that sends negative acknowledgements needs no notice, and only passes it on.
+//
+// Both layers continue after a restart without state. But an inner `fifo`, `per_key` or `dag` then loses a message if
+// `sequencer` delivers it after a later one of the same author, which can happen under loss. After several restarts, a
+// receiver can also get an earlier message after a later one, which `fifo_order` or `causal_order` reports.
 #pragma once
 
 #include <utility>

@@ -6,6 +6,9 @@
 //   emit(own_copy_follows), send(self, body), multicast(receivers, body)
 //
 // The layer of total order takes the event and the copy, and keeps the copy until the multicast has its place.
+//
+// `witness` counts it like any other copy. The author is notified if it is given up, but gets no confirmation. A `send`
+// to oneself, and the own copy of a best-effort multicast, arrive at once.
 #pragma once
 
 #include <cstdint>
