@@ -1,4 +1,21 @@
 // The state and the handlers of a member of a hierarchy. member.cpp describes the protocol and lists its files.
+//
+// The member owns these parts:
+//
+//   Leadership    who leads, and the highest known epoch
+//   MemberPlace   its manager, its branch, and whether that branch has joined
+//   Oversight     the failure detector
+//   Supervision   whose work restarts after a loss, and when a manager escalates
+//   TaskFlow      every task for which the member is responsible
+//   Elector       elections and the life of jobs, if the member is an elector
+//
+// Leadership, TaskFlow, Elector, Reorganiser and ManagerAudit follow these rules:
+//
+// - A part's Context lists the state of others that it uses, and most of that is const. Only the member changes its
+//   MemberPlace. Only Elector and Reorganiser make a member lead or begin a revision.
+// - A part calls the member only through detail/callbacks.hpp. The order of effects is part of the fingerprint.
+// - The member only reads the Team. TaskFlow lends it to the Elector while the member leads, so that RootOffice can
+//   enqueue the tasks that are ready.
 #pragma once
 
 #include <map>

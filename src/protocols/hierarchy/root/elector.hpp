@@ -1,4 +1,10 @@
 // The part of a member that can become the root. Only the first `electors` members of a group have one.
+//
+//   Succession     the election algorithms: lease, bully and ring
+//   RootLease      the heartbeats that the other electors have confirmed
+//   Reorganiser    when the organisation changes; its Staffing has the arrivals and removals for the next revision
+//   ManagerAudit   the testimony against managers; its Discipline counts complaints and false alarms
+//   RootOffice     profiles, designs, and the orders and results of tasks, with a Timetable and an OwnerCheck
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,10 @@
 // The tasks for which one member is responsible, from the order that brings them to the result that it passes up.
+//
+//   Labour            the tasks that the member executes itself
+//   Exchange          the tasks that team leaders lend each other
+//   OutgoingResults   the results that are in transfer
+//   StrikeCount       how often each subordinate has kept a task too long
+//   Team              its subordinates, and the choice of a worker for each task
 #pragma once
 
 #include <cstdint>
