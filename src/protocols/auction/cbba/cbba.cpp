@@ -18,6 +18,9 @@
 // Allocation", CDC 2012).
 //
 // static.cpp agrees once on a fixed set of tasks. continuous.cpp serves a workload and reallocates tasks.
+//
+// Both share the graph (graph.hpp), the bundle builder (builder.hpp), the consensus rules and the queue of work
+// (work.hpp). options.cpp derives the timers, and horizon.hpp the default of `half_life`.
 
 #include "core/catalog.hpp"
 #include "core/promises.hpp"

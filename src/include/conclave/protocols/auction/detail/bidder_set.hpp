@@ -2,6 +2,8 @@
 //
 // It is a vector, so that the auctioneer can fill it and pass it to a multicast without an allocation for each bidder.
 // An insertion or an erasure therefore invalidates iterators: write `at = erase(at)`, and not `erase(at++)`.
+//
+// Do not convert it to a set in the auctioneer, because it is slower from then on.
 #pragma once
 
 #include <algorithm>

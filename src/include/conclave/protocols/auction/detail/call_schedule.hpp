@@ -3,6 +3,21 @@
 // A task is listed if it has `due` or `earliest`, if it must queue behind others, or once an auction has ended without
 // it being done. It stays listed during its auctions, until it is closed. A task that is sold at its first call, at
 // once, is never listed.
+//
+// A task passes through the auctioneer's parts as follows:
+//
+//   request --> CallSchedule --> CallQueue ---> auction ---> contract ---> closed
+//                    ^           if older          |            |
+//                    |           tasks wait        | no award   | no bidder is left
+//                    |                             v            |
+//                    '--------------------- AuctionRetries <----'
+//                          another call            |
+//                                                  v
+//                                                failed
+//
+// None of the parts sends a message or refers to the auctioneer. Each reads only those before it in this order:
+// CallTimes, AuctionSessions, CallSchedule, CallQueue, AuctionRetries. CallQueue changes CallSchedule, and
+// AuctionRetries changes both and TaskLimits. Auctioneer::forget_task() removes a closed task from all parts.
 #pragma once
 
 #include <cstdint>
