@@ -13,6 +13,8 @@
 // After a failed contract for a task with `due`, the next bid gets the award only if its own promise ends by then. If
 // the transfer of the input has used up the promised time, the contract is cancelled at the due time, and the bidder is
 // not blamed.
+//
+// An attempt is an award, or an auction without an award.
 #pragma once
 
 #include <cstddef>
