@@ -1,4 +1,6 @@
 // Counts how jobs have changed while they ran.
+//
+// `outcome.hierarchy.changes` has these counts, unless all are 0.
 #pragma once
 
 #include <fmt/format.h>

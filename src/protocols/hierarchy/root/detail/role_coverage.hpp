@@ -1,5 +1,8 @@
 // Which roles the open jobs need and no worker holds, and so which roles a member without one should take. Sets of
 // roles are bits, by the kind of task.
+//
+// In the outcome, `assignment_efficiency` weights the last design's places by criticality and suitability, and a role
+// that a later job needs and no member can take counts as an empty place.
 #pragma once
 
 #include <cstdint>
