@@ -12,6 +12,9 @@
 // The disk of a replica that is still down at the end gives the same evidence. A replica that has been down since
 // before the request lacks it too. Any other replica may still have it, so a commit index need not be durable. If all
 // of those are down at the end, the write cannot be judged, which is a warning.
+//
+// A replica may hold a write that it has proposed, voted for or decided. If a protocol's followers emit no Voted, there
+// is less evidence, and a write whose survival depends on them gets a note. The shipped protocols emit LogRecovered.
 
 #include <fmt/format.h>
 

@@ -1,5 +1,7 @@
 // The leader slots of Mysticeti. Each round has the same number of them, and they are numbered from 1 in the order in
 // which they are output.
+//
+// Without stake, slot i of round r, counted from i = 0, belongs to rank (`first_leader` + r - 1 + i) mod n.
 #pragma once
 
 #include <algorithm>

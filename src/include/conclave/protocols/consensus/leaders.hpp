@@ -1,4 +1,7 @@
 // Helpers for the order of leaders: validation of the options that set it, and tracking of absent leaders.
+//
+// Leaders take turns in the order of their ranks, beginning with `first_leader`, and clients and `replica[leader]`
+// follow. Raft elects its leaders, so its `first_leader` only starts the first election, without a pre-vote.
 #pragma once
 
 #include <fmt/format.h>

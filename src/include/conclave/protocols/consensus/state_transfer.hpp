@@ -27,6 +27,8 @@
 //
 // A transfer gets about the capacity that the load leaves, and the replica's own workload waits meanwhile. If the
 // sender fails, the receiver can need a second snapshot.
+//
+// PBFT accepts a snapshot whose digest a quorum has signed in a checkpoint, and Raft one that comes from its leader.
 #pragma once
 
 #include <compare>
