@@ -16,6 +16,9 @@
 // The timeouts of PBFT, Mysticeti and Raft allow for the queue on a loaded link. With half of that allowance, 2% loss
 // deposes healthy PBFT primaries. Closed loops keep batches of a quarter of the timeout, because a long closed loop
 // adapts to any batch size.
+//
+// Derived timers do not depend on the weights of a group with stake. With `certificates: list`, they allow for a
+// signature from every member.
 #pragma once
 
 #include <cstdint>

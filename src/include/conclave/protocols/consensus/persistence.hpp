@@ -10,6 +10,9 @@
 //
 // The log is compacted at each stable checkpoint or snapshot, in Mysticeti at most once in `gc_depth` rounds. A
 // replica's own snapshots count as incremental.
+//
+// Recovery from a disk has functions of its own, which assert no order. A faulty disk can return older records, and
+// Byzantine twins share a disk.
 #pragma once
 
 #include <cstdint>
