@@ -1,4 +1,6 @@
 // Finds the rule of `messages` that applies to a message, and reads the fields that this rule names.
+//
+// As in faults, a rule also selects the content of an `ask` and of its answer.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,7 @@
 // What became of each proposal that a client was offered.
+//
+// The outcome has a row for each offer, and counts them in `proposals_offered`, `proposals_decided` and
+// `proposals_refused`.
 #pragma once
 
 #include <cstdint>

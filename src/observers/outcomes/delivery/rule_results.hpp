@@ -1,4 +1,6 @@
 // The results of each rule of `messages`. Receipts and latencies are known only for messages that events name.
+//
+// Best-effort copies count neither in the outcome's `unsettled`, `attempts` and `latency_ns`, nor as in flight.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,9 @@
 // The effort that a hierarchy has spent beyond the work of its jobs, and the bounds with which their makespans are
 // compared.
+//
+// Beside these figures, `profiles[].remaining` and `.roles_left` are each member's remaining capacity, by resource and
+// in roles. `idle_ns` is the time in which a member could work and ran no task, and `load_distribution.busy_share` is
+// the share of the workers' usable cores that tasks held.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,7 @@
 // Counts how jobs have changed while they ran.
 //
-// `outcome.hierarchy.changes` has these counts, unless all are 0.
+// `outcome.hierarchy.changes` has `created`, `reviews`, `failed_attempts`, `rejections`, `preemptions` and
+// `stopped_by_limit`, unless all are 0.
 #pragma once
 
 #include <fmt/format.h>

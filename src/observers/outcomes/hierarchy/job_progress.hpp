@@ -1,6 +1,8 @@
 // Counts the tasks of a hierarchy's jobs from the moment the workload offers them, and explains unfinished jobs.
 //
 // The open tasks of a stopped job count as the job does. An owner that is down stops its jobs when it returns.
+//
+// There is no goodput if the offers end within the warm-up.
 #pragma once
 
 #include <cstdint>

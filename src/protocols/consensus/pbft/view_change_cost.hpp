@@ -1,4 +1,6 @@
 // Estimates how long the parts of a view change take on the fault-free network, given the size of a VIEW-CHANGE.
+//
+// `extend_view_timeout` needs this estimate, because no fixed timeout suits both an empty and a full log.
 #pragma once
 
 #include <cstdint>

@@ -2,6 +2,8 @@
 //
 // Quantities are integers: suitability, criticality and shares in thousandths, work in floating-point operations, time
 // in nanoseconds. So these values do not depend on floating-point rounding.
+//
+// `role_assigned` has the root's figures at that time. Unlike that of the outcome, its `expected` leaves out the host.
 #pragma once
 
 #include <array>
