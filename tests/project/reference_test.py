@@ -45,7 +45,8 @@ class Reference(CliTest):
             self.assertEqual(set(), checks - set(defined), f"add a row to the table of checks in docs/{page}.md")
 
     def test_shared_sections_are_printed_once_and_no_row_is_lost(self):
-        stored = "".join(page.read_text(encoding="utf-8") for page in PROJECT.glob("docs/reference/options/*.md"))
+        pages = (page.read_text(encoding="utf-8") for page in PROJECT.glob("docs/reference/options/*.md"))
+        stored = "".join(text for text in pages if "option_pages.py" in text)
         rows, whole = (re.findall(r"^\| `.*", text, re.MULTILINE) for text in (stored, self.conclave("explain", "--all").stdout))
         self.assertEqual(set(whole), set(rows))
         self.assertLess(len(rows), 1.1 * len(set(rows)), "only a row that is shared alone may be repeated")

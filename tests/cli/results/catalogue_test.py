@@ -28,7 +28,7 @@ class Catalogue(CliTest):
 
     @in_both_sizes
     def test_knows_the_results_of_all_shipped_scenarios(self) -> None:
-        """Add a missing key to outcomes/outcome_keys.cpp or core/results/common_result_keys.cpp."""
+        """Add a missing key to its family's *_keys.cpp in observers/outcomes, or to core/results/common_result_keys.cpp."""
         found = set(paths(self.run_json(self.write("a.yaml", SMALL + "measure: requests\nover_time: { every: 1s }\n")), ""))
         built_in = {each["name"] for each in json.loads(self.conclave("explain", "--all", "--json").stdout)}
         for scenario in sample(shipped.SCENARIOS, 5):
@@ -68,6 +68,36 @@ class Catalogue(CliTest):
         for name, path in (("throughput", "performance.completed_per_s"), ("work_timing", "work_timing.KIND.wait_ns.p99"),
                            ("work.jobs.failed", "work.KIND.failed"), ("outcome.auction", "outcome.auction.waste.unpaid_ns")):
             self.assertIn(path, self.expect(OK, self.conclave("explain", name)).stdout)
+
+    def test_explain_gives_a_key_its_own_sentence(self) -> None:
+        for path, words in (("outcome.auction.waste.idle_bidders", "bidders that never held a task"),
+                            ("outcome.membership.refutations", "raised its incarnation number"),
+                            ("outcome.hierarchy.assignments[0].confidence", "in thousandths"),
+                            ("checks[].judged", "0 if it was untested"), ("polls", "votes or tallies are missing")):
+            with self.subTest(path):
+                self.assertIn(words, self.expect(OK, self.conclave("explain", path)).stdout)
+
+    def test_a_word_in_a_meaning_does_not_hide_the_value_of_an_option(self) -> None:
+        text = self.expect(OK, self.conclave("explain", "kept")).stdout
+        self.assertIn("outcome.auction.kept", text)
+        self.assertIn("value of an option of the behaviour `crash_recover`", text)
+
+    def test_the_reference_has_every_key_and_kind_of_work(self) -> None:
+        page = self.expect(OK, self.conclave("explain", "--reference", "results")).stdout
+        listed = set()
+        for section in re.split(r"^##+ ", page, flags=re.MULTILINE):
+            below = re.match(r"(outcome\.\w+)|\w+\n\nThese keys are below `(.+)`", section)
+            for cell in re.findall(r"^\| (`.+?) \| ", section, re.MULTILINE):
+                for keys in cell.split("<br>"):
+                    parent, _, names = keys.rpartition(": ")
+                    parents = [below and (below[1] or below[2]), parent.strip("`")]
+                    listed |= {".".join(filter(None, [*parents, name])) for name in re.findall(r"`(.+?)`", names)}
+        self.assertGreater(len(laws.catalogue()), 1000)
+        self.assertEqual([], sorted(set(laws.catalogue()) - listed))
+
+        overview = " ".join(self.conclave("explain", "metrics").stdout.split())
+        kinds = overview.split("KIND is a kind of work: ")[1].split(", or one of")[0].split(", ")
+        self.assertCountEqual(kinds, re.findall(r"^\| `(\w+)`", page.split("| auxiliary kind")[0], re.MULTILINE))
 
 
 if __name__ == "__main__":

@@ -46,6 +46,7 @@ OTHER_MEANINGS = {
     "ledgers/auction/reporting.cpp auctioneer": "a field of events",
     "outcomes/auction/auction.cpp auctioneer": "a key of the results",
     "outcomes/auction/auction.cpp bidder": "a key of the results",
+    "outcomes/consensus/consensus_keys.cpp witness": "a key of the results",
     "outcomes/consensus/leader_slots.hpp committed": "the decision on a leader",
     "outcomes/consensus/stake_results.cpp witness": "a key of the results",
     "outcomes/delivery/retry_schedule.cpp adaptive": "a choice of the option `timer`",

@@ -204,6 +204,7 @@ void print_summary_terms(const std::string& name, const PrintTitle& title) {
   }
   if (const std::string outcome = outcome_of_work(key); !outcome.empty()) {
     title(fmt::format("kind of work of the outcome `{}`", outcome));
+    fmt::print("{}\n", work_kind_text(key));
     for (const MainFigure& figure : figures_of_work(key)) fmt::print("  {:<50} {}\n", figure.path, figure.label);
   }
   for (const AdvisoryKind& kind : advisory_kinds()) {
@@ -272,11 +273,12 @@ bool explain_name(const std::string& name) {
     title(fmt::format("result of {}: {}", owner, topic->terms.front()));
     print_topic(*topic);
   }
+  // A metric can match by a mere word of its meaning, which must not hide the value of an option.
+  if (!found) print_values_named(name, title, style);
   if (!metrics.empty()) {
     title("metric of a run");
     fmt::print("{}", metrics);
   }
-  if (!found) print_values_named(name, title, style);
   if (const RecordType* type = find_record_type(name)) {
     title("kind of message or event, with these fields in the trace");
     fmt::print("{}", record_fields_text(*type));
@@ -443,7 +445,7 @@ void add_explain(const Command& app) {
   command.flag("--json", *json, "print a component, a family, or with --all every component as one JSON array");
   command
       .option("--reference", *part,
-              "print one part of the reference, in Markdown: scenario, any, a family, or advisories")
+              "print one part of the reference, in Markdown: scenario, any, a family, results, or advisories")
       .of("PART")
       .such_as(reference_parts);
   command.option("--python", *python, "also know the components of these Python files").of("FILE");

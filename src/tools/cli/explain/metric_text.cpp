@@ -10,6 +10,7 @@
 #include "core/results/result_units.hpp"
 #include "core/text/join_text.hpp"
 #include "tools/cli/explain/component_text.hpp"
+#include "tools/cli/explain/work_kinds.hpp"
 
 namespace conclave {
 
@@ -36,6 +37,13 @@ std::string metric_lines(const Selects& selects) {
     meaning = metric.meaning;
   }
   return text;
+}
+
+/// The first clause says what a metric is. The others state its limits, in words that are mostly about other things.
+bool first_clause_has(std::string_view meaning, const std::string& word) {
+  std::string clause(meaning.substr(0, std::min(meaning.find(". "), meaning.find_first_of(":;"))));
+  std::erase(clause, ',');
+  return fmt::format(" {} ", clause).find(" " + word + " ") != std::string::npos;
 }
 
 }  // namespace
@@ -87,6 +95,22 @@ std::string outcome_of_work(const std::string& kind) {
   return {};
 }
 
+std::string work_kind_text(const std::string& kind) {
+  std::string text;
+  const auto add = [&text](std::string_view label, std::string_view meaning) {
+    if (!meaning.empty()) text += fmt::format("  {:<10} {}\n", label, meaning);
+  };
+
+  for (const WorkKindMeaning& each : work_kind_meanings()) {
+    if (each.name != kind) continue;
+    add("unit", each.unit);
+    add("started", each.started);
+    add("completed", each.completed);
+    add("failed", each.failed);
+  }
+  return text;
+}
+
 std::string metrics_named(const std::string& name, bool widely) {
   const ResultLookup result = look_up_result(name);
   if (result.problem.empty() && widely)
@@ -99,8 +123,7 @@ std::string metrics_named(const std::string& name, bool widely) {
     if (!widely)
       return metric.path.starts_with("metrics.") && metric.path.find('[') == std::string::npos &&
              metric.path.ends_with("." + name);
-    return (metric.path + ".").find("." + name + ".") != std::string::npos ||
-           fmt::format(" {} ", metric.meaning).find(" " + name + " ") != std::string::npos;
+    return (metric.path + ".").find("." + name + ".") != std::string::npos || first_clause_has(metric.meaning, name);
   });
 }
 

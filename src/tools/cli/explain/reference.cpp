@@ -13,12 +13,14 @@
 #include "tools/cli/explain/component_text.hpp"
 #include "tools/cli/explain/families.hpp"
 #include "tools/cli/explain/option_defaults.hpp"
+#include "tools/cli/explain/results_reference.hpp"
 
 namespace conclave {
 
 namespace {
 
 constexpr std::string_view kScenarioPart = "scenario";
+constexpr std::string_view kResultsPart = "results";
 
 std::string markdown_cell(std::string_view text) {
   std::string out;
@@ -142,6 +144,7 @@ std::vector<std::string> reference_parts() {
   const std::vector<std::string> families = family_names();
   std::vector<std::string> parts{std::string(kScenarioPart)};
   parts.insert(parts.end(), families.begin(), families.end());
+  parts.emplace_back(kResultsPart);
   return parts;
 }
 
@@ -149,6 +152,7 @@ std::string reference_part(const std::string& part) {
   const std::vector<std::string> parts = reference_parts();
   if (std::find(parts.begin(), parts.end(), part) == parts.end())
     throw UserError(fmt::format("--reference: unknown part `{}`: {}", part, suggestion(part, parts)));
+  if (part == kResultsPart) return results_reference();
   return part == kScenarioPart ? scenario_reference() : family_reference(part);
 }
 
@@ -156,10 +160,9 @@ std::string whole_reference() {
   std::string out =
       "# Scenario reference\n\nDurations, sizes, rates and probabilities carry units: `250ms`, `1MiB`, `1Gbps`, `2Gf`, "
       "`2%`.\n\n";
-  for (const std::string& part : reference_parts()) {
-    if (part != kScenarioPart) out += fmt::format("# Components of the family `{}`\n\n", part);
-    out += reference_part(part);
-  }
+  out += scenario_reference();
+  for (const std::string& family : family_names())
+    out += fmt::format("# Components of the family `{}`\n\n{}", family, family_reference(family));
   return out;
 }
 

@@ -7,13 +7,13 @@
 
 namespace conclave {
 
-/// Returns `scenario` for the keys of the file, followed by the families of all registered components.
+/// Returns `scenario` for the keys of the file, the families of all registered components, and `results`.
 std::vector<std::string> reference_parts();
 
 /// One part, without a title. Throws UserError for an unknown part.
 std::string reference_part(const std::string& part);
 
-/// All parts as one document.
+/// The parts about scenarios as one document.
 std::string whole_reference();
 
 }  // namespace conclave
