@@ -1,4 +1,8 @@
 // How much detail the results of a run have. Long lists are shortened for display, unless something reads all of them.
+//
+// With `results.lists: long`, `jobs` is complete, and `detections` and the `weights` of stake have up to 10,000
+// entries. The limit is 1,000 for `rounds`, `proposals`, `requests_open`, `byzantine_detected`, `auctions`,
+// `by_message`, `by_member` and `by_broadcast`.
 #pragma once
 
 #include <cstddef>

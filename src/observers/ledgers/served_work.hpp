@@ -1,4 +1,14 @@
 // Which agents serve a kind of work, and when their workloads offer it. Both follow from the trait `serves`.
+//
+// A workload's period begins at its `start`. A periodic one lasts one `every` for each request. With `arrivals:
+// poisson` or `phase: random` it lasts for its `duration`. Poisson arrivals with `requests` last until the first agent
+// has had all its requests, plus the group's mean interval. A replay lasts until its last row, plus the mean interval
+// of the rows. A closed loop without a pace lasts for its `duration`; if its `requests` end it earlier, until the last
+// completion, or while a request is open.
+//
+// If all requests come at the start, as a single one does, the period lasts until the last completion. Without a
+// workload, or with another `every` of 1 us or less, it lasts from the first offer until the last, plus the interval
+// before that (work_account.hpp).
 #pragma once
 
 #include <optional>

@@ -12,6 +12,10 @@
 // about 2/n. Later completions can extend the period, so that one rule covers a steady load, an overload and a batch.
 // Counting only the completions inside the declared period would give a batch the rate 0. Dividing all completions by
 // it would give an overloaded system the offered rate.
+//
+// An owner loses a unit in three ways. It was down before it took the unit up. Or it went down later, and restarted
+// without its state or is still down at the end. Or it restarted from its disk, and had not started the unit or stores
+// nothing; it keeps a message that a durable layer has accepted.
 #pragma once
 
 #include <cstdint>

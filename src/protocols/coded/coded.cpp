@@ -11,6 +11,13 @@
 //
 // Only broadcasts to the whole group are coded. All other messages pass unchanged in both directions. The layer does
 // not derive from Dissemination, which would send the whole payload on each hop.
+//
+// Both hops start with the member after the sender. A member verifies the signature once per root. With `each_member`,
+// the origin's own fragments are sent only as repairs. With `by_stake` the origin relays them, after the first hop.
+//
+// A member that has a fragment can request the others. The answer brings each slice to k fragments, and a member
+// answers each requester at most `repair_attempts` times for one root. The wait before a request is `repair_after`, by
+// default at least the group's worst round trip, plus the time for the relays' uploads and the member's own backlog.
 
 #include <algorithm>
 #include <map>

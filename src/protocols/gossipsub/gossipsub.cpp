@@ -21,6 +21,10 @@
 //   options.hpp         the options and their derived defaults
 //
 // docs/reference/gossip-rules.md lists the differences from the specification.
+//
+// Heartbeats have a random phase. With TCP, all copies are written to their connections at once, unless
+// `withdraw_copies` is set. A peer that has received all of a new large message sends IDONTWANT at once, and forwards
+// the message after `validation_delay`.
 
 #include <algorithm>
 #include <utility>

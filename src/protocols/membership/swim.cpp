@@ -18,6 +18,11 @@
 // Serf does: otherwise the sides of a long partition would never contact each other again.
 //
 // docs/reference/membership-rules.md lists the differences from memberlist.
+//
+// No suspicion replaces a death, and a death in an exchanged list counts as a suspicion. Probes and gossip messages
+// have a header of 20 bytes. Missed nacks and refutations raise a member's health score s, successful probes lower it,
+// and a probe may last s + 1 periods. With the LAN and WAN timers, a nack arrives after the end of a one-period probe.
+// So, as in memberlist, the score of a healthy member rises when it probes a crashed one.
 
 #include "protocols/membership/swim.hpp"
 

@@ -1,5 +1,10 @@
 // Random graphs for overlays. Each takes expected time linear in its number of edges, and depends only on its
 // arguments.
+//
+// The end that dials an edge matters for GossipSub's `d_out`. In a random regular graph it is a random end, and of two
+// members that pick each other it is the first. In a file it is the first agent of the row. For n members, a regular
+// graph or a small world of degree d has n d / 2 edges, a k-out graph up to n k, and a scale-free graph with m links n
+// m - m (m + 1) / 2.
 #pragma once
 
 #include <cstdint>

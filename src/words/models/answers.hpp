@@ -10,6 +10,9 @@
 //
 // Every result is a pure function of the seed, the task, the model's name and the number of the sample. So no state is
 // shared, timing changes no answer, and designs can be compared on the same tasks.
+//
+// So that different designs face the same tasks, their random numbers are keyed by the seed, the requester's rank, the
+// request, and the task's place in a job or lot.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,9 @@
 // Vote batching, an optional interface for protocols. In all-to-all voting, nearly every message only increments a
 // count. A protocol that derives from both Absorber and Protocol receives such votes in batches, each reduced to a
 // Ballot. Other protocols receive every message through step().
+//
+// Only the windowed executor batches votes. It leaves out agents with a layer, a behaviour, a disk, their own clock or
+// a host outage. protocols/consensus/tendermint/tendermint.cpp is an example.
 #pragma once
 
 #include <atomic>

@@ -11,6 +11,17 @@
 //
 // When a scenario is loaded, `check` sees the plain defaults. It should reject a conflict between two options only if
 // both are given (see is_given). It is called again on the derived options, all of which then count as given.
+//
+// In the example, `timeout` rises to at least four round trips if it is not set. If the user set it to less than one,
+// the run gives a warning. Say in the option's description what its default follows.
+//
+// `path.broadcast({.bytes = 1000, .signatures = 1}) + path.fan_in({.bytes = 100, .signatures = 1})` is the time of a
+// round of votes. If all agents perform an exchange at the same time, take its time from `path.all_at_once()`, which
+// gives each its part of shared links. `estimate.of(agents)` gives their bandwidth, processing costs and workload, and
+// offered_load() (core/offers.hpp) the most requests in a window of any length.
+//
+// Constructors can use `deployment.estimate`, and checkers `facts.estimate`. In scripted tests the estimate is of a
+// network without delay.
 #pragma once
 
 #include <string>

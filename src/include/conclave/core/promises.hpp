@@ -22,6 +22,8 @@ struct Promises {
   using TimeOf = Duration (*)(const Value& options, std::uint32_t agents);
 
   /// Checkers, separated by commas. Each can be followed by ` if CONDITION` (core/setting_scope.hpp).
+  /// The condition `byzantine is true` holds if an agent of the group has a behaviour that is not benign. To promise
+  /// nothing, declare an empty text, or in Python an empty list.
   std::string_view checks{};
   /// The options for which recovery from a fault can wait, separated by commas. Dots separate sections. Liveness bounds
   /// follow them, and the timers that the component's traits name.

@@ -3,6 +3,11 @@
 //
 //   const bool registered = add_phrases({{"order_shipped", "ships order {order} to {@customer}"}}) &&
 //                           add_work_tracker(track_orders);
+//
+// A tracker adds a kind of work without new events: `track_orders` calls `log.begin("orders", {placed->order})` for one
+// event and `log.end("orders", {shipped->order})` for another. Its units are offered when they begin, and unfinished
+// ones give no warning. A phrase shows an unknown field as empty. observers/ledgers/consensus/reporting.cpp is an
+// example.
 #pragma once
 
 #include <array>

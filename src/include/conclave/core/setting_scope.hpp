@@ -10,6 +10,9 @@
 // Dots in a key separate sections. A key is looked up in the section of the option, then in the enclosing sections up
 // to the group and the scenario, and last as `COMPONENT.option` in all groups. If it has several values, as in a list,
 // one of them must pass. `stack reads` takes a setting of Traits::reads; outside a group it asks all groups.
+//
+// Values are those of the loaded scenario, before timers are derived. A behaviour also sees the options of its agents'
+// protocol.
 #pragma once
 
 #include <string>

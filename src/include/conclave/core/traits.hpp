@@ -40,6 +40,8 @@ enum class VotePattern : std::uint8_t {
 
 /// The traits of a consensus protocol. Clients derive their defaults and timers from them.
 struct ReplicaTraits {
+  /// With `majority`, the protocol tolerates no Byzantine replica, as with `crash_faults_only`. Without
+  /// `leader_timeout`, the option `timeout` is taken. Clients derive `retry` from `phases` and `syncs`.
   QuorumRule quorum = QuorumRule::undeclared;
   std::string_view leader_timeout{};         ///< the option after which a silent leader is replaced
   std::string_view leader_timeout_spread{};  ///< the option that adds a random time to the leader's timeout
@@ -78,6 +80,7 @@ enum class StackRole : std::uint8_t {
 };
 
 struct StackTraits {
+  /// In the family `gossip`, the default role is `dissemination`.
   StackRole role = StackRole::undeclared;
   /// A name for a layer's wire format. Groups can exchange messages if their layers have the same formats in order.
   std::string_view envelope{};
@@ -103,9 +106,11 @@ enum class PropertyKind : std::uint8_t {
 };
 
 struct CheckerTraits {
+  /// Searches read the property, and so does the diagnosis that blames disks.
   PropertyKind property = PropertyKind::undeclared;
   bool searched = true;  ///< false if the property is not promised under arbitrary faults, so a search leaves it out
   /// Options that a search replaces, because they state a target for the scenario's own faults: "done: 0%, least: 0".
+  /// The value `null` removes an option.
   std::string_view search_options{};
   /// Options that a search replaces if it runs over timely links for the sake of this checker.
   std::string_view timely_search_options{};
@@ -176,6 +181,7 @@ struct InstanceTraits {
   std::string_view joins{};
   bool leads = false;  ///< the instance has the name of this group, and not that of the group that it joins
   /// A protocol that is a client of any number of instances, and says which of them each of its events belongs to.
+  /// It emits `group_addressed` before each such event. A Python `Client` has this trait.
   bool addresses_groups = false;
   /// The checks that apply only to instances with this component, or with another that lists them, separated by commas.
   std::string_view own_checks{};
@@ -244,20 +250,29 @@ struct Traits {
   /// The shared settings that a protocol or layer reads, separated by commas: `workload`, `workload.payload`,
   /// `overlay`, `crypto` and `wall_clock`, each optionally followed by ` if CONDITION`; or `nothing`. A setting that
   /// nothing reads is reported. A component that leaves this empty is assumed to read them all.
+  /// `workload.tokens` and `workload.models` are settings too. Replayed token counts and models reach only a protocol
+  /// that lists them, but a Python `ModelAgent` without `reads` gets the token counts.
   std::string_view reads{};
   /// A condition without which a fault has no effect, or a checker has nothing to check.
   std::string_view applies_if{};
   /// What a protocol needs of its links. A `reliable` assumption is met by any layer around the protocol. A layer or
   /// checker declares what it needs for complete delivery.
+  /// A search keeps to the assumption, and a failure names it. That of a layer counts only if the stack has no
+  /// reliability layer. A checker that declares `reliable` checks the group, and a checker's `timely` counts only
+  /// beside a protocol with `needs_dissemination`.
   LinkAssumption links = LinkAssumption::lossy;
+  /// The condition is on the options, or on a protocol's group. If it does not hold, `links` is `lossy`.
   std::string_view links_if{};  ///< a condition, if the assumption depends on the options
-  bool client = false;          ///< the protocol only issues requests to another group
-  bool true_time = false;       ///< the protocol belongs to the test harness, and cannot have a clock of its own
-  bool external = false;        ///< the protocol runs a process for each agent
+  /// A search attacks another group than that of a client.
+  bool client = false;     ///< the protocol only issues requests to another group
+  bool true_time = false;  ///< the protocol belongs to the test harness, and cannot have a clock of its own
+  bool external = false;   ///< the protocol runs a process for each agent
   /// A protocol with the options `job`, `members` and `electors` of a job owner. The loader reads the job's `file`.
   bool submits_jobs = false;
   /// The kind of work in the ledger that the requests of a protocol's workload become, such as `requests` or `jobs`. A
   /// layer declares the kind that it makes of its protocol's messages. ledgers/served_work.hpp has the built-in kinds.
+  /// A protocol that serves a built-in kind emits that family's events. It marks any other kind by the events of
+  /// core/work_events.hpp, and can promise `progress` for it.
   std::string_view serves{};
   ReplicaTraits replica{};
   StackTraits stack{};
@@ -266,6 +281,7 @@ struct Traits {
   /// True if a run may end early (docs/reference/run-length.md). A protocol, layer or behaviour promises that it emits
   /// and raises nothing more once the work has ended and the run is silent. A checker or outcome promises that it does
   /// not need the remaining heartbeats. Without a value the run continues, and a long idle one suggests the trait.
+  /// False hides that suggestion.
   std::optional<bool> idle_when_silent{};
   RetryTimerTraits retry_timer{};
   std::span<const SizeOption> size_options{};
@@ -282,6 +298,7 @@ struct Traits {
   bool finite_work = false;
   DeliveryTraits delivery{};
   AwardRule award_rule = AwardRule::undeclared;
+  /// Further conditions, such as a live coordinator. A failed run names those that its faults broke.
   std::span<const Assumption> assumptions{};
   CoveredAgents covers = CoveredAgents::undeclared;
 };

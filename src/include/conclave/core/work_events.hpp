@@ -4,6 +4,8 @@
 //   out.emit(WorkUnitEnded{.kind = "orders", .number = order, .owner = customer});
 //
 // The built-in families need neither, because their own events mark their work.
+//
+// Any honest agent can end a unit.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,8 @@
 // A stop is a fault that pauses or ends an agent's process. It is written as a behaviour, but it takes no part in the
 // agent's stack: it only says when and how, and the agent's Process (host/process.hpp) applies it.
+//
+// A layer acts only when its agent takes an input, so it cannot interrupt a step in progress. A behaviour that pauses
+// or ends the process therefore derives from Stop, declares the trait `fault.kind`, and passes a StopPlan.
 #pragma once
 
 #include <cstdint>

@@ -4,6 +4,11 @@
 // Faults count only within the bound, and only while the message can still spread.
 //
 // Random loss, Byzantine neighbours and a disconnected overlay excuse nobody: tolerating them is the purpose of gossip.
+//
+// The bound starts at the workload's offer, so that a wait at the origin counts. If the origin was down since the
+// offer, and for the planned `messages` of `gossip_peer`, it starts at the publication instead. A message counts as
+// stopped, and is checked although the run ends within its bound, after at least 10 s without activity and with no copy
+// in transit.
 
 #include <fmt/format.h>
 

@@ -1,5 +1,7 @@
 // Model accounting: every call is accounted for. A provider decides each call once, and bills it at most once and at
 // its price. A caller ends each call once, and takes only a reply that was sent.
+//
+// It also fails if a call stays open for twice its `timeout` and a minute, unless its caller was down or slowed.
 
 #include <fmt/format.h>
 

@@ -1,4 +1,6 @@
 // The source of `model_requests` and `conversations` in the work ledger.
+//
+// Once a Python agent has served a request, every request of its group counts as work.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // What a run reports of its failure detector: how long detections and rejoins took, how often it was wrong, and what it
-// cost. docs/reference/membership-rules.md defines each value.
+// cost. membership_keys.cpp defines each value.
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // What a run reports of its calls to language models: cost, tokens, refusals, times, and how many results are right.
-// docs/reference/model-rules.md defines each value.
+// model_keys.cpp defines each value.
 
 #include <fmt/format.h>
 

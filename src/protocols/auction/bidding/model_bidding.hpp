@@ -1,5 +1,10 @@
 // The part of a bidder that uses a language model. It makes the offers for tasks with `calls`, and holds the
 // conversations of their contracts.
+//
+// A bidder derives its bid from its first model, and a fallback changes the bill, but not the bid or the payment.
+// Bidders know the token counts in advance, because the auctioneer samples them from `calls` or its `recording`. The
+// bid's duration includes `tool_time` and `margin`. A bidder runs up to `capacity` conversations at once, and one that
+// fails breaks the contract.
 #pragma once
 
 #include <cstdint>

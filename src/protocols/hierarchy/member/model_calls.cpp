@@ -1,5 +1,21 @@
 // Tasks that are conversations with a language model. The root plans with the mean duration on the group's model, each
 // manager adds to the context, and the worker's caller makes the calls (labour.hpp).
+//
+// Attempt n is sample n - 1 of its task, whichever worker runs it. Its purpose is `work` at first, and then `rework`.
+// `attempts` is at most 100. A review reads the attempt that it judges. If the reviewer's model rejects the answer, the
+// next attempt goes to the same worker. If the conversation of the attempt or its review fails, the next attempt goes
+// to any worker. If a budget or a `spending_limit` refuses a call, the task fails at once, and other tasks continue.
+//
+// `fails` and `accept` apply in addition, whatever the answer is. Attempts and reviews that only a model's result can
+// make necessary do not count towards `created_most`. The first task of a job is the one that a `model_client` with the
+// same workload faces, and takes the replayed token counts.
+//
+// The root cannot know the wait for a rate limit, so some rules change. A member whose calls miss a deadline loses the
+// task, but is not dismissed. A root that has given out calls accuses no manager of favouring a subordinate. The
+// default bounds of `completion` and `prediction` leave out the time in which any live member has a conversation.
+//
+// The input of the first turn is `input_tokens`, plus `delegation_tokens` for each level of managers. It also has the
+// last output of each predecessor, of the creating task, and of all rejected attempts and their reviews.
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,7 @@
 // Chooses the provider of each call, and the time at which it may be sent: balancing, cooldowns and pacing.
+//
+// If `balance` uses the agents in turn, a retry goes to the next agent and ignores a stated retry time. A conversation
+// with `cache_context` stays at its agent. The wait for `pace` does not count towards `timeout`.
 #pragma once
 
 #include <cstdint>

@@ -12,6 +12,10 @@
 // For that, the caller samples all token counts of a call, output included, so a simulated budget is used more fully
 // than a real one. Reserving a maximum output and refunding the rest is closer to some services, but would add an
 // option whose best value depends on the service. With a prompt cache, the caller reserves the cost of a miss.
+//
+// A call is abandoned when its caller restarts. After a failure that is not retried, it goes to the next of the
+// `fallbacks` at once. If none is left, the conversation fails with the last reason. Each turn begins at the first
+// choice again. All attempts at a task have the same `turns`, `input_tokens` and `growth`, but their own outputs.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,8 @@
 // A single agent that has one conversation with a language model for each request of its workload, and accepts the
 // model's answer. In a cascade, a reviewer judges that answer, and after a rejection the next model gets the task.
+//
+// With `escalate_to`, the next model gets a rejected task anew, under the purpose `escalation`. The task fails if any
+// of its conversations does.
 
 #include <deque>
 #include <map>

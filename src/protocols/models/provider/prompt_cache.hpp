@@ -1,5 +1,12 @@
 // The prompt cache of one model at one provider. A call reads the longest of its prefixes that is cached, and writes
 // the rest of its longest prefix. Both renew the lifetime.
+//
+// A simulated call has no text, so it declares up to two prefixes of its input. Its first `cached_tokens` are shared by
+// all calls of the same `kind`; reviews have their own. With `cache_context`, its whole input is a prefix of the
+// conversation's later turns. An entry can be read from the first token of the call that wrote it.
+//
+// A model without the section `cache` has no such cache, and the declared tokens always count as cached. The exceptions
+// are a turn whose predecessor went to another provider or model, and a first turn that goes to a fallback.
 #pragma once
 
 #include <cstdint>

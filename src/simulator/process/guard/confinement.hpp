@@ -1,4 +1,8 @@
 // A restriction of the whole process, for one that only repeats the run of a stored folder.
+//
+// Python code in a repetition gets a PermissionError if it writes outside an application's own folders or the temporary
+// folder, or if the user's modules start a program or use the network. Opening a SQLite file counts as writing, unless
+// its URI has `mode=ro`. This restriction makes the kernel refuse the connections and writes of compiled code too.
 #pragma once
 
 #include <filesystem>

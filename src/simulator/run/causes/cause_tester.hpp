@@ -4,6 +4,9 @@
 // events, so equal runs store equal results; its wall time only guards against a repetition that does not end. The
 // shrinker cannot replace this test: it takes hundreds of runs and changes agents and periods, so it says nothing about
 // the original faults. A report of a run folder only reads the stored result, because a folder can name any program.
+//
+// When a `clock_error` is left out, its agent gets a perfect clock instead of a sampled one. The batched votes of large
+// groups count less than other events towards the budget.
 #pragma once
 
 #include <cstdint>

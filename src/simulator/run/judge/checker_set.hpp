@@ -1,4 +1,13 @@
 // The checkers of one execution, and the rule for vacuous checks. Every driver that checks an execution uses it.
+//
+// A user's checker can hold a shipped one, which is then no member of this set. The holder can select or translate the
+// records that it hands to a safety checker, and must hand it all kinds of its `interests` that it should know of. The
+// held checker learns of the run's faults and of its end through the RunFacts and the RunEnd, or copies of them.
+//
+// The run derives and reads options, such as the `within` of `progress`, only for the checks that it lists. So neither
+// a derived end nor a search waits for a long `within` that only a held checker knows. The run then fails as untested
+// unless it states `stop_at`, and the search can miss a stall. A search also adds its last request only for a listed
+// `delivery_recovery`.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,15 @@
 // What a command says about a folder whose run it cannot repeat.
+//
+// Some commands then show what is stored. `report` to HTML writes the page without a trace, and `waits` prints the
+// parts in verdict.json, without the time by kind of message and by agent; both exit with 0. `diff` says whether the
+// fingerprints are equal and which verdicts differ, adds the main figures if the fingerprints differ, and exits with 0
+// or 1. The others print no result and exit with 2: `waits` with `--unit` or without stored waits, `trace export`,
+// `report` to SVG, and `report A B`.
+//
+// The message names the release, and gives a command that keeps the stored folder. If scenario.yaml no longer loads,
+// that command runs a copy of the folder, which the user makes and corrects first. A new run is not restricted as a
+// repetition is, so the message warns if the scenario has `outside_changes: report`, Python modules or external
+// programs.
 #pragma once
 
 #include <filesystem>

@@ -2,6 +2,9 @@
 //
 // A wait counts only if a shorter timer could have ended it. That is not known if a partition stood beside it, or if a
 // stopped agent came back while its unit was open, because the unit may have needed that agent.
+//
+// A run has the note `long_timer` if a unit has waited 3 s or more for a derived timer that is at least twice its plain
+// default, and there is no `costly_timer`.
 #pragma once
 
 #include <cstdint>

@@ -103,7 +103,7 @@ struct Metrics {
 
   std::uint64_t dropped() const;
   void merge(const Metrics& other);
-  /// The object `metrics` of the results (docs/trace.md names its fields).
+  /// The object `metrics` of the results (core/results/common_result_keys.cpp names its fields).
   nlohmann::ordered_json value() const;
 };
 

@@ -1,4 +1,8 @@
 // The periods of a run that a viewer shows with their lengths: units of work, computations, transfers and downtimes.
+//
+// An open unit and a downtime that lasts have no end, and a computation that is still running at the end has no slice.
+// A pause begins with the first input that it holds back. The exporter keeps all slices in memory, and needs 32 bytes
+// for each delivery.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,10 @@
 // Tells the files that a command has written, and that nobody has edited since, from all others. A text file carries
 // its hash in a *seal*, which is a comment in its last line. Other files are listed with their hashes in an *index*.
+//
+// Commands know their files by a hash in the last line, or in a hidden file `.conclave-*` of the result folder. The
+// default names that get a number if they are taken are `found.yaml`, `small.yaml`, `results/found/...`,
+// `results/NAME_found.yaml`, `results/NAME_sensitivity.yaml`, `report.html` and those of exported traces. An unedited
+// report of any run is replaced. A run replaces only the files that a run writes.
 #pragma once
 
 #include <filesystem>

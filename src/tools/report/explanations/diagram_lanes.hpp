@@ -1,4 +1,7 @@
 // The lanes of an explanation's diagram. With many agents, those that the text does not mention share lanes.
+//
+// A lane is grey while its agent is down. In a shared lane, the height of the grey shade is the share of agents that
+// are down.
 #pragma once
 
 #include <cstdint>

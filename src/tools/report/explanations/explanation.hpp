@@ -5,6 +5,9 @@
 // critical path of its slowest one if it has faults or that unit is far slower than the median. A failure detector's
 // run always explains its first detection. If the necessary faults suffice for a failure, the other faults are left
 // out, unless they lost a message of the stuck unit.
+//
+// A slowest unit counts as far slower if it takes more than twice the median. A fault is red only if it lies on the
+// unit's critical path, or if it met something for which a timer on that path waited.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,7 @@
 // The fault timeline of a run: when each of the scenario's faults was in force, and what it did.
+//
+// A `bandwidth` fault counts the messages from or to its agents, unless it selects hosts or a leader. The trace has no
+// routes, so simultaneous outages of core links, or of a platform file's links, share one count of lost messages.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,14 @@
 // The page that `conclave report` writes: one file with all that it needs, which opens from the disk.
+//
+// If two runs differ and come from two releases, their page names these first.
+//
+// A print of the page unfolds all tables, splits wide ones into parts, and says where it leaves out rows. In a saved
+// CSV file, an apostrophe precedes text that begins with `=`, `+`, `-`, `@`, a tab or a line end, but not a negative
+// number.
+//
+// So that the size of a large run's page stays bounded, a plot shows at most 7 lines, a table 300 rows, and a Gantt
+// chart 4,000 bars. An event says how many of its effects the page lacks, and a note replaces any plot that lacks its
+// records.
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,8 @@
 // The page and the figures of one or more sweeps. Several are told apart by a first parameter, `sweep`.
+//
+// The page also compares the parts of a latency by their total. The first sentences name the points at which only one
+// design has a value, and the list of runs has those that lack one. A command for a run of another release names that
+// release.
 #pragma once
 
 #include <filesystem>

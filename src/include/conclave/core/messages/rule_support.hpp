@@ -4,6 +4,10 @@
 //   const bool follows_rules = declare_rule_support("my_fifo", {.strict = true, .by_conversation = true});
 //
 // A run notes each layer without this declaration, because that layer may ignore a rule.
+//
+// To follow the rules, a layer reads each outgoing message's label with label_of(). If skips_order() or
+// is_best_effort() exempts the message, the layer passes it on with send_in_bulk(), and opens the BulkEnvelope at the
+// receiver.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,9 @@
 // Measured calls of a language model, as the value of an option: `recording: calls.csv`. The loader reads the file
 // (import/recordings/), so a protocol sees only rows. Copies of an option share the rows.
+//
+// A simulated call seldom has the length of a recorded one, so the durations are fitted to the output tokens by a line,
+// which is extrapolated beyond the longest reply. If the rows are too few or too similar for a fit, the time after the
+// first token is proportional to the output. If the file lacks output tokens, a call takes the duration of its row.
 #pragma once
 
 #include <cstdint>

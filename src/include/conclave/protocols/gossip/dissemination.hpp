@@ -4,6 +4,10 @@
 //
 // A broadcast is disseminated if it addresses at least one whole group of the members (peers.hpp). Its receivers that
 // are not members get a direct copy. Unicasts, multicasts to a list and transfers pass unchanged in both directions.
+//
+// A derived layer implements spread(), and registers with the family `gossip`. It registers its control messages with
+// declare_gossip_control(), so that the outcome counts their bytes and behaviours recognise them. It declares the
+// expected hops with declare_relay_layer(), so that derived timers allow for them.
 #pragma once
 
 #include <chrono>

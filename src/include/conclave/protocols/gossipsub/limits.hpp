@@ -1,4 +1,15 @@
-// Reports that a peer has reached a limit. The manual lists the limits by these names.
+// Reports that a peer has reached a limit. The results count the reports by these names.
+//
+// A peer reports each limit that it reaches at most once per heartbeat, including those of the queues. The fixed limits
+// are these:
+//
+//   name         limit                                                 value  beyond it
+//   ihave_ids    ids in one IHAVE                                      5,000  the oldest ids are not advertised
+//   requests     outstanding requests that one advertiser has started  5,000  its further ids are ignored
+//   advertisers  advertisers per requested message                        64  further ones are not asked
+//   answers      answers to one peer for one message                       3  its IWANT is ignored
+//   idontwants   stored IDONTWANTs                                     4,096  further ones are ignored
+//   send_queue   large messages in the layer's queue                   1,024  the oldest goes to the link
 #pragma once
 
 #include <array>

@@ -8,6 +8,10 @@
 //
 // A context is a pure function, and the same at all honest replicas of a group. So if one of them rejects a proposal,
 // all do, and the proposer has violated the protocol.
+//
+// A context derives from DataContext and registers in DataContextCatalog. A request's `proposal` has the `name` and the
+// `facts`, and `find("region")` returns one fact or null. A fact has its `text`, and a `number` if it is numeric, with
+// durations in seconds and sizes in bytes.
 #pragma once
 
 #include <cstdint>

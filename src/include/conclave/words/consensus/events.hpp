@@ -1,4 +1,11 @@
 // The events that all consensus protocols emit, and that their checkers and their outcome read.
+//
+// `Proposed` gives the rounds of the outcome. `Voted` and `Certified` serve `certificates` and searches. `Decided`
+// serves `agreement`, `integrity`, and the rounds with their latency. `Executed`, which `Service` emits, serves
+// `validity`, `integrity`, `total_order` and `belief`. `RequestIssued` and `RequestCompleted`, which the client emits,
+// serve `progress` and the latency. `Accused` serves `accountability`. A replica that has read its disk after a restart
+// emits `LogRecovered` (recovery.hpp) for `durability`. `ViewEntered`, `PhaseTimedOut`, `ProposalRefused` and
+// `Checkpointed` are for readers of the trace.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,7 @@
 // The messages that all dissemination layers share. A broadcast of the inner protocol becomes one GossipPublication,
 // which its origin signs. Each hop puts a new GossipEnvelope around that same object, so the payload is never copied.
+//
+// The origin signs the message, but not its hop count.
 #pragma once
 
 #include <compare>

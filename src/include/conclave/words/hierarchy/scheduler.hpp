@@ -7,6 +7,9 @@
 //
 // Failure handling, retransmission and speculative re-execution stay with the hierarchy. Every member has its own
 // instance. The inputs are plain data and contain only estimates, never the actual work of a task.
+//
+// A scheduler that starts the shortest ready task first returns a JobSchedule from plan() whose `priorities` have
+// `INT64_MAX - task.flops` for each task of the problem.
 #pragma once
 
 #include <cstddef>

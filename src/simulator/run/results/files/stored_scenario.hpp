@@ -3,6 +3,10 @@
 // Files that find each other by relative paths are a bundle: Python modules with their data, or a platform with its
 // profiles. A bundle keeps its layout, and is copied whole or not at all. The exception is the data of Python code,
 // which can hold secrets. It is only listed, and the scenario then names the originals of that bundle.
+//
+// The limit of 8 MiB applies to each table, to a platform with its profiles, and to all Python files with their data. A
+// note names what is left out, including folders in which nothing was read. Files that compiled libraries read are not
+// seen. The code does not find the copies of `--copy-data` through PYTHONPATH or a resolved link.
 #pragma once
 
 #include <cstdint>

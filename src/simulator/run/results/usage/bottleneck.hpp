@@ -1,4 +1,7 @@
 // Ranks the links, processors, disks and executors of a run by their utilisation. Each text on a bottleneck asks here.
+//
+// Links and message handling count with the mean of a host's agents, unless these share them through flows or
+// `processors: shared`.
 #pragma once
 
 #include <cstdint>
