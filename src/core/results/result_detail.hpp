@@ -2,6 +2,10 @@
 //
 // A million slots as JSON take gigabytes. So whatever reads a list asks for all of it before the run, and no value is
 // computed from a shortened one.
+//
+// With `results.lists: long`, `jobs` is complete, and `detections` and the `weights` of stake have up to 10,000
+// entries. The limit is 1,000 for `rounds`, `proposals`, `requests_open`, `byzantine_detected`, `auctions`,
+// `by_message`, `by_member` and `by_broadcast`.
 #pragma once
 
 #include <cstddef>

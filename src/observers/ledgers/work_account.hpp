@@ -25,6 +25,10 @@
 //
 // A source lists the units of all agents. The account leaves out those of Byzantine agents, and owed() also the
 // unfinished ones that withheld messages explain.
+//
+// An owner loses a unit in three ways. It was down before it took the unit up. Or it went down later, and restarted
+// without its state or is still down at the end. Or it restarted from its disk, and had not started the unit or stores
+// nothing; it keeps a message that a durable layer has accepted.
 #pragma once
 
 #include <cstdint>

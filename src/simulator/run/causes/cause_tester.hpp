@@ -9,6 +9,9 @@
 // faults must have the fingerprint of the failed run, or nothing is tested. A check that also fails without any fault
 // needs no further runs. Otherwise single faults are left out, and then halves, quarters and so on while the check
 // still fails (cause_search.hpp).
+//
+// When a `clock_error` is left out, its agent gets a perfect clock instead of a sampled one. The batched votes of large
+// groups count less than other events towards the budget.
 #pragma once
 
 #include <cstdint>

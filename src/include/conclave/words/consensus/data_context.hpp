@@ -12,6 +12,10 @@
 // A request carries only the digest of its named proposal. The wrapper that DataContextChoice puts around each context
 // finds the content in the options of the client (proposing_clients.hpp), so neither the protocols nor their messages
 // know of facts.
+//
+// A context derives from DataContext and registers in DataContextCatalog. A request's `proposal` has the `name` and the
+// `facts`, and `find("region")` returns one fact or null. A fact has its `text`, and a `number` if it is numeric, with
+// durations in seconds and sizes in bytes.
 #pragma once
 
 #include <cstdint>
