@@ -2,6 +2,8 @@
 
 import json
 import re
+import subprocess
+import sys
 import unittest
 
 from support import OK, PROJECT, USAGE, CliTest
@@ -56,6 +58,22 @@ class Reference(CliTest):
 
     def test_unknown_part_is_rejected(self):
         self.assertIn("`consensus`", self.expect(USAGE, self.conclave("explain", "--reference", "consensos")).stderr)
+
+
+class PythonReference(unittest.TestCase):
+    page = (PROJECT / "docs/reference/options/python.md").read_text(encoding="utf-8")
+
+    def test_the_page_has_the_current_docstrings(self):
+        generator = PROJECT / "tests/project/docs/python_reference.py"
+        current = subprocess.run([sys.executable, generator], stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout
+        self.assertTrue(f"-->\n\n{current}\n<!-- end -->" in self.page, "run `make docs`")
+
+    def test_every_exported_name_is_described(self):
+        """The types of fields are aliases without a docstring, so a table of the rules describes them."""
+        source = (PROJECT / "src/python/conclave/__init__.py").read_text(encoding="utf-8")
+        exported = re.findall(r'"(\w+)"', source.split("__all__ = [")[1].split("]")[0])
+        undescribed = [name for name in exported if f"\n### conclave.{name}\n" not in self.page]
+        self.assertCountEqual(["AgentId", "Digest", "Duration", "Json", "Payload", "Signature", "Unsigned"], undescribed)
 
 
 if __name__ == "__main__":

@@ -103,6 +103,9 @@ def explore(scenario: Path | Settings, *, set: Settings | None = None, out: Path
     scenario: a file or a dict, as for run().
     out: the file for a counterexample; by default `results/NAME_found.yaml`, under pytest with the name of the test.
     options: any of `conclave explore --help`, as in `schedules=500, strict=True, without=["pauses"], crashes={"worker": 1}`.
+    A list repeats an option, and a dict gives `KEY=VALUE`.
+
+    Under pytest, each test has its own default file, and so does each case of a parametrised test.
     """
     options["default_schedules"] = 10_000
     out = out or options.pop("output", None)

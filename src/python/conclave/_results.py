@@ -70,6 +70,8 @@ class Run(_TrueIfPassed):
 
     Its main parts are also the attributes `checks`, `expectations`, `performance`, `fingerprint`, `metrics`, `outcome`, `warnings`,
     `notes` and `advisories`. frame(), work() and table() return pandas DataFrames.
+
+    With `tables=True`, these tables are complete for a run of any size.
     """
 
     def __init__(self, printed: dict[str, Any], folder: pathlib.Path, command: str, passed: bool, messages: str) -> None:
@@ -98,7 +100,11 @@ class Run(_TrueIfPassed):
         raise KeyError(f"no check `{name}`; the run has {', '.join(check.name for check in self.checks)}")
 
     def state(self, agent: str) -> Any:
-        """The final attributes of an agent such as `node[0]`. Objects and messages within them are namespaces."""
+        """The final attributes of an agent such as `node[0]`, if the run had `state=True`.
+
+        Containers keep their values, your objects and messages become namespaces, and anything else becomes a text such as
+        `<Lock>`.
+        """
         if self._states is None:
             raise ConclaveError("this run has kept no state: run it with state=True")
         if agent not in self._states:
@@ -106,7 +112,7 @@ class Run(_TrueIfPassed):
         return self._states[agent]
 
     def assert_passed(self) -> None:
-        """Raises AssertionError with the failed checks and the command that reproduces the run."""
+        """Requires the verdict `pass`. Raises AssertionError with the failed checks and the command that reproduces the run."""
         __tracebackhide__ = True  # for pytest
         if not self.passed:
             failed = sorted((check for check in self.checks if not check.passed), key=lambda check: check.state == "vacuous")
@@ -217,7 +223,10 @@ class Counterexample:
     explanation: list[list[str]] = dataclasses.field(default_factory=list, repr=False)  # the sentences about each fault
 
     def keep(self, file: str | os.PathLike[str]) -> pathlib.Path:
-        """Saves it as a regression test, which fails until the bug is fixed. `conclave test` also varies its faults."""
+        """Saves it as a regression test, which fails until the bug is fixed. `conclave test` also varies its faults.
+
+        Run the file with `conclave test`, or with `conclave.run(file).assert_passed()`, which does not vary the faults.
+        """
         kept = pathlib.Path(file)
         kept.parent.mkdir(parents=True, exist_ok=True)
         done = call(["shrink", "--regression", f"--check={self.check}", f"--out={kept}", "--", str(self.scenario)])

@@ -150,7 +150,21 @@ class Result(NamedTuple):
 
 
 class Client(Agent):
-    """An agent that submits requests to groups of replicas. Its option `consensus_client` has the options of that protocol."""
+    """An agent that submits requests to groups of replicas. Its option `consensus_client` has the options of that protocol.
+
+    Behind it is one `consensus_client` for each group, so a request is retried as usual, and `validity`, `progress`, `belief` and
+    `durability` check it in that group's instance. The option applies to all these clients, as with `retry`. By default 64 requests
+    to each group can be open, and the wait of others is part of their latency.
+
+    A request counts from the workload's offer if on_request() submits it before it awaits anything else, and otherwise from the
+    call. An offer that never reaches the agent counts as one request, unless the protocol marks its own units of work.
+
+    The replicas order commands but do not interpret them, so an application's state belongs in your protocol or checker. With the
+    event CommandSubmitted, a checker can look up what a replica's Executed refers to. The replicas derive their timers without
+    knowing this load, so set them yourself if your protocol submits large or very many requests.
+
+    scenarios/python/transactions.py uses it for two-phase commit over three Raft shards.
+    """
     _conclave_submits: ClassVar[bool] = True
 
     @functools.cached_property
@@ -202,7 +216,11 @@ class ClientProposal(NamedTuple):
 
 
 class DataContext(Component):
-    """The validity predicate of a group. Replicas and checkers have their own instances, which must all judge alike."""
+    """The validity predicate of a group. Replicas and checkers have their own instances, which must all judge alike.
+
+    Each replica and two checkers have an instance, and call it any number of times. Random numbers depend only on the seed and the
+    request.
+    """
 
     def refusal(self, proposal: ClientProposal) -> str | None:
         """Returns the reason why the proposal is invalid, or None. It may depend only on the proposal and the options."""

@@ -2,10 +2,45 @@
 
 Importing this module registers the protocol `chat_gateway`. No request reaches a real service.
 
-The gateway is an agent that serves HTTP on simulated streams, so each call takes a further hop. A transport for each library would
-bypass its connection pool and its timeouts, and no link fault would reach it. HTTP inside the provider would need streams and JSON
-in C++, and a second path through its admission rules.
+A gateway serves `/v1/chat/completions`, `/responses`, `/embeddings`, `/models`, `/messages` and `/messages/count_tokens`, also
+below Azure's `/openai/deployments/MODEL`. The request's `model` must be one of the provider's, unless `caller.model` replaces it.
+`n` must be 1. API keys and sampling parameters are ignored.
+
+Cost and latency depend on token counts, but the gateway has no tokenizer. The counts come from the recorded reply, or else from
+`calls`, or else from the length of the text and `characters_per_token`. Identifiers, images, audio, files and encrypted content
+take no tokens.
+
+If the model has a `cache`, the gateway finds the prefixes of each prompt that the provider can reuse. It does so only if it counts
+the prompt itself, and not if `calls` gives the input tokens. In Anthropic's API, each of at most four `cache_control` markers ends
+a prefix, also on a single tool. Another `tool_choice` invalidates the cached messages there, but not the tools and the system
+prompt.
+
+A scripted or recorded text ends before the first sequence of `stop` or `stop_sequences`. That lowers the bill only if the gateway
+counts a script's text.
+
+A failure becomes one of these HTTP statuses, with OpenAI's `code`:
+- 429 with `rate_limit_exceeded`, for a rate or concurrency limit, even if the call can never fit.
+- 429 with `insufficient_quota`, or Anthropic's 400, for a budget or the provider's `spending_limit`.
+- 500 for a provider's error or restart, and 504 if no reply or chunk has come within `caller.timeout`.
+- 400 with `context_length_exceeded` for the context window, and with `reply_not_recorded` for an unknown key.
+- 400 for an invalid request, such as a tool call without its result, 415 for a compressed one, and 404 with `model_not_found` or
+  `unknown_url`. The run then gets a note.
+
+These further rules apply:
+- Responses have the service's rate-limit headers, and `retry_after: true` adds `Retry-After` and `retry-after-ms`.
+- A stream's chunks are `chunk_interval` apart, or one token if that takes longer. The first chunk has already sent the status, so a
+  later failure is an error event, and is not retried.
+- A client that closes its connection abandons the call.
+- A provider that is down sends no reply, so it looks like one that hangs.
+- The gateway treats a client's retry as a new request. The results therefore count it as a further conversation, and not among the
+  `retries`.
+- The behaviour `wrong_answer` on a client replaces the answer in the completion's `id` and in a generated text.
+- Clients name the versions of their packages in their headers, so fingerprints depend on those versions.
 """
+
+# The gateway is an agent that serves HTTP on simulated streams, so each call takes a further hop. A transport for each library
+# would bypass its connection pool and its timeouts, and no link fault would reach it. HTTP inside the provider would need streams
+# and JSON in C++, and a second path through its admission rules.
 
 import asyncio
 import contextlib

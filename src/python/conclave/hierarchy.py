@@ -77,7 +77,7 @@ class Problem(NamedTuple):
 
 
 class Schedule(NamedTuple):
-    """Each list has an entry per task, or is empty."""
+    """Each list has an entry per task, or is empty. The rules are those of a scheduler in C++ (docs/reference/cpp-api.md)."""
     priorities: Sequence[float] = ()  # not negative; higher ones go first; by default older jobs, then upward ranks in seconds
     workers: Sequence[Worker | None] = ()  # a task without a worker is assigned online
     starts: Sequence[float] = ()  # each worker starts its tasks in this order; requires `workers`
@@ -104,7 +104,11 @@ class Scheduler(Component):
     peers: range
 
     def plan(self, problem: Problem) -> Schedule:
-        """Called at the root, once before a job starts."""
+        """Called at the root, once before a job starts. `self.now` is the true time.
+
+        Earliest deadline first is `Schedule(priorities=[1e6 - problem.deadline] * len(problem.tasks))`. Set the members' `window:
+        1` with it, because these priorities do not overtake a task that already waits at a worker.
+        """
         return Schedule()
 
     def choose(self, task: ReadyTask, candidates: Sequence[Candidate]) -> Candidate:
@@ -186,7 +190,20 @@ class AttemptResult(NamedTuple):
 
 
 class JobModel(Component):
-    """Decides the work, the success and the new tasks of each attempt at a task. Each owner has its own instance."""
+    """Decides the work, the success and the new tasks of each attempt at a task. Each owner has its own instance.
+
+    The job's limits `attempts` and `created_most` apply to a job model too. In this example, a plan creates a random number of
+    tasks:
+
+        @job_model("research")
+        class Research(JobModel):
+            def execute(self, task):
+                if task.name == "plan":
+                    reads = [NewTask("read", flops=1e9) for _ in range(self.random.randint(2, 5))]
+                    return AttemptResult(creates=[*reads, NewTask("write", after=range(len(reads)))])
+                rejected = task.name == "write" and self.random.random() < 0.5**task.attempt
+                return AttemptResult(rejected=rejected)
+    """
     id: int
 
     def execute(self, task: Attempt) -> AttemptResult:

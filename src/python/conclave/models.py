@@ -249,7 +249,24 @@ class _Calls:
 
 
 class ModelAgent(Agent):
-    """An agent that calls the providers of its option `caller`. Calls of different tasks run concurrently."""
+    """An agent that calls the providers of its option `caller`. Calls of different tasks run concurrently.
+
+    An agent that makes one call for each request behaves exactly like `model_client`, and gives the same fingerprint. This one asks
+    three times, and takes the first answer that a reviewer accepts:
+
+        @conclave.protocol("checked")
+        class Checked(ModelAgent):
+            async def on_request(self, number, payload_bytes):
+                task = self.begin_task(number)
+                calls = (self.call(task, input_tokens=2000, output_tokens=300) for _ in range(3))
+                try:
+                    for reply in await asyncio.gather(*calls):
+                        if await self.review(reply, input_tokens=2300, output_tokens=10):
+                            return self.accept(reply, reviewed=True)
+                    self.abandon(task, "all were rejected")
+                except ModelError as error:
+                    self.abandon(task, error.reason)
+    """
     _conclave_calls_models: ClassVar[bool] = True
 
     @functools.cached_property
@@ -262,7 +279,12 @@ class ModelAgent(Agent):
         return self._conclave_calls.picos / _PICOS
 
     def running_task(self) -> int | None:
-        """The task for which the running code works: one that it has begun, or that of the question or request that it handles."""
+        """The task for which the running code works: one that it has begun, or that of the question or request that it handles.
+
+        The running task pays for a call, but the call need not be about that task's question. A request to a gateway is about it,
+        so all members of a team answer the same question. `self.call()` without a task asks a new question, on any agent. Use
+        `self.call(self.running_task())` to answer the task's own question.
+        """
         task = _origins.running_task(self._conclave_own_loop())
         return None if task is None else task[1]
 
@@ -288,6 +310,11 @@ class ModelAgent(Agent):
         - Calls of this coroutine or thread, and of those that it starts. If such a call names another task, that task pays instead.
         - Calls of the code that handles its questions and requests, because it follows each ask(), remote call and write to a
           stream.
+
+        If the code has begun several tasks at once, Conclave cannot tell which is meant, so each call must name its task.
+
+        The calls and the reviews of such a task get the samples 0, 1, 2 and so on, as in compiled protocols. Other calls never
+        share a sample, so give `sample` if two designs must get the same answers to them.
         """
         task, calls, earlier = self.task_of(request), self._conclave_calls, begun_task.get()
         if loop := self._conclave_loop:

@@ -2,7 +2,6 @@
 
 import json
 import random
-import re
 import unittest
 
 from allocation_support import AllocationTest, short_hierarchy
@@ -129,9 +128,8 @@ class Backfilling(ScheduleTest):
     """Runs the recipe of the manual. A job is its arrival, its time and its cores."""
 
     def starts(self, jobs, *arguments):
-        recipe = (PROJECT / "docs/reference/python-api.md").read_text().split("### Backfilling")[1]
-        for name, language in ("backfilling.py", "python"), ("batch.yaml", "yaml"):
-            self.write(name, re.search(f"```{language}\n(.*?)```", recipe, re.DOTALL)[1])
+        for name in "backfilling.py", "batch.yaml":
+            self.write(name, (PROJECT / "docs/examples/backfilling" / name).read_text())
         self.write("cluster.swf", "".join(f"{number} {arrival} -1 {time} {cores} -1 -1 {cores} {time} -1 1 1 1 -1 1 -1 -1 -1\n"
                                           for number, (arrival, time, cores) in enumerate(jobs, 1)))
         executions = self.run_json("batch.yaml", "--no-trace", "--tables", *arguments)["outcome"]["hierarchy"]["executions"]

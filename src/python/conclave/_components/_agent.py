@@ -53,7 +53,11 @@ def protocol(name: str, *, family: str = "any", uses_host: bool = False, crash_f
 
 
 class Agent(Participant):
-    """One agent. Any handler may be `async`; an agent with an `async` method has an event loop on simulated time."""
+    """One agent. Any handler may be `async`; an agent with an `async` method has an event loop on simulated time.
+
+    Its inputs go to on_start(), main(), on_timer(), on_request(), on_work() and on_restart(). A message goes to the method with
+    `@conclave.on(Kind)`, else to on_message(), else to receive().
+    """
     _conclave_loop: "AgentLoop | None" = None
     _conclave_own_disk: Disk | None = None
     _conclave_recovered_records: tuple[Any, ...] = ()
@@ -106,6 +110,8 @@ class Agent(Participant):
         """Sends a message once, and returns the message that the receiver's handler returns.
 
         Raises asyncio.TimeoutError after `timeout` seconds, and InvalidSignature.
+
+        On lossy links, use a delivery layer (docs/delivery.md), which an agent can also ask for the state of a message.
         """
         loop = self._conclave_loop or self._conclave_own_loop()
         number, future = loop.begin_ask(receiver, message, timeout)
@@ -125,7 +131,11 @@ class Agent(Participant):
         return answer
 
     def serve(self, served: object, name: str = "") -> None:
-        """Lets other agents call the public methods of an ordinary object. `name` tells several objects apart."""
+        """Lets other agents call the public methods of an ordinary object. `name` tells several objects apart.
+
+        Call it in main(), whose form decides how the methods run. If main() is `async`, the object's `async` methods run as tasks.
+        If it is not, the object's plain methods can block too, and each call has a thread of its own.
+        """
         if self._conclave_loop is None and (methods := coroutine_methods(type(served))):
             raise TypeError(f"{type(served).__name__}.{methods[0]}() needs an event loop: call serve() in `async def main`")
         self._conclave_served = {**self._conclave_served, name: served}
@@ -137,6 +147,12 @@ class Agent(Participant):
         instead. It raises asyncio.TimeoutError if no answer has come within `timeout` seconds, which does not cancel the method. It
         raises RemoteError if there is no such object or method, if the exception cannot be copied, or if a Byzantine agent has made
         a value invalid.
+
+        As with ask(), a call is sent once, and it runs twice if a fault duplicates it.
+
+        Arguments and results arrive as copies. They can be whatever `pickle` takes apart, such as containers, dataclasses, enums,
+        dates, UUIDs, decimals and pydantic's models, nested up to 15 deep. An object that occurs twice arrives as two objects. A
+        value that cannot be sent, such as a function, a lock or a proxy, raises an error.
         """
         native.name(server)  # raises an error if there is no such agent
         return Proxy(self, server, name, timeout, blocking)
@@ -163,7 +179,8 @@ class Agent(Participant):
     def reply(self, asker: int, question: object, answer: object) -> None:
         """Answers an ask(), at any time after receive() or a handler has got its message.
 
-        `question` is that object. If it has not come from ask(), or is answered already, the answer is an ordinary message.
+        `question` is that object. It identifies the question, so a copy will not do. If it has not come from ask(), or is answered
+        already, the answer is an ordinary message. An agent remembers its latest 1,048,576 open questions.
         """
         native.reply(asker, question, answer)
 

@@ -126,6 +126,8 @@ class Component:
     """Options are attributes by the time `__init__` is called, which takes no arguments.
 
     Private members of its instances begin with `_conclave_`, so that a subclass can use any other name.
+
+    Each component has its own values of `contextvars`.
     """
 
     @classmethod
@@ -238,14 +240,16 @@ class Participant(Component, Mobile):
             native.set_named_timer(*self._conclave_number_of(key, "timer"), seconds, key)
 
     def cancel_timer(self, key: Hashable) -> None:
+        """Stops the pending timer with this key, if there is one."""
         name, number = self._conclave_number_of(key, "timer")
         native.cancel_timer(name, number)
         self._conclave_key_of(name, number)
 
     def end_run(self) -> None:
-        """Ends the run before `stop_at`. Agents continue for the platform's smallest latency, and for 10 ms at most.
+        """Ends the run before `stop_at`, with a note and the event `run_end_requested`. Checkers then conclude as at `stop_at`.
 
-        That delay lets both executors give the same result.
+        All agents first continue for the platform's smallest latency, and for 10 ms at most. That delay lets both executors give
+        the same result.
         """
         native.end_run()
 

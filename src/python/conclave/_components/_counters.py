@@ -7,7 +7,10 @@ counts: collections.Counter[str] = collections.Counter()  # in the current execu
 
 
 class Counter:
-    """It has no effect on a run. Searches report in how many executions it has counted, and a count of zero gets a note."""
+    """Counts a situation that a run should reach. Create `conclave.Counter("name")` at the top of a file.
+
+    It has no effect on a run. Searches report in how many executions it has counted, and a count of zero gets a note.
+    """
 
     def __init__(self, name: str) -> None:
         if not isinstance(name, str) or not name:

@@ -19,6 +19,8 @@ class Disk:
     """A record is an instance of a class with @conclave.message or @conclave.event.
 
     The object is false if the agent's group has no `disk`. Then writes do nothing, and syncs take no time.
+
+    A protocol with `persists=True` has it as `self.disk`, and uses it as in C++ (docs/reference/cpp-api.md).
     """
 
     def __init__(self, agent: _Owner) -> None:
@@ -68,7 +70,10 @@ class Disk:
         self._start(lambda: self._agent.on_synced(key))
 
     async def sync(self) -> None:
-        """Returns when every earlier write is durable. The agent's other handlers and tasks run meanwhile."""
+        """Returns when every earlier write is durable.
+
+        The agent's other handlers and tasks run meanwhile, so they can see state that is not durable yet.
+        """
         future = self._agent._conclave_own_loop().create_future()
 
         def wake() -> None:

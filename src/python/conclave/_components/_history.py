@@ -17,6 +17,12 @@ class Operation:
     """An operation that has begun. Until it ends, it may take effect at any time.
 
     As a context manager it ends with the block: as unknown() after an exception, and otherwise as ok().
+
+    A checker has to know whether an operation can have taken effect, so end each with one of these methods. One that never ends is
+    unknown.
+
+    Operations count as the run's work. ok() completes one, and so does fail() of a compare_and_set() or a transaction(). Any other
+    end is a failure.
     """
 
     def __init__(self, agent: Participant, function: str, asked: object, answer: Callable[[Any], object] | None = None,
@@ -66,7 +72,7 @@ class Operation:
 
 
 class History:
-    """Each method begins an operation of the agent. Keys and values are those of JSON.
+    """Each method of `conclave.History(agent)` begins an operation of that agent. Keys and values are those of JSON.
 
     Each checker has its own operations, which are listed here with their results:
 
@@ -77,6 +83,11 @@ class History:
     echoes: echo() with the value.
     transactions: transaction() with the steps and the values that were read.
     logs: send() with the offset, and poll() with a dict from logs to pairs of an offset and a message.
+
+    Verdicts call the agent with the id 3 "process 3". Its operations may overlap, and the further ones then appear as the processes
+    1000003, 2000003 and so on.
+
+    A final read must follow the recovery from all faults, so set a `heal_at` before it.
     """
 
     def __init__(self, agent: Participant) -> None:

@@ -26,17 +26,25 @@ Selectors = Mapping[str, Callable[[Any], Any]]
 def invariant(component: type, /, *attributes: str, **selectors: Callable[[Any], Any]) -> Callable[[FunctionT], FunctionT]:
     """Calls a method of a checker after each step that changes one of these attributes of a protocol or layer.
 
-    A name can have dots, as in "core.term". A keyword names a function that selects a value from the agent.
-    The method gets a dict from each agent that has started to an object with the attributes. The dict stays up to date, so the
-    checker can keep it for conclude().
+    A name can have dots, as in "core.term". A keyword names a function that selects a value from the agent. The attributes must
+    exist after the agent's first step.
+
+    The method gets a dict from the id of each honest agent that has started to a copy of its attributes, all from the same instant.
+    The dict stays up to date, so the checker can keep it for conclude(). An agent that is down keeps its last state there, and
+    `self.is_down(id)` recognises it.
+
+    So that the checker cannot change the run, references to the agent, its locks and its tasks are replaced by `<omitted>`. To save
+    time, successive copies share all parts that have not changed, so the checker should only read them. In an array or a class with
+    `__slots__`, a change must show in `==` or `repr()`.
 
     A container that only grows by immutable entries is not copied, but is compared after each step. Other values are copied at each
     change, so select only the part that you need.
 
     An agent leaves the dict when it becomes Byzantine. If a checker that consists of invariants then fails, further instances of it
-    test the cause: one keeps the agent's last honest state, and one has never seen the agent. The failure is overruled only if both
-    hold, and that invariant must then keep holding in both. A checker that declares `covers` has one instance, and an attacker that
-    is chosen during the run leaves all instances.
+    test the cause: one keeps the agent's last honest state, and one has never seen the agent. So keep the checker's memory in
+    `self`. These instances start after such a failure, or once the recorded changes exceed about 256 MiB. The failure is overruled
+    only if both hold, and that invariant must then keep holding in both. A checker that declares `covers` has one instance and is
+    never overruled. An attacker that is chosen during the run leaves all instances.
     """
     if not (isinstance(component, type) and issubclass(component, Participant) and (attributes or selectors)
             and all(isinstance(each, str) for each in attributes) and all(map(callable, selectors.values()))):

@@ -30,7 +30,11 @@ def behaviour(name: str, *, family: str = "any", traits: Traits | None = None) -
 
 
 class Layer(Participant):
-    """Intercepts the messages of the protocol inside it. A message that a hook does not pass on is dropped."""
+    """Intercepts the messages of the protocol inside it. A message that a hook does not pass on is dropped.
+
+    A layer sees messages as they travel, so it gets the questions and answers of ask() in the envelopes `python_ask` and
+    `python_answer`.
+    """
 
     def on_send(self, receivers: tuple[int, ...], message: Any) -> None:
         """Called for each message that the protocol sends."""
@@ -59,14 +63,26 @@ class Layer(Participant):
 class Behaviour(Layer):
     """A layer that makes its agent Byzantine. The options `from`, `until`, `kinds`, `when` and `probability` select messages.
 
-    It sees messages without the envelopes of ask() and of layers, and can alter them, drop them, or keep them and send them later.
+    It sees only the selected messages, and can alter them, drop them, or keep them and send them later. Each message that it
+    changes or drops is recorded as an injected fault, and so is each step before the first of these in which it adds one.
+
+    A behaviour should work on any stack, so it gets each message without the envelopes of ask() and of layers. Whatever it passes
+    on instead is put back into the same envelopes.
 
     A behaviour that attacks a layer, for example by changing its sequence numbers, needs that layer's envelope. It gets the
     envelope if it has a `family`, if its option `kinds` lists the envelope, or if its code names the envelope's class, its kind or
     its field `body`.
 
-    An altered HTTP message is encoded again from its fields. It gets a new `Content-Length`, and because `headers` is a dict, it
-    has only the last value of a repeated header. A compressed body stays compressed.
+    The options select HTTP messages like others, as in `when: { fields: { path: /offer } }`, and each altered one is an injected
+    fault. Such a message is encoded again from its fields. It gets a new `Content-Length`, and because `headers` is a dict, it has
+    only the last value of a repeated header. A compressed body stays compressed. This behaviour doubles a price:
+
+        @conclave.behaviour("overcharge")
+        class Overcharge(conclave.Behaviour):
+            def on_http_response(self, receiver, response):
+                offer = json.loads(response.body)
+                body = json.dumps({**offer, "price": 2 * offer["price"]})
+                return conclave.replace(response, body=body.encode())
     """
 
     def on_http_request(self, receiver: int, request: HttpRequest) -> HttpRequest | None:

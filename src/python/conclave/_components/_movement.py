@@ -30,6 +30,7 @@ class _Position:
 
 
 class Mobile:
+    """The members of an agent whose group has `places` (docs/movement.md). Its `position` is where it is now, as (x, y)."""
     position: Any = _Position()
 
     def move_to(self, place: Iterable[float], speed: float | None = None) -> float:

@@ -27,7 +27,11 @@ def _has_only_invariants(cls: type) -> bool:
 
 def checker(name: str, *, family: str = "any", byzantine: bool = False,
             traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
-    """Registers a subclass of Checker for use in `checks`. With `byzantine=True` it also sees events of Byzantine agents."""
+    """Registers a subclass of Checker for use in `checks`. With `byzantine=True` it also sees events of Byzantine agents.
+
+    If a scenario's `checks` lists none of your checkers, all that need no options run as promised checks, unless it states
+    `promised_checks` or `checks: []`. A checker that your protocol `promises` follows that promise's condition.
+    """
     declare = functools.partial(_registry.component, "checker", Checker, name, family, byzantine=byzantine)
     declare(traits)  # rejects wrong arguments, also if the decorator has no parentheses
 
@@ -59,7 +63,11 @@ def outcome(name: str, *, family: str = "any", byzantine: bool = False,
 
 
 class Observer(Component):
-    """A method with @on(Kind) is called with the emitting agent and the event."""
+    """A method with @on(Kind) is called with the emitting agent and the event.
+
+    A Byzantine agent may report anything, so checkers and outcomes see only the events of honest agents, unless their decorator has
+    `byzantine=True`. Lossy agents and later attackers count as honest (docs/reference/fault-rules.md).
+    """
 
     def is_truthful(self, agent: int) -> bool:
         """False for a Byzantine agent."""

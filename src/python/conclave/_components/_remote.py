@@ -39,7 +39,11 @@ def _from_wire(values: tuple[Any, ...]) -> tuple[Any, ...]:
 
 @message(name="python_call")
 class RemoteCall:
-    """A call of a method of the object that the receiver serves under the name `target`."""
+    """A call of a method of the object that the receiver serves under the name `target`.
+
+    A behaviour in Python sees the arguments and results as Python values. `equivocate` and the search alter the texts and numbers
+    within them, but not their structure: each value keeps its class, and each dict keeps the keys that are texts.
+    """
     target: str
     method: str
     arguments: Json  # a list

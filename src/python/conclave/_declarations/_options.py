@@ -47,6 +47,10 @@ def option(default: Any = _REQUIRED, meaning: str = "", *,
     default is required. With the default None it may be left out. The limits of a Duration are seconds, or texts such as "1ms".
     `only_if` is the mode in which it has an effect, such as "timer is fixed". A scenario that sets it otherwise gets a note.
     `may_differ` lets `per_agent` state it for single agents. If no option of the class has it, all may differ.
+
+    To reject a combination of options, raise ValueError in the method check_options().
+
+    docs/reference/traits.md has the rules for conditions, and for options that may differ.
     """
     return _Declared(default, meaning, least, most, only_if, may_differ)
 

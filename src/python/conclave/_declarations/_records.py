@@ -105,7 +105,11 @@ _built_in_classes: dict[str, type[BuiltIn]] = {}
 
 
 def built_in(kind: str) -> type[BuiltIn]:
-    """The class of a compiled kind of message or event, by its name in traces: `built_in("prepare")`."""
+    """The class of a compiled kind of message or event, by its name in traces: `built_in("prepare")`.
+
+    With it, Python agents and compiled agents can exchange messages. `conclave.consensus` and `conclave.hierarchy` name the most
+    common kinds.
+    """
     if IN_SIMULATOR:
         native.field_names(kind)
     if kind in _built_in_classes:
@@ -135,12 +139,13 @@ def message(*, name: str | None = None, signed: bool = False, role: str | None =
 def message(cls: type[T] | None = None, /, *, name: str | None = None, signed: bool = False, role: str | None = None,
             phase: str = "", view: str | int = "view", slot: str | int = "slot", datagram: bool = False,
             envelope: str = "") -> Any:
-    """Declares a kind of message. The annotated attributes of the class are its fields.
+    """Declares a kind of message. The class becomes an immutable named tuple, and its annotated attributes are the fields.
 
     name: in scenarios and traces; by default `FILE_CLASS` in lower case, such as `ballot_vote`.
-    signed: it is signed when it is sent, and verified against its sender before a handler sees it.
-    role, phase, view, slot: the protocol step, by which faults and the explorer select messages. `view` and `slot` are names of
-    fields of type int, or constants. They count also without a role.
+    signed: it is signed when it is sent, and verified against its sender before a handler sees it. An invalid one goes to
+    on_invalid(). For explicit control, declare the field `signature: conclave.Signature`, and call sign() and verify().
+    role, phase, view, slot: the protocol step, by which faults and the explorer select messages (docs/cpp.md). `view` and `slot`
+    are names of fields of type int, or constants. They count also without a role.
     datagram: with `network.transport: tcp`, it bypasses the connection and can be lost.
     envelope: the field that holds another message, by default `body`. Faults select and alter that message.
     """
@@ -171,6 +176,8 @@ def event(cls: type[T] | None = None, /, *, name: str | None = None, decision: b
 
     decision: it is a result, and counts in the fingerprint of decisions.
     phrase: its text in reports, such as "accepts {value} from {@sender}".
+
+    Its fields and its default name are as for message().
     """
     def declare(written: type[T]) -> type:
         return _declare(written, name, False, "", "", None, None, decision, phrase)

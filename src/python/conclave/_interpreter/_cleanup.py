@@ -2,6 +2,10 @@
 
 A real crash runs no code, so this code can then write no file and no output. At the end of a run it may still save results, but it
 reports no errors, because it finds a network and an event loop that no longer work.
+
+At the end of a run, the stacks of an agent that is down are unwound as in a crash. The code of a crashed agent cannot write or
+remove a file, use SQLite, print, log or send, and its unflushed buffers and open transactions are lost. Of an agent that is up, the
+standard error and the log records from the level WARNING up are discarded, and its code cannot change the exit code.
 """
 
 import errno

@@ -1,4 +1,8 @@
-"""Waits in compiled code, which are outside the simulation. The simulator (wait_watchdog.hpp) finds them, and sends a signal."""
+"""Waits in compiled code, which are outside the simulation. The simulator (wait_watchdog.hpp) finds them, and sends a signal.
+
+Such code could wait for ever for a peer that exists only in the simulation. A call that cannot be interrupted ends the command with
+the exit code 2.
+"""
 
 import faulthandler
 import importlib

@@ -1,6 +1,13 @@
 """The standard asyncio on simulated time. Each agent has an event loop, which runs until it is idle in each step.
 
 Its ready callbacks, timers and tasks are in the compiled base class (loop/event_loop.hpp).
+
+Timers of an agent that are due together share one step, in which the woken tasks take turns as in asyncio. They all read the same
+`now`, and the step lasts as long as they all spend(). In a long series of timers without a delay each takes 1 ns, so that time
+advances.
+
+An abandoned asynchronous generator is closed in a new task, as in asyncio. One that only a reference cycle holds is not, because
+the time of a garbage collection is not deterministic.
 """
 
 import asyncio

@@ -5,6 +5,8 @@ It does not import asyncio, which agents with callbacks do without, nor greenlet
 A thread is a greenlet. Conclave replaces only the lowest layer, which is locks, `sleep`, sockets and `poll`, and the standard
 library's queues, servers and event loops run on that. A new thread runs at once, so code that never waits has the order of an
 ordinary call. Real threads that take turns would need system calls for each switch, and would not survive the fork of a sweep.
+
+A new thread has a copy of its creator's `contextvars`.
 """
 
 import contextlib

@@ -6,6 +6,8 @@ of the round-trip time, and does not disturb the TCP model below it, under which
 
 Segments are ordinary messages, so faults, traces and the explorer apply to them. Relying on `network.transport: tcp` or a delivery
 layer instead would let a stream stall in every other scenario, and would give no back pressure from the reader.
+
+Closing resets the peer if data is unread or arrives later, or if `SO_LINGER` has the time 0.
 """
 
 import asyncio

@@ -2,6 +2,10 @@
 
 These functions run outside the agent's steps, so they only send packets, and never call a transport or the event loop.
 `loop` is None if the agent has not started.
+
+After `process_kill`, the peer reads the end of the stream, or gets ConnectionResetError if the killed process had unread data. New
+connections are refused until the restart. If a link fault loses these packets, the host does not repeat them. They pass no layer
+and no behaviour, so the host does not recognise a stream inside the envelopes of a delivery layer.
 """
 
 import contextlib

@@ -1,4 +1,7 @@
-"""The loops of asyncio.run() and new_event_loop(): asyncio's own implementation, on a simulated thread and simulated sockets."""
+"""The loops of asyncio.run() and new_event_loop(): asyncio's own implementation, on a simulated thread and simulated sockets.
+
+SelectorEventLoop and uvloop create such a loop too.
+"""
 
 import asyncio
 import math

@@ -1,4 +1,8 @@
-"""Random generators that code seeds, or creates while it is imported. It does not import `random`, which most runs lack."""
+"""Random generators that code seeds, or creates while it is imported. It does not import `random`, which most runs lack.
+
+The user's modules are executed again once the seed is known, so their random numbers follow the seed during an import too. A seed
+that is set during an import lasts until that import ends.
+"""
 
 import sys
 from typing import Any, Callable
