@@ -3,6 +3,8 @@
 // A task costs twice as much as a typical handler. So the handler's coroutine takes its first step without one, and a
 // handler that returns None in that step never gets one. Otherwise the task is made as soon as code asks for it, or
 // after the step. Its own first step then replays the coroutine's outcome, to which asyncio applies its usual rules.
+//
+// This applies since Python 3.11, and replaces `asyncio.current_task` and `asyncio.all_tasks`.
 #pragma once
 
 #include <cstdint>
