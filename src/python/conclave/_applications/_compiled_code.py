@@ -1,6 +1,12 @@
 """Reports what the guard of the process has found in the system calls of applications (simulator/process/guard/call_guard.hpp).
 
 Python's own operations are examined earlier, by their audit events. Only those of compiled code are refused here.
+
+The guard does not cover the import of an installed package, a file's times, or `io_uring`. Libraries may create scratch files
+exclusively in the system's temporary folders.
+
+On a system without the guard, compiled code finds only the copied files through `__file__`, so such a path cannot change the user's
+project. Only the known libraries (_interpreter/_bypassing.py) are then kept from real sockets.
 """
 
 import os

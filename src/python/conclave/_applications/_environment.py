@@ -1,4 +1,8 @@
-"""The environment of an application. It gets nothing from the user's shell unless its option `environment` names it."""
+"""The environment of an application. It gets nothing from the user's shell unless its option `environment` names it.
+
+A `NAME` alone is passed on only if the shell has set it. Shared packages and compiled code see the same variables, but those
+imported before the run get the real home, cache and temporary folders.
+"""
 
 import contextlib
 import os

@@ -1,6 +1,8 @@
 """Sees each path before a process uses it. It prepares the paths in the mirror, and reports or refuses changes elsewhere.
 
 Compiled code raises no audit events, so it has a guard of its own (_compiled_code.py).
+
+`__file__`, like a path from `inspect`, lies in the mirror, whereas a code object's `co_filename` names the real file.
 """
 
 import errno

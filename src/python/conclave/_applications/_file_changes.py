@@ -3,6 +3,15 @@
 
 From then on the process has no effects. Its thread still runs until it waits or attempts another change, so that the explanation
 can name the change that the stop has prevented.
+
+Each of these operations is one change:
+commit: SQLite commits changed rows, or a statement such as CREATE.
+write: bytes reach a file, as when Python flushes its buffer. That buffer is larger from Python 3.14 on.
+create, truncate: a file, folder or link is created, or a file is shortened, as by open(path, "w").
+rename, remove: an entry is renamed or removed.
+
+Only the trace of an agent with such a fault has their events. A stop prevents the writes of `mmap` or other compiled code only in
+files that are already open. No stop falls between a send() and the change that follows it in the same step.
 """
 
 import os

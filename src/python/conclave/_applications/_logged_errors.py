@@ -5,6 +5,8 @@ library may log an exception and then pass it on to the user's code.
 
 A fault explains an exception that comes as a peer ends a connection, if the fault has acted during that connection. It also
 explains one that a timeout has caused after any fault, or that a refusal has caused after a fault of that peer or of a link.
+
+A failed assertion also counts in an XML-RPC handler, and in a result of a ThreadPoolExecutor that nobody reads.
 """
 
 import asyncio

@@ -1,6 +1,8 @@
 """Imports an application's installed packages when its scenario is loaded. Otherwise each process of a search would import them.
 
 It takes only the imports with which a module begins, because other code may prepare an import, as by setting a variable.
+
+These imports see the variables of `environment` that have no placeholder.
 """
 
 import ast

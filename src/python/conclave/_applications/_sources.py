@@ -1,4 +1,8 @@
-"""The modules and the initial files of an application. They are read when its scenario is loaded, as inputs of that scenario."""
+"""The modules and the initial files of an application. They are read when its scenario is loaded, as inputs of that scenario.
+
+A process's own modules are those outside the standard library, `site-packages` and `dist-packages`, and the Python modules of the
+packages in `fresh`. Compiled modules are always shared, and a shared package does not see a process's copy of a fresh one.
+"""
 
 import contextlib
 import functools

@@ -1,4 +1,8 @@
-"""The syncs of one process. They make writes durable, and take the time of the agent's disk."""
+"""The syncs of one process. They make writes durable, and take the time of the agent's disk.
+
+A commit of SQLite takes that time without its bytes, unless `PRAGMA synchronous` spares the sync. Without a `disk`, only a disk
+fault makes a sync take time.
+"""
 
 import functools
 import os

@@ -2,6 +2,8 @@
 
 The kernel stamps a changed file with the real time. That is replaced at the end of the step, or earlier if the program asks for it.
 No call can set `st_ctime`, so the program sees `st_mtime` in its place.
+
+The copies of the user's files have the time of the run's start.
 """
 
 import contextlib
