@@ -6,6 +6,19 @@
 // have to be installed on every cluster, and would not match the page. QuickJS would need no translation to ES5, but
 // Debian 12 does not ship it. The shared modules can use only the built-ins of ES5 and those that figure_file.js adds.
 // A test compares the file with the page's drawing.
+//
+// The axes select the kind of figure:
+//
+//   - Lines show the estimates with their intervals. A point without a value keeps its place on a parameter's axis, and
+//     lines below the legend say what the figure omits.
+//   - A timeline shows each step's estimate with a band, and the faults that have a fixed time.
+//   - A distribution shows the share of the completed units of all seeds that took longer than each latency, on a
+//     logarithmic axis. Like a timeline it has no marks, so `report` names the curves that would have them.
+//   - A heat map has a cell for each point, and a panel for each design.
+//   - Stacked bars have a bar for each point. They are the default figure if the parts of a latency are the only
+//     metrics.
+//   - A scatter plot has a marker for each point. The default figure of a sampled sweep has a panel for each sampled
+//     parameter.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

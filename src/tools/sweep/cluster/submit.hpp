@@ -1,5 +1,13 @@
 // Submits the missing runs of a sweep to Slurm: job arrays whose tasks are shards, and one job that merges their
 // journals.
+//
+// The tasks get equal shares of the runs, or of the points if there is a stop rule. Each does as many runs at once as
+// `--cpus-per-task` says, or else as it has CPUs on its node, such as all with `--exclusive`. Once all runs are done,
+// neither `status` nor `submit` needs Slurm.
+//
+// Options are kept for the next submission, except `--dependency`, `--begin`, `--deadline` and `--hold`. Queued tasks
+// keep their options, so a changed option that no task would get is refused. With `--clusters=NAMES`, the merge job,
+// `status` and `cancel` use the cluster that Slurm chose.
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,9 @@
 // Points are equal if their values are, however these are spelt: `1s` and `1000ms`, or `5%` and `1/20`.
+//
+// Equal quantities, such as `1s` and `1000ms`, are one point. Quotes change nothing, so a sweep can be written as JSON,
+// and exports leave them out. However, a quoted range is one value, and a quoted number inside a list or map stays
+// text. In `exclude`, a parameter whose values are lists is matched by `[a, b]`, by `[[a, b], [c]]`, or by `c` if that
+// is the list's only entry.
 #pragma once
 
 #include <map>

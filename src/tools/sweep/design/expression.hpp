@@ -1,5 +1,10 @@
 // Arithmetic on the parameters of a point, with units: `(count - 1) // 3`, `max(4 * latency, 10ms)`; and on the
 // results of a run: `metrics.bytes_sent / sim_time_s`.
+//
+// A power binds more tightly than a leading minus, so `-2^2` is -4. A slash before a digit divides, with or without
+// spaces, so `count^2/2` is half the square. A fraction without spaces is also a share, so `1/8 * count` is written as
+// a percentage up to 100%. In the formula of a reference, a power of a quantity, such as `latency^2`, needs a constant
+// integer exponent from -9 to 9.
 #pragma once
 
 #include <functional>

@@ -1,4 +1,8 @@
 // Conversion between the units of metrics, parameters and axes.
+//
+// A metric's `unit` can also be `msec`, `kbit` or `kops/s`, and `MBps` or `Mibps` for a value in `B/s`. These are
+// errors: `ms` for a size or a count, `kb`, which may mean bits or bytes, `messages/s` or `kmsg` for a count, and
+// `req/ms` for a rate, which is per `s`, `min` or `h`. Any other word is only a label, also in `votes/s`.
 #pragma once
 
 #include <optional>

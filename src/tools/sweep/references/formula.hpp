@@ -1,4 +1,8 @@
 // Evaluates the formula of a reference, at the points of a sweep and between them.
+//
+// The result must be of the metric's kind. A point that lacks an operand has no value, nor has a design that a map of
+// formulas omits. Between the points, integers take real values. A figure says so if its curve uses an interpolated
+// parameter. If a figure's `x` is a metric with a reference of the same name, that gives the x values.
 #pragma once
 
 #include <optional>

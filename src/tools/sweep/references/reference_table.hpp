@@ -1,4 +1,7 @@
 // Reads a table of expected values, and matches its rows with the points of a sweep.
+//
+// The file is relative to the sweep file. A unit stands in the title or the cell, as in `latency (ms)`, `rate
+// (kops/s)`, `rate (TPS)`, `goodput (Mbit/s)` or `5%`.
 #pragma once
 
 #include <string>

@@ -1,4 +1,9 @@
 // The precision that each point of a sweep with a stop rule has reached.
+//
+// The stop rule (statistics/stop_rule.hpp) takes the repetitions in their order, and runs without the metric count
+// towards `max`. For a percentile, it is evaluated at most 16 times while the runs double. For a nearly normal metric,
+// its 95% intervals hold the true mean in 94% to 95% of the points. n equal values meet it only if (1 - rel_ci)^n <= 1
+// - confidence. `reached` says whether the final interval meets `rel_ci`, also if `max` stopped the point.
 #pragma once
 
 #include <cstdint>

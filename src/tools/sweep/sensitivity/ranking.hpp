@@ -1,6 +1,14 @@
 // Ranks the settings of a sweep with the key `sensitivity`. Its first point is the unchanged scenario, and the others
 // change one setting each. The seeds of the first point select the leading settings. Only other seeds measure their
 // effects, because the largest of many noisy effects is too large on the seeds that selected it.
+//
+// A ranked percentile is pooled if it has enough units, while the tests use each run's own. An effect is confirmed if
+// it exceeds 1% on fresh seeds, and a paired t-test finds it at a level of 5% for all these changes together. A
+// randomisation test takes its place if some seeds are unaffected. For `completed`, the 1% refers to the failed work.
+// Another metric counts as worse from 5% on.
+//
+// Without `--time-limit`, each run may take 5 s plus 30 times as long as the unchanged one. `--figure` takes the name
+// of a main figure, its path, or the label that the output prints.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

@@ -1,4 +1,8 @@
 // The settings of a scenario that `sweep sensitivity` varies, and the key of a sweep file that describes them.
+//
+// They are the platform's latencies, bandwidths and speed, the processing costs, each group's size, disk, access link,
+// load and payload, and the options of its stack. The options of each fault are varied too, and a stated `probability`,
+// `count` or `lasts`.
 #pragma once
 
 #include <optional>

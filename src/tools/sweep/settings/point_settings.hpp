@@ -1,4 +1,9 @@
 // The settings with which a point of a sweep has run. They are stored with its first repetition.
+//
+// They are the platform, the network, the groups with their workloads and options, the faults, and every other stated
+// key except `title` and `seed`. A point has no settings if that run is killed or crashes, or if version 0.11 or
+// earlier did it. A value is `stated` by the scenario, `set`, a design or a parameter, and `default` if the derivation
+// has kept its default.
 #pragma once
 
 #include <cstdint>

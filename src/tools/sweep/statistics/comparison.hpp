@@ -1,5 +1,21 @@
 // The console's answer to a sweep: for each metric, the designs against the first parameter, with the paired
 // differences and changes against the first design; or its limits; or the effects of its sampled parameters.
+//
+// Points are paired by seed, because agents of the same name get the same random numbers at every point. These choices
+// can still change with the size of a group:
+//
+//   - What a link fault or an overlay's `edge_loss` does to a message, with any group that is listed before the
+//     sender's or the receiver's.
+//   - The `jitter` of retransmissions, with any group that is listed before the receiver's.
+//   - The lots between equal bids in the rounds of `bertsekas`, with any group that is listed before the bidders.
+//   - A generated overlay, with the groups that it connects.
+//   - The agents that a fault's `count` or `--swarm` samples, with the groups from which it samples.
+//   - The start times of external programs, with any group of external programs.
+//
+// Signing keys, the process numbers of external programs and the values of a liar's own wrong answers also follow an
+// agent's position in the scenario.
+//
+// Among the marks, `I` ignores work that is merely in flight at the end, and `S` counts only the runs with results.
 #pragma once
 
 #include <cstdint>

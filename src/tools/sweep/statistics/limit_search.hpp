@@ -10,6 +10,11 @@
 // the database and in journals. A separate bisection for each seed needs fewer runs, but leaves each point with a
 // biased sample of the seeds, whose means would mislead. A fitted response curve assumes a shape that a queue near its
 // capacity does not have.
+//
+// A run meets the target only if it also has results, passes its checks, and has the bounded metrics. Work that expired
+// or was refused counts as incomplete. The response is reported as not monotonic if significantly too few runs meet the
+// target at an easier value than the limit. Another target reuses the stored runs. `--where` selects every search that
+// has a matching point, and does not narrow its range.
 #pragma once
 
 #include <cstddef>

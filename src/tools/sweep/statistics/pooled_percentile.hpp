@@ -1,5 +1,11 @@
 // A percentile of all units of several runs. The mean of the runs' own percentiles is biased, however many runs there
 // are. The units of a run depend on each other, so intervals come from resampling whole runs: a cluster bootstrap.
+//
+// Each run stores a histogram, which is exact up to 256 different latencies, and otherwise finer than the run's
+// sampling error. Those of `metrics.latency_ns` and `metrics.disk` have buckets of 3.2%.
+//
+// On known distributions, 94% to 96% of the intervals hold the truth. Those of differences and changes are
+// conservative, at 98% or more (`build/tests/conclave_unit -tc='*pooled percentiles cover*' -s`).
 #pragma once
 
 #include <cstdint>

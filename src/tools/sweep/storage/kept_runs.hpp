@@ -1,5 +1,10 @@
 // A database shows one campaign, so the runs of one release would disappear behind the plan of the next. A copy keeps
 // them readable.
+//
+// `run`, `submit`, `sensitivity` and `merge --campaign` make the copy. If it exists and lacks some of the runs, the new
+// one is `NAME.before-VERSION-2.sqlite`. A command that would write runs of another release into a copy exits with 2.
+//
+// Releases up to 0.14 began at seed 0 if no seed was stated, and the sweep file still finds those runs.
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,8 @@
 // The finished runs of a campaign: those in its database, and those in journals that may not be merged yet.
+//
+// New `metrics` are read from a run's stored results, which keep only the long lists that a metric or an expectation
+// has read. The run is repeated if they lack a metric or its list, or if they exceeded 1 MiB. The same applies on a
+// cluster.
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,8 @@
 // Merges the journals of shards into a database.
+//
+// A journal stays hidden until its shard is complete. With `--db`, a shard also skips the runs in that database. A
+// merge takes the journals of killed shards too, and reports and skips damaged lines. After an edit of `metrics` the
+// shards must run again, which reuses their runs, and the merge then leaves out the earlier journals.
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,7 @@
 // The user's files that the programs and the Python code of one run read: scripts, imported modules, data.
+//
+// A file above 2 GiB counts by its size and the time of its last write. For Python code, a file that it failed to open
+// counts too, and so does a new file beside those that it found by listing a folder.
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,7 @@
 // Decides whether the files that stored runs have used (RunRecord::inputs) still have the same content.
+//
+// A sweep reads its file, its scenarios, tables and workflows once, so editing them does not affect it while it runs.
+// Platform files, profiles, the files that code opens and `inputs` are read in each run.
 #pragma once
 
 #include <filesystem>
