@@ -335,13 +335,13 @@ class Tables(Paper):
     def compiled(self, sweep, columns="twocolumn"):
         """Follows the manual, and returns the text of the PDF."""
         self.study(sweep)
-        manual = (PROJECT / "docs/sweeps.md").read_text()
-        self.write("paper.tex", re.search(r"```latex\n(.*?)```", manual, re.DOTALL)[1].replace("twocolumn", columns))
+        paper = (PROJECT / "docs/examples/paper.tex").read_text()
+        self.write("paper.tex", paper.replace("twocolumn", columns))
         self.expect(OK, self.conclave("report", "sweep.yaml", "-o", "cost.svg"))
         self.export("sweep.yaml", "--format", "latex", "-o", "results.tex")
         self.export("sweep.yaml", "--format", "latex", "--settings", "-o", "settings.tex")
 
-        commands = re.search(r"```sh\n(rsvg-convert.*?)```", manual, re.DOTALL)[1] + "pdftotext -layout paper.pdf"
+        commands = "\n".join([*re.findall(r"^%   (.+)$", paper, re.MULTILINE), "pdftotext -layout paper.pdf"])
         result = subprocess.run(["sh", "-ec", commands], cwd=self.folder, input="", capture_output=True, errors="replace")
         self.assertEqual(0, result.returncode, result.stdout + result.stderr)
         self.assertNotRegex(result.stdout, "Overfull|Float too large")
