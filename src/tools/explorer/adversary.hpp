@@ -4,6 +4,18 @@
 // stable storage without declaring a disk would fail. Generators produce ordinary restarts, and confine() makes them
 // lose the memory, so every method tests recovery without code of its own. Likewise, only a group with a quorum loses
 // members for good by default, because the loss of a single coordinator would be reported as a bug.
+//
+// Some protocols, such as continuous CBBA, are correct only as long as they take no live agent for dead. Such a
+// protocol names its timeout in the trait `suspects_after`. Link faults then stay well below that time, and pauses and
+// restarts do not disconnect its overlay. `--lossy` lifts both limits.
+//
+// Without a reliable layer, `fifo` and `per_key` miss the loss of a last message. If `conservation` checks such a
+// stack, the search therefore assumes reliable links. Around `gossip_peer` it assumes timely links, unless `coverage`
+// has `catch_up: true`. In both cases it leaves out the scenario's own link faults that lose messages. `--lossy` keeps
+// those faults, and lets the search lose messages too.
+//
+// Any number of the agents that lose their memory may restart. One with a `disk` recovers from it, and any other begins
+// with a new instance. Messages that arrive while one is down are lost, even if the protocol assumes reliable links.
 #pragma once
 
 #include <array>

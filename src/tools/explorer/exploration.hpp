@@ -1,5 +1,14 @@
 // A whole exploration: prepares a scenario, searches for a violation, shrinks it, confirms it on the timed engine and
 // writes it as a counterexample.
+//
+// A search should not pass a scenario that `conclave run --strict` fails, so the unstated warnings of the run as
+// written fail `--strict`. The advisories of the searched executions are only counted, for this call alone. A deadlock
+// or a missing `await` in Python code is a mistake under any fault, so every execution has the check `no_mistakes`. The
+// scenario's `strict` replaces that check as `--strict` does.
+//
+// The first violation goes to the standard error before it is shrunk, also with `--json`, so it can differ from the
+// result. A search without a counterexample has warnings if it was too shallow, for example if it never reached a view
+// change or no fault outlasted the longest timer.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,22 @@
 // One job of a search: a part of a generation that runs in a child process. SimGrid allows one engine in a process, so
 // a job has a single workload.
+//
+// These are the methods:
+//
+//   - `single`: each deviation of a list alone (generation/single_deviations.hpp).
+//   - `random`: random faults, usually with a new seed.
+//   - `timed`: a kept schedule with a fault at one of its steps.
+//   - `varied`: a kept schedule with a deviation that selects messages by their meaning.
+//   - `by_view`: faults for each view, if messages have views.
+//   - `walk`: one schedule that gets one further fault at a time.
+//   - `crashes`, `outages`: lasting faults (generation/lasting_faults.hpp).
+//   - `splits`: the honest agents are partitioned, and each Byzantine one takes part on both sides.
+//   - `repeats`: Byzantine agents send each message twice, alone or in a split.
+//   - `attacks`: the simple attacks of one Byzantine agent, such as equivocation, each once. If none was tried,
+//     `not_tried` has `simple_attacks`.
+//   - `writes`: a kill after each of up to 256 changes to files, also with other faults or a second kill.
+//   - `segments`: small segments, alone or with a kept schedule.
+//   - `twins`: the schedules of Twins. This method has no share of the budget, and runs only if the user selects it.
 #pragma once
 
 #include <algorithm>

@@ -1,4 +1,13 @@
 // The state of a search between two generations. It can be saved, and resumed in another process.
+//
+// Each call adds up to `--schedules` new schedules, and prints the total. So that several calls find what one would, a
+// call first repeats the part of a generation that the last limit cut off, at most several thousand schedules.
+//
+// Another release may have searched with other checks and defaults, so the search begins at zero, and runs the old
+// corpus within today's fault model. Such a state may come from other protocols or another number of agents. It is an
+// error only if it has another seed, or if its corpus names an agent beyond the scenario's last or a kind of message
+// that this release does not know. Every later call prints a line such as `516 earlier schedules of 0.14.0 are not
+// counted`.
 #pragma once
 
 #include <array>

@@ -1,5 +1,9 @@
 // Variations of the faults of a regression test. A counterexample fits the timeouts and the message numbers of the code
 // in which it was found. After a harmless edit the same bug needs slightly different faults, which these supply.
+//
+// The variations are the same in every call. They change the times of the faults, and select neighbouring messages. The
+// run's deadlines grow with the faults, so that a correct protocol still passes. A variation that is invalid or reaches
+// the time limit does not fail the test.
 #pragma once
 
 #include <cstdint>

@@ -142,7 +142,8 @@ checks: [belief]
 class Generators(ExploreTest):
     def test_the_reference_lists_all(self):
         section = (PROJECT / "src/tools/explorer/README.md").read_text().split("## Generators")[1].split("##")[0]
-        listed = re.findall(r"^\| `(\w+)` \|", section, re.M)
+        listed = re.findall(r"`(\w+)`", "".join(re.findall(r"^\| `[^|]+", section, re.M)))
+        self.assertIn("segmentation", listed)
         error = self.expect(USAGE, self.conclave("explore", self.write("s.yaml"), "--without-generator=nose")).stderr
         self.assertEqual([], [name for name in listed if name not in error])
 

@@ -1,5 +1,25 @@
 // A scenario as it is searched: a few requests, a time from which there are no more network faults, and time
 // to recover. Derived timers depend on the workload, so each workload is a scenario of its own.
+//
+// The workloads keep the contents of the requests, such as `payload`, and a `burst` stays whole, up to 32 times
+// `--requests`. None has more requests than the scenario:
+//
+//   - Concurrent: each client issues `--requests` requests at the start, so that they compete.
+//   - Paced: 4 times as many are spread until `heal_at`, so that some come during and after a failover.
+//   - Sustained: 32 times as many come at the client's `every`, or faster if they would not end by `heal_at`.
+//
+// Some options of checks are targets for the scenario's own workload and faults, such as `done` of `auction_progress`,
+// and are relaxed. The output's line `checks` names the checks that the search applies. A bound in `deltas` holds for a
+// few requests, but not for the backlog that faults leave of many. It is therefore not enforced in the sustained
+// workload or after a long outage.
+//
+// Faults may make a task fail, but the market must work again afterwards. The search therefore adds a request long
+// after `heal_at`, which the option `recovery` of `auction_progress` checks. If the scenario has the check
+// `delivery_recovery`, `traffic` gets such a request too, and its messages must arrive.
+//
+// Unless the scenario sets `heal_at`, the search chooses one that outlasts the scenario's temporary faults and many
+// timeouts. If it measures no timer, or assumes timely links, it takes at least 4,000 latencies of a `star` instead. An
+// execution goes on at least until the scenario's `stop_at`, unless it ends early.
 #pragma once
 
 #include <array>

@@ -2,6 +2,9 @@
 //
 // A step is judged by its CPU time, so a busy machine changes nothing. Steps that return but keep the execution at one
 // instant are counted instead.
+//
+// `--seconds` waits until each running step has returned or reached its limit, whereas Ctrl-C does not. Python code
+// that keeps reading a stream that has ended fails `no_exceptions` instead (_interpreter/_endless_reads.py).
 #pragma once
 
 #include <sys/types.h>

@@ -1,4 +1,8 @@
 // Forgeries: Byzantine agents alter one field of a kind of message, at any depth. This tests what receivers validate.
+//
+// A value within a field of a message in Python has its position in the trace's order. The positions come from a sample
+// of each kind of message, and of a long field only the first 16 and the last 16 are altered. An alteration names no
+// method, so it applies to that position in the remote calls of all methods.
 #pragma once
 
 #include <optional>

@@ -4,6 +4,10 @@
 // hour for all schedules, every execution would pay for an hour of heartbeats, and a crashed agent leaves few ways to
 // disagree. Scaling the protocol's durations down would test another configuration than the user's. The corpus does not
 // keep these schedules, so bugs that need a lasting fault and several exact further ones are found slowly.
+//
+// Some bugs need an agent that returns very late, such as after a retention time of 1 h. No outage exceeds such a
+// duration if the scenario sets `heal_at` or has external programs, if there were too few schedules, or if heartbeats
+// would take too many events during the outage.
 #pragma once
 
 #include <optional>

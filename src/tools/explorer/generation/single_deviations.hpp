@@ -1,4 +1,9 @@
 // The list of the schedules with a single deviation.
+//
+// The list comes from the execution without faults. Messages with the same sender, kind, view and slot get the same
+// deviation, and so does each of the first 3 of them on a link alone, so that it can be overtaken by the next. A delay
+// lasts a few latencies, or ends just before or after one of up to 3 pending deadlines, or long after them. After each
+// of the first 128 distinct steps, its agent is restarted, paused or cut off.
 #pragma once
 
 #include <vector>

@@ -1,4 +1,8 @@
 // Builds the scenario file of a counterexample: the user's document, with faults added and the failure under `expect`.
+//
+// The saved file should pass once the bug is fixed. After a violation of safety, it therefore has no further faults or
+// requests, and runs long enough for a repaired protocol to finish. The checks of a regression test may be untested,
+// because a repaired protocol may rightly decide nothing under its faults.
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,9 @@
 // Turns a failing schedule into a short, confirmed scenario. It writes no file.
+//
+// A counterexample of a protocol that draws random numbers, such as Raft's election timeouts, often needs its seed. If
+// one is long, or depends on its seed or on exact latencies, a few more searches look for a better one. Each takes at
+// most `--schedules`, and is not counted in `schedules` or saved in `--state`. If the failure does not recur with the
+// same schedule, a warning says that the code is not deterministic.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,8 @@
 // Minimises a scenario: fewer faults, a shorter run, fewer requests and fewer faulty agents.
+//
+// It also removes outages, shortens the run of a large scenario, and makes the remaining faults exact. The failure
+// keeps its subject, such as its request, unless another one needs fewer faults. A smaller candidate without a result
+// is not taken as a failure.
 #pragma once
 
 #include <functional>
