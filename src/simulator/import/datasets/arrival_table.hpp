@@ -1,5 +1,12 @@
 // Reads a recording of requests: one row for each, with its time and optionally its size or its token counts. It can
 // have any format of a recording of model calls.
+//
+// In JSON, a size needs its unit or the option `payload`, and `time`, `timestamp`, `arrival` and `start` precede the
+// other titles. A `date` column is joined with a column of times of day. If it has whole timestamps, a column such as
+// `time_ms` is read only if the two cover a similar period, because it could hold response times.
+//
+// If every status of a recording is an unknown word, all calls are kept. Only `model_client` calls the model of each
+// row, unless `caller.model` is set or the provider lacks it.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,22 @@
 // The logs of batch systems: the columns of a job, the output of Slurm's `sacct`, and the Standard Workload Format.
+//
+// Numbers without a unit get a note, and the raw time limit of Slurm is in minutes. Without a column of cores, one
+// whose title or powers of two suggest cores gives a warning.
+//
+// Some logs have several rows for one job, which must not count as several jobs. Rows are therefore grouped before
+// `where` selects among them:
+//
+//   - Slurm's `sacct` may print fields between bars, or in fixed widths. A row such as `7.batch`, `7.extern` or `7.0`
+//     is a step of job 7, and is skipped. Without identifiers, a step is a row whose `Timelimit`, `Partition` and
+//     `User` are empty. A table without any of these fields gets a note, or a warning if over 25% of its rows repeat
+//     the times above them. A `|` within a field of free text, such as `Constraints`, stays in that field.
+//   - In the Standard Workload Format, the partial executions of a job (status 2 to 4) are skipped if it has a summary
+//     line. Otherwise their run times are added up, and the job has the other fields of its first part. Requested
+//     processors replace missing allocated ones. Dependencies, and fields after the 18th, are ignored.
+//
+// A job whose part on one worker would exceed the limit of a task is divided further by its cores, and a larger
+// estimate is reduced to that limit. Both give a note. The work of a whole job is reported, and ranked by
+// `shortest_job`, only up to about 1.8e19 and 4.4e18 operations.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,8 @@
 // Tables of round-trip times between regions: a row and a column for each region, or a row for each pair.
+//
+// `names` selects regions and their order. Without it, a row without a column gives a warning, or an error if its name
+// is close to that of a column without a row. `inf` is a missing time, and so is 0 if the other direction has one, or
+// if it is the time of a region to itself.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,10 @@
 // Reads where a group's agents are: one row for each agent, or with times one row for each waypoint.
+//
+// track_columns() lists the titles. The rarer ones of the agent and the time count only if the table has more rows than
+// the group has agents.
+//
+// Tracks with dates or Unix times count as arrivals do, and are cut off after 115 days, with a note. In a track, a row
+// without a position is skipped with a note. Of two places of one agent at one time, the first counts, with a warning.
 #pragma once
 
 #include <optional>

@@ -1,5 +1,9 @@
 // Decides in which unit the plain numbers of a column are read. A column of times, sizes, rates or shares has its unit
 // from resolve_unit(), whichever reader reads it.
+//
+// Text in brackets is refused as an unknown unit, unless it is a factor, a remark such as `(median)`, or stands beside
+// a known unit. So are `delay_ticks` and a caption `in Sekunden`. A power of ten before a currency multiplies, whereas
+// `(kEUR)`, `(thousands)`, `($000)` and `(2024 USD)` are refused.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,7 @@
 // Finds members that occur in several lists of one JSON reply. Such lists are versions of each other, such as the
 // validators of two epochs, and not parts of one whole.
+//
+// A member is recognised by a text whose title has a word such as `id`, `name`, `address` or `key`.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,14 @@
 // Reads the points in time of one column. Its unit, the order of day and month and its origin follow from all cells.
+//
+// These times are ambiguous, and so are errors:
+//
+//   - Several dates such as `03/04/2024` or `17/06/09`, if more than one order of day, month and year fits all dates of
+//     the table.
+//   - In job logs and tracks, numbers without a unit that may be a spreadsheet's dates: all between 30,000 and 60,000,
+//     within 10%, and some with fractions. `(days)` in the title reads them.
+//   - Dates without a year (`Mar 4 10:00:01`) that span the end of February or of a year.
+//   - A zone in only some rows.
+//   - Successive times of day that are more than 12 hours apart.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,11 @@
 // Reads workflows in Pegasus's format DAX.
+//
+// A job reads its `input` and `inout` files, and writes its `output`, `checkpoint` and `inout` files. Without declared
+// dependencies, the jobs that update one file do so in the written order. A sub-workflow (`dag` or `dax`) is a single
+// task.
+//
+// A job's needs are attributes, `profile` or `metadata` elements of the job, or else of its `executable`. A file's
+// `size` comes from its writer's `uses`, or else from the `file` element or any other `uses`.
 
 #include <fmt/format.h>
 

@@ -1,5 +1,9 @@
 // A workflow while it is read. The reader of each format adds nodes and dependencies in any order; this class derives
 // the data that flows between tasks, sorts the tasks and removes the nodes that are not tasks.
+//
+// If no parent of a file's reader writes it, its only writer becomes a parent, provided that it comes earlier.
+// Otherwise the file is not transferred. If the workflow declares no dependencies at all, the writers of a file precede
+// its readers.
 #pragma once
 
 #include <map>
