@@ -1,4 +1,8 @@
 // Validates a line of a program's output as a message of Maelstrom's protocol.
+//
+// A valid message has exactly the members `src`, `dest` and `body`, and optionally `id`. Both names must exist.
+// Integers keep all their digits. In a reply, `null` counts as an empty list. `src` is delivered as written, so a
+// follower can pass a client's request on unchanged, and the client accepts a reply from any node.
 #pragma once
 
 #include <string>

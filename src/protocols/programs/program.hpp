@@ -1,5 +1,7 @@
 // An external program in a child process, which communicates through its standard input and output. The simulator
 // writes one line at a time and waits until the program is idle, so the answers do not depend on the machine's speed.
+//
+// Its CPU time, memory and output are limited, so that a runaway program cannot block the run or exhaust the machine.
 #pragma once
 
 #include <sys/stat.h>

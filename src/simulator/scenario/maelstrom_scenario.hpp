@@ -1,4 +1,14 @@
 // The scenario that a test on Maelstrom's command line stands for.
+//
+// A test sets the nodes up, loads them under faults, and then lets them recover before the final reads:
+//
+//   - Each node starts at its own seeded time and gets `init`, and in the broadcast workload `topology` once. If the
+//     setup of a node fails, no operation starts.
+//   - The clients run operations, and the first fault of each nemesis starts. `--rate 0` leaves the operations out, so
+//     the test fails as untested.
+//   - All faults end. Workloads with final reads then read at every client. The clients of sets and counters also read
+//     the nodes that have no client.
+//   - The run ends with the last reply.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,8 @@
 // Writes the standard error of each program to node-logs/NODE.log in the run folder, as Maelstrom does.
 // A hidden index there lists the logs with their hashes, so that the next run can tell them from the user's files.
+//
+// So that the logs of two runs are not mixed, a later run in the same folder removes the earlier node logs. Other files
+// and edited logs stay, unless they have the name of a new log.
 #pragma once
 
 #include <filesystem>
