@@ -69,7 +69,7 @@ class PythonReference(unittest.TestCase):
         self.assertTrue(f"-->\n\n{current}\n<!-- end -->" in self.page, "run `make docs`")
 
     def test_every_exported_name_is_described(self):
-        """The types of fields are aliases without a docstring, so a table of the rules describes them."""
+        """The types of fields are aliases without a docstring, so that of message() describes them."""
         source = (PROJECT / "src/python/conclave/__init__.py").read_text(encoding="utf-8")
         exported = re.findall(r'"(\w+)"', source.split("__all__ = [")[1].split("]")[0])
         undescribed = [name for name in exported if f"\n### conclave.{name}\n" not in self.page]

@@ -104,6 +104,8 @@ class Run(_TrueIfPassed):
 
         Containers keep their values, your objects and messages become namespaces, and anything else becomes a text such as
         `<Lock>`.
+
+        For example, assert on `run.state("node[0]").log`.
         """
         if self._states is None:
             raise ConclaveError("this run has kept no state: run it with state=True")

@@ -81,6 +81,8 @@ def base_url(agent: Agent, task: int | None = None, *, group: str = "gateway", p
     """The base URL for this agent's client. A call adds to the cost of `task`, or by default of the running task.
 
     The agents of a group take the gateways of `group` in turn.
+
+    If one worker takes the jobs of several tasks from a queue, name each job's task here.
     """
     gateways = agent.group(group)
     address = agent.address_of(gateways[(agent.id - agent.peers[0]) % len(gateways)])
@@ -141,8 +143,18 @@ class ChatGateway(ModelAgent):
     def respond(self, request: Json) -> str | Json | None:
         """The scripted reply to a request: a text, or the fields of a message such as `tool_calls`.
 
-        Both have the format of chat completions, whichever API the client uses. With None, the reply is the recorded one if the
-        provider has `replies`, and else a generated one.
+        Both have the format of chat completions, whichever API the client uses. The reply is the first of these that exists:
+        - The result of a subclass's respond().
+        - The entry of the option `script`, by the number of assistant messages in the request. The last one repeats.
+        - The provider's recorded reply for replay_key().
+        - A call of the tool that `tool_choice` names, or else one call of the first tool, after which the loop ends. If calls are
+          required, it calls each tool once, and then repeats the last.
+        - A small value that fits the requested JSON schema.
+        - The number of the model's answer.
+
+        A text that is the JSON of an `assistant` message becomes that message, so scripts and recordings can call tools. The latest
+        100,000 replies keep their billed length when they return as assistant messages, but not when they are pasted into another
+        text.
         """
         turn = sum(message["role"] == "assistant" for message in request["messages"])
         return self.script[min(turn, len(self.script) - 1)] if self.script else None

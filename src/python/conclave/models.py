@@ -284,6 +284,14 @@ class ModelAgent(Agent):
         The running task pays for a call, but the call need not be about that task's question. A request to a gateway is about it,
         so all members of a team answer the same question. `self.call()` without a task asks a new question, on any agent. Use
         `self.call(self.running_task())` to answer the task's own question.
+
+        A task passes with each ask(), each remote call and each write to a stream, and takes no bytes on the network. The handler
+        of the question, or the code that has read the bytes, then works for that task. So do the coroutines and threads that it
+        starts, and the agents that it asks in turn.
+
+        A task does not pass with send(), a datagram or a timer, nor through a queue to a coroutine that runs already. Put its key
+        into the message or the job, and give that to call() or base_url(). Late calls add to the task's cost, which is wrong if a
+        worker has kept the task that started it.
         """
         task = _origins.running_task(self._conclave_own_loop())
         return None if task is None else task[1]

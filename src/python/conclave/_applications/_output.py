@@ -1,4 +1,7 @@
-"""The standard output and error of applications. Each line goes to standard error, after the agent's name and the time."""
+"""The standard output and error of applications. Each line goes to standard error, after the agent's name and the time.
+
+Commands that make many runs do not print it.
+"""
 
 import collections
 import io

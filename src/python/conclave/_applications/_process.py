@@ -1,4 +1,11 @@
-"""One life of an application. All agents share one interpreter, so a process puts its own state in place for each of its steps."""
+"""One life of an application. All agents share one interpreter, so a process puts its own state in place for each of its steps.
+
+That state is its modules, `sys.argv`, `sys.path`, environment, working directory, process id, default socket timeout, event loop
+policy, `atexit` functions, and handlers and levels of `logging`.
+
+When the main thread ends, the process waits for its other threads unless they are daemons, calls its `atexit` functions and closes
+its sockets. os._exit() only closes the sockets.
+"""
 
 import asyncio
 import atexit

@@ -47,6 +47,13 @@ def protocol(name: str, *, family: str = "any", uses_host: bool = False, crash_f
     persists: it stores its state in `self.disk`, and recovers from there.
     blocking: its handlers may wait in time.sleep(), sockets and locks. A main() without `async` or a gateway implies it.
     traits: its quorum, its leader timeout and the settings that it reads.
+
+    With `blocking=True`, every handler may block, and the agent takes other inputs meanwhile. `self.block_on(self.ask(...))` takes
+    the place of `await`. A coroutine that blocks holds up the agent's other tasks, as in Python. Functions in `asyncio.to_thread`
+    may block in any protocol.
+
+    Each call of a handler without `async` then has a simulated thread. If the class also has an `async` method, the handler sees
+    the agent's running loop, so it can create tasks. Otherwise it sees none, so it can call `asyncio.run`.
     """
     return _registry.component("protocol", Agent, name, family, traits, uses_host=uses_host, crash_faults_only=crash_faults_only,
                                persists=persists, blocking=blocking)

@@ -170,7 +170,12 @@ class Component:
         return address_of(agent)
 
     def agent_at(self, host: str) -> int | None:
-        """The agent that has this address or name, or None."""
+        """The agent that has this address or name, or None.
+
+        Sockets take the same names. You can name a host by its agent (`server[0]`), by its host name (`server-0`), by an address
+        from 10.0.0.1 on, or as `localhost`. A group's name stands for the member with the caller's rank, modulo the group's size,
+        so with two servers `client[3]` reaches `server[1]` as `server`.
+        """
         return agent_at(host)
 
     @functools.cached_property

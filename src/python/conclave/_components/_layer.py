@@ -86,7 +86,12 @@ class Behaviour(Layer):
     """
 
     def on_http_request(self, receiver: int, request: HttpRequest) -> HttpRequest | None:
-        """Called for each whole request that the agent writes to a stream. Returns another one, or None to keep it."""
+        """Called for each whole request that the agent writes to a stream. Returns another one, or None to keep it.
+
+        A behaviour needs the whole message, so the agent holds the pieces of a request or a response back until it has written the
+        last one. Compiled behaviours such as `equivocate` see only packets, so they break a connection instead of altering its
+        messages.
+        """
         return None
 
     def on_http_response(self, receiver: int, response: HttpResponse) -> HttpResponse | None:

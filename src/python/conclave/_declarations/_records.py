@@ -148,6 +148,27 @@ def message(cls: type[T] | None = None, /, *, name: str | None = None, signed: b
     are names of fields of type int, or constants. They count also without a role.
     datagram: with `network.transport: tcp`, it bypasses the connection and can be lost.
     envelope: the field that holds another message, by default `body`. Faults select and alter that message.
+
+    A field can have these types:
+    - `bool`, `int` (64 bits), `float`, `str`, `bytes` and `T | None` arrive as they are.
+    - `list[T]`, `tuple[A, B]` and `set[T]` arrive as a tuple or a frozenset.
+    - `dict[K, V]` arrives as a read-only dict, sorted by key.
+    - `Any`, `dict` and `list` hold any nesting of the values of JSON, bytes and messages. They arrive with read-only dicts, and
+      with tuples that equal the lists that were sent.
+    - `conclave.Json` holds the same values, but arrives with plain dicts and lists.
+    - An enum arrives as the same member. One that a Byzantine sender has made up is None.
+    - A dataclass with fields of these types arrives as an equal instance, whose containers have their declared types. Its
+      `__post_init__` does not run again.
+    - A message class, or `conclave.Record` for any kind, holds a message. A Byzantine sender can make it None.
+    - `conclave.AgentId`, `Digest`, `Duration` and `Unsigned` are an int, bytes or a float that faults and reports recognise.
+    - `conclave.Payload` is a number of bytes that travel without content.
+
+    Values are read-only because receivers share a message. They work with `==` and `json.dumps`, and plain() makes a copy that you
+    can change.
+
+    `Json`, enums and dataclasses arrive as ordinary Python objects instead, so they are copied for each receiver, which is slower.
+    Such a field can be optional, as in `Phase | None`, but cannot be part of any other union, and a dataclass cannot contain
+    itself. A trace shows an enum by its name, a flag by its value, and a dataclass as a list.
     """
     if role is not None and role not in ROLES:
         raise ValueError(f"unknown role {role!r}: expected one of {', '.join(ROLES)}")
