@@ -1,4 +1,6 @@
 // Does the runs of a sweep that are not done yet. It can be killed at any moment and then resumes.
+//
+// Runs that share a worker process give the same results as in separate ones.
 #pragma once
 
 #include <filesystem>

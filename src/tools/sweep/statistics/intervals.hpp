@@ -1,4 +1,6 @@
 // Estimates from independent runs, each with its 95% confidence interval.
+//
+// The method depends on the metric, and never on its values.
 #pragma once
 
 #include <cstddef>
