@@ -4,6 +4,8 @@
 // towards `max`. For a percentile, it is evaluated at most 16 times while the runs double. For a nearly normal metric,
 // its 95% intervals hold the true mean in 94% to 95% of the points. n equal values meet it only if (1 - rel_ci)^n <= 1
 // - confidence. `reached` says whether the final interval meets `rel_ci`, also if `max` stopped the point.
+//
+// For a percentile, the key `mean` holds that percentile.
 #pragma once
 
 #include <cstdint>

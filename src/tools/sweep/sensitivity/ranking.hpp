@@ -9,6 +9,9 @@
 //
 // Without `--time-limit`, each run may take 5 s plus 30 times as long as the unchanged one. `--figure` takes the name
 // of a main figure, its path, or the label that the output prints.
+//
+// In the JSON, `figure` and `marks` at the top are those of the unchanged scenario. The `settings` have the printed
+// order, `shown` is a value as printed, and `change` is relative.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

@@ -1,4 +1,8 @@
 // The names under which a sweep stores a series: `NAME[0]`, `NAME[1]` and so on.
+//
+// `performance.latency_histogram` counts the latencies in buckets that are at most 3.2% wide. It is stored as
+// `NAME[END]`, where END is the end of a bucket in nanoseconds. A series of `steps[].at_s` also stores `finished_by_s`,
+// as `NAME.finished_by`.
 #pragma once
 
 #include <algorithm>
