@@ -10,6 +10,9 @@ A life of an agent lasts until it restarts without its state. A variable of the 
 agents or lives have changed it, or if one has while its protocol has others that could read it. That is a note. It is a warning for
 a container in the body of a protocol's class, such as `log = []`, that several agents change and that the code reaches only through
 `self`. A variable of an installed package counts if it has changed, and several processes of applications name that package.
+
+A long run gives only a note if the inspected steps show no two authors. The search can also miss a change that is deeply nested, in
+the middle of a large container, or soon undone.
 """
 
 import collections
