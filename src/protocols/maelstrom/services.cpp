@@ -6,8 +6,7 @@
 //                     answered from one of the last states that is not older than what this client has seen
 //   last_write_wins   two replicas, either of which answers; of two writes the one with the higher time stays
 //
-// `seq-kv` tries each request on one of its last 32 states, but on none older than the node has seen. A request that
-// would change that state applies to the latest one instead.
+// The sequential store keeps its last 32 states. A request that would change the chosen one applies to the latest.
 
 #include <deque>
 #include <map>
