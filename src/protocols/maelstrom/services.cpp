@@ -5,6 +5,8 @@
 //   sequential        each client sees the states in order, but perhaps late: a request that changes nothing may be
 //                     answered from one of the last states that is not older than what this client has seen
 //   last_write_wins   two replicas, either of which answers; of two writes the one with the higher time stays
+//
+// The sequential store keeps its last 32 states. A request that would change the chosen one applies to the latest.
 
 #include <deque>
 #include <map>

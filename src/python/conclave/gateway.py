@@ -2,10 +2,45 @@
 
 Importing this module registers the protocol `chat_gateway`. No request reaches a real service.
 
-The gateway is an agent that serves HTTP on simulated streams, so each call takes a further hop. A transport for each library would
-bypass its connection pool and its timeouts, and no link fault would reach it. HTTP inside the provider would need streams and JSON
-in C++, and a second path through its admission rules.
+A gateway serves `/v1/chat/completions`, `/responses`, `/embeddings`, `/models`, `/messages` and `/messages/count_tokens`, also
+below Azure's `/openai/deployments/MODEL`. The request's `model` must be one of the provider's, unless `caller.model` replaces it.
+`n` must be 1. API keys and sampling parameters are ignored.
+
+Cost and latency depend on token counts, but the gateway has no tokenizer. The counts come from the recorded reply, or else from
+`calls`, or else from the length of the text and `characters_per_token`. Identifiers, images, audio, files and encrypted content
+take no tokens.
+
+If the model has a `cache`, the gateway finds the prefixes of each prompt that the provider can reuse. It does so only if it counts
+the prompt itself, and not if `calls` gives the input tokens. In Anthropic's API, each of at most four `cache_control` markers ends
+a prefix, also on a single tool. Another `tool_choice` invalidates the cached messages there, but not the tools and the system
+prompt.
+
+A scripted or recorded text ends before the first sequence of `stop` or `stop_sequences`. That lowers the bill only if the gateway
+counts a script's text.
+
+A failure becomes one of these HTTP statuses, with OpenAI's `code`:
+- 429 with `rate_limit_exceeded`, for a rate or concurrency limit, even if the call can never fit.
+- 429 with `insufficient_quota`, or Anthropic's 400, for a budget or the provider's `spending_limit`.
+- 500 for a provider's error or restart, and 504 if no reply or chunk has come within `caller.timeout`.
+- 400 with `context_length_exceeded` for the context window, and with `reply_not_recorded` for an unknown key.
+- 400 for an invalid request, such as a tool call without its result, 415 for a compressed one, and 404 with `model_not_found` or
+  `unknown_url`. The run then gets a note.
+
+These further rules apply:
+- Responses have the service's rate-limit headers, and `retry_after: true` adds `Retry-After` and `retry-after-ms`.
+- A stream's chunks are `chunk_interval` apart, or one token if that takes longer. The first chunk has already sent the status, so a
+  later failure is an error event, and is not retried.
+- A client that closes its connection abandons the call.
+- A provider that is down sends no reply, so it looks like one that hangs.
+- The gateway treats a client's retry as a new request. The results therefore count it as a further conversation, and not among the
+  `retries`.
+- The behaviour `wrong_answer` on a client replaces the answer in the completion's `id` and in a generated text.
+- Clients name the versions of their packages in their headers, so fingerprints depend on those versions.
 """
+
+# The gateway is an agent that serves HTTP on simulated streams, so each call takes a further hop. A transport for each library
+# would bypass its connection pool and its timeouts, and no link fault would reach it. HTTP inside the provider would need streams
+# and JSON in C++, and a second path through its admission rules.
 
 import asyncio
 import contextlib
@@ -46,6 +81,8 @@ def base_url(agent: Agent, task: int | None = None, *, group: str = "gateway", p
     """The base URL for this agent's client. A call adds to the cost of `task`, or by default of the running task.
 
     The agents of a group take the gateways of `group` in turn.
+
+    If one worker takes the jobs of several tasks from a queue, name each job's task here.
     """
     gateways = agent.group(group)
     address = agent.address_of(gateways[(agent.id - agent.peers[0]) % len(gateways)])
@@ -106,8 +143,18 @@ class ChatGateway(ModelAgent):
     def respond(self, request: Json) -> str | Json | None:
         """The scripted reply to a request: a text, or the fields of a message such as `tool_calls`.
 
-        Both have the format of chat completions, whichever API the client uses. With None, the reply is the recorded one if the
-        provider has `replies`, and else a generated one.
+        Both have the format of chat completions, whichever API the client uses. The reply is the first of these that exists:
+        - The result of a subclass's respond().
+        - The entry of the option `script`, by the number of assistant messages in the request. The last one repeats.
+        - The provider's recorded reply for replay_key().
+        - A call of the tool that `tool_choice` names, or else one call of the first tool, after which the loop ends. If calls are
+          required, it calls each tool once, and then repeats the last.
+        - A small value that fits the requested JSON schema.
+        - The number of the model's answer.
+
+        A text that is the JSON of an `assistant` message becomes that message, so scripts and recordings can call tools. The latest
+        100,000 replies keep their billed length when they return as assistant messages, but not when they are pasted into another
+        text.
         """
         turn = sum(message["role"] == "assistant" for message in request["messages"])
         return self.script[min(turn, len(self.script) - 1)] if self.script else None

@@ -17,6 +17,15 @@
 //     does not need, and rewrites the others to name messages and steps instead of probabilities and times.
 //   - Confirm. An ordinary run checks the result, and runs with other seeds and latencies test its robustness
 //     (shrinking/finding.hpp). Further searches may replace a long or fragile counterexample.
+//
+// A search should not pass a scenario that `conclave run --strict` fails, so the unstated warnings of the run as
+// written fail `--strict`. The advisories of the searched executions are only counted, for this call alone. A deadlock
+// or a missing `await` in Python code is a mistake under any fault, so every execution has the check `no_mistakes`. The
+// scenario's `strict` replaces that check as `--strict` does.
+//
+// The first violation goes to the standard error before it is shrunk, also with `--json`, so it can differ from the
+// result. A search without a counterexample has warnings if it was too shallow, for example if it never reached a view
+// change or no fault outlasted the longest timer.
 #pragma once
 
 #include <cstdint>

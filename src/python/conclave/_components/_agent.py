@@ -47,13 +47,24 @@ def protocol(name: str, *, family: str = "any", uses_host: bool = False, crash_f
     persists: it stores its state in `self.disk`, and recovers from there.
     blocking: its handlers may wait in time.sleep(), sockets and locks. A main() without `async` or a gateway implies it.
     traits: its quorum, its leader timeout and the settings that it reads.
+
+    With `blocking=True`, every handler may block, and the agent takes other inputs meanwhile. `self.block_on(self.ask(...))` takes
+    the place of `await`. A coroutine that blocks holds up the agent's other tasks, as in Python. Functions in `asyncio.to_thread`
+    may block in any protocol.
+
+    Each call of a handler without `async` then has a simulated thread. If the class also has an `async` method, the handler sees
+    the agent's running loop, so it can create tasks. Otherwise it sees none, so it can call `asyncio.run`.
     """
     return _registry.component("protocol", Agent, name, family, traits, uses_host=uses_host, crash_faults_only=crash_faults_only,
                                persists=persists, blocking=blocking)
 
 
 class Agent(Participant):
-    """One agent. Any handler may be `async`; an agent with an `async` method has an event loop on simulated time."""
+    """One agent. Any handler may be `async`; an agent with an `async` method has an event loop on simulated time.
+
+    Its inputs go to on_start(), main(), on_timer(), on_request(), on_work() and on_restart(). A message goes to the method with
+    `@conclave.on(Kind)`, else to on_message(), else to receive().
+    """
     _conclave_loop: "AgentLoop | None" = None
     _conclave_own_disk: Disk | None = None
     _conclave_recovered_records: tuple[Any, ...] = ()
@@ -106,6 +117,8 @@ class Agent(Participant):
         """Sends a message once, and returns the message that the receiver's handler returns.
 
         Raises asyncio.TimeoutError after `timeout` seconds, and InvalidSignature.
+
+        On lossy links, use a delivery layer (docs/delivery.md), which an agent can also ask for the state of a message.
         """
         loop = self._conclave_loop or self._conclave_own_loop()
         number, future = loop.begin_ask(receiver, message, timeout)
@@ -125,7 +138,11 @@ class Agent(Participant):
         return answer
 
     def serve(self, served: object, name: str = "") -> None:
-        """Lets other agents call the public methods of an ordinary object. `name` tells several objects apart."""
+        """Lets other agents call the public methods of an ordinary object. `name` tells several objects apart.
+
+        Call it in main(), whose form decides how the methods run. If main() is `async`, the object's `async` methods run as tasks.
+        If it is not, the object's plain methods can block too, and each call has a thread of its own.
+        """
         if self._conclave_loop is None and (methods := coroutine_methods(type(served))):
             raise TypeError(f"{type(served).__name__}.{methods[0]}() needs an event loop: call serve() in `async def main`")
         self._conclave_served = {**self._conclave_served, name: served}
@@ -137,6 +154,12 @@ class Agent(Participant):
         instead. It raises asyncio.TimeoutError if no answer has come within `timeout` seconds, which does not cancel the method. It
         raises RemoteError if there is no such object or method, if the exception cannot be copied, or if a Byzantine agent has made
         a value invalid.
+
+        As with ask(), a call is sent once, and it runs twice if a fault duplicates it.
+
+        Arguments and results arrive as copies. They can be whatever `pickle` takes apart, such as containers, dataclasses, enums,
+        dates, UUIDs, decimals and pydantic's models, nested up to 15 deep. An object that occurs twice arrives as two objects. A
+        value that cannot be sent, such as a function, a lock or a proxy, raises an error.
         """
         native.name(server)  # raises an error if there is no such agent
         return Proxy(self, server, name, timeout, blocking)
@@ -163,7 +186,8 @@ class Agent(Participant):
     def reply(self, asker: int, question: object, answer: object) -> None:
         """Answers an ask(), at any time after receive() or a handler has got its message.
 
-        `question` is that object. If it has not come from ask(), or is answered already, the answer is an ordinary message.
+        `question` is that object. It identifies the question, so a copy will not do. If it has not come from ask(), or is answered
+        already, the answer is an ordinary message. An agent remembers its latest 1,048,576 open questions.
         """
         native.reply(asker, question, answer)
 

@@ -126,6 +126,8 @@ class Component:
     """Options are attributes by the time `__init__` is called, which takes no arguments.
 
     Private members of its instances begin with `_conclave_`, so that a subclass can use any other name.
+
+    Each component has its own values of `contextvars`.
     """
 
     @classmethod
@@ -168,7 +170,12 @@ class Component:
         return address_of(agent)
 
     def agent_at(self, host: str) -> int | None:
-        """The agent that has this address or name, or None."""
+        """The agent that has this address or name, or None.
+
+        Sockets take the same names. You can name a host by its agent (`server[0]`), by its host name (`server-0`), by an address
+        from 10.0.0.1 on, or as `localhost`. A group's name stands for the member with the caller's rank, modulo the group's size,
+        so with two servers `client[3]` reaches `server[1]` as `server`.
+        """
         return agent_at(host)
 
     @functools.cached_property
@@ -238,14 +245,16 @@ class Participant(Component, Mobile):
             native.set_named_timer(*self._conclave_number_of(key, "timer"), seconds, key)
 
     def cancel_timer(self, key: Hashable) -> None:
+        """Stops the pending timer with this key, if there is one."""
         name, number = self._conclave_number_of(key, "timer")
         native.cancel_timer(name, number)
         self._conclave_key_of(name, number)
 
     def end_run(self) -> None:
-        """Ends the run before `stop_at`. Agents continue for the platform's smallest latency, and for 10 ms at most.
+        """Ends the run before `stop_at`, with a note and the event `run_end_requested`. Checkers then conclude as at `stop_at`.
 
-        That delay lets both executors give the same result.
+        All agents first continue for the platform's smallest latency, and for 10 ms at most. That delay lets both executors give
+        the same result.
         """
         native.end_run()
 

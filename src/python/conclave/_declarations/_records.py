@@ -105,7 +105,11 @@ _built_in_classes: dict[str, type[BuiltIn]] = {}
 
 
 def built_in(kind: str) -> type[BuiltIn]:
-    """The class of a compiled kind of message or event, by its name in traces: `built_in("prepare")`."""
+    """The class of a compiled kind of message or event, by its name in traces: `built_in("prepare")`.
+
+    With it, Python agents and compiled agents can exchange messages. `conclave.consensus` and `conclave.hierarchy` name the most
+    common kinds.
+    """
     if IN_SIMULATOR:
         native.field_names(kind)
     if kind in _built_in_classes:
@@ -135,14 +139,36 @@ def message(*, name: str | None = None, signed: bool = False, role: str | None =
 def message(cls: type[T] | None = None, /, *, name: str | None = None, signed: bool = False, role: str | None = None,
             phase: str = "", view: str | int = "view", slot: str | int = "slot", datagram: bool = False,
             envelope: str = "") -> Any:
-    """Declares a kind of message. The annotated attributes of the class are its fields.
+    """Declares a kind of message. The class becomes an immutable named tuple, and its annotated attributes are the fields.
 
     name: in scenarios and traces; by default `FILE_CLASS` in lower case, such as `ballot_vote`.
-    signed: it is signed when it is sent, and verified against its sender before a handler sees it.
-    role, phase, view, slot: the protocol step, by which faults and the explorer select messages. `view` and `slot` are names of
-    fields of type int, or constants. They count also without a role.
+    signed: it is signed when it is sent, and verified against its sender before a handler sees it. An invalid one goes to
+    on_invalid(). For explicit control, declare the field `signature: conclave.Signature`, and call sign() and verify().
+    role, phase, view, slot: the protocol step, by which faults and the explorer select messages (docs/cpp.md). `view` and `slot`
+    are names of fields of type int, or constants. They count also without a role.
     datagram: with `network.transport: tcp`, it bypasses the connection and can be lost.
     envelope: the field that holds another message, by default `body`. Faults select and alter that message.
+
+    A field can have these types:
+    - `bool`, `int` (64 bits), `float`, `str`, `bytes` and `T | None` arrive as they are.
+    - `list[T]`, `tuple[A, B]` and `set[T]` arrive as a tuple or a frozenset.
+    - `dict[K, V]` arrives as a read-only dict, sorted by key.
+    - `Any`, `dict` and `list` hold any nesting of the values of JSON, bytes and messages. They arrive with read-only dicts, and
+      with tuples that equal the lists that were sent.
+    - `conclave.Json` holds the same values, but arrives with plain dicts and lists.
+    - An enum arrives as the same member. One that a Byzantine sender has made up is None.
+    - A dataclass with fields of these types arrives as an equal instance, whose containers have their declared types. Its
+      `__post_init__` does not run again.
+    - A message class, or `conclave.Record` for any kind, holds a message. A Byzantine sender can make it None.
+    - `conclave.AgentId`, `Digest`, `Duration` and `Unsigned` are an int, bytes or a float that faults and reports recognise.
+    - `conclave.Payload` is a number of bytes that travel without content.
+
+    Values are read-only because receivers share a message. They work with `==` and `json.dumps`, and plain() makes a copy that you
+    can change.
+
+    `Json`, enums and dataclasses arrive as ordinary Python objects instead, so they are copied for each receiver, which is slower.
+    Such a field can be optional, as in `Phase | None`, but cannot be part of any other union, and a dataclass cannot contain
+    itself. A trace shows an enum by its name, a flag by its value, and a dataclass as a list.
     """
     if role is not None and role not in ROLES:
         raise ValueError(f"unknown role {role!r}: expected one of {', '.join(ROLES)}")
@@ -171,6 +197,8 @@ def event(cls: type[T] | None = None, /, *, name: str | None = None, decision: b
 
     decision: it is a result, and counts in the fingerprint of decisions.
     phrase: its text in reports, such as "accepts {value} from {@sender}".
+
+    Its fields and its default name are as for message().
     """
     def declare(written: type[T]) -> type:
         return _declare(written, name, False, "", "", None, None, decision, phrase)
