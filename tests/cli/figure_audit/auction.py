@@ -1,4 +1,4 @@
-"""`outcome.auction`, by "Results" in docs/auctions.md and docs/reference/auction-rules.md."""
+"""`outcome.auction`, by docs/reference/options/results.md and docs/reference/auction-rules.md."""
 
 import collections
 import math

@@ -1,4 +1,4 @@
-"""`outcome.consensus`, by "Rounds" and "Evidence" in docs/reference/consensus-rules.md."""
+"""`outcome.consensus`, by docs/reference/options/results.md and docs/reference/consensus-rules.md."""
 
 import collections
 import itertools

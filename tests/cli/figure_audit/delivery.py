@@ -1,4 +1,4 @@
-"""`outcome.delivery`, by "Results" in docs/delivery.md and docs/reference/delivery-rules.md."""
+"""`outcome.delivery`, by docs/reference/options/results.md and docs/reference/delivery-rules.md."""
 
 import collections
 

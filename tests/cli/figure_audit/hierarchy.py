@@ -1,4 +1,4 @@
-"""`outcome.hierarchy`, by "Results" and "Jobs that end early" in docs/reference/hierarchy-rules.md."""
+"""`outcome.hierarchy`, by docs/reference/options/results.md and docs/reference/hierarchy-rules.md."""
 
 import collections
 import math

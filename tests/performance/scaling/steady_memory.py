@@ -8,6 +8,10 @@ The log of steps from which a run divides its latencies grows until a limit, and
 growth, so the cases run without it, and one comparison checks its limit.
 
 The peaks are those of the allocated bytes, because resident memory varies by about 1 MiB between equal runs.
+
+Some growth is intended. Exact percentiles need the times of every unit of work, and a safety checker needs whatever a late event
+can contradict. A window of recent units would need constant memory, but would miss the late violations that restarts and replays
+cause. A temporary file would make every run depend on a disk.
 """
 
 import argparse
