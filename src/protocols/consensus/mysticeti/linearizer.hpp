@@ -4,8 +4,6 @@
 // starts from a snapshot can compute the horizon without any history. The horizon could instead follow the last
 // committed leader, or snapshots could list the ordered blocks, but either would need a snapshot format of its own.
 //
-// The blocks that a leader orders go by round, author and digest.
-//
 // The horizon threatens distant validators, because a nearby quorum makes many rounds while their blocks travel. The
 // default `gc_depth` allows for that.
 #pragma once

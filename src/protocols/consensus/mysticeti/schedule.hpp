@@ -1,7 +1,5 @@
 // The leader slots of Mysticeti. Each round has the same number of them, and they are numbered from 1 in the order in
 // which they are output.
-//
-// Without stake, slot i of round r, counted from i = 0, belongs to rank (`first_leader` + r - 1 + i) mod n.
 #pragma once
 
 #include <algorithm>
@@ -26,7 +24,7 @@ class MysticetiSchedule {
   std::uint64_t first_slot(std::uint64_t round) const { return (round - 1) * per_round_ + 1; }
   std::uint64_t last_slot(std::uint64_t round) const { return round * per_round_; }
   std::uint64_t round_of(std::uint64_t slot) const { return (slot - 1) / per_round_ + 1; }
-  /// Without stake, slot i of round r belongs to rank (r + i) mod n.
+  /// Without stake, slot i of round r, counted from i = 0, belongs to rank (`first_leader` + r - 1 + i) mod n.
   std::uint32_t leader(std::uint64_t slot) const {
     return stake_.leader(first_turn_ + (slot - 1) / per_round_ + (slot - 1) % per_round_);
   }

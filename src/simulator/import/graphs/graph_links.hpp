@@ -1,8 +1,7 @@
 // Turns a graph file into the links of a platform, with a latency, a bandwidth and a loss rate in each direction.
 //
-// Among equal titles, the one with `avg`, `mean` or `median` is read. An edge listed in one direction is symmetric. Of
-// several rows for one direction, the lowest latency counts, and then the highest bandwidth. `latency_per_km` uses the
-// `latitude` and `longitude` of the nodes. Cables are longer than the great circle, so it gives a lower bound.
+// Among equal titles, the one with `avg`, `mean` or `median` is read. `latency_per_km` uses the `latitude` and
+// `longitude` of the nodes. Cables are longer than the great circle, so it gives a lower bound.
 #pragma once
 
 #include <array>

@@ -1,9 +1,8 @@
 // The workflow that a DOT graph describes. Nextflow and dask also draw their channels and data as nodes; those become
 // connectors.
 //
-// A node with a `size` is always a task. In Nextflow's export, points and unlabelled circles are channels and
-// operators. In dask's, boxes are data. That export is recognised by having only circles and boxes, with hashes as ids
-// or chunk indices as the boxes' labels. Data keeps the `size` of the edge by which it leaves its producer. If only a
+// In dask's export, boxes are data. That export is recognised by having only circles and boxes, with hashes as ids or
+// chunk indices as the boxes' labels. Data keeps the `size` of the edge by which it leaves its producer. If only a
 // later edge has a `size`, the producers share it equally.
 
 #include <fmt/format.h>

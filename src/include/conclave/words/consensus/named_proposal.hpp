@@ -1,6 +1,4 @@
 // The content of a request that a client offers from its option `proposals`: a name, and facts that a context judges.
-//
-// The request's `subject` is the digest of the name and the facts, so the client's signature covers them.
 #pragma once
 
 #include <optional>
