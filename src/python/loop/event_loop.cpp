@@ -30,6 +30,7 @@ EventLoop::Running::Running(EventLoop& loop) : loop_(loop) {
 
 EventLoop::Running::~Running() {
   loop_.in_step_ = false;
+  undelayed_.clear();
   loop_.asyncio_.running_loop.clear();
   for (; !ready_.empty(); ready_.pop_front()) loop_.never_run_.push_back(std::move(ready_.front()));
 }
@@ -43,11 +44,26 @@ void EventLoop::start_handler(Py coroutine) {
 
 void EventLoop::finish_step(const Object& result) {
   if (result && is_coroutine(result.get())) start_handler(result.get());
+
+  std::size_t left_in_iteration = 0;
+  std::uint32_t timer_rounds = 0;
   for (std::uint32_t callbacks = 0; !ready_.empty() && !error_; callbacks++) {
     if (callbacks == kCallbacksPerStepMax)
       raise_runtime_error(fmt::format(
           "{} callbacks ran while no simulated time passed: asyncio.sleep(0) does not advance the clock", callbacks));
+
+    // As in asyncio, a timer without a delay joins the next iteration. An endless series of them must not keep the step
+    // from ending, so the engine fires the later ones, as it does those that find the loop idle.
+    if (left_in_iteration == 0) {
+      if (!undelayed_.empty() && timer_rounds < kInstantRoundsMax) {
+        make_undelayed_timers_ready();
+        timer_rounds++;
+      }
+      left_in_iteration = ready_.size();
+    }
+
     run_next();
+    left_in_iteration--;
   }
   if (error_) raise_exception(error_);
 }

@@ -127,6 +127,7 @@ class EventLoop {
   void arm(LoopTimer timer);
   void count_instant_round(const LoopTimer& fired);
   void make_ready(const LoopTimer& timer);
+  void make_undelayed_timers_ready();
 
   Py self_;
   Asyncio& asyncio_;
@@ -137,6 +138,8 @@ class EventLoop {
   /// Only a loop in its step has ready handles, and steps do not nest. So all share one queue, which stays in the
   /// cache.
   inline static std::deque<Object> ready_;
+  /// The numbers of the timers without a delay that the current iteration has set.
+  inline static std::vector<std::uint64_t> undelayed_;
 
   std::uint64_t last_number_ = 0, objects_ = 0, adopted_ = 0;
   std::map<Py, std::pair<std::uint64_t, Object>> tasks_;  ///< each with its position in the order of adoption

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "python/context.hpp"
 #include "python/loop/event_loop.hpp"
@@ -65,6 +66,8 @@ void EventLoop::arm(LoopTimer timer) {
   if (wait < kLoopWaitSecondsMax)
     step.out->set_timer(loop_timer_key(timer.number), std::clamp(delay, shortest, kLongestDuration));
 
+  if (in_step_ && delay <= Duration::zero() && shortest == Duration::zero()) undelayed_.push_back(timer.number);
+
   timer.due_ns = nanoseconds(step.view->now) + (step.out->spent() + delay).count();  // it can be in the past
   timers_.add(std::move(timer));
 }
@@ -92,10 +95,20 @@ void EventLoop::fire_timer(std::uint64_t number) {
   // The engine knows no deadlines in the past, so the timer that it has fired need not be the earliest.
   const auto place = std::ranges::lower_bound(due, fired->due_ns, {}, &LoopTimer::due_ns);
   due.insert(place, std::move(*fired));
-  for (const LoopTimer& timer : due) {
-    latest_deadline_seconds_ = std::max(latest_deadline_seconds_, timer.deadline_seconds);
-    make_ready(timer);
+  for (const LoopTimer& timer : due) make_ready(timer);
+}
+
+void EventLoop::make_undelayed_timers_ready() {
+  std::vector<LoopTimer> due;
+  for (const std::uint64_t number : std::exchange(undelayed_, {})) {
+    std::optional<LoopTimer> timer = timers_.take(number);
+    if (!timer) continue;  // It has been cancelled.
+    current_step().out->cancel_timer(loop_timer_key(number));
+    due.push_back(std::move(*timer));
   }
+
+  std::ranges::stable_sort(due, {}, &LoopTimer::due_ns);
+  for (const LoopTimer& timer : due) make_ready(timer);
 }
 
 void EventLoop::count_instant_round(const LoopTimer& fired) {
@@ -107,6 +120,7 @@ void EventLoop::count_instant_round(const LoopTimer& fired) {
 }
 
 void EventLoop::make_ready(const LoopTimer& timer) {
+  latest_deadline_seconds_ = std::max(latest_deadline_seconds_, timer.deadline_seconds);
   if (timer.handle) return ready_.push_back(timer.handle);
   call_soon(asyncio_.helpers.attribute<"resolve">().get(), std::array{timer.future.get(), api.none}, api.none);
 }

@@ -77,6 +77,15 @@ class Timers(PythonTest):
             """), scenario=ALONE)
         self.assertEqual(["2", "3", "4", "5"], self.notes())
 
+    def test_a_timer_without_a_delay_joins_the_next_iteration(self):
+        self.define(in_main("""
+            asyncio.get_running_loop().call_later(0, self.note, "timer")
+            for number in range(3):
+                await asyncio.sleep(0)
+                self.note(number)
+            """), scenario=ALONE)
+        self.assertEqual(["0", "timer", "1", "2"], self.notes())
+
     def test_tasks_see_due_timers_in_the_order_of_asyncio(self):
         self.define(in_main("""
             queues = [asyncio.Queue() for _ in range(3)]

@@ -13,12 +13,13 @@ from python_support import PythonTest
 from support import PROGRAM, TIME_LIMIT_S
 
 # By seed. They are the same for Python 3.10 to 3.14.
-RECORDED = {1: "93308aea142fe17db8ec7b0d40582b27", 2: "b6fed997e3fd30508149dfea21a06132"}
+RECORDED = {1: "11d5babb7672076d0920f9fba09e8ad3", 2: "0105688b82bee74eac46db95816c0a36"}
 
 
 def scenario(seed, **options):
     load = {"requests": 12, "every": "40ms"}
     return {"seed": seed, "stop_at": "5s", "python": [str(pathlib.Path(__file__).resolve().with_name("random_asyncio.py"))],
+            "expect": {"warnings": ["optional deadlocked_tasks"]},  # Random programs can ask each other while they hold locks.
             "platform": {"star": {"hosts": 8, "latency": "1ms"}},
             "agents": [{"group": name, "count": count, "stack": [name], name: options, "workload": load}
                        for name, count in (("awaiting", 5), ("blocking", 3))],
