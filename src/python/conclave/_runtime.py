@@ -160,6 +160,15 @@ def waiting_requests(agents: tuple[int, ...]) -> list[str]:
     return [stack for agent in agents if agent in loops for stack in request_stacks(loops[agent])]
 
 
+def describe_lock_cycles(names: tuple[str | None, ...], end_ns: int) -> list[str]:
+    """Describes the deadlocks of a run that is not idle at its end. `names` is that of describe_waits()."""
+    event_loop = sys.modules.get(f"{__package__}._loop._event_loop")
+    if not event_loop or not any(loop.tasks() for loop in event_loop.open_loops):
+        return []
+    from ._loop._waiting import report_lock_cycles
+    return report_lock_cycles(event_loop.open_loops, {agent: name for agent, name in enumerate(names) if name}, end_ns)
+
+
 def describe_waits(waits: list[Any], names: tuple[str | None, ...], may_lack_messages: bool) -> list[list[str]]:
     """Returns each wait's text and kind. `names` has each agent's name, or None if it is down or Byzantine."""
     if not waits:

@@ -64,10 +64,7 @@ class CodeAdvisories {
     excuse_by_faults(facts, found);
     if (!waits_ || has_raised()) return found;
 
-    const FaultTimeline faults(facts);
-    std::vector<std::optional<std::string>> names(facts.roster.size());
-    for (std::size_t i = 0; i < names.size(); i++)
-      if (faults.live(agent(i), facts.stop_at)) names[i] = facts.roster.name(agent(i));
+    const std::vector<std::optional<std::string>> names = names_of_live_agents(facts);
     for (const Advisory& wait : listed(runtime("describe_waits")(*waits_, names, may_lack_messages(facts)))) {
       if (wait.kind == "waiting_tasks") {
         found.note(wait.kind, wait.text);
@@ -78,7 +75,23 @@ class CodeAdvisories {
     return found;
   }
 
+  /// collect() describes all waits of a run that has ended idle. Requires that the agents exist, and that the run has
+  /// ended at `facts.stop_at`.
+  void warn_of_lock_cycles(const RunFacts& facts, Advisories& found) const {
+    if (waits_ || !is_python_execution() || has_raised()) return;
+    const Object texts = runtime("describe_lock_cycles")(names_of_live_agents(facts), nanoseconds(facts.stop_at));
+    for (const std::string& text : texts.as<std::vector<std::string>>()) found.warn("deadlocked_tasks", text);
+  }
+
  private:
+  static std::vector<std::optional<std::string>> names_of_live_agents(const RunFacts& facts) {
+    const FaultTimeline faults(facts);
+    std::vector<std::optional<std::string>> names(facts.roster.size());
+    for (std::size_t i = 0; i < names.size(); i++)
+      if (faults.live(agent(i), facts.stop_at)) names[i] = facts.roster.name(agent(i));
+    return names;
+  }
+
   /// A handler that returns nothing may intend to reply after a further message, `on_start` may wait for one, and an
   /// attacker may alter a call. These warnings become notes if a fault can explain them.
   void excuse_by_faults(const RunFacts& facts, Advisories& found) const {
@@ -118,6 +131,7 @@ class PythonWarnings final : public WarningSource, public CodeAdvisories {
   void note_idle_end() override { read_waiting_tasks(); }
   Advisories advisories(const RunFacts& facts) const override {
     Advisories found = collect(facts);
+    warn_of_lock_cycles(facts, found);
     if (is_python_execution() && !has_raised() &&
         std::ranges::count(found.warnings, "stuck_request", &Advisory::kind) == 0)
       for (const Group& group : facts.roster.groups()) note_unreturned_requests(group, FaultTimeline(facts), found);

@@ -9,6 +9,7 @@ from typing import Any
 
 from .._interpreter._warnings import Unobserved, note, remark
 from .._native import native
+from . import _lock_cycles
 
 GATHERS_EAGERLY = sys.version_info >= (3, 12)  # it takes the result of a finished future without a callback
 _HAS_CALL_GRAPH = sys.version_info >= (3, 14)
@@ -256,6 +257,7 @@ def _note_unless_taken(future: Any, text: str) -> None:
 
 
 def install() -> None:
+    _lock_cycles.install()
     _GatheringFuture.set_exception = fail_watched
     for module in (asyncio, asyncio.tasks):
         vars(module).update(gather=gather, current_task=_current_task, all_tasks=_all_tasks)

@@ -23,6 +23,7 @@ from .._interpreter._imports import is_installed
 from .._native import PACKAGE_FOLDER, native
 from .._net._network import EPHEMERAL_PORTS
 from ._event_loop import AgentLoop
+from ._lock_cycles import tasks_in_cycles
 
 STACKS_MAX = 10
 _LIBRARIES = (PACKAGE_FOLDER + os.sep, os.path.dirname(asyncio.__file__) + os.sep)
@@ -36,6 +37,7 @@ _HEADINGS = {"deadlocked_tasks": "deadlock: nothing is scheduled",
              "stuck_main": "main() cannot return: nothing is scheduled",
              "stuck_request": "on_request() cannot return: nothing is scheduled",
              "waiting_tasks": "nothing is scheduled"}
+_LOCK_CYCLE = "deadlock: the run stays busy"
 _EXPLAINED_MAIN = "main() cannot return, which a fault may explain: nothing is scheduled"
 
 
@@ -75,6 +77,16 @@ def find_waits(loops: Iterable[AgentLoop]) -> list[Wait]:
             clients.add(loop.agent)
 
     return [wait for wait in waits if wait.kind != "waiting_tasks" or wait.agent not in clients]
+
+
+def report_lock_cycles(loops: Iterable[AgentLoop], names: dict[int, str], end_ns: int) -> list[str]:
+    """Describes the only waits that are mistakes although the run is not idle. `names` is that of report()."""
+    found: dict[str, list[str]] = {}
+    for loop in sorted((each for each in loops if each.agent in names and not each.has_exited), key=lambda each: each.agent):
+        stacks = {task: list(frames_of(task.get_coro())) for task in loop.tasks()}
+        for task in tasks_in_cycles(stacks, end_ns):
+            found.setdefault(_stack_text(stacks[task]), []).append(names[loop.agent])
+    return _lines(_LOCK_CYCLE, found)
 
 
 def request_stacks(loop: AgentLoop) -> list[str]:

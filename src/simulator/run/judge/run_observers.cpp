@@ -169,7 +169,9 @@ Verdicts RunObservers::conclude_checks(const FinishedRun& finished) {
   withdraw_shortened_bounds(LivenessBounds(scenario_, run_.estimate()), finished, checks);
 
   Advisories advisories;
-  warning_sources_->advise(facts_, advisories);
+  RunFacts final_facts = facts_;
+  if (!end.idle) final_facts.stop_at = std::min(facts_.stop_at, end.at);
+  warning_sources_->advise(final_facts, advisories);
   promote_application_notes(faults_.timeline(), finished, advisories);
   add_vacuity_warnings(scenario_, checks, advisories);
   add_checker_advisories(checkers_, checks, advisories);
