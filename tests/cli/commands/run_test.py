@@ -46,10 +46,10 @@ class ExitCode(CliTest):
         self.assertIn("nothing was judged", report["checks"][0]["detail"])
         self.run_json(self.write("small.yaml", scenario.replace("validity: pass, ", "")), code=CHECK_FAILED)
 
-    def test_a_checker_that_is_about_nobody_fails_the_run(self):
+    def test_a_checker_that_is_about_nobody_is_refused(self):
         scenario = SMALL.replace("progress: { within: 1s }", "progress: { within: 1s } }, { fifo_order: {}")
-        [warning] = self.run_json(self.write("small.yaml", scenario), code=CHECK_FAILED)["warnings"]
-        self.assertIn("`fifo_order` judged nothing", warning)
+        refusal = self.expect(USAGE, self.conclave("run", self.write("small.yaml", scenario)))
+        self.assertIn("`fifo_order` can judge nothing", refusal.stderr)
 
     def test_a_failed_check_leaves_a_whole_folder(self):
         self.run_json(self.write("small.yaml"), "--set", "checks[3].progress.within=1us", "--out", "out",

@@ -1,8 +1,8 @@
-"""A listed check of another family fails the run with a warning, which names the checks that apply."""
+"""A listed check of another family is refused with a message that names the checks that apply."""
 
 import unittest
 
-from support import CHECK_FAILED, CliTest
+from support import USAGE, CliTest
 
 PEERS = """\
 agents: [{ group: peer, count: 2, stack: [exactly_once, fifo, traffic], workload: { requests: 2 } }]
@@ -12,9 +12,12 @@ checks: [total_order]
 
 class ForeignChecks(CliTest):
     def test_similar_names_come_first(self):
-        (warning,) = self.run_json(self.write("s.yaml", PEERS), "--no-trace", code=CHECK_FAILED)["warnings"]
-        self.assertRegex(warning, "`total_order` judged nothing.*common_order.*bounded_buffers")
-        self.assertNotIn("agreement", warning)
+        error = self.expect(USAGE, self.conclave("run", self.write("s.yaml", PEERS))).stderr
+        self.assertRegex(error, "(?s)`total_order` can judge nothing.*common_order.*bounded_buffers")
+        self.assertNotIn("agreement", error)
+
+    def test_a_layer_of_total_order_can_run_consensus(self):
+        self.run_json(self.write("s.yaml", PEERS.replace("count: 2", "count: 4").replace("fifo,", "fifo, atomic_broadcast,")))
 
 
 if __name__ == "__main__":

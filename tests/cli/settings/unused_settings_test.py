@@ -147,7 +147,7 @@ class UnusedSettingsTest(CliTest):
             self.assertEqual(expected, sum(host in note for note in notes), notes)
 
     def test_a_checker_of_an_absent_family_says_that_it_judged_nothing(self):
-        checks = ["unique_ids", "programs", "bounded_buffers", "accountability"]
+        checks = ["accountability"]  # It also judges other families, so the loader cannot refuse it.
         warnings = self.simulate({**bundles(), "checks": checks}, code=CHECK_FAILED)["warnings"]
         self.assertEqual([f"`{name}` judged nothing" for name in checks], [warning.split(":")[0] for warning in warnings])
 

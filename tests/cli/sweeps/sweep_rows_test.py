@@ -96,8 +96,9 @@ class Failures(RaftSweeps):
         self.assertEqual(2, self.status()["by_failed_check"]["progress"])
 
     def test_warnings_are_stored_also_through_journals(self):
-        self.design("set: { checks: [agreement, no_duplication], expect: { warnings: [family_absent] } }")
-        warning, = self.run_json("raft.yaml", "--set", "checks=[agreement, no_duplication]", code=CHECK_FAILED)["warnings"]
+        idle = "[{ link: reset, at: 1ms }]"
+        self.design(f"set: {{ faults: {idle}, expect: {{ warnings: [idle_link_fault] }} }}")
+        warning, = self.run_json("raft.yaml", "--set", f"faults={idle}", code=CHECK_FAILED)["warnings"]
         self.assertIn(f"1    {warning}", self.run_sweep("--shard", "1/1", "--journals", "shards").stdout)
         self.expect(OK, self.conclave("sweep", "merge", "results/sweep.sqlite", "shards"))
         self.assertEqual(warning, self.rows("--wide")[0]["warnings"])

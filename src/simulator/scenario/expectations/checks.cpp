@@ -74,6 +74,43 @@ bool may_run_family(const Scenario& scenario, std::string_view family) {
   return family == "any";
 }
 
+/// The checkers that end in the same word as the `listed` one come first.
+std::string checkers_of_stacks(std::string_view listed, const Scenario& scenario) {
+  std::vector<std::string_view> names;
+  for (const ComponentInfo& checker : all_components())
+    if (checker.kind == CheckerKind::kName && checker.family != "any" && may_run_family(scenario, checker.family))
+      names.push_back(checker.name);
+
+  const std::string_view last_word = listed.substr(listed.rfind('_') + 1);
+  std::stable_partition(names.begin(), names.end(), [last_word](std::string_view name) { return name.ends_with(last_word); });
+  return join_text(names, ", ");
+}
+
+/// True if a built-in checker can have no case here. A layer of total order can run a protocol of another family, and
+/// some checkers also judge the events of other families.
+bool can_judge_nothing(const ComponentInfo& checker, const Scenario& scenario) {
+  if (!checker.built_in || checker.traits.checker.judges_marked_work || checker.traits.instance.part == JudgedPart::run)
+    return false;
+
+  for (const GroupSection& group : scenario.groups)
+    for (const StackComponent& component : stack_components(group))
+      if (!component.info->built_in ||
+          (component.info->traits.stack.role == StackRole::total_order && checker.family == "consensus"))
+        return false;
+  return !may_run_family(scenario, checker.family);
+}
+
+void refuse_absent_families(const Value& listed, Draft& draft) {
+  for (const Value& entry : listed.items) {
+    const ComponentInfo* checker = find_component(CheckerKind::kName, name_of_check_entry(entry));
+    if (!checker || !can_judge_nothing(*checker, draft.scenario)) continue;
+    draft.diagnostics.error(entry.at,
+                            fmt::format("`{}` can judge nothing, because no agent runs a protocol of the {} family",
+                                        checker->name, checker->family),
+                            "remove it; the checkers for these stacks are: " + checkers_of_stacks(checker->name, draft.scenario));
+  }
+}
+
 /// True if a component promises the checker, so that the condition of its promise decides whether it runs.
 bool is_named_in_promise(const Scenario& scenario, std::string_view checker) {
   for (const GroupSection& group : scenario.groups)
@@ -111,6 +148,7 @@ void read_checks(Draft& draft) {
   Value& listed = section.checks.written;
   Value& promised = section.promised_checks.entries;
   const bool has_valid_groups = draft.roster_complete && draft.diagnostics.empty();
+  if (has_valid_groups) refuse_absent_families(listed, draft);
   if (std::exchange(section.promised_checks.of_stacks, false) && has_valid_groups) {
     promised = promised_entries(draft);
     add_own_checkers(listed, promised, draft);
