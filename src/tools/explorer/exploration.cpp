@@ -350,6 +350,9 @@ class Exploration {
 
     result.missed_expectations = written.verdict.missed_expectations();
     result.untested = written.untested;
+    // As in `run`, the values may assume another scenario than the one that `--set` has made.
+    if (result.untested.empty() && request_.set.empty() && !request_.as_test)
+      result.untested = missed_values_text(result.missed_expectations);
     result.advisories = with_commands(std::move(outcome.advisories), context, written);
     if (!result.found) add_unreached_note(result.state.reached, result.advisories);
     return result;

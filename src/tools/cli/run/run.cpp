@@ -27,6 +27,7 @@
 #include "simulator/run/judge/expectations.hpp"
 #include "simulator/run/judge/judged_run.hpp"
 #include "simulator/run/results/files/output_guard.hpp"
+#include "simulator/run/results/files/stored_run.hpp"
 #include "simulator/run/trials/determinism_check.hpp"
 #include "simulator/run/trials/flow_estimate.hpp"
 #include "simulator/run/trials/given_scenario.hpp"
@@ -99,9 +100,21 @@ void add_cost_note(const RunCommand& command, Report& report) {
   if (std::optional<Advisory> note = trace_size_note(report)) report.amendments.notes.push_back(std::move(*note));
 }
 
+constexpr const char* kUnmetExpectation = "unmet_expectation";
+
 /// False if a flag has changed the scenario, so that its `expect.values` may assume another run.
 bool has_stated_settings(const RunCommand& command) {
   return !command.swarm && command.set.size() == (command.strict ? 1U : 0U);
+}
+
+/// True for the scenario in the folder of a run that a flag had changed. It has the changes, but the original `expect`.
+bool repeats_changed_run(const std::filesystem::path& file) {
+  const std::filesystem::path verdict = file.parent_path() / kVerdictFile;
+  if (file.filename() != "scenario.yaml" || !std::filesystem::is_regular_file(verdict)) return false;
+
+  const nlohmann::ordered_json stored = read_result_file(verdict);
+  const auto is_unmet = [](const nlohmann::ordered_json& each) { return each.value("kind", "") == kUnmetExpectation; };
+  return std::ranges::any_of(stored.value("advisories", nlohmann::ordered_json::array()), is_unmet);
 }
 
 bool is_stated_run(const RunCommand& command, const GivenScenario& given) {
@@ -132,7 +145,7 @@ void judge_expected_values(std::ifstream& outcome, bool is_stated, Report& repor
 
   for (const ExpectationResult& each : report.expectations)
     if (!each.met() && each.name.starts_with(kValueExpectation))
-      report.amendments.notes.push_back({"unmet_expectation",
+      report.amendments.notes.push_back({kUnmetExpectation,
                                          each.detail() + "; `conclave test` fails on this",
                                          {{"path", each.name.substr(kValueExpectation.size())}}});
 }
@@ -244,7 +257,9 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   PreparedRun run(scenario);
   announce_growth(command, run);
 
-  RecordedRunParts parts{causes, logs, is_stated_run(command, given)};
+  const Value* expect = scenario.resolved.find("expect");
+  const bool has_values = expect && expect->find("values");
+  RecordedRunParts parts{causes, logs, is_stated_run(command, given) && !(has_values && repeats_changed_run(command.file))};
   if (command.twice) {
     parts.second = second_fingerprint(scenario.seed, given.input());
     if (!parts.second) return kExitInterrupted;
