@@ -194,7 +194,10 @@ void CheckerSet::apply_evidence(CheckResult& result, bool is_promised, const Run
     result.vacuity = Vacuity::failed;
   }
 
-  if (evidence == Evidence::service_stopped) describe_service_stop(verdict, Time(scenario_->stop_at));
+  // No `stop_at` lengthens a run that an agent has ended.
+  const Time stop_at(scenario_->stop_at);
+  const bool was_ended = end.at < stop_at && !end.idle && !end.interrupted;
+  if (evidence == Evidence::service_stopped) describe_service_stop(verdict, was_ended ? kNever : stop_at);
   verdict.judged = 0;
   verdict.holds = result.vacuity != Vacuity::failed;
 }

@@ -28,7 +28,10 @@ std::optional<Number> number_named(const NamedValues& values, std::string_view n
   return number ? std::optional(*number) : std::nullopt;
 }
 
-std::string deciding_end_text(Time deadline) {
+/// No `stop_at` lengthens a run that an agent has ended.
+std::string deciding_end_text(Time deadline, const RunResult& result) {
+  if (std::ranges::count(result.advisories.notes, "ended_by_agent", &Advisory::kind) > 0)
+    return fmt::format("an agent ended the run before the deadline of {}", rounded(deadline - kStartOfRun));
   return fmt::format("`stop_at: {}s` would decide the check", (deadline - kStartOfRun) / std::chrono::seconds(1) + 1);
 }
 
@@ -76,11 +79,11 @@ void withdraw_shortened_bounds(const LivenessBounds& bounds, const FinishedRun& 
 
     verdict.values = {{"allowed_ns", bound->allowed}, {"needed_ns", bound->needed}};
     if (verdict.cases) verdict.cases->undecided += std::exchange(verdict.cases->violated, 0);
-    mark_untested(
-        checks[i],
-        fmt::format("work missed a bound that `stop_at` has shortened from {} to {}; {}", rounded(bound->needed),
-                    rounded(bound->allowed), deciding_end_text(std::max(deadline, Time(2 * bound->needed)))),
-        contains(run.scenario.expected_to_pass, checks[i].name));
+    mark_untested(checks[i],
+                  fmt::format("work missed a bound that `stop_at` has shortened from {} to {}; {}",
+                              rounded(bound->needed), rounded(bound->allowed),
+                              deciding_end_text(std::max(deadline, Time(2 * bound->needed)), run.result)),
+                  contains(run.scenario.expected_to_pass, checks[i].name));
   }
 }
 
@@ -103,7 +106,7 @@ void withdraw_unjudged_passes(const FinishedRun& run, const Measurements& measur
     if (finding.empty()) continue;
 
     check.verdict.values.emplace_back(kUnjudgedWork, cases.undecided);
-    if (cases.decided_at > run.result.end.at) finding += "; " + deciding_end_text(cases.decided_at);
+    if (cases.decided_at > run.result.end.at) finding += "; " + deciding_end_text(cases.decided_at, run.result);
     mark_untested(check, std::move(finding), false);
   }
 }
