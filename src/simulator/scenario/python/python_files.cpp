@@ -31,17 +31,17 @@ std::filesystem::path find_python_file(const std::filesystem::path& folder, cons
   return {};
 }
 
-/// A scenario that lists some of its files' checkers has made a choice.
+/// A scenario that lists some of its files' checkers has made a choice, but may not know of one that was added later.
 void note_unlisted_checkers(Draft& draft) {
   std::vector<std::string> own = CheckerCatalog::names();
   std::erase_if(own, [](const std::string& name) { return find_component(CheckerKind::kName, name)->source.empty(); });
-  const auto is_own = [&](const CheckerCatalog::Chosen& check) { return contains(own, check.name); };
-  if (own.empty() || std::ranges::any_of(draft.scenario.checks, is_own)) return;
+  for (const CheckerCatalog::Chosen& check : draft.scenario.checks) std::erase(own, check.name);
+  if (own.empty()) return;
 
-  draft.diagnostics.note(
-      "unlisted_checkers",
-      fmt::format("no checker of the Python files runs, because `checks` does not list `{}`", join_text(own, "` or `")),
-      {{"checks", own}});
+  draft.diagnostics.note("unlisted_checkers",
+                         fmt::format("a checker of the Python files does not run, because `checks` does not list `{}`",
+                                     join_text(own, "` or `")),
+                         {{"checks", own}});
 }
 
 bool is_application_group(const GroupSection& group) {
