@@ -22,6 +22,8 @@ agents:
   - { group: bidder, count: 4, stack: [bidder] }
   - { group: buyer, stack: [auctioneer], workload: { rate: 0.5/s, duration: 60s, arrivals: poisson } }
 """
+PEERS = "agents: [{ group: peer, count: 4, stack: [exactly_once, fifo, traffic], workload: { rate: 20/s, duration: 1s } }]\n"
+LOSS = "{ link: loss, probability: 10% }"
 NEVER_SENT = PBFT + "faults: [{ link: loss, probability: 100%, kinds: [view_change] }]\n"
 
 
@@ -48,6 +50,7 @@ class Refusals(RunTest):
         skills = JOBS.replace("[hierarchy_member]", "[hierarchy_member], hierarchy_member: { roles: [{ skill: review }] }")
         for scenario, message in (
                 (PBFT + "faults: [{ behaviour: crash, agents: replica, count: 10%, at: 1s }]", "10% of 4 agents is less than one"),
+                (PBFT + "checks: [fifo_order]", "no agent runs a protocol of the delivery family"),
                 (PBFT + "  - { group: reader, stack: [consensus_client] }", "`reader` issues no requests"),
                 (PBFT.replace("every", "start: 9s, every") + "stop_at: 5s", "begins at 9s, when the run is over at 5s"),
                 (PBFT + 'faults: [{ behaviour: equivocate, agents: "replica[0]", fields: [digets] }]', "did you mean `digest`"),
@@ -62,7 +65,7 @@ class IdleFaults(RunTest):
     def test_a_fault_that_tests_nothing_fails_until_the_printed_line_accepts_it(self):
         for scenario, kind in (
                 (NEVER_SENT, "idle_link_fault"),
-                (PBFT + "checks: [fifo_order]\n", "family_absent"),
+                (MARKET + "checks: [accountability]\n", "family_absent"),
                 (PBFT + 'faults: [{ behaviour: crash, agents: "replica[0]", when: { phase: comit } }]\n', "unknown_name"),
                 (PBFT + 'faults: [{ behaviour: crash, agents: "replica[0..2]", at: 20s }]\n', "fault_after_work"),
                 (MARKET + 'faults: [{ link: partition, between: ["bidder[0]", "bidder[1]"] }]\n', "idle_link_fault")):
@@ -106,6 +109,49 @@ class IdleFaults(RunTest):
             with self.subTest(fault):
                 seeds = self.simulate(f"{scenario}faults: [{{ {fault} }}]", "--seeds", 6)
                 self.assertIn("only other agents of the group", str(seeds["warnings"]))
+
+    def test_a_fault_whose_occasion_another_draw_decides_passes_on_every_seed(self):
+        raft = PBFT.replace("pbft", "raft")
+        for scenario, faults, reason in (
+                (PBFT, "{ behaviour: crash, agents: replica, count: 1, when: { role: proposal } }", "only other agents"),
+                (PBFT, LOSS + ", { link: slow, by: 10ms, kinds: [view_change] }", "the other faults provoked"),
+                (PBFT, LOSS + ', { behaviour: crash, agents: "replica[1]", when: { view: 1 } }', "the other faults provoked"),
+                (raft, '{ behaviour: crash, agents: "replica[leader]", at: 180ms }', "no leader"),
+                (raft, '{ link: slow, by: 1ms, agents: "replica[leader]", at: 180ms }', "no leader")):
+            with self.subTest(faults):
+                self.assertIn(reason, str(self.simulate(f"{scenario}faults: [{faults}]", "--seeds", 4)["warnings"]))
+
+    def test_the_folder_of_a_sampled_agent_repeats_its_verdict(self):
+        scenario = PBFT + "faults: [{ behaviour: crash, agents: replica, count: 1, when: { role: proposal } }]"
+        first = self.simulate(scenario, "--out", "first")
+        self.assertIn("idle_behaviour", warnings(first))
+        self.assertEqual(first["fingerprint"], self.run_json("first/scenario.yaml")["fingerprint"])
+
+    def test_a_fault_that_no_seed_lets_act_fails_beside_random_ones(self):
+        in_rounds = MARKET.replace("[auctioneer]", "[auctioneer], auctioneer: { mechanism: bertsekas }")
+        crash = '{ behaviour: crash, agents: "replica[3]", at: 100ms }'
+        for scenario, fault, reason in (
+                (MARKET, "{ behaviour: favour, agents: bidder }", "hierarchy's member"),
+                (MARKET, '{ behaviour: fake_second_price, agents: "bidder[0]" }', "calls for bids"),
+                (MARKET, "{ behaviour: no_show, agents: buyer }", "sent bids"),
+                (in_rounds, '{ behaviour: ring, agents: "bidder[0..1]" }', "give it a `share`"),
+                (JOBS, "{ behaviour: stall, agents: owner, from: 1ms }", "hierarchy's member"),
+                (PEERS, '{ behaviour: forge_signature, agents: "peer[0]" }', "names its sender"),
+                (PEERS, '{ behaviour: clock_inflation, agents: "peer[0]" }', "`causal`"),
+                (PEERS, '{ behaviour: no_forward, agents: "peer[0]" }', "gossip"),
+                (PBFT, crash + ', { behaviour: pause, agents: "replica[3]", at: 300ms, lasts: 100ms }', "crashed for good"),
+                (PBFT, "{ link: slow, by: 10ms, when: { nth: 5000 } }", "message number 5000"),
+                (PBFT, "{ link: slow, by: 10ms, kinds: [hotstuff_vote] }", "no agent sent `hotstuff_vote`")):
+            with self.subTest(fault):
+                report = self.simulate(f"{scenario}faults: [{{ link: loss, probability: 1% }}, {fault}]", code=CHECK_FAILED)
+                failing = [each["text"] for each in report["advisories"] if "spared_by" not in each["values"]]
+                self.assertIn(reason, str(failing))
+
+    def test_a_restart_after_the_work_is_examined_if_it_loses_the_state(self):
+        robots = ("agents: [{ group: robot, count: 4, stack: [cbba], cbba: { tasks: 6 } }]\n"
+                  'faults: [{ behaviour: crash_recover, agents: "robot[1]", at: 3s, lasts: 1s, state: lost }]')
+        self.simulate(robots)
+        self.assertIn("fault_after_work", warnings(self.simulate(robots.replace("lost", "kept"), code=CHECK_FAILED)))
 
     def test_a_reset_needs_connections(self):
         report = self.simulate(PBFT + "faults: [{ link: reset, at: 500ms }]", code=CHECK_FAILED)
@@ -158,8 +204,13 @@ class UndoneWork(RunTest):
         for arguments in (), ("--seed", 1), ("--strict",):
             self.assertEqual({"expect": "violated"}, failures(self.simulate(scenario, *arguments, code=CHECK_FAILED)))
         self.simulate(scenario, "--seeds", 2, code=CHECK_FAILED)
-        self.simulate(scenario, "--seed", 2)
+        self.simulate(scenario, "--seed", 2, "--out", "second")
+        self.run_json("second/scenario.yaml")
         self.simulate(scenario, "--set", "agents.replica.count=7")
+
+        search = ("explore", "run.yaml", "--schedules", 2)
+        self.assertIn("fails as it is written", self.expect(CHECK_FAILED, self.conclave(*search)).stdout)
+        self.expect(OK, self.conclave(*search, "--set", "agents.replica.count=7"))
 
 
 class MistakesInPython(PythonTest):
@@ -186,6 +237,7 @@ class MistakesInPython(PythonTest):
     def test_each_fails_until_the_printed_line_accepts_it(self):
         for kind, code in (
                 ("never_awaited", "class Mine(Base):\n async def main(self): asyncio.sleep(1)"),
+                ("no_handler", "class Mine(Base):\n def onstart(self): pass"),
                 ("unhandled_timer", "class Mine(Base):\n def on_start(self): self.set_timer(1, 1)"),
                 ("shared_variable", "SEEN = set()\nclass Mine(Base):\n def on_start(self): SEEN.add(self.id)"),
                 ("main_not_started", "class Mine(Base):\n async def on_start(self): await asyncio.Event().wait()\n"
@@ -201,6 +253,25 @@ class MistakesInPython(PythonTest):
                 self.assertIn(kind, warnings(report))
                 self.define(code, line_to_copy(report))
                 self.simulate()
+
+    def test_work_that_cannot_be_measured_leaves_the_run_untested(self):
+        def unit(kind, request=""):
+            return (f"self.emit(conclave.WorkUnitStarted(kind={kind}, number=1{request})); "
+                    f"self.emit(conclave.WorkUnitEnded(kind={kind}, number=1))")
+
+        for kind, statement, more in (("too_many_work_kinds", "for each in range(101): " + unit("f'kind_{each}'"), ""),
+                                      ("unknown_request", unit("'orders'", ", request=7"), ""),
+                                      ("unmeasured_work", unit("'orders'"), "measure: ordres")):
+            with self.subTest(kind):
+                self.define(f"class Mine(Base):\n def on_start(self):\n  {statement}", more)
+                report = self.simulate(code=CHECK_FAILED)
+                self.assertEqual({"no_mistakes": "vacuous"}, failures(report))
+                self.assertIn(kind, warnings(report))
+
+    def test_an_exception_that_gather_returns_on_request_is_no_mistake(self):
+        self.define("class Mine(Base):\n async def look_up(self): return {}[0]\n"
+                    " async def main(self): self.note(*map(repr, await asyncio.gather(self.look_up(), return_exceptions=True)))")
+        self.assertEqual(["KeyError(0)"] * 3, self.notes())
 
     def test_a_search_finds_a_mistake_that_only_a_fault_reaches(self):
         self.define("""
@@ -224,6 +295,57 @@ class MistakesInPython(PythonTest):
         self.define(self.BALANCE, 'faults: [{ behaviour: delay, agents: "peer[0]", by: 1ms }]')
         self.assertIn("overdrawn", self.failure(check="solvent"))
         self.simulate("--set", "promised_checks=false")
+
+    def test_a_checker_that_the_list_leaves_out_is_named(self):
+        second = self.BALANCE[self.BALANCE.index("        @conclave.checker"):].replace("olvent", "ane")
+        self.define(self.BALANCE + "\n" + second.replace('event.text == "rich"', "True"), "checks: [sane]")
+        note, = (each for each in self.simulate()["advisories"] if each["kind"] == "unlisted_checkers")
+        self.assertEqual(["solvent"], note["values"]["checks"])
+
+    def test_a_deadlock_on_locks_fails_beside_a_running_timer(self):
+        code = """
+            class Mine(Base):
+                async def main(self):
+                    first, second = asyncio.Lock(), asyncio.Lock()
+                    self.spawn(self.take(first, second))
+                    self.spawn(self.take(second, first))
+                    while True:
+                        await asyncio.sleep(0.1)
+
+                async def take(self, one, other):
+                    async with one:
+                        await asyncio.sleep(0.01)
+                        async with other:
+                            pass
+            """
+        self.define(code)
+        self.assertIn("Lock.acquire", warnings(self.simulate(code=CHECK_FAILED))["deadlocked_tasks"]["text"])
+        for sound in ("self.take(first, second))", "asyncio.wait([self.spawn(self.take(second, asyncio.Lock()))]))"):
+            self.define(code.replace("self.take(second, first))", sound))
+            self.simulate()
+
+    def test_an_own_behaviour_need_not_report_its_actions(self):
+        code = self.BALANCE.replace('"poor"', '"rich"') + """
+        @conclave.behaviour("own")
+        class Own(conclave.Behaviour):
+            def on_start(self):
+                self.set_timer(0, 0.5)
+
+            def on_timer(self, key):
+                ACTION
+        """
+        self.define(code.replace("ACTION", 'self.emit(Noted("rich"))'), 'faults: [{ behaviour: own, agents: "peer[0]" }]')
+        self.assertEqual({}, warnings(self.simulate()))
+
+        self.define(code.replace("ACTION", "pass"), 'faults: [{ behaviour: own, agents: "peer[0]", from: 100ms }]')
+        self.assertEqual("own_code", warnings(self.simulate())["idle_behaviour"]["values"]["spared_by"])
+
+    def test_no_longer_run_is_advised_if_an_agent_has_ended_it(self):
+        self.define("class Mine(Base):\n async def main(self):\n  await asyncio.sleep(5)\n  self.end_run()",
+                    scenario=PBFT + "  - { group: peer, stack: [mine] }\npython: [mine.py]\nstop_at: 6s\n"
+                                    'faults: [{ behaviour: crash, agents: "replica[0..1]", at: 250ms }]\n')
+        progress, = (check for check in self.simulate(code=CHECK_FAILED)["checks"] if check["name"] == "progress")
+        self.assertIn("before the deadline", progress["detail"])
 
     def test_a_condition_that_cannot_fail_is_an_error(self):
         stated = 'self.require(event.text == "rich", "overdrawn")'

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/estimate.hpp"
+#include "core/faults/attacked_roles.hpp"
 #include "core/faults/fault_events.hpp"
 #include "core/faults/fault_traits.hpp"
 #include "core/faults/moment.hpp"
@@ -29,6 +30,21 @@ bool affects_whole_steps(const BehaviourCatalog::Chosen& behaviour) {
          kind == BenignFault::storage;
 }
 
+/// Returns nullptr if the behaviour has declared none. A user's behaviour can have the name of a built-in one.
+const AttackedRole* role_attacked_by(const BehaviourCatalog::Chosen& behaviour) {
+  const auto found = attacked_roles().find(behaviour.name);
+  return found == attacked_roles().end() || is_own_behaviour(behaviour) ? nullptr : &found->second;
+}
+
+std::uint64_t first_ordinal_of(const std::optional<Moment>& when) {
+  if (!when) return 0;
+
+  std::uint64_t first = 0;
+  for (const std::optional<NumberRanges>& ordinals : {when->nth, when->nth_on_link})
+    if (ordinals) first = std::max(first, std::ranges::min(ordinals->ranges, {}, &NumberRanges::Range::first).first);
+  return first;
+}
+
 }  // namespace
 
 void CandidateCounts::add(const CandidateCounts& other) {
@@ -36,6 +52,15 @@ void CandidateCounts::add(const CandidateCounts& other) {
   during += other.during;
   after += other.after;
   is_complete = is_complete && other.is_complete;
+  first_ordinal = std::max(first_ordinal, other.first_ordinal);
+  most_of_one_agent = std::max(most_of_one_agent, other.most_of_one_agent);
+}
+
+bool CandidateCounts::is_far_from_first_ordinal() const {
+  // Retransmissions or another role can multiply an agent's messages, and a small count varies more than a large one.
+  constexpr std::uint64_t kFactor = 10;
+  constexpr std::uint64_t kSlack = 10;
+  return is_complete && first_ordinal > kFactor * (most_of_one_agent + kSlack);
 }
 
 /// Follows one entry of `faults`.
@@ -52,11 +77,22 @@ class FaultCandidates::Watch {
       Moment::params().read(*when, &when_.emplace(), reported_when_loaded);
     }
 
+    counts_.first_ordinal = first_ordinal_of(when_);
     std::ranges::sort(agents_);
     takes_sends_ = option_in<Probability>(options, "sends") != Probability();
     takes_receipts_ = option_in<Probability>(options, "receives") != Probability() && !ends_process(fault.behaviour);
     takes_steps_ = affects_whole_steps(fault.behaviour) && !selects_messages();
   }
+
+  /// Looks for one message in the attacked role, from any agent of the fault's groups and at any time.
+  Watch(const BehaviourFault& fault, const AttackedRole& role, const Roster& roster, CandidateCounts& counts)
+      : counts_(counts),
+        entry_(fault.entry),
+        period_{kStartOfRun, kNever},
+        needs_only_one_(true),
+        agents_(members_of_groups(fault.agents, roster)),
+        role_(&role),
+        options_(&fault.behaviour.options) {}
 
   /// Without `links`, all links count.
   Watch(const LinkFault& fault, std::optional<LinkScope> links, CandidateCounts& counts)
@@ -66,7 +102,9 @@ class FaultCandidates::Watch {
         kinds_(fault.kinds),
         when_(fault.when),
         is_link_fault_(true),
-        links_(std::move(links)) {}
+        links_(std::move(links)) {
+    counts_.first_ordinal = first_ordinal_of(when_);
+  }
 
   /// True if no further event can change whether the fault could have acted.
   bool is_done() const { return has_acted_ || counts_.after > 0 || (needs_only_one_ && counts_.during > 0); }
@@ -77,12 +115,14 @@ class FaultCandidates::Watch {
     // A behaviour's report states only its intention, which may change nothing. That is no matter of candidates.
     for (const std::size_t entry : event.faults) has_acted_ = has_acted_ || entry == entry_;
 
-    if (event.kind == EventKind::sent) {
+    if (role_) {
+      if (event.kind == EventKind::sent && has_agent(event.agent) && shows_role(event)) count(event.time, 1, kNobody);
+    } else if (event.kind == EventKind::sent) {
       note_send(event);
     } else if (event.kind == EventKind::delivered || event.kind == EventKind::dropped) {
       note_arrival(event);
     } else if (event.kind != EventKind::emitted && takes_steps_ && has_agent(event.agent)) {
-      count(event.time, 1);
+      count(event.time, 1, event.agent);
     }
   }
 
@@ -90,12 +130,18 @@ class FaultCandidates::Watch {
   bool selects_messages() const { return !kinds_.empty() || when_; }
   bool has_agent(AgentId id) const { return std::ranges::binary_search(agents_, id); }
 
+  bool shows_role(const Event& sent) const {
+    for (const Record* part = sent.record.get(); part; part = part->enclosed())
+      if (role_->is_shown_by(*part, sent.agent, *options_)) return true;
+    return false;
+  }
+
   void note_send(const Event& event) {
     if (selects_messages()) {
       if (!is_or_encloses(*event.record, kinds_) || (when_ && !when_->matches(*event.record))) return;
       selected_.emplace(event.agent, event.message);
     }
-    if (takes_sends_ && has_agent(event.agent)) count(event.time, std::uint64_t{event.copy} + 1);
+    if (takes_sends_ && has_agent(event.agent)) count(event.time, std::uint64_t{event.copy} + 1, event.agent);
   }
 
   /// Only the arrivals show the receivers of a broadcast.
@@ -103,14 +149,20 @@ class FaultCandidates::Watch {
     if (selects_messages() && !selected_.contains({event.peer, event.message})) return;
 
     const bool is_delivered = event.kind == EventKind::delivered;
-    if (takes_receipts_ && is_delivered && has_agent(event.agent)) count(event.time, 1);
+    if (takes_receipts_ && is_delivered && has_agent(event.agent)) count(event.time, 1, event.agent);
 
     if (!is_link_fault_ || event.peer == event.agent || event.peer == kNobody) return;
     const Duration latency(is_delivered ? static_cast<std::int64_t>(event.amount) : 0);
-    if (!links_ || links_->covers_link(event.peer, event.agent)) count(event.time - latency, 1);
+    if (!links_ || links_->covers_link(event.peer, event.agent)) count(event.time - latency, 1, event.peer);
   }
 
-  void count(Time time, std::uint64_t candidates) {
+  /// `counter` is the agent among whose messages `nth` counts these.
+  void count(Time time, std::uint64_t candidates, AgentId counter) {
+    if (counts_.first_ordinal > 0) {
+      by_agent_[counter] += candidates;
+      counts_.most_of_one_agent = std::max(counts_.most_of_one_agent, by_agent_[counter]);
+    }
+
     if (time < period_.from) {
       counts_.before += candidates;
     } else if (time < period_.until) {
@@ -127,6 +179,7 @@ class FaultCandidates::Watch {
   std::optional<Moment> when_;
   /// The sender and the number of each message that has these kinds and this step. An arrival has no record.
   std::set<std::pair<AgentId, std::uint64_t>> selected_;
+  std::map<AgentId, std::uint64_t> by_agent_;
   bool has_acted_ = false;
   bool needs_only_one_ = false;
 
@@ -135,6 +188,8 @@ class FaultCandidates::Watch {
   bool takes_sends_ = false;
   bool takes_receipts_ = false;
   bool takes_steps_ = false;
+  const AttackedRole* role_ = nullptr;
+  const Value* options_ = nullptr;
 
   const bool is_link_fault_ = false;
   const std::optional<LinkScope> links_;
@@ -150,6 +205,8 @@ FaultCandidates::FaultCandidates(const Scenario& scenario, const Placement& plac
     open_.push_back(std::make_unique<Watch>(fault, counts_[fault.entry]));
     if (const std::optional<BehaviourFault> wider = with_rivals(fault, scenario))
       open_.emplace_back(std::make_unique<Watch>(*wider, counts_[entry_with_rivals(fault.entry)]))->stop_at_first();
+    if (const AttackedRole* role = role_attacked_by(fault.behaviour))
+      open_.push_back(std::make_unique<Watch>(fault, *role, scenario.roster, role_counts_[fault.entry]));
   }
 
   std::shared_ptr<const std::vector<std::uint32_t>> placed;
@@ -205,6 +262,12 @@ void FaultCandidates::observe(const Event& event) {
 CandidateCounts FaultCandidates::of(std::uint32_t entry) const {
   const auto found = counts_.find(entry);
   return found == counts_.end() ? CandidateCounts() : found->second;
+}
+
+std::string_view FaultCandidates::absent_role(const BehaviourFault& fault) const {
+  const auto found = role_counts_.find(fault.entry);
+  if (found == role_counts_.end() || !found->second.is_complete || found->second.during > 0) return {};
+  return role_attacked_by(fault.behaviour)->messages;
 }
 
 }  // namespace conclave

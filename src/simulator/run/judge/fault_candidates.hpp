@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <string_view>
 #include <vector>
 
 #include "core/event.hpp"
@@ -24,8 +25,13 @@ struct CandidateCounts {
   std::uint64_t during = 0;
   std::uint64_t after = 0;  ///< The count stops at the first.
   bool is_complete = true;  ///< It is false if the limit has ended the count.
+  /// The lowest `nth` or `nth_on_link` of the fault, or 0 without one. Only then is `most_of_one_agent` counted.
+  std::uint64_t first_ordinal = 0;
+  std::uint64_t most_of_one_agent = 0;
 
   void add(const CandidateCounts& other);
+  /// True if no seed would bring an agent as many candidates as the fault waits for.
+  bool is_far_from_first_ordinal() const;
 };
 
 class FaultCandidates final : public Observer {
@@ -43,12 +49,16 @@ class FaultCandidates final : public Observer {
 
   /// `entry` is a position in the resolved `faults`. The counts of a fault that has acted mean nothing.
   CandidateCounts of(std::uint32_t entry) const;
+  /// If no agent of an attack's groups has had the role that it needs, returns what is sent in that role
+  /// (core/faults/attacked_roles.hpp). Otherwise it returns an empty text. Requires that the attack has not acted.
+  std::string_view absent_role(const BehaviourFault& fault) const;
 
  private:
   class Watch;
 
   std::vector<std::unique_ptr<Watch>> open_;
   std::map<std::uint32_t, CandidateCounts> counts_;  ///< The watches write into these.
+  std::map<std::uint32_t, CandidateCounts> role_counts_;
   std::uint64_t comparisons_ = 0;
   bool has_shrunk_ = false;
   bool* interests_shrunk_ = &has_shrunk_;  ///< see RunOptions::interests_shrunk

@@ -110,6 +110,36 @@ std::optional<Sparing> spared_by_roles(const FaultCandidates& candidates, std::u
   return Sparing{"chance", "with this seed, only other agents of the group had messages that it applies to"};
 }
 
+/// True for a proposal or a vote in a phase that no sent kind has. No fault makes a protocol send those of another one.
+bool is_of_other_protocol(const std::string& kind, const SentKinds& sent) {
+  const RecordType* type = find_record_type(kind);
+  if (!type) return false;
+
+  const RecordPtr blank = type->make(nullptr);
+  const Meaning meaning = blank->meaning();
+  const bool is_usual_step = meaning.role == MessageRole::proposal || meaning.role == MessageRole::vote;
+  return is_usual_step && !meaning.phase.empty() && std::ranges::none_of(sent, [&meaning](const auto& other) {
+           return find_record_type(other.first)->make(nullptr)->meaning().phase == meaning.phase;
+         });
+}
+
+/// Covers messages that only a fault provokes, such as a view change. `unsent` is the result of unsent_kinds_text().
+std::optional<Sparing> spared_by_others(const std::string& unsent, const std::vector<std::string>& kinds,
+                                        const SentKinds& sent) {
+  const auto is_foreign = [&sent](const std::string& kind) { return is_of_other_protocol(kind, sent); };
+  if (!unsent.empty() && std::ranges::all_of(kinds, is_foreign)) return std::nullopt;
+  return Sparing{"chance", "with this seed, the other faults provoked no message that it applies to" +
+                               (unsent.empty() ? "" : "; " + unsent)};
+}
+
+/// The text is empty unless `nth` is out of reach.
+std::string distant_ordinal_text(const CandidateCounts& candidates) {
+  // The count has stopped if a candidate came after the fault's period.
+  if (candidates.during == 0 || candidates.after > 0 || !candidates.is_far_from_first_ordinal()) return {};
+  return fmt::format("it waits for message number {}, and no agent had more than {}", candidates.first_ordinal,
+                     candidates.most_of_one_agent);
+}
+
 std::uint64_t affected_messages(const FaultInjected& fault) {
   // These effects count the numbers that they have changed in one message.
   constexpr std::string_view kWithinMessage[] = {"left out numbers", "inflated clocks", "forged dependencies"};
@@ -228,6 +258,13 @@ std::map<AgentId, Time> FaultCoverage::first_effects(const BehaviourFault& fault
     if (changed == kNever) continue;
     effects.emplace(agent, std::max({reported - report_delay(fault.behaviour), changed, fault.behaviour.window.from}));
   }
+  if (!is_own_behaviour(fault.behaviour)) return effects;
+
+  for (const AgentId agent : fault.agents) {
+    const auto watched = result.first_changes.find({fault.entry, agent});
+    if (watched != result.first_changes.end() && watched->second != kNever)
+      effects.try_emplace(agent, std::max(watched->second, fault.behaviour.window.from));
+  }
   return effects;
 }
 
@@ -328,6 +365,11 @@ Time FaultCoverage::first_effect(const WholeFault& whole, const RunResult& resul
   return first;
 }
 
+bool FaultCoverage::loses_state(const WholeFault& whole) const {
+  return whole.first.type == ListedFault::Type::behaviour &&
+         restart_state(scenario_.faults[whole.position].behaviour) == RestartState::lost;
+}
+
 /// The loader gives this probability to a link fault that is switched off. A user's behaviour can state it.
 bool FaultCoverage::has_zero_probability(const WholeFault& whole) const {
   if (whole.first.type == ListedFault::Type::behaviour)
@@ -336,7 +378,39 @@ bool FaultCoverage::has_zero_probability(const WholeFault& whole) const {
          scenario_.link_faults[whole.position].probability == Probability();
 }
 
-Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult& result) const {
+bool FaultCoverage::disturbs_by_chance(const WholeFault& whole) const {
+  if (whole.first.type == ListedFault::Type::outage)
+    return whole.triggered && may_offer_by_chance(scenario_, kStartOfRun);
+  if (!whole.triggered && whole.candidates.during == 0) return false;
+  if (may_offer_by_chance(scenario_, kStartOfRun)) return true;
+  return whole.first.type == ListedFault::Type::link ? is_random_fault(scenario_.link_faults[whole.position], scenario_)
+                                                     : is_random_fault(scenario_.faults[whole.position], scenario_);
+}
+
+std::string FaultCoverage::obstacle_of(const WholeFault& whole, const RunResult& result) const {
+  const BehaviourFault& fault = scenario_.faults[whole.position];
+  if (const Time due = whole.first.window.from; due > result.end.at) return due_after_end(due, result.end.at);
+  if (has_only_crashed_agents(fault, scenario_)) return "its agents had crashed for good before it began";
+  if (!first_reports_.at(fault.entry).empty()) return {};
+
+  if (const std::string_view messages = candidates_.absent_role(fault); !messages.empty())
+    return fmt::format("no agent of the group sent {}", messages);
+  return distant_ordinal_text(whole.candidates);
+}
+
+std::string FaultCoverage::link_obstacle_of(const WholeFault& whole, const RunResult& result) const {
+  const LinkFault& fault = scenario_.link_faults[whole.position];
+  if (fault.from > result.end.at) return due_after_end(fault.from, result.end.at);
+  if (resets_without_streams(fault, scenario_)) return "only Python programs have connections; remove the rule";
+  if (only_duplicates_under_tcp(fault, scenario_))
+    return "with `transport: tcp`, the receiver discards duplicates; remove the rule";
+  if (selects_only_stopped_leaders(fault, result))
+    return fmt::format("the latest leader at {} was {}, which had crashed", rounded(fault.from - kStartOfRun),
+                       join_text(found_leader_names(fault.entry, result, scenario_.roster), " and "));
+  return distant_ordinal_text(whole.candidates);
+}
+
+Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, bool is_disturbed, const RunResult& result) const {
   const BehaviourFault& fault = scenario_.faults[whole.position];
   std::vector<std::string> kinds;
   if (const Value* named = fault.behaviour.options.find("kinds"))
@@ -352,45 +426,52 @@ Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult&
     return warning;
   }
 
-  if (const Time due = whole.first.window.from; due > result.end.at)
-    return idle_fault_warning(std::move(warning), due_after_end(due, result.end.at), std::nullopt, {});
-
+  const SentKinds sent = result.metrics.sent_by_kind.by_name();
   const bool has_reported = !first_reports_.at(fault.entry).empty();
-  std::string why = has_reported ? "" : unsent_kinds_text(kinds, result.metrics.sent_by_kind.by_name());
-  if (fault.leader_only && !result.leaders_found.contains(fault.entry))
-    why = no_leader_text(fault.behaviour.window.from);
-  std::optional<Sparing> sparing =
-      why.empty() ? sparing_of(fault, whole.candidates, has_reported, scenario_) : std::nullopt;
-  if (why.empty() && !sparing && whole.candidates.during == 0) sparing = spared_by_roles(candidates_, fault.entry);
+  std::string why = obstacle_of(whole, result);
+  std::optional<Sparing> sparing;
+  if (why.empty() && fault.leader_only && !result.leaders_found.contains(fault.entry)) {
+    const Time at = fault.behaviour.window.from;
+    why = no_leader_text(at);
+    sparing = sparing_without_leader(scenario_.roster.group_of(fault.agents.front()), at, scenario_);
+  } else if (why.empty()) {
+    if (!has_reported) why = unsent_kinds_text(kinds, sent);
+    if (why.empty()) sparing = sparing_of(fault, whole.candidates, has_reported, scenario_);
+    if (why.empty() && !sparing && whole.candidates.during == 0) sparing = spared_by_roles(candidates_, fault.entry);
+    if (!sparing && is_disturbed && selects_by_content(fault.behaviour)) sparing = spared_by_others(why, kinds, sent);
+  }
 
   if (why.empty() && has_reported) why = "its agents did just what they would have done without it";
   if (why.empty())
     why = kinds.empty() ? "nothing that it applies to happened while it was active"
                         : "no such message was sent by these agents while it was active";
   warning = idle_fault_warning(std::move(warning), why, sparing, whole.candidates);
-  if (!fault.has_suspects && standing_under(fault.behaviour.name) == Standing::byzantine)
+  if (whole.first.window.from <= result.end.at && !fault.has_suspects &&
+      standing_under(fault.behaviour.name) == Standing::byzantine)
     warning.text += "; its agents still count as Byzantine";
   return warning;
 }
 
-Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult& result) const {
+Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, bool is_disturbed, const RunResult& result) const {
   const LinkFault& fault = scenario_.link_faults[whole.position];
   std::vector<std::string> kinds;
   kinds.reserve(fault.kinds.size());
   for (const RecordType* kind : fault.kinds) kinds.emplace_back(kind->name);
 
-  std::string why = unsent_kinds_text(kinds, result.metrics.sent_by_kind.by_name());
-  if (result.leaders_found.count(fault.entry) < groups_with_unnamed_leader(fault).size())
+  const SentKinds sent = result.metrics.sent_by_kind.by_name();
+  const std::vector<AgentRange> led_groups = groups_with_unnamed_leader(fault);
+  std::string why = link_obstacle_of(whole, result);
+  std::optional<Sparing> sparing;
+  if (why.empty() && result.leaders_found.count(fault.entry) < led_groups.size()) {
     why = no_leader_text(fault.from);
-  if (selects_only_stopped_leaders(fault, result))
-    why = fmt::format("the latest leader at {} was {}, which had crashed", rounded(fault.from - kStartOfRun),
-                      join_text(found_leader_names(fault.entry, result, scenario_.roster), " and "));
-  if (only_duplicates_under_tcp(fault, scenario_))
-    why = "with `transport: tcp`, the receiver discards duplicates; remove the rule";
-  if (resets_without_streams(fault, scenario_)) why = "only Python programs have connections; remove the rule";
-  if (fault.from > result.end.at) why = due_after_end(fault.from, result.end.at);
-  std::optional<Sparing> sparing = why.empty() ? sparing_of(fault, whole.candidates, scenario_) : std::nullopt;
-  if (why.empty() && !sparing && whole.candidates.during == 0) sparing = spared_by_roles(candidates_, fault.entry);
+    for (const AgentRange group : led_groups)
+      if (!sparing) sparing = sparing_without_leader(scenario_.roster.group_of(group.first), fault.from, scenario_);
+  } else if (why.empty()) {
+    why = unsent_kinds_text(kinds, sent);
+    if (why.empty()) sparing = sparing_of(fault, whole.candidates, scenario_);
+    if (why.empty() && !sparing && whole.candidates.during == 0) sparing = spared_by_roles(candidates_, fault.entry);
+    if (!sparing && is_disturbed && (!kinds.empty() || fault.when)) sparing = spared_by_others(why, kinds, sent);
+  }
 
   const std::string line = fault.line > 0 ? fmt::format(" of line {}", fault.line) : "";
   return idle_fault_warning({kIdleLinkFault,
@@ -401,11 +482,17 @@ Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult
 }
 
 std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {
+  const std::vector<WholeFault> wholes = whole_faults(result);
+  const auto disturbances =
+      std::ranges::count_if(wholes, [this](const WholeFault& whole) { return disturbs_by_chance(whole); });
+
   std::vector<Advisory> behaviours, others;
-  for (const WholeFault& whole : whole_faults(result)) {
+  for (const WholeFault& whole : wholes) {
     if (whole.triggered || whole.sampled || has_zero_probability(whole)) continue;
-    if (whole.first.type == ListedFault::Type::behaviour) behaviours.push_back(idle_behaviour(whole, result));
-    if (whole.first.type == ListedFault::Type::link) others.push_back(idle_link_fault(whole, result));
+    const bool is_disturbed = disturbances > (disturbs_by_chance(whole) ? 1 : 0);
+    if (whole.first.type == ListedFault::Type::behaviour)
+      behaviours.push_back(idle_behaviour(whole, is_disturbed, result));
+    if (whole.first.type == ListedFault::Type::link) others.push_back(idle_link_fault(whole, is_disturbed, result));
     if (const ListedFault& fault = whole.first; fault.type == ListedFault::Type::outage && !result.end.interrupted)
       others.push_back(never_began_warning(fault.entry, "the " + fault.what, fault.window.from, result.end.at));
   }
@@ -427,7 +514,8 @@ std::uint64_t FaultCoverage::idle_sample_count(const RunResult& result) const {
 std::vector<TriggeredFault> FaultCoverage::triggered_entries(const RunResult& result) const {
   std::vector<TriggeredFault> entries;
   for (const WholeFault& whole : whole_faults(result))
-    if (whole.triggered && whole.name.empty()) entries.push_back({whole.first, first_effect(whole, result)});
+    if (whole.triggered && whole.name.empty())
+      entries.push_back({whole.first, first_effect(whole, result), loses_state(whole)});
   return entries;
 }
 

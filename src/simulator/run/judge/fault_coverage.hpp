@@ -34,6 +34,7 @@ struct FaultOnset {
 struct TriggeredFault {
   ListedFault listed;
   Time first_effect;
+  bool loses_state;  ///< The fault restarts its agents without their state.
 };
 
 class FaultCoverage final : public Observer {
@@ -78,16 +79,24 @@ class FaultCoverage final : public Observer {
   };
   std::vector<WholeFault> whole_faults(const RunResult& result) const;
   /// For each agent at which the behaviour has reported an action and has changed something, when it began to do both.
+  /// For a user's behaviour the change suffices, because it need not report.
   std::map<AgentId, Time> first_effects(const BehaviourFault& fault, const RunResult& result) const;
   /// Requires a fault of one entry that has triggered.
   Time first_effect(const WholeFault& whole, const RunResult& result) const;
+  bool loses_state(const WholeFault& whole) const;
   bool has_zero_probability(const WholeFault& whole) const;
   /// True if the agent has stopped for good before that time.
   bool has_stopped_before(AgentId agent, Time time, const RunResult& result) const;
   /// True if each link of the fault ends at a `[leader]` that had stopped for good when the fault began.
   bool selects_only_stopped_leaders(const LinkFault& fault, const RunResult& result) const;
-  Advisory idle_behaviour(const WholeFault& whole, const RunResult& result) const;
-  Advisory idle_link_fault(const WholeFault& whole, const RunResult& result) const;
+  /// True if the seed decides what the fault does to the run, and thereby which messages the run has.
+  bool disturbs_by_chance(const WholeFault& whole) const;
+  /// Says why an idle behaviour could not have acted with any seed. The text is empty if that is not certain.
+  std::string obstacle_of(const WholeFault& whole, const RunResult& result) const;
+  std::string link_obstacle_of(const WholeFault& whole, const RunResult& result) const;
+  /// `is_disturbed` is true if disturbs_by_chance() holds for another fault.
+  Advisory idle_behaviour(const WholeFault& whole, bool is_disturbed, const RunResult& result) const;
+  Advisory idle_link_fault(const WholeFault& whole, bool is_disturbed, const RunResult& result) const;
 
   const Scenario& scenario_;
   FaultCandidates candidates_;

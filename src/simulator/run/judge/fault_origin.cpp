@@ -1,6 +1,7 @@
 #include "simulator/run/judge/fault_origin.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <set>
 #include <utility>
@@ -10,6 +11,8 @@
 #include "core/faults/fault_options.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/leader_order.hpp"
+#include "core/variants.hpp"
+#include "simulator/scenario/faults/fault_count.hpp"
 #include "simulator/scenario/groups/overlay_section.hpp"
 #include "simulator/scenario/workload/rate_profile.hpp"
 #include "simulator/scenario/workload/section.hpp"
@@ -39,14 +42,16 @@ bool has_drawn_neighbours(const GroupSection& group) {
          (overlay->random_regular || overlay->k_out || overlay->small_world || overlay->scale_free);
 }
 
-std::vector<AgentRange> groups_of_rivals(const Scenario& scenario) {
+std::vector<AgentRange> groups_of_rivals(std::uint32_t entry, const Scenario& scenario) {
+  const bool is_sampled = has_sampled_agents(entry, scenario);
   std::vector<AgentRange> found;
   for (const GroupSection& section : scenario.groups) {
     const Group& group = *scenario.roster.find(section.name);
     const ComponentInfo& protocol = *find_component(ProtocolKind::kName, section.protocol.name);
     const bool elects = protocol.traits.replica.quorum != QuorumRule::undeclared &&
                         !leader_order(section.protocol.name, section.protocol.options, group);
-    if (elects || protocol.family == "auction" || has_drawn_neighbours(section)) found.push_back(group.agents);
+    if (is_sampled || elects || protocol.family == "auction" || has_drawn_neighbours(section))
+      found.push_back(group.agents);
   }
   return found;
 }
@@ -77,6 +82,18 @@ bool has_generated_faults(const Scenario& scenario) {
   return (causes && !causes->items.empty()) || option_in<std::uint32_t>(expect, "variations").value_or(0) > 0;
 }
 
+bool is_own_behaviour(const BehaviourCatalog::Chosen& behaviour) {
+  return !find_component(BehaviourKind::kName, behaviour.name)->built_in ||
+         original_of(behaviour.name) != behaviour.name;
+}
+
+bool selects_by_content(const BehaviourCatalog::Chosen& behaviour) {
+  return std::ranges::any_of(std::array{"kinds", "when", "after", "after_write"}, [&behaviour](const char* key) {
+    const Value* value = behaviour.options.find(key);
+    return value && (value->is_scalar() || value->is_map() || !value->items.empty());
+  });
+}
+
 bool acts_by_chance(const BehaviourCatalog::Chosen& behaviour) {
   if (!fault_options_of(BehaviourKind::kName, behaviour.name).intervals.empty()) return true;
 
@@ -91,14 +108,24 @@ bool acts_by_chance(const BehaviourCatalog::Chosen& behaviour) {
   return std::ranges::any_of(find_component(BehaviourKind::kName, behaviour.name)->params->params(), is_drawn);
 }
 
+bool has_sampled_agents(std::uint32_t entry, const Scenario& scenario) {
+  const Value* faults = scenario.resolved.find("faults");
+  return faults && entry < faults->items.size() && has_agent_count(faults->items[entry]);
+}
+
+bool is_random_fault(const BehaviourFault& fault, const Scenario& scenario) {
+  return acts_by_chance(fault.behaviour) || has_sampled_agents(fault.entry, scenario);
+}
+
+bool is_random_fault(const LinkFault& fault, const Scenario& scenario) {
+  if (fault.probability == Probability()) return false;
+  return fault.probability != Probability::of(1) || has_sampled_agents(fault.entry, scenario) ||
+         !fault_options_of(LinkKind::kName, fault.rule.name).intervals.empty();
+}
+
 bool has_random_fault(const Scenario& scenario) {
-  const auto is_random = [](const LinkFault& fault) {
-    return fault.probability != Probability() &&
-           (fault.probability != Probability::of(1) ||
-            !fault_options_of(LinkKind::kName, fault.rule.name).intervals.empty());
-  };
-  return std::ranges::any_of(scenario.link_faults, is_random) ||
-         std::ranges::any_of(scenario.faults, acts_by_chance, &BehaviourFault::behaviour);
+  const auto is_random = [&scenario](const auto& fault) { return is_random_fault(fault, scenario); };
+  return std::ranges::any_of(scenario.link_faults, is_random) || std::ranges::any_of(scenario.faults, is_random);
 }
 
 bool may_offer_by_chance(const Scenario& scenario, Time from) {
@@ -107,9 +134,17 @@ bool may_offer_by_chance(const Scenario& scenario, Time from) {
   });
 }
 
+std::vector<AgentId> members_of_groups(std::span<const AgentId> agents, const Roster& roster) {
+  std::vector<AgentId> members;
+  for (const Group& group : roster.groups())
+    if (std::ranges::any_of(agents, [&group](AgentId id) { return group.agents.contains(id); }))
+      for (const AgentId id : group.agents) members.push_back(id);
+  return members;
+}
+
 std::optional<BehaviourFault> with_rivals(const BehaviourFault& fault, const Scenario& scenario) {
   std::set<AgentId> agents(fault.agents.begin(), fault.agents.end());
-  for (const AgentRange group : groups_of_rivals(scenario))
+  for (const AgentRange group : groups_of_rivals(fault.entry, scenario))
     if (std::ranges::any_of(fault.agents, [group](AgentId id) { return group.contains(id); }))
       for (const AgentId id : group) agents.insert(id);
   if (agents.size() == fault.agents.size()) return std::nullopt;
@@ -120,7 +155,7 @@ std::optional<BehaviourFault> with_rivals(const BehaviourFault& fault, const Sce
 }
 
 std::optional<LinkFault> with_rivals(const LinkFault& fault, const Scenario& scenario) {
-  const std::vector<AgentRange> groups = groups_of_rivals(scenario);
+  const std::vector<AgentRange> groups = groups_of_rivals(fault.entry, scenario);
   LinkFault wider = fault;
   bool has_grown = false;
   for (LinkDirection& direction : wider.directions) {

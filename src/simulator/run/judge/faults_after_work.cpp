@@ -19,12 +19,15 @@ bool restarts_agent(const ListedFault& fault) {
   return fault.type == ListedFault::Type::behaviour && benign_fault(fault.name) == BenignFault::restart;
 }
 
-/// A user's checker or component can examine anything.
-bool may_be_examined(const ListedFault& fault, const Scenario& scenario) {
+/// A user's checker or component can examine anything. An agent that has lost its state can repeat or contradict what
+/// it has done, which every safety check examines.
+bool may_be_examined(const TriggeredFault& fault, const Scenario& scenario) {
   const auto examines = [&fault](const CheckerCatalog::Chosen& check) {
     const ComponentInfo& checker = *find_component(CheckerKind::kName, check.name);
+    const PropertyKind property = checker.traits.checker.property;
     return !checker.built_in || checker.traits.instance.examines_faults ||
-           (checker.traits.checker.property == PropertyKind::durability && restarts_agent(fault));
+           (property == PropertyKind::durability && restarts_agent(fault.listed)) ||
+           (property == PropertyKind::safety && fault.loses_state);
   };
   const auto has_own_component = [](const GroupSection& group) {
     return std::ranges::any_of(stack_components(group),
@@ -47,8 +50,8 @@ bool may_meet_work(const ListedFault& fault, Time work_end, const RunEvidence& e
 /// An agent that has missed work and restarts after its end must still catch up, which later faults can disturb.
 bool recovery_follows(Time work_end, std::span<const TriggeredFault> faults) {
   return std::ranges::any_of(faults, [work_end](const TriggeredFault& triggered) {
-    const auto& [fault, first_effect] = triggered;
-    return restarts_agent(fault) && first_effect <= work_end && fault.window.until > work_end &&
+    const ListedFault& fault = triggered.listed;
+    return restarts_agent(fault) && triggered.first_effect <= work_end && fault.window.until > work_end &&
            fault.window.until != kNever;
   });
 }
@@ -73,7 +76,9 @@ Advisories find_faults_after_work(const RunEvidence& evidence, std::span<const T
 
   // One finding suffices, and a warning takes precedence.
   Advisories found;
-  for (const auto& [fault, first_effect] : faults) {
+  for (const TriggeredFault& triggered : faults) {
+    const ListedFault& fault = triggered.listed;
+    const Time first_effect = triggered.first_effect;
     if (last == kStartOfRun || first_effect <= last) continue;
 
     const std::string start =
@@ -82,7 +87,7 @@ Advisories find_faults_after_work(const RunEvidence& evidence, std::span<const T
                                          rounded(last - kStartOfRun));
     const NamedValues values{{"option", fault.entry}, {"time_ns", last}};
 
-    if (!is_excused && !may_be_examined(fault, scenario) && !may_meet_work(fault, last, evidence))
+    if (!is_excused && !may_be_examined(triggered, scenario) && !may_meet_work(fault, last, evidence))
       return {.warnings = {{"fault_after_work", text + "it tested nothing", values}}};
     if (found.notes.empty()) found.note("fault_after_work", text + "no latency or throughput shows it", values);
   }

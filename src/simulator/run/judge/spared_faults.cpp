@@ -2,11 +2,15 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <set>
+
 #include "core/component.hpp"
 #include "core/faults/fault_options.hpp"
 #include "core/faults/fault_traits.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
+#include "core/units.hpp"
 #include "simulator/run/judge/fault_origin.hpp"
 
 namespace conclave {
@@ -64,6 +68,12 @@ bool is_timed_crash(const BehaviourCatalog::Chosen& behaviour) {
   return (kind == BenignFault::stop || kind == BenignFault::restart) && behaviour.options.find("at");
 }
 
+/// The candidates of a stop with `after` are not counted, because its step can also be an event.
+bool waits_for_step_of_rival(const BehaviourFault& fault, const Scenario& scenario) {
+  const Value* after = fault.behaviour.options.find("after");
+  return after && after->is_map() && with_rivals(fault, scenario);
+}
+
 }  // namespace
 
 std::optional<Sparing> sparing_of(const BehaviourFault& fault, const CandidateCounts& candidates, bool has_reported,
@@ -76,16 +86,21 @@ std::optional<Sparing> sparing_of(const BehaviourFault& fault, const CandidateCo
 
   if (auto sparing = spared_by_intervals(BehaviourKind::kName, behaviour.name)) return sparing;
   if (is_timed_crash(behaviour) && has_random_fault(scenario)) return Sparing{"chance", "its agents were down already"};
+  if (waits_for_step_of_rival(fault, scenario))
+    return Sparing{"chance", "with this seed, none of its agents reached the step in `after`"};
 
   if (candidates.during > 0 && candidates.is_complete) {
     if (acts_by_chance(behaviour)) return spared_by_draws(candidates);
 
     // A user's behaviour can make draws of its own.
-    const bool may_draw = !find_component(BehaviourKind::kName, behaviour.name)->built_in;
-    if (may_draw || depends_on_seed(scenario) || needs_drawn_role(fault, scenario))
+    if (is_own_behaviour(behaviour) || depends_on_seed(scenario) || needs_drawn_role(fault, scenario))
       return spared_without_occasion(candidates);
   }
-  return spared_by_timing(candidates, behaviour.window.from, scenario);
+  if (auto sparing = spared_by_timing(candidates, behaviour.window.from, scenario)) return sparing;
+
+  // Unless the scenario limits it to some messages, nothing says what a user's behaviour needs in order to act.
+  if (!is_own_behaviour(behaviour) || selects_by_content(behaviour)) return std::nullopt;
+  return Sparing{"own_code", "it has reported no action, and only its code knows what it needs for one"};
 }
 
 std::optional<Sparing> sparing_of(const LinkFault& fault, const CandidateCounts& candidates, const Scenario& scenario) {
@@ -97,6 +112,35 @@ std::optional<Sparing> sparing_of(const LinkFault& fault, const CandidateCounts&
     if (!counts_messages || depends_on_seed(scenario)) return spared_without_occasion(candidates);
   }
   return spared_by_timing(candidates, fault.from, scenario);
+}
+
+std::optional<Sparing> sparing_without_leader(const Group& group, Time at, const Scenario& scenario) {
+  const ProtocolCatalog::Chosen& protocol =
+      std::ranges::find(scenario.groups, group.name, &GroupSection::name)->protocol;
+  const ComponentInfo& component = *find_component(ProtocolKind::kName, protocol.name);
+  const ReplicaTraits& replica = component.traits.replica;
+
+  // With random timeouts, the first election can end at any time after the shortest of them.
+  const bool could_lead =
+      replica.leader_timeout_spread.empty()
+          ? !component.built_in || depends_on_seed(scenario)
+          : at > Time(option_in<Duration>(&protocol.options, replica.leader_timeout).value_or(Duration()));
+  if (!could_lead) return std::nullopt;
+  return Sparing{"chance", fmt::format("with this seed, there was no leader at {}", rounded(at - kStartOfRun))};
+}
+
+bool has_only_crashed_agents(const BehaviourFault& fault, const Scenario& scenario) {
+  if (fault.agents.empty() || has_sampled_agents(fault.entry, scenario)) return false;
+
+  std::set<AgentId> living(fault.agents.begin(), fault.agents.end());
+  for (const BehaviourFault& earlier : scenario.faults) {
+    const BehaviourCatalog::Chosen& stop = earlier.behaviour;
+    if (stop.window.from >= fault.behaviour.window.from || earlier.leader_only) continue;
+    if (benign_fault(stop.name) != BenignFault::stop || selects_by_content(stop) || is_random_fault(earlier, scenario))
+      continue;
+    for (const AgentId id : earlier.agents) living.erase(id);
+  }
+  return living.empty();
 }
 
 }  // namespace conclave

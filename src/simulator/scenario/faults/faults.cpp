@@ -316,6 +316,14 @@ void read_fault(const Value& entry, std::size_t position, bool lasts_zero, Claim
   draft.scenario.faults.push_back(std::move(fault));
 }
 
+/// The resolved entry names the sampled agents, and keeps `count`. That samples all of them again, and tells the run of
+/// a stored scenario too that the seed has chosen them.
+void mark_as_sampled(Value& resolved) {
+  const Value* agents = resolved.find("agents");
+  if (!agents || agents->items.empty() || std::ranges::any_of(agents->items, is_leader_term)) return;
+  resolved.set("count", Value::scalar(std::to_string(agents->items.size())));
+}
+
 }  // namespace
 
 bool stays_honest(const BehaviourCatalog::Chosen& behaviour, AgentId id, const Scenario& scenario) {
@@ -336,11 +344,15 @@ void read_faults(Draft& draft) {
   for (std::size_t position = 0; position < draft.section.faults.written.items.size(); position++) {
     const Value& written = draft.section.faults.written.items[position];
     std::optional<Value> fault = with_stake_selections(with_declared_period(written, draft.diagnostics), draft);
+    const bool is_sampled = fault && has_agent_count(*fault);
     if (fault) fault = victims.with_victims(*fault);
     if (!fault) continue;
+
+    const std::size_t first_resolved = all_resolved.items.size();
     for (const Value& entry : spread_over_leaders(*fault, position, draft))
       if (const std::optional<Value> named = with_rest_beside_leaders(entry, draft))
         read_fault(*named, position, has_zero_length(written), claims, draft, all_resolved);
+    if (is_sampled && all_resolved.items.size() == first_resolved + 1) mark_as_sampled(all_resolved.items.back());
   }
   draft.scenario.fault_wholes.clear();
   std::size_t behaviours = 0, links = 0;

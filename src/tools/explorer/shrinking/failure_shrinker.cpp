@@ -49,10 +49,8 @@ void fix_victims(Value& document, const Scenario& scenario) {
   const auto corresponds = [&](const Value& own, const Value& other) {
     return !has_agent_count(own) || name_of_fault(own) == name_of_fault(other);
   };
-  if (!std::ranges::equal(written->items, resolved.items, corresponds)) {  // the loader has split or dropped an entry
-    *written = resolved;
-    return;
-  }
+  // The loader can split or drop an entry.
+  if (!std::ranges::equal(written->items, resolved.items, corresponds)) *written = resolved;
 
   for (std::size_t i = 0; i < resolved.items.size(); i++) {
     if (!has_agent_count(written->items[i])) continue;
