@@ -10,4 +10,3 @@ faults:
   - { behaviour: equivocating_primary, agents: "replica[0]" }
   - { behaviour: flatterer, agents: "replica[1]" }
 checks: [agreement, validity, integrity]
-expect: { warnings: [optional idle_behaviour] }

@@ -12,4 +12,3 @@ faults:
 heal_at: 8s
 stop_at: 60s
 checks: [agreement, validity, integrity, forensics, { progress: { within: 40s } }]
-expect: { warnings: [optional idle_behaviour] }

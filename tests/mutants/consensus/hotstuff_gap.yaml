@@ -15,4 +15,3 @@ faults:
 heal_at: 20s
 stop_at: 200s
 checks: [agreement, validity, integrity, { progress: { within: 60s } }]
-expect: { warnings: [optional idle_behaviour] }

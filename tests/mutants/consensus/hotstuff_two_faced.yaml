@@ -10,4 +10,3 @@ faults:
   - { behaviour: hotstuff_two_faced, agents: "replica[0]" }
 stop_at: 30s
 checks: [agreement, validity, integrity]
-expect: { warnings: [optional idle_behaviour] }

@@ -13,4 +13,3 @@ faults:
 heal_at: 5s
 stop_at: 200s
 checks: [agreement, validity, integrity, { progress: { within: 100s } }]
-expect: { warnings: [optional idle_behaviour] }

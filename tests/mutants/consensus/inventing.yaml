@@ -9,4 +9,3 @@ faults:
   - { behaviour: inventing_primary, agents: "replica[0]" }
 stop_at: 3s
 checks: [agreement, validity, integrity]
-expect: { warnings: [optional idle_behaviour] }

@@ -9,4 +9,3 @@ faults:
   - { behaviour: equivocating_primary, agents: "replica[0]" }
 stop_at: 10s
 checks: [agreement, validity, integrity, accountability]
-expect: { warnings: [optional idle_behaviour] }

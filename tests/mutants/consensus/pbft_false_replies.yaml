@@ -9,4 +9,3 @@ faults:
   - { behaviour: false_replier, agents: "replica[1]" }
 stop_at: 10s
 checks: [agreement, validity, integrity, belief]
-expect: { warnings: [optional idle_behaviour] }

@@ -12,4 +12,3 @@ outages:
 heal_at: 1500ms
 stop_at: 10s
 checks: [agreement, validity, integrity, total_order, certificates]
-expect: { warnings: [optional idle_behaviour] }

@@ -17,4 +17,3 @@ outages:
 heal_at: 5s
 stop_at: 8s
 checks: [agreement, validity, integrity]
-expect: { warnings: [optional idle_behaviour] }

@@ -16,4 +16,3 @@ faults:
 heal_at: 5s
 stop_at: 8s
 checks: [agreement, validity, integrity]
-expect: { warnings: [optional idle_behaviour] }

@@ -10,4 +10,3 @@ faults:
   - { behaviour: leaping_primary, agents: "replica[0]" }
 stop_at: 8s
 checks: [agreement, validity, integrity, { progress: { within: 3s } }]
-expect: { warnings: [optional idle_behaviour] }

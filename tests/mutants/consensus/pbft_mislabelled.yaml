@@ -10,4 +10,3 @@ faults:
   - { behaviour: mislabelling_primary, agents: "replica[0]" }
 stop_at: 12s
 checks: [agreement, validity, integrity, { progress: { within: 8s } }]
-expect: { warnings: [optional idle_behaviour] }

@@ -9,4 +9,3 @@ faults:
   - { behaviour: rewriting_primary, agents: "replica[0]" }
 stop_at: 5s
 checks: [agreement, validity, integrity, certificates]
-expect: { warnings: [optional idle_behaviour] }

@@ -13,4 +13,3 @@ faults:
 heal_at: 3s
 stop_at: 10s
 checks: [agreement, validity, integrity, accountability]
-expect: { warnings: [optional idle_behaviour] }

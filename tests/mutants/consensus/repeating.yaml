@@ -9,4 +9,3 @@ faults:
   - { behaviour: repeating_primary, agents: "replica[0]" }
 stop_at: 3s
 checks: [agreement, validity, integrity, progress]
-expect: { warnings: [optional idle_behaviour] }

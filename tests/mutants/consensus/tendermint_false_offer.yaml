@@ -10,4 +10,3 @@ faults:
   - { behaviour: false_snapshot_offer, agents: "replica[0]" }
 stop_at: 20s
 checks: [agreement, integrity, total_order, { progress: { within: 5s } }]
-expect: { warnings: [optional idle_behaviour] }

@@ -13,4 +13,3 @@ faults:
 heal_at: 2200ms
 stop_at: 200s
 checks: [agreement, validity, integrity, { progress: { within: 60s } }]
-expect: { warnings: [optional idle_behaviour] }

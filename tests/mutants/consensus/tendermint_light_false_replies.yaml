@@ -10,4 +10,3 @@ faults:
   - { behaviour: false_replier, agents: "replica[2..3]" }
 stop_at: 10s
 checks: [agreement, belief]
-expect: { warnings: [optional idle_behaviour] }

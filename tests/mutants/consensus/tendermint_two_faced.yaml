@@ -10,4 +10,3 @@ faults:
   - { behaviour: tendermint_two_faced, agents: "replica[1]" }
 stop_at: 30s
 checks: [agreement, validity, integrity, { progress: { within: 20s } }]
-expect: { warnings: [optional idle_behaviour] }

@@ -12,4 +12,3 @@ faults:
 heal_at: 20s
 stop_at: 60s
 checks: [agreement, validity, integrity, { progress: { within: 30s } }]
-expect: { warnings: [optional idle_behaviour] }
