@@ -30,6 +30,7 @@ Every check must hold, and all work must complete with bounded latency and traff
 import argparse
 import collections
 import concurrent.futures
+import dataclasses
 import json
 import os
 import pathlib
@@ -38,7 +39,7 @@ import sys
 import families
 import judge
 import totals
-from program import parse_with_program
+from program import IDLE_FAULTS, parse_with_program
 
 
 def scenario_name(text: str) -> tuple[str, int]:
@@ -69,7 +70,10 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--shortcuts", type=positive, default=25, metavar="N",
                         help="for every Nth seed, require equal results with Ed25519 and without an early end (default: 25)")
     parser.add_argument("--jobs", type=positive, default=os.cpu_count(), help="simulations that run at the same time")
-    return parse_with_program(parser)
+    arguments = parse_with_program(parser)
+    # These scenarios have time for all their work, so a check that open work leaves undecided is a failure.
+    arguments.program = dataclasses.replace(arguments.program, accepted=IDLE_FAULTS)
+    return arguments
 
 
 def keep(folder: pathlib.Path, result: judge.Result) -> None:

@@ -10,9 +10,8 @@ from typing import Any, Iterator, Optional, Sequence
 
 # These keys of `conclave run --json` describe the program or the machine, and not the simulation.
 INCOMPARABLE_KEYS = ("version", "wall_time_s")
-# A drawn fault need not meet anything, and the laws themselves judge how much of a drawn load is done.
-DRAWN_SCENARIO = ("--set=expect.warnings=[optional fault_after_work, optional idle_behaviour, optional idle_link_fault, "
-                  "optional incomplete_work]")
+# A drawn fault need not meet anything.
+IDLE_FAULTS = ("fault_after_work", "idle_behaviour", "idle_link_fault")
 # The exit code that stands for different results. The generators accept only 0 and 1, which are the verdicts of a run.
 DIFFERENT = 70
 
@@ -40,12 +39,15 @@ def comparable(done: subprocess.CompletedProcess[str]) -> dict[str, Any]:
 class Program:
     path: pathlib.Path
     against: Optional[pathlib.Path] = None
+    # The warnings that fail no run. Most laws overload or halt a system, and judge themselves how much of its load is done.
+    accepted: tuple[str, ...] = (*IDLE_FAULTS, "incomplete_work")
 
     def run(self, arguments: Sequence[Any], launcher: Sequence[str] = (), **options: Any) -> subprocess.CompletedProcess[str]:
         """Calls `conclave run ARGUMENTS --json`. A result that differs from the other program's counts as a failed call.
 
         The other program runs first, so the run folder is left as this one writes it. `options` go to subprocess.run()."""
-        *other, done = (subprocess.run([*launcher, path, "run", DRAWN_SCENARIO, *arguments, "--json"], capture_output=True,
+        expectation = f"--set=expect.warnings=[{', '.join(f'optional {kind}' for kind in self.accepted)}]"
+        *other, done = (subprocess.run([*launcher, path, "run", expectation, *arguments, "--json"], capture_output=True,
                                        text=True, **options)
                         for path in (self.against, self.path) if path)
         if other and done.returncode in (0, 1):
