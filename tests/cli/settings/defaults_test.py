@@ -48,7 +48,10 @@ class Defaults(CliTest):
             names = {name for group in written.get("agents", []) for name in group.get("stack", ["a program"])}
             if "include" in written or names <= seen or not names <= components.keys():
                 continue
-            changes = ("stop_at=1ms", "heal_at=0s", "faults=[]", "checks=[]", "expect={}", "platform.star.latency=400ms")
+            changes = ["stop_at=1ms", "heal_at=0s", "faults=[]", "outages=[]", "checks=[]", "expect={}",
+                       "platform.star.latency=400ms"]
+            changes += [f"agents.{group['group']}.workload.start=0s" for group in written["agents"]
+                        if "start" in group.get("workload", {})]
             if self.conclave("run", file, "--out", "out", *(f"--set={each}" for each in changes)).returncode > 1:
                 continue  # it has another platform
             seen |= names
