@@ -5,7 +5,7 @@ import unittest
 
 import yaml
 from evidence_removals import REMOVALS, SYSTEMS
-from support import CHECK_FAILED, OK, CliTest
+from support import CHECK_FAILED, OK, USAGE, CliTest
 
 HISTORIES = '''
 import asyncio
@@ -122,7 +122,9 @@ class Catalogue(EvidenceTest):
                 self.assertEqual([True, False], [has_tick(self.history(name, answered)) for answered in (True, False)])
 
     def test_an_upper_bound_needs_its_family(self):
-        self.assertEqual([], self.ticks(scenario(None, group("replica", "raft"), checks=sorted(UPPER_BOUNDS), stop_at="1s")))
+        for check in sorted(UPPER_BOUNDS):
+            self.write("scenario.yaml", json.dumps(scenario(None, group("replica", "raft"), checks=[check], stop_at="1s")))
+            self.assertIn(f"`{check}` can judge nothing", self.expect(USAGE, self.conclave("run", "scenario.yaml")).stderr)
 
     def test_an_aborted_transaction_is_an_answer(self):
         self.assertEqual(1, self.history("transactions")["cases"]["held"])

@@ -91,7 +91,10 @@ class EarlyEnd(CliTest):
         self.assertIsNone(self.ends_at(stuck, code=CHECK_FAILED))
 
     def test_a_check_that_waits_keeps_the_run_going(self):
-        self.assertIsNone(self.ends_at({**raft(), "checks": ["tree"]}, code=CHECK_FAILED))
+        treeless = scenario(*raft()["agents"], group("member", 3, "hierarchy_member"), promised_checks=False,
+                            faults=[{"behaviour": "crash", "agents": "member", "at": "1ns"}])
+        self.assertIsNotNone(self.ends_at({**treeless, "checks": ["agreement"]}))
+        self.assertIsNone(self.ends_at({**treeless, "checks": ["tree"]}, code=CHECK_FAILED))
 
     def test_a_delayed_message_is_awaited(self):
         delay = {"link": "slow", "by": "90s", "from": "2s", "until": "2100ms", "receivers": "replica[2]"}

@@ -217,8 +217,8 @@ class Warnings(ExploreTest):
         expected = scenario + "expect: { checks: { reliable_broadcast: pass } }\n"
         self.expect(OK, self.conclave("run", self.write("s.yaml", expected), "--no-trace"))
         self.explore(expected, "--schedules", 2)
-        absent = self.explore(SMALL.replace("checks: [", "checks: [fifo_order, "), "--schedules", 2, code=CHECK_FAILED)
-        self.assertIn("`fifo_order` is untested", absent["warnings"][1])  # after the warning of the run as written
+        absent = self.write("s.yaml", SMALL.replace("checks: [", "checks: [fifo_order, "))
+        self.assertIn("`fifo_order` can judge nothing", self.expect(USAGE, self.conclave("explore", absent)).stderr)
 
     def test_an_empty_workload_is_rejected_even_if_replicas_send_heartbeats(self):
         self.write("s.yaml", SMALL.replace("pbft", "raft").replace("requests: 3", "requests: 0"))
