@@ -82,7 +82,8 @@ std::string checkers_of_stacks(std::string_view listed, const Scenario& scenario
       names.push_back(checker.name);
 
   const std::string_view last_word = listed.substr(listed.rfind('_') + 1);
-  std::stable_partition(names.begin(), names.end(), [last_word](std::string_view name) { return name.ends_with(last_word); });
+  std::stable_partition(names.begin(), names.end(),
+                        [last_word](std::string_view name) { return name.ends_with(last_word); });
   return join_text(names, ", ");
 }
 
@@ -107,7 +108,8 @@ void refuse_absent_families(const Value& listed, Draft& draft) {
     draft.diagnostics.error(entry.at,
                             fmt::format("`{}` can judge nothing, because no agent runs a protocol of the {} family",
                                         checker->name, checker->family),
-                            "remove it; the checkers for these stacks are: " + checkers_of_stacks(checker->name, draft.scenario));
+                            "remove it; the checkers for these stacks are: " +
+                                checkers_of_stacks(checker->name, draft.scenario));
   }
 }
 

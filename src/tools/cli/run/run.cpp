@@ -258,8 +258,8 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   announce_growth(command, run);
 
   const Value* expect = scenario.resolved.find("expect");
-  const bool has_values = expect && expect->find("values");
-  RecordedRunParts parts{causes, logs, is_stated_run(command, given) && !(has_values && repeats_changed_run(command.file))};
+  const bool has_foreign_values = expect && expect->find("values") && repeats_changed_run(command.file);
+  RecordedRunParts parts{causes, logs, is_stated_run(command, given) && !has_foreign_values};
   if (command.twice) {
     parts.second = second_fingerprint(scenario.seed, given.input());
     if (!parts.second) return kExitInterrupted;
