@@ -411,8 +411,8 @@ const ParamTable& ScenarioSection::params() {
                "checkers to run beside the promised ones; `name: {…}` sets options, also those of a promised check")
           .add("promised_checks", &ScenarioSection::promised_checks, kPromisedChecksMeaning)
           .add("expect", &ScenarioSection::expect,
-               "results that `conclave test` requires; `conclave run` uses it only to accept vacuous checks that are "
-               "listed as `pass`")
+               "results that `conclave test` requires; `conclave run` requires its `values`, and accepts its "
+               "`warnings` and the untested checks that are listed as `pass`")
           .add(kExploreKey, &ScenarioSection::explore, kExploreMeaning);
   static const WithDerivedKeys keys(table, {"platform", "stop_at"});
   return keys;
