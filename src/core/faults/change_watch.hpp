@@ -7,6 +7,11 @@
 // - A shortened timer changes nothing until its expiry makes the protocol do more than set timers.
 // - Several instances have timers and events of their own, so only their messages and requests are compared. Their
 //   timers expire in separate steps, so all steps of one instant are compared together.
+//
+// So a behaviour that alters, drops, delays or adds messages has changed something when other bytes leave for a
+// receiver, or leave in another instant, or when the protocol does not get an input as it arrived. One that overrules a
+// `context` has done so when the replica accepts an invalid request, or refuses a valid one. A `fault_injected` about
+// an unchanged message stays in the trace, but has no `faults`.
 #pragma once
 
 #include <cstddef>

@@ -2,6 +2,16 @@
 // works on the content and puts it back, so a fault does the same whether a protocol sends, asks, or has layers.
 //
 // Placing behaviours inside all layers instead would not open `ask`, and no fault could name a layer's messages.
+//
+// A message is left alone if another agent has signed an envelope around it. A named field is looked for from the
+// inside out, beginning with any kind that `kinds` lists, and a path such as `body.value` from the outside in. The
+// names are not checked for Maelstrom nodes and Python protocols. Raft, `sequencer` and `atomic_broadcast` do not
+// tolerate corruption, but they discard a message whose client or author does not exist.
+//
+// The messages that relay others are Tendermint's gossip and decisions, the fetched blocks of HotStuff, Simplex and
+// Mysticeti, Simplex's relayed certificates, PBFT's fetched view changes, and the bundles of `atomic_broadcast`. PBFT's
+// `decisions` count as a commit for each of their slots, in their sender's view. The certificates inside a proposal or
+// a view change belong to that step.
 #pragma once
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// How a client of several instances says which of them an event belongs to (docs/reference/instances.md).
+// How a client of several instances says which of them an event belongs to (docs/reference/checks.md).
 #pragma once
 
 #include <string_view>

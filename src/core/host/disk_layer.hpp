@@ -3,6 +3,14 @@
 //
 // It is outside all layers of the stack, so each twin has a disk of its own. Stalls and slowdowns are directly outside
 // it, and control it with DiskCommand messages. Kills and power failures come from the agent's Process.
+//
+// With `state: kept`, a sync in progress starts again. If a fault begins with `when`, only a stalled agent still sends
+// that message. Faults may overlap on one agent, which does not notice the end of a sync, or of a stall, while it is
+// paused. The end of a sync costs no `handling`, and waits neither for the inbox nor for the `handling` of another
+// input. It does wait for the signatures and the `spend` of the step in progress.
+//
+// Except in `utilisation`, which refers to the period of the work, a sync that never finishes counts in the metrics
+// until the last event of the run, or until `stop_at` if work is still open.
 #pragma once
 
 #include <cstdint>

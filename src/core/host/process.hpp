@@ -18,6 +18,8 @@
 //
 // A driver calls ring() at each alarm, and applies the new state to the inbox, the timers and the step in progress
 // (engine/mechanics_stops.hpp). The process is outside the agent's stack, so no restart replaces a stop or its trigger.
+//
+// An input for a process that is down is recorded, as `delivered` or `requested`.
 #pragma once
 
 #include <algorithm>

@@ -2,6 +2,8 @@
 // return a restart, with the same events as `crash_recover`.
 //
 // The times depend only on the seed and the agent, so that different protocols can be compared under the same churn.
+//
+// With the distribution `fixed`, all agents leave at the same time.
 
 #include <algorithm>
 #include <optional>

@@ -1,5 +1,8 @@
 // Reset: the streams on the selected links break at one instant, as when a proxy restarts or a firewall drops its
 // table. Both processes continue, and may connect again at once.
+//
+// The rule selects links, but no messages. It resets a connection if it selects either direction and that sender's host
+// is on.
 
 #include "core/component.hpp"
 #include "core/hosting/host_sockets.hpp"

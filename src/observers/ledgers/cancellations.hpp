@@ -1,5 +1,9 @@
 // Tells a system whose work was all cancelled from a dead one. Neither completes anything, but only the first was still
 // working when the last unit was cancelled.
+//
+// If all sales are withdrawn, no bidder may have executed one of them to its end. A bidder that is up at the last
+// withdrawal must also have worked on a task within the second before it. A bid counts too, until a sale has had to be
+// called again.
 #pragma once
 
 #include <chrono>

@@ -1,4 +1,7 @@
 // The one observer of a run that records its faults. Checkers and outcomes read its records through RunFacts::faults.
+//
+// A partition, a link outage or a pause is an excuse only if it has dropped or held back an input. If a run ends during
+// a `slow` fault, the auction checkers assume that a last step without events was slowed, which favours the protocol.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,9 @@
 // Compares two runs by their stored results. Equal events can have other verdicts, because the checks can differ.
+//
+// If the runs differ and come from two releases, `diff` names these first. Verdicts that differ give the exit code 1,
+// unless the only difference is a passed check that one run lacks. For a differing input, `diff` shows up to three
+// immediate reactions, such as the crash that a timer begins. A timer has no causes, because a trace does not say what
+// has set it.
 #pragma once
 
 #include <filesystem>

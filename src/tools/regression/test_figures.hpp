@@ -1,4 +1,13 @@
 // The main figures that a regression test records beside the fingerprints, so that it can say what got worse.
+//
+// With `--seeds`, a record has the mean, the standard deviation and the value of each seed. Without `--tolerance` or
+// `--decisions`, each recorded figure must be equal. A mean fails if it is worse by more than both the tolerance and
+// the noise, and the test warns if the noise could hide more than the tolerance. No tolerance accepts the loss of a
+// figure that each recorded seed had.
+//
+// Without figures for that number of seeds, `--tolerance` warns, and requires the recorded results. With `--decisions`
+// it also requires the same decisions, and with `--update` it keeps the record of a scenario that got too much worse,
+// or whose change it cannot judge.
 #pragma once
 
 #include <cstdint>

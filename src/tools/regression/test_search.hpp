@@ -1,4 +1,9 @@
 // The search of a test whose scenario has the section `explore`.
+//
+// The search runs once for any `--seeds`, has the same result for any `--jobs`, and needs neither `expect` nor
+// `expected.txt`. `schedules` and `step_seconds` bound it, and `--time-limit` does not. A warning of the search fails
+// the test only if the section has `strict: true`; the flag `--strict` only adds the checks of Python code. After a
+// failure, `--update` keeps the old record.
 #pragma once
 
 #include <cstdint>

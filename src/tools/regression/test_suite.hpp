@@ -1,4 +1,12 @@
 // Scenarios as regression tests: runs them, and compares each result with expected.txt and the scenario's `expect`.
+//
+// Folders are searched recursively for `.yaml` and `.yml` files. The search skips sweep files, result folders, virtual
+// environments, saved counterexamples, and files without `agents` that a scenario or a sweep includes. It also skips
+// the YAML files of other tools, which it recognises by their keys, and lists them.
+//
+// Under `--update`, and after a difference from the record, a third run in a newly loaded process reveals events and
+// figures that depend on addresses. `--update` locks the folder and rewrites only the records of its own scenarios, so
+// several such commands can run at once.
 #pragma once
 
 #include <filesystem>

@@ -1,5 +1,13 @@
 // The statements of an agent that travel inside another message, as votes do in Tendermint's gossip, and blocks in
 // Mysticeti's answers to fetches. A behaviour that holds a statement back must also hold it back there.
+//
+// `withhold_votes`, `hidden_lock`, `collude` and `silent_views` remove the agent's own signed votes from such a
+// message, and `late_votes` holds the whole message back. A message that is declared in Python, or that has the vote
+// outside a list, is withheld whole. A message with a role or a signature of its own, such as a certificate, stays as
+// it is.
+//
+// In the same way, `starve` removes a victim's request that another replica has attached to its status. It ignores the
+// whole message if that is declared in Python, is signed, or has no other content.
 #pragma once
 
 #include <span>

@@ -14,6 +14,9 @@
 //
 // Under an honest leader there is no rival, so the second camp gets altered messages instead. Accomplices that can
 // fork do not alter any: they need both camps to keep up until one of them leads.
+//
+// This also works with one slow client. Under an honest leader, up to f equivocating replicas send altered votes
+// instead.
 #pragma once
 
 #include <cstdint>

@@ -169,7 +169,7 @@ enum class JudgedPart : std::uint8_t {
   group,     ///< one group of an instance, without its clients
 };
 
-/// How the groups of a family form instances, which are judged apart (docs/reference/instances.md).
+/// How the groups of a family form instances, which are judged apart (docs/reference/checks.md).
 struct InstanceTraits {
   /// The option of a protocol or layer that names the other groups of its instance; or `nothing`. By default, a client
   /// joins the group in its option `replicas`, and a protocol with a quorum joins nothing.
@@ -263,7 +263,7 @@ struct Traits {
   StackTraits stack{};
   CheckerTraits checker{};
   FaultTraits fault{};
-  /// True if a run may end early (docs/reference/run-length.md). A protocol, layer or behaviour promises that it emits
+  /// True if a run may end early (docs/reference/checks.md). A protocol, layer or behaviour promises that it emits
   /// and raises nothing more once the work has ended and the run is silent. A checker or outcome promises that it does
   /// not need the remaining heartbeats. Without a value the run continues, and a long idle one suggests the trait.
   std::optional<bool> idle_when_silent{};

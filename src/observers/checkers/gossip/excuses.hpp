@@ -8,6 +8,9 @@
 // after the message was last sent, advertised, received or dropped. In a layer without timers, it ends when all copies
 // have arrived. A partition with `kinds`, `when` or `probability` cuts only the links on which it dropped a copy of
 // that message.
+//
+// A pause of 100 ms excuses up to 500 ms, for the pause and its backlog. Nothing shows whether a dropped copy would
+// have arrived in time, so the excuse assumes the latency of the access links alone, which favours the protocol.
 #pragma once
 
 #include <vector>

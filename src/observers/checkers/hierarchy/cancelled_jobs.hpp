@@ -1,5 +1,18 @@
 // Decides whether the hierarchy was still advancing a job when its owner cancelled it. A cancellation excuses such a
 // job, but it must not hide one that the hierarchy has stalled, or whose result has never arrived.
+//
+// If the owners cancel all jobs, the run passes only if the last of them was still advancing:
+//
+//   - Some of its tasks have not been executed yet.
+//   - The root has settled a task since the job's last results were computed, or those results may still be under way.
+//   - A worker that is up is executing this job or another one, or has paused only briefly. A pause is brief if it
+//     lasts at most 1 s, and no longer than the job had been open before it.
+//
+// If some jobs complete, later cancellations can still show a stopped service. A cancelled job counts as stalled if it
+// has not advanced for longer than its tasks take in turn, and for more than twice the latency of every completed job.
+// If at least three jobs have stalled since the last one that completed or was cancelled while it advanced, they are
+// judged as if they had expired. A task counts as advancing while it is executed or sold, so a market that stops behind
+// a hierarchy is not detected in this way.
 #pragma once
 
 #include <algorithm>

@@ -3,6 +3,14 @@
 //
 // No deadline counts from before `heal_at`. A default deadline also waits for the partitions and link outages that have
 // dropped a message of the agents concerned. A given `within` does not. A short pause moves a deadline by its length.
+//
+// A member cannot detect a failure while it is itself down or cut off, so its deadline starts again. A pause of at
+// least one `probe_interval` counts as a restart, and a shorter one moves the deadline by its length. Nothing else
+// moves a stated `within`, so `heal_at` must be the end of a partition or of heavy loss.
+//
+// A failure detector is right to suspect a member that does not answer. A suspicion or a declaration of death is
+// therefore not counted as false if it began during the member's downtime or shortly after it, or if a crash or a long
+// pause kept the member from refuting it.
 #pragma once
 
 #include <fmt/format.h>

@@ -12,6 +12,21 @@
 //     The agent stays an attacker, but its excuse ends with the behaviour. The work that was open meanwhile is still
 //     owed if its owner's stack retries.
 //   - All remaining behaviours make their agent Byzantine.
+//
+// Without a `from`, `twins`, `two_faced` and `second_self` begin with the run, because both instances emit events from
+// then on. A withholding fault excuses nobody if it begins during the run and leaves no agent of the scenario without
+// such a fault at that time. Pages show a withholding agent as Byzantine. The rounds of consensus, the results of
+// membership, and `cbba_bundles` describe only the other agents, and the results of gossip leave it out while the fault
+// lasts.
+//
+// If the owner's stack retries, a behaviour that ends interrupts the deadline of open work, as a downtime does. After a
+// `silent` from 1 s to 2 s, the bound of a request from 0.5 s or 1.5 s counts from 2 s. Any other work that is open
+// during the behaviour is excused for good, unless it has already missed its deadline. A missing slot or place in a
+// tree is excused until one bound after the behaviour. The counts know no deadlines, and leave out all work that is
+// open when its agent becomes Byzantine.
+//
+// `bracha`, gossip and plain `traffic` promise nothing for a lossy origin. Its later work is excused only if an
+// ordering layer can wait for a lost message for ever, and unfinished work still causes a warning.
 #pragma once
 
 #include <map>

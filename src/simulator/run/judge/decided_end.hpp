@@ -13,6 +13,12 @@
 //
 // The run always ends: only finitely many units count, and between two of their ends the wait is extended a limited
 // number of times. The checkers conclude at that time, as with `stop_after_work`.
+//
+// Messages to agents that stay down are no open work. A sender that retransmits on a fixed timer, with a `deadline` or
+// fewer than 100 `attempts`, holds the run open until those messages are acknowledged or given up. An undecided
+// checker, as with a broken tree or a replica that lags, does so for one bound or until its own deadline, whichever is
+// later. A lasting delay makes the catch-up time at least twice as long as that delay. The summary gives the time of
+// the last event, which can be earlier than the end, because nothing need happen during the catch-up time.
 #pragma once
 
 #include <cstdint>

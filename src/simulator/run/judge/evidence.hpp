@@ -1,4 +1,8 @@
 // What a checker's counts show. Only a case that held and could have failed is evidence for a property.
+//
+// Most safety checkers stop counting at the first violation. A task that is reported as failed before its deadline is
+// excused and gives no evidence, and so is work that expires, or is refused or cancelled in time. A violation takes
+// precedence over a stopped service, and that over an absent family and any other lack of evidence.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,7 @@
 // Finds when each fault first acted, and the faults that never did and therefore tested nothing.
+//
+// A fault about several leaders has triggered if it applied to any of them. A link fault whose `[leader]` has crashed
+// for good has not triggered.
 #pragma once
 
 #include <map>

@@ -1,4 +1,9 @@
 // Finds a fault that acted only when all work had ended.
+//
+// Such a fault has tested nothing if it began more than the longest latency after the last work. The exceptions are
+// that Poisson arrivals could have lasted until then, that an agent which has missed work restarts after its end, and
+// that something can examine the fault: a check of membership, `durability` after a restart, a safety check after a
+// loss of state, or a user's component.
 #pragma once
 
 #include <span>

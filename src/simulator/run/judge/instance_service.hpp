@@ -1,4 +1,12 @@
 // Applies service_stop() to the work that each instance owes, and adds a stop to the counts of the answering check.
+//
+// The messages to an agent that stays silent, such as a sequencer, are no service while other agents wait for theirs. A
+// fault counts from its first effect, whether a time or a protocol step starts it, so a partition that never drops a
+// message does not count at all. If the instance promises no liveness check, waiting requests count as a stop only
+// after a lasting fault.
+//
+// If agents complete some tasks and then exhaust their budget or spending limit for model calls, the remaining tasks
+// are excused. They are not excused if the caller's last call had timed out.
 #pragma once
 
 #include <utility>

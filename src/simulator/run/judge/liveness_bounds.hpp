@@ -8,6 +8,10 @@
 //   - the execution of the largest block, and of a whole log after a restart;
 //   - TCP's backoff, when lasting loss hits several retransmissions in a row, and its low rate if a crash leaves no
 //     quorum without lossy connections.
+//
+// A derived bound is never shorter than the checker's default. It also allows for the rate at which the largest payload
+// travels under a permanent `bandwidth` fault, and under lasting loss with TCP. The stored scenario records it, unless
+// the check computes its own bounds.
 #pragma once
 
 #include <cstddef>

@@ -12,6 +12,9 @@
 //
 // No rule can see from outside whether a protocol will act again, so a false declaration can hide a failure. Marking
 // single timers as heartbeats would not suffice, because a heartbeat also drives failure detection.
+//
+// The work is known to be over only if each protocol with a workload declares what it `serves`, or marks its work.
+// Imperfect clocks and link profiles are never over. The time of the end does not depend on the executor.
 #pragma once
 
 #include <functional>

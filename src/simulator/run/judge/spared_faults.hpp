@@ -1,5 +1,17 @@
 // Decides whether a fault that never triggered could have acted. Such a fault only warns, because the same scenario
 // tests it with another seed.
+//
+// A fault's candidates are the messages that match its agents or links, its `kinds` and its `when`, before any draw.
+// Chance has spared it in these cases:
+//
+//   - It had candidates, and the draws spared them.
+//   - Its candidates gave it no occasion, which can depend on the seed: the scenario has random faults or arrivals, the
+//     behaviour is a user's, or it attacks agents that are no replicas.
+//   - Only other agents of its group had candidates, and an election, an auction, a random overlay or `count` decides
+//     the roles there.
+//   - It selects messages by their content, and another fault makes the run depend on the seed.
+//
+// Only `expect.causes` and `expect.variations` show that a search or a swarm has written a file.
 #pragma once
 
 #include <optional>

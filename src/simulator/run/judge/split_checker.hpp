@@ -2,6 +2,10 @@
 //
 // The check is violated if one instance violates it. Otherwise it is vacuous if one instance to which it applies gave
 // it no evidence, because the others say nothing about that one. Otherwise it holds.
+//
+// A check that belongs to one protocol, such as `reliable_broadcast`, skips instances without that protocol. A check
+// that examines faults and repairs, such as `failure_detection`, is tested if one instance has a case.
+// `accountability`, `job_stop` and a delivery check with the option `group` see the whole run.
 #pragma once
 
 #include <functional>

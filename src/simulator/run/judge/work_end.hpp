@@ -3,6 +3,12 @@
 // With `stop_after_work`, the run ends that long after its last unit of work has ended, and the checkers conclude then.
 // Unlike `stop_early`, this assumes nothing about the rest of the run, so lasting faults do not prevent it. Without the
 // key, the rule counts the events at some times, so that a note can say when most of them served no work.
+//
+// The time is rounded up to a multiple of the platform's smallest latency. A fault that is planned for a later time
+// does not happen, which fails the run. An agent that is down until a planned time delays the end, because it may
+// resume its work. Work that stays open prevents the end, and so do messages to an agent that has crashed, until their
+// sender gives them up. The key replaces `stop_early`. `explore` chooses the length of its own executions, and leaves
+// the key out of its counterexamples.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,14 @@
 // The figures of each instance, which stand beside the totals if a family has several. The totals come from outcomes
 // that see the whole run, because percentiles cannot be added up.
+//
+// Instances of different families that have the same name share a member of `instances`. The long lists of an instance,
+// such as its `rounds`, are shortened so that all instances together list about 100 entries. A list is complete if a
+// path names it, or with `--tables`. `performance` and `over_time` exist only for the whole run, which is incomplete or
+// saturated if one instance is.
+//
+// An instance's `bottleneck` is among the resources of its own agents. Its shares, such as a hierarchy's `busy_share`,
+// refer to the period of its own work, so a team that finishes early does not look idle because another one goes on. An
+// instance without work uses the period of the run.
 #pragma once
 
 #include <map>

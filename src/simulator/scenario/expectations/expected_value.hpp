@@ -1,4 +1,6 @@
 // One entry of `expect.values`: a path in the results (trace/results/result_path.hpp), and what must be there.
+//
+// A range includes its ends, and can lack one, as in `..3s`. A duration needs a result whose name has `_ns` or `_s`.
 #pragma once
 
 #include <limits>

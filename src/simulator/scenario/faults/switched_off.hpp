@@ -1,4 +1,7 @@
 // A probability, delay or length of zero switches a fault off, so that a sweep can begin with a run without it.
+//
+// A fault with several amounts is off only if none is left. A link fault that is off changes neither the random numbers
+// of the others nor the length of the run.
 #pragma once
 
 #include "core/component.hpp"

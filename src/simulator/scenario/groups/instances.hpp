@@ -15,6 +15,10 @@
 //     group that an option of its stack names, and with those of its overlay.
 //   - A user's component can send to anybody, so its family has one instance.
 //   - The same holds for a component whose options are not known, as in a driver without a scenario.
+//
+// Bidders that no auctioneer asks are no instance. A user's protocol without the trait makes its family one instance if
+// it is of that family and no other group names it, if the family is consensus and the protocol has a workload but no
+// family, or if the family's layers carry whatever it sends.
 #pragma once
 
 #include <cstddef>

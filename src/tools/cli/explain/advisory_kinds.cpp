@@ -88,7 +88,7 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"idle_link_fault", AdvisoryLevels::warning, "A link fault [affected no message](#faults-that-never-act).",
      "`link`, `line`; `spared_by`, `candidates`"},
     {"idle_nemesis", AdvisoryLevels::warning, "A Maelstrom nemesis never acted.", "`nemesis`"},
-    {"idle_run", AdvisoryLevels::note, "A long idle run could [end early](run-length.md#early-end).",
+    {"idle_run", AdvisoryLevels::note, "A long idle run could [end early](checks.md#early-end).",
      "`components`, `time_ns`"},
     {"ignored_by_run", AdvisoryLevels::note,
      "A platform file declares disks, power states, properties, settings or fat pipes, which a run "
@@ -154,7 +154,7 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "The metrics of a sweep's run [leave out work](results.md#work-that-is-not-counted).", "`work`, `not_counted`"},
     {"one_instance", AdvisoryLevels::note,
      "A user's protocol does not say which groups it uses, so they are judged as [one "
-     "instance](instances.md#how-groups-form-instances).",
+     "instance](checks.md#how-groups-form-instances).",
      "`family`, `group`"},
     {"one_of_several_leaders", AdvisoryLevels::note,
      "A fault at a given time selects [one leader](fault-rules.md#the-leader) of the round.", "`group`, `leaders`"},
@@ -270,7 +270,7 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "unknown method."},
     {"unknown_request", AdvisoryLevels::warning,
      "Units name a request that their agent was not given, so their latency counts from their start.", "`units`"},
-    {"unlisted_checkers", AdvisoryLevels::note, "`checks` lists no checker of the Python files.", "`checks`"},
+    {"unlisted_checkers", AdvisoryLevels::note, "A checker of the Python files does not run.", "`checks`"},
     {"unmatched_column", AdvisoryLevels::note, "A title of `costs` has no match in `qualities`.", "`group`"},
     {"unmeasured_work", AdvisoryLevels::warning, "The run has no work of the kind in `measure`.", "`work`"},
     {"unmet_expectation", AdvisoryLevels::note,

@@ -12,7 +12,7 @@ namespace conclave {
 
 struct FaultOptions {
   /// The options that give the time between two failures, separated by commas. No work waits for them. Every other
-  /// duration of a fault without an end lengthens the run and its liveness bounds (docs/reference/run-length.md).
+  /// duration of a fault without an end lengthens the run and its liveness bounds (docs/reference/checks.md).
   std::string intervals{};
   /// A condition on the options (core/setting_scope.hpp) that switches the fault off, so that a sweep can begin at
   /// zero. The common option `probability` needs none.
