@@ -13,6 +13,14 @@
 // stores each of its steps as one transaction, which includes the positions of the ordering layer inside it. The layer
 // also numbers the changes of an application's own files (core/hosting/file_host.hpp), times their syncs, and tells
 // them of a power failure.
+//
+// With `state: kept`, a sync in progress starts again. If a fault begins with `when`, only a stalled agent still sends
+// that message. Faults may overlap on one agent, which does not notice the end of a sync, or of a stall, while it is
+// paused. The end of a sync costs no `handling`, and waits neither for the inbox nor for the `handling` of another
+// input. It does wait for the signatures and the `spend` of the step in progress.
+//
+// Except in `utilisation`, which refers to the period of the work, a sync that never finishes counts in the metrics
+// until the last event of the run, or until `stop_at` if work is still open.
 #pragma once
 
 #include <cstdint>

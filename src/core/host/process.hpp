@@ -23,6 +23,8 @@
 // step, pay for the inputs that it ignores, and leave its inbox to the next process. The engine and the test drivers
 // use this same class. After a restart, the disk layer, or a small layer in its place, replaces the instance. An agent
 // with stops takes no votes in batches.
+//
+// An input for a process that is down is recorded, as `delivered` or `requested`.
 #pragma once
 
 #include <algorithm>

@@ -9,6 +9,9 @@
 // An excuse is an upper bound on what a fault can have caused, so some are generous. A second run without the fault
 // would show its effect exactly, but doubles the cost, and diverges at the first random choice that differs. A driver
 // without a recorder, such as a unit test, gives each checker a timeline of its own.
+//
+// A partition, a link outage or a pause is an excuse only if it has dropped or held back an input. If a run ends during
+// a `slow` fault, the auction checkers assume that a last step without events was slowed, which favours the protocol.
 #pragma once
 
 #include <memory>

@@ -2,6 +2,14 @@
 //
 // This covers work that was failed or excused, and a liveness checker applies the same rule to waiting work. Both
 // report in CaseCounts::unserved_since, before the state of the check is derived.
+//
+// The messages to an agent that stays silent, such as a sequencer, are no service while other agents wait for theirs. A
+// fault counts from its first effect, whether a time or a protocol step starts it, so a partition that never drops a
+// message does not count at all. If the instance promises no liveness check, waiting requests count as a stop only
+// after a lasting fault.
+//
+// If agents complete some tasks and then exhaust their budget or spending limit for model calls, the remaining tasks
+// are excused. They are not excused if the caller's last call had timed out.
 #pragma once
 
 #include <utility>
