@@ -28,6 +28,16 @@ agents:
   - { group: source, stack: [traffic], traffic: { to: sink }, workload: { rate: 50/s, duration: 2s, payload: 5kB } }
   - { group: sink, stack: [traffic] }
 """
+LARGE_INPUTS = """\
+seed: 957
+platform: { star: { latency: 5ms, bandwidth: 5Mbps } }
+agents:
+  - { group: bidder, count: 8, stack: [bidder] }
+  - group: auctioneer
+    stack: [auctioneer]
+    auctioneer: { mechanism: confirmed_contract_net, tasks: [{ operations: 100Mf, input: 3MB }] }
+    workload: { rate: 2/s, duration: 10s }
+"""
 SMALL_WINDOW = """\
 platform: { star: { latency: 50ms } }
 agents:
@@ -86,6 +96,10 @@ class Causes(PassingRun):
         self.assertEqual(([], True), (report["warnings"], report["performance"]["saturated"]))
         self.assertRegex(report["causes"][0], r"link was saturated.*\(`bandwidth`\)$")
         self.assertEqual([], self.simulate(FULL_LINK, "platform.star.bandwidth=4Mbps")["causes"])
+
+    def test_a_link_is_named_although_it_was_idle_after_the_overload(self):
+        self.assertRegex(self.simulate(LARGE_INPUTS)["causes"][0], r"uplink was .*\(`bandwidth`\)$")
+        self.assertEqual([], self.simulate(LARGE_INPUTS, "platform.star.bandwidth=1Gbps")["causes"])
 
     def test_a_missed_value_of_expect_is_explained(self):
         for path in "performance.latency_ns.mean", "median(outcome.consensus.rounds[].latency_ns)":

@@ -59,13 +59,26 @@ bool is_bound_by_limit(const ResourceUse& use, const RunResult& result) {
   return 2 * seconds(is_uplink ? host->second.up : host->second.down) >= busy_s;
 }
 
+/// Names a resource that was congested while work was offered, although a long aftermath has left it mostly idle.
+void add_congestion(const RunEvidence& evidence, const FaultLog& faults, RunCauses& causes) {
+  for (const WorkLedger::Entry& entry : evidence.ledger.entries()) {
+    const std::optional<Bottleneck>& found = entry.backlog.bottleneck;
+    if (!found) continue;
+
+    causes.push_back({fmt::format("{} was the bottleneck, busy for {:.0f}% of the time during the overload",
+                                  found->name, found->utilisation * 100),
+                      RunCause::resource, resource_options(found->kind, evidence.run.scenario, faults)});
+    return;
+  }
+}
+
 /// Names the bottleneck of the summary's network row. A busy CPU explains only work that is late.
 void add_saturation(const RunEvidence& evidence, const FaultLog& faults, bool is_late, RunCauses& causes) {
   const RunResult& result = evidence.run.result;
   const ResourceUse& most = evidence.measurements.bottleneck;
   const bool has_queued = most.is_saturated_at_times(result.metrics.period);
   if (most.kind == ResourceUse::Kind::disk || (most.kind == ResourceUse::Kind::cpu && !is_late)) return;
-  if (most.utilisation < kVeryBusy && !has_queued) return;
+  if (most.utilisation < kVeryBusy && !has_queued) return add_congestion(evidence, faults, causes);
 
   const std::string_view state = most.is_saturated() ? "saturated"
                                  : has_queued        ? "saturated at times"

@@ -18,6 +18,7 @@ struct Bottleneck {
   std::string name;
   double utilisation = 0;
   std::string host{};  ///< It is empty unless the resource is a link or processor of one host.
+  ResourceUse::Kind kind = ResourceUse::Kind::uplink;
 };
 
 class WorkResources {
