@@ -40,6 +40,68 @@ TEST_CASE("workforce: the search finds the best worker after any changes") {
   }
 }
 
+TEST_CASE("workforce: the search finds the best worker for a wide task after any bookings") {
+  constexpr std::uint32_t kWorkers = 37, kBranches = 9;
+  std::uint64_t drawn = 0;
+  const auto below = [&](std::uint32_t end) {
+    return static_cast<std::uint32_t>(Stream(2, "workforce").at(drawn++) % end);
+  };
+  Workforce workforce;
+  for (std::uint32_t i = 0; i < kWorkers; i++)
+    workforce.add(agent(i * 7 % kWorkers), {below(kBranches), 1 + below(3)}, Time(), 1 + below(8), 50 + below(100));
+
+  std::vector<Workforce::Choice> booked;
+  for (int step = 0; step < 3000; step++) {
+    // Few classes are asked often, and many seldom.
+    TaskDetails details;
+    details.cores = step % 4 == 0 ? 1 + below(8) : 2;
+    details.memory = step % 4 == 0 ? 1 + below(140) : 45;
+    const Workforce::Work work{.flops = 8 * below(4), .kind = below(2), .details = &details};
+    const Time now(std::chrono::seconds(step / 20)), there = now + std::chrono::seconds(1);
+    const std::uint32_t refused = below(kBranches), near = below(kBranches);
+    const auto arrival = [&](std::uint32_t branch) {
+      if (branch == refused) return kFarFuture;
+      return branch == near ? now : there + std::chrono::seconds(branch % 2);
+    };
+
+    Workforce::Choice best{.done = kFarFuture};
+    for (const AgentId worker : workforce.able_workers(work))
+      if (const Time at = arrival(workforce.kind(worker).branch); at != kFarFuture)
+        Workforce::keep_better(best, workforce.of(worker, work, at));
+    REQUIRE(index(workforce.soonest(work, {near}, there, arrival).worker) == index(best.worker));
+
+    if (best.worker == kNobody) continue;
+    workforce.book(best.worker, best.done, best.slots, best.memory);
+    booked.push_back(best);
+    workforce.set_speed(agent(below(kWorkers)), 1 + below(2));
+
+    if (booked.size() < 60) continue;
+    std::swap(booked[below(60)], booked.back());
+    const Workforce::Choice ended = booked.back();
+    booked.pop_back();
+    workforce.set_free(ended.worker, workforce.release(ended.worker, ended.done, now, ended.slots, ended.memory));
+  }
+}
+
+TEST_CASE("workforce: the search for a wide task asks about few of many equal workers") {
+  Workforce workforce;
+  for (std::uint32_t i = 0; i < 300; i++) workforce.add(agent(i), {i, 1}, Time(), 8, 100);
+  TaskDetails details;
+  details.memory = 60;
+
+  int asked = 0;
+  const auto arrival = [&](std::uint32_t) {
+    asked++;
+    return Time();
+  };
+  for (std::uint32_t task = 0; task < 900; task++) {
+    const Workforce::Choice choice = workforce.soonest({.flops = 1, .details = &details}, {}, Time(), arrival);
+    REQUIRE(index(choice.worker) == task % 300);
+    workforce.book(choice.worker, choice.done, choice.slots, choice.memory);
+  }
+  CHECK(asked < 3 * 900);
+}
+
 TEST_CASE("workforce: a full branch is asked once, and not at all when it is marked") {
   Workforce workforce;
   for (std::uint32_t i = 0; i < 300; i++) workforce.add(agent(i), {i / 100, 1}, Time(Duration(i)));

@@ -269,9 +269,11 @@ class Forecast {
     std::vector<std::uint32_t> near = branches_;  // where it may be sooner than anywhere
     Time there = kFarFuture;
     if (even_) {
+      // A plain task is placed as if small inputs took the same time to each branch.
+      const std::uint64_t ignored_bytes = details_of(job).constrained() ? 0 : kBulkBytes;
       std::set<std::uint32_t> holders;
       for (const std::uint32_t before : tasks_[task].after)
-        if (tasks_[before].bytes > kBulkBytes) holders.insert(holders_[before].begin(), holders_[before].end());
+        if (tasks_[before].bytes > ignored_bytes) holders.insert(holders_[before].begin(), holders_[before].end());
       if (root_ != kNobody) holders.erase(0);  // the root has made that result, and is no branch
       near.assign(holders.begin(), holders.end());
       there = arrival_of(depths_.begin()->second, bytes_to(task, UINT32_MAX));

@@ -53,8 +53,10 @@ bool Team::anybody_has_room(const HierarchyDelegate& order) {
     last_with_room_ = found == reports_.end() ? kNobody : found->first;
     return found != reports_.end();
   }
-  return std::ranges::any_of(workforce_.able_workers(work_of(order)),
-                             [&](AgentId worker) { return room(reports_.at(agent(workforce_.kind(worker).branch))); });
+
+  const Workforce::Work work = work_of(order);
+  return std::ranges::any_of(
+      reports_, [&](const auto& each) { return room(each.second) && workforce_.anybody_can_in(index(each.first), work); });
 }
 
 bool Team::anybody_accepts(const HierarchyDelegate& order) const {
@@ -113,8 +115,17 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
   if (but == kNobody && !now && follows_plan(order))
     if (const Time at = arrival(workforce_.kind(order.only).branch); at != kFarFuture)
       return workforce_.of(order.only, work, at);
+
+  // Marks cannot say which branches lack room for a wide task, so only those that have it are searched.
+  const bool lists_open = now && is_wide(order);
+  std::vector<std::uint32_t> open;
+  if (lists_open)
+    for (const auto& [agent, report] : reports_)
+      if (has_room(report, order)) open.push_back(index(agent));
+
   for (;;) {
-    const Workforce::Choice choice = workforce_.soonest(work, near, there, arrival);
+    const Workforce::Choice choice =
+        workforce_.soonest(work, lists_open ? open : near, lists_open ? kFarFuture : there, arrival);
     for (const auto& [branch, room] : std::exchange(found_full, {})) workforce_.mark_full(branch, room);
     if (!loads_.postpone_if_late(workforce_, view.now, choice)) return choice;
   }

@@ -138,20 +138,67 @@ void Workforce::add(AgentId worker, Kind kind, Time free, std::uint32_t cores, s
 }
 
 Workforce::Choice Workforce::of(AgentId worker, const Work& work, Time arrival) const {
-  const Worker& known = workers_.at(find(worker));
-  const Duration takes = time_on(worker, work);
-  const std::uint32_t slots = work.details ? std::clamp(work.details->cores, 1U, known.cores) : 1;
-  const std::uint64_t memory = work.details ? work.details->memory : 0;
+  return choice_of(workers_.at(find(worker)), work, arrival);
+}
 
-  Time start = std::max({known.free, arrival, slots > 1 ? first_free(known, known.free, slots) : arrival});
-  if (memory > 0 && known.can_lack_memory()) start = known.booked_memory.first_fit(memory, *known.memory, start);
-  return {worker, known.kind.branch, known.free, start + takes, takes, slots, memory};
+Workforce::Choice Workforce::choice_of(const Worker& worker, const Work& work, Time arrival) {
+  const Duration takes = time_at(worker, work);
+  const std::uint32_t slots = work.details ? std::clamp(work.details->cores, 1U, worker.cores) : 1;
+  const std::uint64_t memory = work.details ? work.details->memory : 0;
+  const Time start = start_at(worker, slots, memory, arrival);
+  return {worker.id, worker.kind.branch, worker.free, start + takes, takes, slots, memory};
+}
+
+Time Workforce::start_at(const Worker& worker, std::uint32_t slots, std::uint64_t memory, Time arrival) {
+  const Time start = std::max({worker.free, arrival, slots > 1 ? first_free(worker, worker.free, slots) : arrival});
+  if (memory == 0 || !worker.can_lack_memory()) return start;
+  return worker.booked_memory.first_fit(memory, *worker.memory, start);
 }
 
 Duration Workforce::time_on(AgentId worker, const Work& work) const {
-  const Duration on_one_core = time_of(kind(worker), work);
+  return time_at(workers_.at(find(worker)), work);
+}
+
+Duration Workforce::time_at(const Worker& worker, const Work& work) {
+  const Duration on_one_core = time_of(worker.kind, work);
   if (!work.details || work.details->calls) return on_one_core;
-  return work.details->time_on(worker).value_or(on_one_core / std::max(1u, work.details->cores));
+  return work.details->time_on(worker.id).value_or(on_one_core / std::max(1u, work.details->cores));
+}
+
+void Workforce::compare_branch(Choice& best, std::uint32_t branch, const Work& work, Time arrival) const {
+  for (auto group = groups_.kinds().lower_bound({.branch = branch, .speed = 0});
+       group != groups_.kinds().end() && group->first.branch == branch; ++group)
+    for (const Slot& slot : groups_[group->second])
+      if (const Worker& worker = workers_[slot.position]; suits(worker, work))
+        keep_better(best, choice_of(worker, work, arrival));
+}
+
+const StartIndex::Tree& Workforce::bounds_for(const Work& work) const {
+  const StartIndex::Needs needs = StartIndex::class_of({.cores = work.details ? work.details->cores : 1,
+                                                        .memory = work.details ? work.details->memory : 0,
+                                                        .kind = work.kind,
+                                                        .by_role = work.by_role});
+
+  return starts_.tree_of(needs, workers_.size(), [&](std::uint32_t position) {
+    const Worker& worker = workers_[position];
+    const bool fits = needs.cores <= worker.cores && needs.memory <= worker.memory.value_or(UINT64_MAX);
+    if (!fits || !able(worker.kind, work)) return StartIndex::Bound();
+    return StartIndex::Bound{start_at(worker, needs.cores, needs.memory, worker.free), worker.free, worker.id,
+                             worker.kind.speed_at(needs.kind)};
+  });
+}
+
+Workforce::Choice Workforce::best_case(const StartIndex::Bound& bound, const Work& work, Time there) {
+  if (bound.worker == kNobody) return {.done = kFarFuture};
+
+  // A table of times says nothing about the workers of a node, so its bound is 0.
+  Duration takes{};
+  if (work.details && work.details->calls) {
+    takes = work.details->calls->expected;
+  } else if (!work.details || work.details->times.empty()) {
+    takes = work_time(work.flops, bound.speed) / (work.details ? std::max(1u, work.details->cores) : 1u);
+  }
+  return {.worker = bound.worker, .free = bound.free, .done = std::max(bound.start, there) + takes};
 }
 
 bool Workforce::suits(const Worker& worker, const Work& work) const {
@@ -171,8 +218,19 @@ bool Workforce::anybody_can(const Work& work) const {
   return std::ranges::any_of(workers_, [&](const Worker& each) { return suits(each, work); });
 }
 
+bool Workforce::anybody_can_in(std::uint32_t branch, const Work& work) const {
+  const auto is_suited = [&](const Slot& slot) { return suits(workers_[slot.position], work); };
+  for (auto group = groups_.kinds().lower_bound({.branch = branch, .speed = 0});
+       group != groups_.kinds().end() && group->first.branch == branch; ++group)
+    if (std::ranges::any_of(groups_[group->second], is_suited)) return true;
+  return false;
+}
+
 void Workforce::set_free(AgentId id, Time free) {
-  if (const std::uint32_t known = find(id); known != kUnknown) move_free(known, free);
+  const std::uint32_t known = find(id);
+  if (known == kUnknown || workers_[known].free == free) return;
+  starts_.note_change(known, workers_.size());
+  move_free(known, free);
 }
 
 std::uint32_t Workforce::cores(AgentId id) const {
@@ -188,6 +246,7 @@ std::uint64_t Workforce::memory(AgentId id) const {
 Time Workforce::book(AgentId id, Time done, std::uint32_t slots, std::uint64_t memory) {
   const std::uint32_t known = find(id);
   Worker& worker = workers_.at(known);
+  starts_.note_change(known, workers_.size());
   if (memory > 0 && worker.can_lack_memory())
     worker.booked_memory.book(done, memory, *worker.memory,
                               first_free(worker, worker.free, std::min(slots, worker.cores)));
@@ -202,6 +261,7 @@ Time Workforce::release(AgentId id, Time done, Time now, std::uint32_t slots, st
   if (known == kUnknown) return now;
 
   Worker& worker = workers_[known];
+  starts_.note_change(known, workers_.size());
   if (memory > 0) worker.booked_memory.release(done, memory);
   for (auto end = worker.ends.lower_bound(done); slots > 0 && end != worker.ends.end() && *end == done; slots--)
     end = worker.ends.erase(end);
@@ -220,6 +280,7 @@ void Workforce::set_speed(AgentId id, std::uint64_t speed) {
   if (known == kUnknown) return;
   take(known);
   workers_[known].kind.speed = speed;
+  starts_.note_change(known, workers_.size());
   put(known);
 }
 

@@ -1,10 +1,12 @@
 // Finds the worker that would finish a task first, as in HEFT (Topcuoglu, Hariri, Wu 2002). It knows each worker's
 // speed for each kind of task, when the worker is free, and its branch. A task cannot start before its data arrive.
 // Equivalent workers differ only in when they are free, so only the earliest is compared, and branches that may not
-// take the task are skipped whole. A task that specifies cores, memory or a table of times is compared on every worker.
+// take the task are skipped whole. For a task that needs several cores or memory, a StartIndex shows which workers
+// cannot win. A task with a table of times is compared on nearly every worker.
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -18,6 +20,7 @@
 #include "core/units.hpp"
 #include "protocols/hierarchy/task_details.hpp"
 #include "protocols/hierarchy/team/detail/memory_bookings.hpp"
+#include "protocols/hierarchy/team/detail/start_index.hpp"
 
 namespace conclave {
 
@@ -83,6 +86,7 @@ class Workforce {
     return known != kUnknown && suits(workers_[known], work);
   }
   bool anybody_can(const Work& work) const;
+  bool anybody_can_in(std::uint32_t branch, const Work& work) const;
   /// The expected time of the work on that worker. Requires has().
   Duration time_on(AgentId worker, const Work& work) const;
   const Kind& kind(AgentId worker) const { return workers_.at(find(worker)).kind; }
@@ -121,17 +125,17 @@ class Workforce {
     }
 
     Choice best{.done = kFarFuture};
-    for (const Worker& worker : workers_) {
-      const std::uint32_t branch = worker.kind.branch;
-      if (there == kFarFuture && std::ranges::find(near, branch) == near.end()) continue;
-      if (const Time at = suits(worker, work) ? arrival(branch) : kFarFuture; at != kFarFuture)
-        keep_better(best, of(worker.id, work, at));
+    for (const std::uint32_t branch : near) {
+      const Time at = arrival(branch);
+      if (at != kFarFuture) compare_branch(best, branch, work, at);
     }
+
+    if (there != kFarFuture && !workers_.empty()) compare_below(best, bounds_for(work), 1, work, there, arrival);
     return best;
   }
   /// Replaces `best` if `other` ends earlier, or ends at the same time and has been idle longer.
   static void keep_better(Choice& best, const Choice& other) {
-    if (std::tie(other.done, other.free, other.worker) < std::tie(best.done, best.free, best.worker)) best = other;
+    if (is_better(other, best)) best = other;
   }
   /// True if `other` has a worker, and needs at most 10% more time from now than `best`.
   static bool hardly_later(const Choice& other, const Choice& best, Time now) {
@@ -230,6 +234,32 @@ class Workforce {
       descend(heap, child, search, best, arrival);
   }
 
+  /// Compares `best` with the workers below a node of the tree, unless their bounds show that they cannot win.
+  template <class Arrival>
+  void compare_below(Choice& best, const StartIndex::Tree& tree, std::size_t node, const Work& work, Time there,
+                     Arrival& arrival) const {
+    if (node >= workers_.size()) {
+      const Worker& worker = workers_[node - workers_.size()];
+      if (const Time at = suits(worker, work) ? arrival(worker.kind.branch) : kFarFuture; at != kFarFuture)
+        keep_better(best, choice_of(worker, work, at));
+      return;
+    }
+
+    // The more promising child goes first, because its result may exclude the other.
+    const std::array hopes{best_case(tree[2 * node], work, there), best_case(tree[2 * node + 1], work, there)};
+    const std::size_t first = is_better(hopes[1], hopes[0]) ? 1 : 0;
+    for (const std::size_t child : {first, 1 - first})
+      if (hopes[child].worker != kNobody && is_better(hopes[child], best))
+        compare_below(best, tree, 2 * node + child, work, there, arrival);
+  }
+  void compare_branch(Choice& best, std::uint32_t branch, const Work& work, Time arrival) const;
+  const StartIndex::Tree& bounds_for(const Work& work) const;
+  /// No worker with these bounds is better than the result, if the work reaches it at `there` or later.
+  static Choice best_case(const StartIndex::Bound& bound, const Work& work, Time there);
+  static bool is_better(const Choice& one, const Choice& other) {
+    return std::tie(one.done, one.free, one.worker) < std::tie(other.done, other.free, other.worker);
+  }
+
   struct Worker {
     AgentId id;
     Kind kind;
@@ -252,6 +282,10 @@ class Workforce {
   /// A worker that the work avoids gets it only if no other can. Among the rest, the same holds for the author of the
   /// result under review.
   bool suits(const Worker& worker, const Work& work) const;
+  static Duration time_at(const Worker& worker, const Work& work);
+  /// When the worker's cores and memory let it begin a task that it has received by `arrival`.
+  static Time start_at(const Worker& worker, std::uint32_t slots, std::uint64_t memory, Time arrival);
+  static Choice choice_of(const Worker& worker, const Work& work, Time arrival);
   static bool able(const Kind& kind, const Work& work) {
     return !work.by_role || (work.kind < 32 && (kind.skills >> work.kind & 1));
   }
@@ -279,6 +313,8 @@ class Workforce {
   std::vector<Worker> workers_;
   /// Each worker with its index in `workers_`, sorted by worker.
   std::vector<std::pair<AgentId, std::uint32_t>> positions_;
+  /// A cache, which the searches bring up to date.
+  mutable StartIndex starts_;
 };
 
 }  // namespace conclave
