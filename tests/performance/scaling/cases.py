@@ -323,12 +323,22 @@ def expiring_jobs(size: int, length: int) -> dict:
     return {**content, "checks": ["completion", "job_stop"]}
 
 
+def jobs_with_memory(size: int, length: int) -> dict:
+    content = hierarchy("1kB", memory="16GB")(size, length)
+    content["platform"]["star"]["cores"] = 4
+    content["agents"][1]["job_owner"]["job"]["memory"] = "6GB"
+    return content
+
+
 CASES["hierarchy/tree"] = Case(hierarchy("1kB"), (75, 300), (20, 2))
 CASES["hierarchy/even_network"] = Case(hierarchy("1kB", spread="10ns"), (75, 300), (20, 2))
 CASES["hierarchy/teams"] = Case(hierarchy("1kB", structure="teams", span=0), (75, 300), (20, 2))
 CASES["hierarchy/deadline"] = Case(expiring_jobs, (75, 300), (20, 2))
 CASES["hierarchy/data"] = Case(hierarchy("100kB"), (75, 300), (20, 2))
 CASES["hierarchy/backfill"] = Case(hierarchy("1kB", scheduler="backfill", span=0), (75, 300), (20, 2))
+CASES["hierarchy/elastic"] = Case(
+    hierarchy("1kB", elastic={"least": 1, "start_up": "200ms", "keep_alive": "300ms"}, span=0), (75, 600), (20, 2))
+CASES["hierarchy/memory"] = Case(jobs_with_memory, (75, 300), (20, 2))
 for each in ("earliest_finish", "heft", "least_loaded", "shortest_job"):
     CASES[f"hierarchy/{each}"] = Case(hierarchy("1kB", scheduler=each), (75, 300), (20, 2))
 add_behaviours("hierarchy", "hierarchy/tree", "member", {name: {} for name in (

@@ -1,6 +1,7 @@
 #include <doctest/doctest.h>
 
 #include "protocols/hierarchy/member/timer_names.hpp"
+#include "protocols/hierarchy/team/detail/batch_index.hpp"
 #include "protocols/hierarchy/team/detail/worker_pool.hpp"
 
 namespace conclave {
@@ -31,6 +32,26 @@ TEST_CASE("worker pool: a worker is ready after its start-up, and expires only w
 
   pool.remove_if(step, [](AgentId) { return true; });
   CHECK_FALSE(pool.is_on(agent(1)));
+}
+
+TEST_CASE("batch index: a worker is listed by its latest standing, and as changed until the changes are taken") {
+  using Workers = std::set<AgentId>;
+  BatchIndex workers;
+  workers.file(agent(1), {.has_room = true, .is_on = false, .accepts_tasks = false});
+  workers.file(agent(2), {.has_room = true, .is_on = true, .accepts_tasks = true});
+  workers.file(agent(3), {.has_room = false, .is_on = true, .accepts_tasks = true});
+  CHECK((workers.open() == Workers{agent(2)}));
+  CHECK((workers.off_with_room() == Workers{agent(1)}));
+
+  workers.file(agent(1), {.has_room = true, .is_on = true, .accepts_tasks = false});
+  workers.file(agent(2), {.has_room = false, .is_on = true, .accepts_tasks = true});
+  CHECK(workers.open().empty());
+  CHECK(workers.off_with_room().empty());
+  CHECK((workers.on_with_room() == Workers{agent(1)}));
+
+  workers.note_change(agent(3));
+  CHECK((workers.take_changed() == Workers{agent(3)}));
+  CHECK(workers.changed().empty());
 }
 
 }  // namespace conclave

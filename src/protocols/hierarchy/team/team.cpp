@@ -31,6 +31,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
     reports_[head].agent = head;
     reports_[head].is_off = pool_ && !pool_->is_ready(head);
   }
+  note_change_of_all();
   const std::size_t workers_before = std::exchange(workers_, 0);
   plans_outdated_ = !queue_.empty() || given_ > 0;
   workforce_.clear();
@@ -124,6 +125,7 @@ bool Team::note_joined(const View& view, AgentId agent, std::uint32_t members, c
   // A second answer to one charter may have crossed the orders that followed the first.
   const bool first = !std::exchange(report.joined, true);
   workforce_.unmark(index(agent));
+  note_change(agent);
   report.members_joined = members;
   report.running.note_joined(view.now);
   // What it had been given and does not have never reached it, or went down with somebody: it waits again.
@@ -167,6 +169,7 @@ void Team::note_held(AgentId agent, const std::vector<TaskName>& held) {
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return;
   Report& report = known->second;
+  const bool had_inherited = !report.inherited.empty();
   report.inherited.clear();
   auto given = report.given.begin();  // nearly all are among these, so walking both lists saves a search for each
   for (const TaskName name : held) {
@@ -174,6 +177,7 @@ void Team::note_held(AgentId agent, const std::vector<TaskName>& held) {
     const bool is_given = given != report.given.end() && given->first == name && !given->second.redundant;
     if (!is_given && !held_.contains(name)) report.inherited.push_back(name);
   }
+  if (had_inherited || !report.inherited.empty()) note_change(agent);
 }
 
 std::vector<TaskName> Team::held() const {
@@ -259,7 +263,10 @@ void Team::end_pause(std::uint64_t incident) {
 
 void Team::exclude(AgentId agent) {
   note_answer(agent);
-  if (const auto known = reports_.find(agent); known != reports_.end()) known->second.joined = false;
+  const auto known = reports_.find(agent);
+  if (known == reports_.end()) return;
+  known->second.joined = false;
+  note_change(agent);
 }
 
 bool Team::joined(AgentId agent) const {

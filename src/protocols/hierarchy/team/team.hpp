@@ -24,6 +24,7 @@
 //   OrderSender          when orders leave, and which data go with them
 //   RunningTasks         which of its tasks a worker is running
 //   WorkerPool           which workers are off, starting or ready
+//   BatchIndex           which workers of a batch system have room, or have changed
 //
 // Its methods are in these files:
 //
@@ -52,6 +53,7 @@
 #include "core/protocol.hpp"
 #include "core/units.hpp"
 #include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/team/detail/batch_index.hpp"
 #include "protocols/hierarchy/team/detail/branch_assignments.hpp"
 #include "protocols/hierarchy/team/detail/deadline_model.hpp"
 #include "protocols/hierarchy/team/detail/order_sender.hpp"
@@ -402,9 +404,17 @@ class Team {
   static WorkerResources free_resources(const Report& worker);
   bool is_eligible(const Report& worker, const HierarchyDelegate& order) const;
   bool stands_for_class(const HierarchyDelegate& order) const;
-  Workforce::Choice first_fit(const View& view, const HierarchyDelegate& order, const std::vector<AgentId>& open,
+  bool is_batch_system() const { return rules_.backfills || pool_.has_value(); }
+  /// Call this for any change of a report's tasks, its hidden load, or whether it has joined.
+  void note_change(AgentId report) {
+    if (is_batch_system()) batch_index_.note_change(report);
+  }
+  void note_change_of_all();
+  void file_worker(AgentId worker);
+  bool has_open_worker_with(const WorkerResources& needs) const;
+  Workforce::Choice first_fit(const View& view, const HierarchyDelegate& order,
                               const std::optional<Reserved>& reserved) const;
-  Workforce::Choice choose_now(const View& view, const HierarchyDelegate& order, const std::vector<AgentId>& open,
+  Workforce::Choice choose_now(const View& view, const HierarchyDelegate& order,
                                const std::optional<Reserved>& reserved);
   std::optional<Reserved> reserve(Time now, const HierarchyDelegate& order) const;
   bool falls_to_manager(AgentId self, const HierarchyDelegate& order) const;
@@ -412,6 +422,7 @@ class Team {
 
   // team_pool.cpp
   static bool has_tasks(const Report& worker);
+  bool is_permanent(AgentId worker) const;
   void update_pool(const WorkerPool::Step& step);
   std::set<AgentId> start_workers(const WorkerPool::Step& step);
   void resize_pool(const WorkerPool::Step& step);
@@ -444,6 +455,7 @@ class Team {
   TaskQueue queue_;
   PlanningBudget budget_;
   std::optional<WorkerPool> pool_;         ///< empty without `elastic`
+  BatchIndex batch_index_;                 ///< empty unless is_batch_system()
   bool has_taken_over_pool_ = false;       ///< this root has dispatched to its workers
   std::set<TaskName> held_;                ///< waiting or given out, and not done
   std::set<TaskName> doubled_;             ///< of them, those that two reports have

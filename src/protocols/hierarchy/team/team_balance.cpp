@@ -89,6 +89,7 @@ bool Team::note_load(AgentId from, const HierarchyLoad& load) {
   const std::int64_t cores = static_cast<std::int64_t>(std::min<std::uint64_t>(load.cores, UINT32_MAX)) -
                              static_cast<std::int64_t>(counted.cores);
   const bool changed = cores != report.hidden_cores || by_kind != report.hidden_by_kind;
+  if (changed) note_change(from);
   report.hidden_cores = cores;
   report.hidden_by_kind = std::move(by_kind);
   report.load_age = 0;
@@ -246,6 +247,7 @@ void Team::balance(const View& view, Epoch epoch, Outbox& out) {
   bool idle = false;
   for (auto& [agent, report] : reports_) {
     if (++report.load_age > kLoadBeatsMax) {
+      if (report.hidden_cores != 0) note_change(agent);
       report.hidden_cores = 0;
       report.hidden_by_kind = {};
       report.borrowed = {};

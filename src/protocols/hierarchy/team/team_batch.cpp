@@ -29,6 +29,23 @@ WorkerResources Team::free_resources(const Report& worker) {
   return {worker.free_cores(), worker.memory - std::min(worker.memory, worker.given.memory())};
 }
 
+void Team::note_change_of_all() {
+  batch_index_ = {};
+  for (const auto& [worker, report] : reports_) note_change(worker);
+}
+
+void Team::file_worker(AgentId worker) {
+  const Report& report = reports_.at(worker);
+  batch_index_.file(worker, {.has_room = report.joined && report.free_cores() > 0,
+                             .is_on = pool_ && pool_->is_on(worker),
+                             .accepts_tasks = report.accepts_tasks()});
+}
+
+bool Team::has_open_worker_with(const WorkerResources& needs) const {
+  return std::ranges::any_of(batch_index_.open(),
+                             [&](AgentId worker) { return free_resources(reports_.at(worker)).covers(needs); });
+}
+
 /// True if the worker may have the task once it is free.
 bool Team::is_eligible(const Report& worker, const HierarchyDelegate& order) const {
   if (!worker.joined || worker.missed.contains(order.name)) return false;
@@ -43,11 +60,11 @@ bool Team::stands_for_class(const HierarchyDelegate& order) const {
 
 /// The worker that can start the task now and would end it first. A tie goes to the lowest rank. A pool
 /// always takes the lowest rank, so that the highest ones stay idle and stop.
-Workforce::Choice Team::first_fit(const View& view, const HierarchyDelegate& order, const std::vector<AgentId>& open,
+Workforce::Choice Team::first_fit(const View& view, const HierarchyDelegate& order,
                                   const std::optional<Reserved>& reserved) const {
   const WorkerResources needs = needs_of(order);
   Workforce::Choice best{.done = kFarFuture};
-  for (const AgentId worker : open) {
+  for (const AgentId worker : batch_index_.open()) {
     const Report& report = reports_.at(worker);
     if (!free_resources(report).covers(needs) || !is_eligible(report, order)) continue;
 
@@ -62,9 +79,9 @@ Workforce::Choice Team::first_fit(const View& view, const HierarchyDelegate& ord
 }
 
 /// Like first_fit(), but a scheduler that chooses workers has the last word.
-Workforce::Choice Team::choose_now(const View& view, const HierarchyDelegate& order, const std::vector<AgentId>& open,
+Workforce::Choice Team::choose_now(const View& view, const HierarchyDelegate& order,
                                    const std::optional<Reserved>& reserved) {
-  const Workforce::Choice first = first_fit(view, order, open, reserved);
+  const Workforce::Choice first = first_fit(view, order, reserved);
   if (first.worker == kNobody || !rules_.scheduler || follows_plan(order)) return first;
   const Workforce::Choice chosen = ask_scheduler(view, order);
   return chosen.worker == kNobody ? first : chosen;
@@ -95,16 +112,23 @@ bool Team::falls_to_manager(AgentId self, const HierarchyDelegate& order) const 
 }
 
 std::vector<OrderPtr> Team::dispatch_batch(const View& view, Epoch epoch, Outbox& out) {
-  std::vector<AgentId> open;  // the workers with a free core, by rank
-  for (const auto& [worker, report] : reports_)
-    if (report.accepts_tasks() && report.free_cores() > 0) open.push_back(worker);
+  for (const AgentId worker : batch_index_.changed()) file_worker(worker);
+
+  // Free resources only shrink during a pass, so the search is not repeated for needs that no worker has met.
+  std::vector<WorkerResources> unmet;
+  const auto is_unmet = [&](const WorkerResources& needs) {
+    if (std::ranges::any_of(unmet, [&](const WorkerResources& less) { return needs.covers(less); })) return true;
+    if (has_open_worker_with(needs)) return false;
+    unmet.push_back(needs);
+    return true;
+  };
 
   std::vector<OrderPtr> own;
   std::optional<Reserved> reserved;
   std::optional<std::uint64_t> blocking_job;
   std::size_t depth = 0;
   TaskQueue::Pass pass(queue_);
-  while (pass.has_task() && !open.empty() && depth < kBackfillDepthMax) {
+  while (pass.has_task() && !batch_index_.open().empty() && depth < kBackfillDepthMax) {
     const OrderPtr order = pass.order();
     if (!pass.examine(false)) continue;
     if (falls_to_manager(view.self, *order)) {
@@ -120,7 +144,8 @@ std::vector<OrderPtr> Team::dispatch_batch(const View& view, Epoch epoch, Outbox
 
     if (blocking_job && order->name.job != *blocking_job) break;
     if (reserved) depth++;
-    const Workforce::Choice choice = choose_now(view, *order, open, reserved);
+    const Workforce::Choice choice =
+        is_unmet(needs_of(*order)) ? Workforce::Choice() : choose_now(view, *order, reserved);
     if (choice.worker == kNobody) {
       const auto is_candidate = [&](const auto& each) { return is_eligible(each.second, *order); };
       if (std::ranges::none_of(reports_, is_candidate) && forgive(order->name)) continue;
@@ -135,11 +160,15 @@ std::vector<OrderPtr> Team::dispatch_batch(const View& view, Epoch epoch, Outbox
     if (reserved && reserved->worker == choice.worker) reserved->slot.note_backfill(needs_of(*order), choice.done);
     pass.take();
     give(view, choice.worker, order, choice);
-    if (reports_.at(choice.worker).free_cores() <= 0) std::erase(open, choice.worker);
+    file_worker(choice.worker);
   }
 
   pass.finish();
-  if (pool_) resize_pool({view.now, epoch, out});
+  if (pool_) {
+    resize_pool({view.now, epoch, out});
+  } else {
+    batch_index_.take_changed();
+  }
   send_waiting(view, epoch, out);
   return give_up(std::move(own));
 }

@@ -131,6 +131,7 @@ std::vector<TaskName> Team::take_offences(const View& view, AgentId agent, Durat
   std::vector<TaskName> names = recall.names;
   for (const TaskName name : names) {
     report.overdue.erase(name);
+    note_change(agent);
     workforce_.unmark(index(agent));
     report.recalled.insert(name);
   }
@@ -180,7 +181,10 @@ void Team::note_backlog(const View& view, AgentId agent, const std::vector<TaskN
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return;
   Report& report = known->second;
-  if (!report.overdue.empty()) workforce_.unmark(index(agent));
+  if (!report.overdue.empty()) {
+    workforce_.unmark(index(agent));
+    note_change(agent);
+  }
   std::erase_if(report.overdue, [&](const auto& each) { return !std::ranges::binary_search(held, each.first); });
   std::erase_if(report.recalled, [&](TaskName name) { return !std::ranges::binary_search(held, name); });
 

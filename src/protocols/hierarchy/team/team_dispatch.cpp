@@ -55,8 +55,9 @@ bool Team::anybody_has_room(const HierarchyDelegate& order) {
   }
 
   const Workforce::Work work = work_of(order);
-  return std::ranges::any_of(
-      reports_, [&](const auto& each) { return room(each.second) && workforce_.anybody_can_in(index(each.first), work); });
+  return std::ranges::any_of(reports_, [&](const auto& each) {
+    return room(each.second) && workforce_.anybody_can_in(index(each.first), work);
+  });
 }
 
 bool Team::anybody_accepts(const HierarchyDelegate& order) const {
@@ -236,7 +237,7 @@ bool Team::plans_further(const View& view, const HierarchyDelegate& order, const
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
   if (pool_) update_pool({view.now, epoch, out});
   if (reports_.empty()) return give_away_all();
-  if (rules_.backfills || pool_) return dispatch_batch(view, epoch, out);
+  if (is_batch_system()) return dispatch_batch(view, epoch, out);
 
   std::vector<OrderPtr> own;
   TaskQueue::Pass pass(queue_);
@@ -386,6 +387,7 @@ void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Wo
   deadlines_.note_assigned(assignment);
   deadlines_.note_possible_time(at_slowest_contractor(choice.worker, choice.takes));
   report.given.assign(std::move(assignment));
+  note_change(agent);
 
   lowest_priority_ = std::min(lowest_priority_, priority_of(*order));
   highest_priority_ = std::max(highest_priority_, priority_of(*order));

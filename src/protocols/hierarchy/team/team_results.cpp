@@ -27,6 +27,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   if (known == reports_.end()) return true;
   Report& report = known->second;
 
+  note_change(agent);
   if (!report.overdue.empty()) workforce_.unmark(index(agent));
   if (const auto late = report.overdue.extract(result.name); late && result.completed)
     deadlines_.note_completed(late.mapped(), result.elapsed);
@@ -98,6 +99,7 @@ void Team::recall(const View& view, TaskName name, Outbox& out, Epoch epoch) {
   for (auto& [agent, report] : reports_) {
     const auto given = report.given.find(name);
     const bool inherited = std::erase(report.inherited, name) > 0;
+    if (inherited) note_change(agent);
     // A redundant copy stays assigned, so that its deadline still applies.
     if (given == report.given.end() ? !inherited : given->second.redundant) continue;
 
@@ -126,6 +128,7 @@ void Team::recall_job(const View& view, std::uint64_t job, Epoch epoch, Outbox& 
     if (checks_silence_) silence_of(report)->note_recall(view.now);
     report.overdue.erase(report.overdue.lower_bound({job, 0}), report.overdue.lower_bound({job + 1, 0}));
     workforce_.unmark(index(agent));
+    note_change(agent);
     if (!rules_.recalls) report.recalled.insert(recall.names.begin(), recall.names.end());
     out.send(agent, share(std::move(recall)));
   }
@@ -159,6 +162,7 @@ TaskAssignments::iterator Team::take(const View& view, Report& report, TaskAssig
   CONCLAVE_ASSERT(given_ >= report.given.size());  // the total counts the tasks of every subordinate
   const TaskAssignment& ended = given->second;
   workforce_.unmark(index(report.agent));
+  note_change(report.agent);
   given_--;
   deadlines_.note_ended(ended);
   loads_.release(workforce_, view.now, {ended.worker, ended.takes, ended.due, ended.slots, ended.memory()});
