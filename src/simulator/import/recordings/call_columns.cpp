@@ -3,9 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <memory>
 
 #include "core/text/utf8.hpp"
 #include "simulator/import/gzip.hpp"
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/import/recordings/call_spans.hpp"
 #include "simulator/import/text_decoding.hpp"
 
@@ -203,6 +205,28 @@ std::vector<Column> call_columns(const CallRequest& request, TableRows::Format f
   return all;
 }
 
+namespace {
+
+/// The decoded text of a file, and its format. Throws TableError for another kind of export.
+struct TextOfCalls {
+  TextOfCalls(std::string_view bytes, bool has_replies) : text(decoded_text(bytes)) {
+    const bool json = holds_json(text);
+    if (json && has_replies) text = decode_text(unpacked(bytes), TextForm::verbatim);
+
+    if (holds_spans(text, json)) {
+      format = TableRows::Format::spans;
+    } else if (json) {
+      format = TableRows::Format::records;
+      reject_other_exports(text);
+    }
+  }
+
+  std::string text;
+  TableRows::Format format = TableRows::Format::sheet;
+};
+
+}  // namespace
+
 CallTable::CallTable(std::string_view bytes, const CallRequest& request, FileReport& report)
     : rows_(read(bytes, request, report)),
       table_(rows_, columns_, report,
@@ -211,16 +235,18 @@ CallTable::CallTable(std::string_view bytes, const CallRequest& request, FileRep
 
 TableRows CallTable::read(std::string_view bytes, const CallRequest& request, FileReport& report) {
   using Format = TableRows::Format;
-  std::string text = decoded_text(bytes);
-  const bool json = holds_json(text);
-  if (json && request.replies) text = decode_text(unpacked(bytes), TextForm::verbatim);
-  const Format format = holds_spans(text, json) ? Format::spans : json ? Format::records : Format::sheet;
+  // Many groups can select rows of one file, and decoding it for each would take most of their time.
+  const auto file = request.where.empty() ? std::make_shared<const TextOfCalls>(bytes, request.replies)
+                                          : share_parsed<TextOfCalls>(ParseKey("text of calls", bytes, request.replies),
+                                                                      bytes, request.replies);
+  const std::string& text = file->text;
+  const Format format = file->format;
+  const bool json = format == Format::records;
   columns_ = call_columns(request, format);
 
   if (format == Format::spans && !request.where.empty())
     throw TableError("`where` does not apply to spans; `model` selects among them");
   if (format == Format::spans) return read_span_rows(text, columns_, report);
-  if (json) reject_other_exports(text);
 
   TableRows rows = read_rows(text, columns_, report, request.where, request.jobs ? drop_job_steps : nullptr);
   const auto is_titled = [&](const Column& column) { return rows.has(column); };

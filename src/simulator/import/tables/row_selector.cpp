@@ -3,8 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <iterator>
-#include <numeric>
 #include <set>
 #include <utility>
 
@@ -45,19 +43,23 @@ std::vector<std::size_t> RowSelector::IndexedColumn::rows_with(const std::vector
 }
 
 std::vector<std::size_t> RowSelector::select(const RowFilter& where, FileReport& report) const {
-  std::vector<std::size_t> kept(columns_.empty() ? 0 : columns_.front().cells.size());
-  std::iota(kept.begin(), kept.end(), std::size_t{0});
-
+  std::vector<std::size_t> kept;
   for (std::size_t i = 0; i < columns_.size(); i++) {
     const IndexedColumn& column = columns_[i];
     const auto& [title, values] = where[i];
-    std::vector<std::size_t> matching;
-    std::ranges::set_intersection(kept, column.rows_with(values), std::back_inserter(matching));
-    if (matching.size() < kept.size()) report.drop(kept.size() - matching.size(), "excluded by `where`");
+    // The first condition selects among all rows, which are not listed, because there may be many selections.
+    const bool is_first = i == 0;
+    const std::size_t candidates = is_first ? column.cells.size() : kept.size();
+    std::vector<std::size_t> matching = column.rows_with(values);
+    if (!is_first) std::erase_if(matching, [&](std::size_t row) { return !std::ranges::binary_search(kept, row); });
+    if (matching.size() < candidates) report.drop(candidates - matching.size(), "excluded by `where`");
 
     if (matching.empty()) {
       std::set<std::string> others;
-      for (const std::size_t row : kept) others.insert(column.cells[row] ? *column.cells[row] : "");
+      for (std::size_t candidate = 0; candidate < candidates; candidate++) {
+        const std::string* cell = column.cells[is_first ? candidate : kept[candidate]];
+        others.insert(cell ? *cell : "");
+      }
       throw CellError(column.at, fmt::format("`where` leaves no row: none has {} as `{}`", listed_names(values), title),
                       "found " + listed_names({others.begin(), others.end()}));
     }
