@@ -37,6 +37,11 @@ class SharedTable(CliTest):
         runs = [json.loads(line) for line in exported.printed.splitlines()]
         self.assertEqual([2, 2, 4, 4, 6, 6], sorted(run["metrics"]["metrics.requests"]["value"] for run in runs))
 
+    def test_hundreds_of_groups_can_select_from_one_table(self):
+        self.write("log.csv", LOG)
+        result = self.run_json(self.write("s.yaml", clients(*"abc" * 70)))
+        self.assertEqual(70 * 12, result["work"]["requests"]["completed"])
+
     def test_an_error_in_a_row_is_shown_at_each_group_that_uses_it(self):
         self.write("tasks.csv", "operations,within\n1Mf,1s\n1Mf,0s\n")
         errors = self.expect(USAGE, self.conclave("validate", self.write("s.yaml", BUYERS))).stderr

@@ -2,10 +2,19 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace conclave {
 
 std::optional<std::uint32_t> OtherFiles::add(const std::string& name, const std::filesystem::path& path, Location at,
                                              Diagnostics& diagnostics) {
+  // Any number of groups can name one table. The later ones share an entry, so its errors are shown at the first.
+  if (named_.size() >= kFilesMax / 2) {
+    const auto same = std::ranges::find_if(
+        named_, [&](const Named& known) { return known.name == name && known.folder == path.parent_path(); });
+    if (same != named_.end()) return static_cast<std::uint32_t>(same - named_.begin() + 1) * kLinesMax;
+  }
+
   if (named_.size() == kFilesMax) {
     diagnostics.error(at, fmt::format("more than {} other files", kFilesMax));
     return std::nullopt;
