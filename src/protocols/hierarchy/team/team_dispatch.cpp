@@ -53,8 +53,11 @@ bool Team::anybody_has_room(const HierarchyDelegate& order) {
     last_with_room_ = found == reports_.end() ? kNobody : found->first;
     return found != reports_.end();
   }
-  return std::ranges::any_of(workforce_.able_workers(work_of(order)),
-                             [&](AgentId worker) { return room(reports_.at(agent(workforce_.kind(worker).branch))); });
+
+  const Workforce::Work work = work_of(order);
+  return std::ranges::any_of(reports_, [&](const auto& each) {
+    return room(each.second) && workforce_.anybody_can_in(index(each.first), work);
+  });
 }
 
 bool Team::anybody_accepts(const HierarchyDelegate& order) const {
@@ -113,8 +116,17 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
   if (but == kNobody && !now && follows_plan(order))
     if (const Time at = arrival(workforce_.kind(order.only).branch); at != kFarFuture)
       return workforce_.of(order.only, work, at);
+
+  // Marks cannot say which branches lack room for a wide task, so only those that have it are searched.
+  const bool lists_open = now && is_wide(order);
+  std::vector<std::uint32_t> open;
+  if (lists_open)
+    for (const auto& [agent, report] : reports_)
+      if (has_room(report, order)) open.push_back(index(agent));
+
   for (;;) {
-    const Workforce::Choice choice = workforce_.soonest(work, near, there, arrival);
+    const Workforce::Choice choice =
+        workforce_.soonest(work, lists_open ? open : near, lists_open ? kFarFuture : there, arrival);
     for (const auto& [branch, room] : std::exchange(found_full, {})) workforce_.mark_full(branch, room);
     if (!loads_.postpone_if_late(workforce_, view.now, choice)) return choice;
   }
@@ -225,7 +237,7 @@ bool Team::plans_further(const View& view, const HierarchyDelegate& order, const
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
   if (pool_) update_pool({view.now, epoch, out});
   if (reports_.empty()) return give_away_all();
-  if (rules_.backfills || pool_) return dispatch_batch(view, epoch, out);
+  if (is_batch_system()) return dispatch_batch(view, epoch, out);
 
   std::vector<OrderPtr> own;
   TaskQueue::Pass pass(queue_);
@@ -375,6 +387,7 @@ void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Wo
   deadlines_.note_assigned(assignment);
   deadlines_.note_possible_time(at_slowest_contractor(choice.worker, choice.takes));
   report.given.assign(std::move(assignment));
+  note_change(agent);
 
   lowest_priority_ = std::min(lowest_priority_, priority_of(*order));
   highest_priority_ = std::max(highest_priority_, priority_of(*order));
