@@ -157,8 +157,7 @@ class MysticetiClients(OutageTest):
     def test_rolling_restarts_leave_no_backlog(self):
         for lasts in (5, 60):
             with self.subTest(lasts):
-                restarts = [restart(i, 10 + (lasts + 40) * i, lasts) | {"queued": "sent"} for i in range(4)]
-                result = self.filling(0.75, 200 + 4 * lasts, *restarts)
+                result = self.filling(0.75, 200 + 4 * lasts, *(restart(i, 10 + (lasts + 40) * i, lasts) for i in range(4)))
                 self.assertLess(latency(result, "p50"), 6)
                 self.assertLess(latency(result), 30)
 

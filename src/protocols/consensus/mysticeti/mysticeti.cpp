@@ -171,12 +171,17 @@ void Mysticeti::on_status(const View& view, AgentId from, const MysticetiStatus&
 }
 
 /// The bytes that the peer lacks decide on a snapshot, because it may hold many blocks that it cannot accept yet.
+/// A referral goes first. Behind the blocks, it would arrive when the peer has just asked another one for more of them.
 void Mysticeti::on_fetch(const View& view, AgentId from, const MysticetiFetch& fetch, std::uint64_t executed,
                          Outbox& out) {
-  const auto remainder = server_.answer(view, dag_, from, fetch, executed, backlogged_, out);
-  if (remainder.discarded) return transfer_.refer(from, out);
-  if (!fetch.above.empty() && snapshot_is_faster(remainder.bytes, options_.state, pacing_))
+  Outbox answer;
+  const auto remainder = server_.answer(view, dag_, from, fetch, executed, backlogged_, answer);
+  if (remainder.discarded) {
+    transfer_.refer(from, out);
+  } else if (!fetch.above.empty() && snapshot_is_faster(remainder.bytes, options_.state, pacing_)) {
     transfer_.refer_if_faster(from, std::max(executed, schedule_.last_slot(fetch.reached)), out);
+  }
+  for (const Effect& effect : answer.effects()) out.put(effect);
 }
 
 // From the network into the DAG.
