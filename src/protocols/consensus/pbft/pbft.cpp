@@ -89,6 +89,7 @@ Pbft::Pbft(const Options& options, const Deployment& deployment)
 }
 
 void Pbft::step(const View& view, const Input& input, Outbox& out) {
+  for (Count& count : counts_) count.voters = nullptr;
   match(
       input, [&](const Message& message) { hear(view, message, out); },
       [&](const TimerFired& timer) {
