@@ -41,7 +41,7 @@ std::unique_ptr<Executor> with_pauses(std::unique_ptr<Executor> executor, Simula
 void connect_link_readers(Simulation& simulation, const Placement& placement, const RunOptions& options) {
   if (options.faults) share_link_cuts(simulation, placement.hosts, *options.faults);
   if (options.link_rates) {
-    options.link_rates->set_link_faults(simulation.network.link_faults);
+    options.link_rates->set_links(simulation.topology, simulation.network.link_faults);
     simulation.meters.multicasts = options.link_rates->multicast_log();
   }
 }

@@ -248,6 +248,16 @@ class Figures(SlowLinks):
             (note,) = self.advisories(result, "stall_on_full_link")
             self.assertRegex(note["text"], r"the downlink of b\[0\] for about (9\d|100)%")
 
+    def test_a_stall_is_attributed_to_a_slow_link_beside_a_limited_one(self):
+        """The limit on a[1] enters the estimate of its group, but says nothing about the link of a[0]."""
+        senders = ("{ group: a, count: 2, stack: [traffic], traffic: { to: b, pattern: pair }, access_link: { upload: 8Mbps }, "
+                   "workload: { requests: 1, payload: 5MB } }")
+        faults = "[{ link: bandwidth, limit: 7Mbps, agents: 'a[1]' }, { behaviour: crash, agents: 'a[1]', at: 0s }]"
+        result = self.simulate(senders, "{ group: b, count: 2, stack: [traffic] }", faults=faults,
+                               expect="{ warnings: [idle_link_fault] }")
+        (note,) = self.advisories(result, "stall_on_full_link")
+        self.assertRegex(note["text"], r"the uplink of a\[0\] for about 100%")
+
     def test_the_summary_names_a_link_that_flows_fill(self):
         self.simulate(sender(more="count: 3"), RECEIVER, platform=SLOW_STAR, network="{ model: flow }")
         self.assertIn("bottleneck: b[0] downlink, 100% utilised", self.conclave("run", "s.yaml").stdout)

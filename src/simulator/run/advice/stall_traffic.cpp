@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <string>
 
@@ -11,6 +12,7 @@
 #include "core/link_rule.hpp"
 #include "core/text/join_text.hpp"
 #include "simulator/engine/network/link_faults.hpp"
+#include "simulator/engine/state/topology.hpp"
 
 namespace conclave {
 
@@ -22,17 +24,10 @@ constexpr Duration kLinkSpanLength = std::chrono::milliseconds(250);
 /// Messages are sampled if the slowest link carries more of them in a second, so a full span has 1,000 samples or more.
 constexpr std::uint64_t kSampledPerSecond = 64'000;
 
-/// True if a fault limits the link of one of these agents to just this bandwidth from the start.
-bool is_limit_of_member(Bandwidth bandwidth, AgentRange agents, AccessDirection direction, const LinkFaults& faults) {
-  constexpr std::uint64_t kProbeBytes = 10'000;
-  const Duration estimated = AgentsEstimate{.bandwidth = bandwidth}.transmission(kProbeBytes);
-  for (const AgentId id : agents) {
-    if (!faults.cuts(id)) continue;
-    const Duration limited =
-        faults.rate_of(id, direction, SerialisationRate::instant()).crossing(kProbeBytes, kStartOfRun);
-    if (std::chrono::abs(limited - estimated) <= Duration(1)) return true;
-  }
-  return false;
+/// `otherwise` stands for a host without an access link.
+Bandwidth bandwidth_of_link(SerialisationRate rate, Bandwidth otherwise) {
+  if (rate == SerialisationRate::instant()) return otherwise;
+  return {static_cast<std::uint64_t>(std::llround(8 * rate.bytes_per_second()))};
 }
 
 }  // namespace
@@ -73,28 +68,27 @@ StallTraffic::StallTraffic(const Scenario& scenario, const RunFacts& facts)
   multicasts_ = std::make_unique<MulticastLog>(small_bytes_);
 }
 
-void StallTraffic::set_link_faults(const LinkFaults& faults) {
+void StallTraffic::set_links(const Topology& topology, const LinkFaults& faults) {
   link_faults_ = &faults;
   if (links_.empty()) return;
 
-  // A group's estimate includes the permanent limits of its members. Then it says nothing about the other members'
-  // links, and only the limits count.
-  for (const Group& group : roster_.groups()) {
-    if (group.agents.count == 0) continue;
-    for (const AccessDirection direction : {AccessDirection::up, AccessDirection::down}) {
-      const auto bandwidth_of = [&](AgentId id) -> Bandwidth& {
-        return links_[std::size_t{2} * index(id) + (direction == AccessDirection::down ? 1u : 0u)].bandwidth;
-      };
-      if (!is_limit_of_member(bandwidth_of(group.agents.first), group.agents, direction, faults)) continue;
-      for (const AgentId id : group.agents) bandwidth_of(id) = Bandwidth{0};
-    }
+  // A group's estimate is that of its slowest member, and includes permanent limits.
+  for (std::size_t i = 0; i < topology.destinations.size(); i++) {
+    const Destination& each = topology.destinations[i];
+    Span &uplink = links_[2 * i], &downlink = links_[2 * i + 1];
+    uplink.bandwidth = bandwidth_of_link(topology.routes.access[each.host].up, uplink.bandwidth);
+    downlink.bandwidth = bandwidth_of_link(each.down, downlink.bandwidth);
   }
 
+  const auto is_like_previous = [&](AgentId id) {
+    const AgentId previous = agent(index(id) - 1);
+    return topology.destinations[index(id)].down == topology.destinations[index(previous)].down &&
+           faults.cuts_downlinks_alike(id, previous);
+  };
   first_of_kind_.clear();
   for (const Group& group : roster_.groups())
     for (const AgentId id : group.agents)
-      if (id == group.agents.first || !faults.cuts_downlinks_alike(id, agent(index(id) - 1)))
-        first_of_kind_.push_back(id);
+      if (id == group.agents.first || !is_like_previous(id)) first_of_kind_.push_back(id);
 }
 
 void StallTraffic::observe(const Event& event) {
@@ -207,7 +201,7 @@ std::optional<Advisory> StallTraffic::note(const WorkLedger& ledger, const RunRe
            seconds(total.second.busy) / length;
   });
 
-  // The estimate takes each group's slowest link, so the measured use of some link must confirm it.
+  // The times are estimates, so the measured use of some link must confirm them.
   const Duration half = (stall.until - stall.from) / 2;
   std::erase_if(totals, [&](const auto& total) {
     return total.second.busy <= half || std::ranges::none_of(result.metrics.hosts, [&](const HostUse& host) {

@@ -30,7 +30,7 @@ class StallTraffic final : public Observer, public LinkRateReader {
 
   EventKinds interests() const override { return links_.empty() ? EventKinds{} : EventKinds{EventKind::sent}; }
   std::uint64_t small_bytes() const override { return small_bytes_; }
-  void set_link_faults(const LinkFaults& faults) override;
+  void set_links(const Topology& topology, const LinkFaults& faults) override;
   MulticastLog* multicast_log() override { return multicasts_.get(); }
   void observe(const Event& event) override;
   /// Call it once, after the run.
