@@ -20,12 +20,6 @@ std::optional<RestartState> restart_state(const BehaviourCatalog::Chosen& behavi
   return option_in<RestartState>(&behaviour.options, traits.state_option);
 }
 
-bool loses_unsent(const BehaviourCatalog::Chosen& behaviour) {
-  const std::string_view option = traits_of(BehaviourKind::kName, behaviour.name).fault.queue_option;
-  const Value* chosen = option.empty() ? nullptr : behaviour.options.find(option);
-  return chosen && chosen->text == "lost";
-}
-
 bool controls_disk(const BehaviourCatalog::Chosen& behaviour) {
   return is_disk_fault(behaviour.name) || restart_state(behaviour) == RestartState::disk;
 }

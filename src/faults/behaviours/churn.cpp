@@ -120,9 +120,8 @@ const bool registered = BehaviourCatalog::add<Churn>(
               "With `state: lost` a new instance gets Start. With `state: disk` it recovers from its `disk`, as after "
               "`power_failure`. The agent keeps its name and its overlay neighbours.",
      .example = "- { behaviour: churn, agents: \"replica[3]\", up: 2s, down: 500ms, until: 8s }",
-     .traits = {
-         .fault = {.kind = BenignFault::restart, .state_option = "state", .factors = "shape", .queue_option = "queued"},
-         .idle_when_silent = true}});
+     .traits = {.fault = {.kind = BenignFault::restart, .state_option = "state", .factors = "shape"},
+                .idle_when_silent = true}});
 const bool kChurnDeclared =
     declare_fault_options(BehaviourKind::kName, "churn", {.intervals = "up", .off_if = "down is 0s"});
 

@@ -57,7 +57,7 @@ const bool registered = BehaviourCatalog::add<Crash>(
               "time crashes. With `until` or `lasts` it is a `crash_recover`. To stop a whole host and lose the "
               "messages in flight to it, use `outages`.",
      .example = "- { behaviour: crash, agents: \"replica[3]\", at: 2s }",
-     .traits = {.fault = {.kind = BenignFault::stop, .queue_option = "queued"}, .idle_when_silent = true}});
+     .traits = {.fault = {.kind = BenignFault::stop}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -85,7 +85,7 @@ const bool registered = BehaviourCatalog::add<CrashRecover>(
               "recovers from its `disk`, as after `power_failure`. This tests recovery, state"
               " transfer, and which state a protocol must persist before it sends.",
      .example = "- { behaviour: crash_recover, agents: \"replica[3]\", at: 1s, until: 3s, state: lost }",
-     .traits = {.fault = {.kind = BenignFault::restart, .state_option = "state", .queue_option = "queued"},
+     .traits = {.fault = {.kind = BenignFault::restart, .state_option = "state"},
                 .idle_when_silent = true}});
 
 }  // namespace

@@ -66,10 +66,7 @@ const bool registered = BehaviourCatalog::add<PowerFailure>(
               "records alone. A protocol that syncs before it answers stays safe even if all replicas fail at once. "
               "The group needs a `disk`.",
      .example = "- { behaviour: power_failure, agents: \"replica[0]\", at: 1s, lasts: 500ms, keeps: 0 }",
-     .traits = {.fault = {.kind = BenignFault::restart,
-                          .controls_disk = true,
-                          .kept_writes = "keeps",
-                          .queue_option = "queued"},
+     .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true, .kept_writes = "keeps"},
                 .idle_when_silent = true}});
 
 }  // namespace

@@ -35,8 +35,7 @@ const bool registered = BehaviourCatalog::add<ProcessKill>(
               "records. Those that were not synced are still not durable, so a later power failure can lose them. "
               "Without a `disk`, the new instance starts with no state.",
      .example = "- { behaviour: process_kill, agents: \"replica[0]\", at: 1s, lasts: 500ms }",
-     .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true, .queue_option = "queued"},
-                .idle_when_silent = true}});
+     .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

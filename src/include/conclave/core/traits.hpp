@@ -139,7 +139,6 @@ struct FaultTraits {
   bool sets_clock_error = false;    ///< the fault's `speed` and `offset` replace the sampled errors of a clock
   std::string_view
       kept_writes{};  ///< the option that says how many unsynced writes survive: a number, `all` or `random`
-  std::string_view queue_option{};  ///< the option of a crash that says whether queued messages are `sent` or `lost`
   /// The behaviour does nothing but drop or delay messages, so safety checks cover its agent and its work counts.
   bool only_omits = false;
   /// The link rule with the same effect. With `only_omits`, liveness checks cover the agent as under that rule.

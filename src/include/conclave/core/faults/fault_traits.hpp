@@ -23,8 +23,6 @@ struct Choices<RestartState> {
 BenignFault benign_fault(std::string_view behaviour);
 /// Returns the state with which the behaviour restarts its agent, or nothing if it does not restart it.
 std::optional<RestartState> restart_state(const BehaviourCatalog::Chosen& behaviour);
-/// True if the behaviour's crashes lose the messages that have not left the agent.
-bool loses_unsent(const BehaviourCatalog::Chosen& behaviour);
 /// True if the behaviour sends commands to a disk layer, and so needs one.
 bool controls_disk(const BehaviourCatalog::Chosen& behaviour);
 
