@@ -32,7 +32,7 @@ class Crash final : public Stop {
   };
   Crash(const Options& options, const Deployment&)
       : Stop({.name = "crash",
-              .loses_unsent = loses_queue(options.queued, !options.at),
+              .loses_unsent = loses_queue(options.queued, follows_step(options.after)),
               .period = {options.at ? Time(*options.at) : kNever, kNever},
               .when = options.when,
               .after = options.after}) {}

@@ -48,7 +48,7 @@ class CrashRecover final : public Stop {
       : Stop({.name = "crash_recover",
               .kind = crash_kind(options.state),
               .state = options.state,
-              .loses_unsent = loses_queue(options.queued, !options.at),
+              .loses_unsent = loses_queue(options.queued, follows_step(options.after)),
               .period = options.at ? options.window() : TimeWindow{kNever, kNever},
               .when = options.when,
               .after = options.after,

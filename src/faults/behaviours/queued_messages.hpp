@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/behaviour.hpp"
 #include "core/params.hpp"
 
 namespace conclave {
@@ -19,12 +20,16 @@ struct Choices<QueuedMessages> {
 };
 
 inline constexpr std::string_view kQueuedMeaning =
-    "what happens to messages that have not left the agent's link when it crashes; if not given, they are `lost` in a "
-    "crash at a time, and `sent` in one at a step of the protocol";
+    "what happens to messages that have not left the agent's link when it crashes; if not given, they are `lost`, "
+    "unless it crashes right after a given step, whose messages would then never leave";
 
-/// A crash at a step says which messages are the agent's last, so by default these still leave.
-inline bool loses_queue(std::optional<QueuedMessages> choice, bool is_at_step) {
-  return choice ? *choice == QueuedMessages::lost : !is_at_step;
+/// True if the crash comes at the very end of the step that `after` selects.
+inline bool follows_step(const std::optional<AfterStep>& after) {
+  return after && after->wait == Duration::zero();
+}
+
+inline bool loses_queue(std::optional<QueuedMessages> choice, bool is_sent_by_default) {
+  return choice ? *choice == QueuedMessages::lost : !is_sent_by_default;
 }
 
 }  // namespace conclave

@@ -15,7 +15,8 @@ namespace {
 
 /// The host of a killed process goes on sending.
 bool disk_fault_loses_queue(const DiskFaultOptions& options, const DiskCommand& begin) {
-  return loses_queue(options.queued, !options.at || begin.action == DiskCommand::Action::kill);
+  const bool is_after_step = follows_step(options.after) || options.after_write;
+  return loses_queue(options.queued, is_after_step || begin.action == DiskCommand::Action::kill);
 }
 
 }  // namespace
