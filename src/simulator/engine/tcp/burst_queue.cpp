@@ -5,6 +5,14 @@
 
 namespace conclave {
 
+namespace {
+
+/// The end of a burst in service is fixed, so the link carries more than it can by all that overtakes that burst.
+/// Further sparse bursts therefore wait for its end.
+constexpr std::uint64_t kOvertakingBytesMax = 2 * (kSegmentBytes + kSegmentHeaderBytes);
+
+}  // namespace
+
 std::optional<BurstQueue::Grant> BurstQueue::admit(Burst& burst, std::uint8_t priority) {
   if (!fair_ || (free_ <= burst.head && fair_->waiting.empty())) return Grant{std::max(free_, burst.head)};
 
@@ -13,8 +21,10 @@ std::optional<BurstQueue::Grant> BurstQueue::admit(Burst& burst, std::uint8_t pr
   const bool served = fair_->serving == flow && burst.head < fair_->serving_until;
   const auto has_turn = [](const Fifo<Flow>& turns) { return !turns.empty(); };
   if (is_fair_ && burst.sparse && !served && !fair_->waiting.contains(flow) &&
-      std::none_of(fair_->turns.begin() + priority + 1, fair_->turns.end(), has_turn))
-    return Grant{std::max(fair_->sparse_free, burst.head), true};
+      std::none_of(fair_->turns.begin() + priority + 1, fair_->turns.end(), has_turn)) {
+    const bool has_room = fair_->overtaken_bytes + burst.bytes <= kOvertakingBytesMax;
+    return Grant{std::max(has_room ? fair_->sparse_free : free_, burst.head), true};
+  }
 
   Fifo<Burst>& waiting = fair_->waiting[flow];
   if (waiting.empty()) fair_->turns[priority].push(flow);
@@ -28,6 +38,7 @@ void BurstQueue::occupy(const Grant& grant, const Burst& burst, Duration takes) 
 
   const Time ends = std::min(grant.start + takes, kFarFuture);
   if (grant.overtakes || burst.segments == 1) fair_->sparse_free = std::max(fair_->sparse_free, ends);
+  fair_->overtaken_bytes = grant.overtakes ? fair_->overtaken_bytes + burst.bytes : 0;
   if (grant.overtakes) return;
   fair_->serving = flow_of(burst);
   fair_->serving_until = ends;

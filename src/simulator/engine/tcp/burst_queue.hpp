@@ -62,6 +62,7 @@ class BurstQueue {
     std::array<Fifo<Flow>, kPriorities> turns;
     Time turn_at = kNever;
     Time sparse_free{};  ///< when the next burst may overtake, because overtaking bursts wait for each other
+    std::uint64_t overtaken_bytes = 0;  ///< the bytes that have overtaken the burst in service
     Flow serving{};
     Time serving_until{};
   };
