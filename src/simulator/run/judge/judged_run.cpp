@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "simulator/engine/queues/message_priorities.hpp"
 #include "simulator/process/interrupt.hpp"
 #include "simulator/run/causes/cause_tester.hpp"
 #include "simulator/run/judge/liveness_bounds.hpp"
@@ -78,6 +79,8 @@ Report record_into(PreparedRun& run, const Recording& recording, RunOptions opti
     options.observers.push_back(&trace.emplace(folder.path(), recording.trace == Recording::Trace::compressed,
                                                with_outage_agents(trace_header(scenario, run.plan()), run),
                                                scenario.roster));
+  if (const auto priorities = trace ? make_message_priorities(scenario) : nullptr)
+    trace->set_priorities([priorities](const Record& message) { return priorities->of(message); });
   std::optional<Output> work_table;
   if (trace || recording.work_table) work_table.emplace(folder.path() / kWorkTableFile);
   SlowestPaths slowest;

@@ -338,6 +338,9 @@ void TraceWriter::observe(const Event& event) {
   at = put(put(at, ",\"agent\":"), std::uint64_t{index(event.agent)});
   at = put(put(at, ",\"n\":"), event.number);
   at = put_details(put(at, ",\"event\":\""), event);
+  if (priority_of_ && event.kind == EventKind::sent && event.record)
+    if (const std::uint64_t priority = priority_of_(*event.record)) at = put(put(at, ",\"priority\":"), priority);
+
   const bool has_body = event.kind == EventKind::sent || event.kind == EventKind::emitted;
   if (has_body && event.record) {
     out_.commit(event.kind == EventKind::sent ? put(at, ",\"body\":") : put(at, ",\"record\":"));

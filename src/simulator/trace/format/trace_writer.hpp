@@ -4,8 +4,10 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "core/event.hpp"
 #include "core/roster.hpp"
@@ -31,9 +33,14 @@ class RecordJson {
 
 class TraceWriter : public Observer {
  public:
+  using PriorityOf = std::function<std::uint8_t(const Record& message)>;
+
   /// Writes the header: the members of `header`, one JSON object on one line, then the format, and the groups and the
   /// faulty agents of `roster`. Borrows `out`, which the caller closes. Throws OutputError, as does observe().
   TraceWriter(Output& out, std::string_view header, const Roster& roster);
+
+  /// Without it, all messages have the priority 0.
+  void set_priorities(PriorityOf priority_of) { priority_of_ = std::move(priority_of); }
 
   EventKinds interests() const override { return EventKinds::all(); }
   void observe(const Event& event) override;
@@ -42,6 +49,7 @@ class TraceWriter : public Observer {
   char* put_time(char* at, Time time);
 
   Output& out_;
+  PriorityOf priority_of_;
   std::array<char, 32> head_{};  ///< how lines of this millisecond begin
   std::size_t head_size_ = 0;
   std::uint64_t head_ns_ = std::uint64_t{1} << 63;  ///< when it begins; at first after all times

@@ -6,6 +6,7 @@
 #include <functional>
 #include <optional>
 #include <string_view>
+#include <utility>
 
 #include "simulator/trace/format/trace_writer.hpp"
 #include "simulator/trace/ladder.hpp"
@@ -21,6 +22,8 @@ class TraceRecorder final : public Observer {
   /// Throws OutputError, as do observe() and close().
   TraceRecorder(const std::filesystem::path& folder, bool compressed, std::string_view header, const Roster& roster);
 
+  /// Requires that no event has been observed.
+  void set_priorities(TraceWriter::PriorityOf priority_of) { open_->writer.set_priorities(std::move(priority_of)); }
   /// Gives the trace up if it gets more events, or if far more messages are sent, and then calls `on_omitted`.
   void limit(std::uint64_t events, std::function<void()> on_omitted);
 
