@@ -36,6 +36,12 @@ QueuedTransport::QueuedTransport(Simulation& simulation, QueueDriver& driver, Me
 
 QueueEntry QueuedTransport::store(LinkParcel&& parcel) {
   QueueEntry entry = arrival_entry(parcel);
+
+  // A packet that has overtaken a message ends in the instant in which its next piece begins, and must stay ahead.
+  constexpr std::uint64_t kAfterPackets = std::uint64_t{1} << 63;
+  if (simulation_.network.priorities && !parcel.is_packet() && parcel.stage != LinkParcel::Stage::through)
+    entry.number |= kAfterPackets;
+
   entry.slot = parcels_.take();
   parcels_[entry.slot] = std::move(parcel);
   return entry;
