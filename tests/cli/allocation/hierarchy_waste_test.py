@@ -221,7 +221,6 @@ class DirectData(WasteTest):
                  for task, edges in enumerate(inputs)]
         job = {"workers": ["member[1]", "member[2]", "member[3]"], "graph": graph}
         document = scenario(4, {"structure": "heft", "data": "direct"}, job, 90)
-        document["network"] = {"model": "flow"}  # as messages, two transfers of one pair would share even a fat pipe
         outcome = self.outcome(self.hosts(document, [1] * 4, bandwidth="8Mbps", latency="10us", sharing="FATPIPE"))
         self.assert_makespan(80, outcome)
         tasks = outcome["jobs"][0]["tasks"]

@@ -134,7 +134,7 @@ void SharedLinks::on_turn(std::uint32_t trunk) {
 void SharedLinks::on_stop(AgentId sender) {
   reported_backlogs_[index(sender)] = {};
   limited_.erase(sender);
-  fat_pipes_.erase(fat_pipes_.lower_bound({sender, AgentId{0}}), fat_pipes_.upper_bound({sender, kNobody}));
+  fat_pipes_.erase(fat_pipes_.lower_bound({sender, AgentId{0}, 0}), fat_pipes_.upper_bound({sender, kNobody, 0}));
 }
 
 SharedLinks::Link& SharedLinks::link_at(std::uint32_t trunk) {
@@ -266,20 +266,22 @@ void SharedLinks::note_contention(const Link& link, const LinkParcel& parcel, Ti
   last.utilisation = std::min(1.0, busy_s / seconds(last.window.until - last.window.from));
 }
 
-/// Fat pipes give each pair its own queue, so the parcel's turn is known at once.
+/// Fat pipes give each pair and each transfer its own queue, so the parcel's turn is known at once.
 void SharedLinks::pass_fat_pipe(std::uint32_t slot) {
   LinkParcel& parcel = parcels_[slot];
   const Topology& topology = simulation_.topology;
   const Destination& from = topology.destinations[index(parcel.id.from)];
   const Destination& to = topology.destinations[index(parcel.to)];
 
-  Time& free_at = fat_pipes_[{parcel.id.from, parcel.to}];
+  const auto pipe = fat_pipes_.try_emplace({parcel.id.from, parcel.to, flow_of(parcel, 0).channel}).first;
+  Time& free_at = pipe->second;
   const Time start = std::max(parcel.head, free_at), begins = start + parcel.latency_before;
   const SerialisationRate best = topology.routes.between_zones(from.zone, to.zone).rate;
   const Duration takes = std::max(parcel.crossing(LinkRate(best), begins),
                                   topology.changing_links.crossing_of_fat_pipes(topology.routes, from.zone, to.zone,
                                                                                 parcel.bytes_on_links(), begins));
   free_at = free_after(start, takes);
+  if (parcel.is_transfer && parcel.is_last()) fat_pipes_.erase(pipe);
 
   const Duration waited = parcel.pass(start, takes, best.of(parcel.bytes));
   outgoing_waited_s_[from.host] += seconds(waited);

@@ -9,6 +9,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -142,8 +143,9 @@ class SharedLinks {
   SharedLinkOutput* output_ = nullptr;  ///< It is borrowed during run().
   EventQueue events_;
   Pool<LinkParcel> parcels_;
-  std::deque<Link> links_;          ///< The index is that of the trunk. The list grows on demand.
-  std::map<Pair, Time> fat_pipes_;  ///< When the fat pipes of each pair are free.
+  std::deque<Link> links_;  ///< The index is that of the trunk. The list grows on demand.
+  /// When the fat pipes are free for each sender, receiver and channel of a FlowKey.
+  std::map<std::tuple<AgentId, AgentId, std::uint64_t>, Time> fat_pipes_;
   std::map<AgentId, LimitedSender> limited_;
   std::map<Pair, PairTimes> latest_arrivals_;
   std::size_t arrivals_kept_ = 0;  ///< The size of `latest_arrivals_` when its old entries were last removed.
