@@ -32,6 +32,10 @@ struct AgentQueues {
   std::uint64_t serials = 0;
   Time stopped_at = Time::min();  ///< When it last lost its unsent messages.
 
+  /// The copies for agents of its own host that a stop could still lose, by the time at which each has left.
+  std::multimap<Time, std::uint32_t> on_loopback;
+  std::map<AgentId, Time> loopback_free;  ///< When the latest copy for each of those agents has left.
+
   TurnQueue incoming;
   Time receiving_turn = kNever;
   std::map<std::pair<AgentId, std::uint64_t>, Arriving> arriving;  ///< The key is the sender and the number.

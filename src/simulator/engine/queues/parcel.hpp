@@ -120,7 +120,7 @@ inline Time free_after(Time start, Duration takes) {
 }
 
 /// The events of queues that have no parcel. The kind is stored in the entry's field `copy`.
-enum class QueueEvent : std::uint8_t { sending_turn, receiving_turn, backlog, crash, shared_links };
+enum class QueueEvent : std::uint8_t { sending_turn, receiving_turn, loopback, backlog, crash, shared_links };
 
 inline QueueEntry queue_entry(QueueEvent event, Time time, AgentId at, std::uint64_t number = 0) {
   return {.time = time,

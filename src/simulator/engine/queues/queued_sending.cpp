@@ -99,8 +99,8 @@ void QueuedTransport::prepare_routes(const Agent& from, const Departure& departu
 
 bool QueuedTransport::may_reserve(const Agent& from, const Departure& departure) {
   if (departure.bytes > kPacketBytes || simulation_.network.priorities) return false;
-  if (const auto& queues = simulation_.network.agent_queues[index(from.id)]; queues && queues->has_unsent())
-    return false;
+  const auto& queues = simulation_.network.agent_queues[index(from.id)];
+  if (queues && (queues->has_unsent() || !queues->on_loopback.empty())) return false;
   if (!from.process || !from.process->may_lose_unsent()) return true;
 
   const Time begins = std::max(departure.id.departed, from.uplink_free);
@@ -117,11 +117,42 @@ LinkParcel QueuedTransport::parcel_of(const Departure& departure, AgentId to) co
   return parcel;
 }
 
-/// A copy over the loopback must not make the link wait for the end of its step.
+/// The sender keeps a copy for its own host until that has left, if a stop could lose it meanwhile.
 void QueuedTransport::send_locally(Agent& from, const Departure& departure, AgentId to) {
+  const Recipients receiver = Recipients::one(to);
+  const Departure copy{departure.id, departure.bytes, receiver, departure.body};
+  const Time outage = simulation_.topology.next_outage(from);
+  const bool may_crash = from.process && from.process->may_lose_unsent();
+  if (to == from.id || (!may_crash && outage == kNever)) return launch_locally(from, copy);
+
+  AgentQueues& queues = queues_of(from);
+  Time& left = queues.loopback_free[to];
+  const bool is_spared = departure.bytes <= kPacketBytes && left <= departure.id.departed;
+  const Duration takes = simulation_.network.loopbacks.of(from.host).rate.of(departure.bytes);
+  left = std::min(std::max(left, departure.id.departed) + takes, kFarFuture);
+  const bool may_stop = outage <= left || (may_crash && from.process->may_stop_by(left));
+  if (queues.on_loopback.empty() && (is_spared || !may_stop)) return launch_locally(from, copy);
+
+  const std::uint32_t slot = parcels_.take();
+  parcels_[slot] = parcel_of(departure, to);
+  queues.on_loopback.emplace(left, slot);
+  from.sends_through_queues = true;
+  driver_.remind(queue_entry(QueueEvent::loopback, left, from.id));
+}
+
+/// A copy over the loopback must not make the link wait for the end of its step.
+void QueuedTransport::launch_locally(Agent& from, const Departure& departure) {
   const Time uplink_free = from.uplink_free;
-  driver_.launch(from, {departure.id, departure.bytes, Recipients::one(to), departure.body});
+  driver_.launch(from, departure);
   from.uplink_free = uplink_free;
+}
+
+void QueuedTransport::on_loopback(Agent& from) {
+  auto& waiting = queues_of(from).on_loopback;
+  while (!waiting.empty() && waiting.begin()->first <= now_) {
+    const LinkParcel copy = release(waiting.extract(waiting.begin()).mapped());
+    launch_locally(from, {copy.id, copy.bytes, Recipients::one(copy.to), copy.body, {}, copy.radio.get()});
+  }
 }
 
 /// Puts a copy into the send buffer, from which it enters the queue when its step ends.
@@ -170,7 +201,7 @@ Time QueuedTransport::expect_slower_link(Agent& from, AgentId to, std::uint64_t 
 
 void QueuedTransport::ask_for_sending_turn(Agent& from) {
   AgentQueues& queues = queues_of(from);
-  from.sends_through_queues = from.always_queues || queues.has_unsent();
+  from.sends_through_queues = from.always_queues || queues.has_unsent() || !queues.on_loopback.empty();
   if (!queues.has_unsent()) return;
 
   const Time ready = queues.outgoing.empty() ? parcels_[queues.written.front()].id.departed : now_;
@@ -355,6 +386,14 @@ void QueuedTransport::set_out(const Agent& from, LinkParcel&& parcel) {
   driver_.post(std::move(parcel));
 }
 
+/// Lets the receiver record the loss of a message whose sender has stopped. Requires its `position`.
+void QueuedTransport::report_unsent(LinkParcel&& rest, const std::optional<FaultSources>& crash) {
+  rest.lost = DropReason::host_off;
+  simulation_.network.unsent_copies.add(now_, now_ + rest.position);
+  if (crash) simulation_.network.note_lost_to_crash(simulation_.meters, rest.id, rest.to, *crash);
+  driver_.post(std::move(rest));
+}
+
 /// Loses the messages with numbers below `messages`. Their receivers record that after the latency. Transfers stay,
 /// because the executor ends them.
 void QueuedTransport::drop_unsent(Agent& from, std::uint64_t messages, const std::optional<FaultSources>& crash) {
@@ -371,17 +410,20 @@ void QueuedTransport::drop_unsent(Agent& from, std::uint64_t messages, const std
     if (parcels_[slot].is_transfer || parcels_[slot].id.number >= messages) return false;
     LinkParcel rest = release(slot);
     rest.size = rest.bytes - rest.offset;
-    rest.lost = DropReason::host_off;
     rest.head = rest.left = now_;
-    note_sent(queues, rest, rest.size);
-    note_own_wait(from, rest, std::max(now_ - rest.id.departed - rest.alone, Duration::zero()));
-
-    move_to_receiver(simulation_.topology, rest);
-    simulation_.network.unsent_copies.add(now_, now_ + rest.position);
-    if (crash) simulation_.network.note_lost_to_crash(simulation_.meters, rest.id, rest.to, *crash);
-    driver_.post(std::move(rest));
+    if (is_local(from, rest.to)) {
+      rest.position = simulation_.network.loopbacks.of(from.host).latency;
+    } else {
+      note_sent(queues, rest, rest.size);
+      note_own_wait(from, rest, std::max(now_ - rest.id.departed - rest.alone, Duration::zero()));
+      move_to_receiver(simulation_.topology, rest);
+    }
+    report_unsent(std::move(rest), crash);
     return true;
   };
+
+  queues.loopback_free.clear();
+  std::erase_if(queues.on_loopback, [&](const auto& waiting) { return is_lost(waiting.second); });
 
   for (const TurnQueue::Item& item : queues.outgoing.take_all())
     if (!is_lost(item.slot)) enqueue_outgoing(queues, item.slot);

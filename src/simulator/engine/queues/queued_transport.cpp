@@ -55,6 +55,7 @@ void QueuedTransport::handle(const QueueEntry& entry) {
   switch (static_cast<QueueEvent>(entry.copy)) {
     case QueueEvent::sending_turn: return on_sending_turn(agent);
     case QueueEvent::receiving_turn: return on_receiving_turn(agent);
+    case QueueEvent::loopback: return on_loopback(agent);
     case QueueEvent::crash: return drop_unsent(agent, entry.number, coming_crashes_.at({agent.id, now_}));
     case QueueEvent::backlog:
       // A report from before a stop concerns messages that are lost.

@@ -81,6 +81,8 @@ class QueuedTransport {
   bool may_reserve(const Agent& from, const Departure& departure);
   LinkParcel parcel_of(const Departure& departure, AgentId to) const;
   void send_locally(Agent& from, const Departure& departure, AgentId to);
+  void launch_locally(Agent& from, const Departure& departure);
+  void on_loopback(Agent& from);
   void write(Agent& from, LinkParcel&& message);
   void enqueue_outgoing(AgentQueues& queues, std::uint32_t slot);
   Time expect_slower_link(Agent& from, AgentId to, std::uint64_t bytes, Time begins);
@@ -94,6 +96,7 @@ class QueuedTransport {
   bool send_in_batches(Agent& from, const Departure& departure);
   void send_class(Agent& from, const std::shared_ptr<BatchedBroadcast>& broadcast, std::span<const AgentId> receivers);
   void set_out(const Agent& from, LinkParcel&& parcel);
+  void report_unsent(LinkParcel&& rest, const std::optional<FaultSources>& crash);
   void drop_unsent(Agent& from, std::uint64_t messages, const std::optional<FaultSources>& crash);
 
   // queued_receiving.cpp

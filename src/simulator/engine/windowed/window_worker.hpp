@@ -746,7 +746,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
 
   void post(LinkParcel&& parcel) {
-    if (agents_.contains(parcel.to)) return accept(std::move(parcel));
+    if (agents_.contains(parcel.to)) return schedule_at_any(queues_->store(std::move(parcel)));
     parcels_for_others.push_back(std::move(parcel));
   }
   void post_to_links(LinkParcel&& parcel) { parcels_for_links.push_back(std::move(parcel)); }
