@@ -32,4 +32,22 @@ LinkParcel LinkParcel::copy_of_batch(std::size_t receiver, const Colocation& col
   return copy;
 }
 
+LinkParcel LinkParcel::split_off(std::span<const AgentId> first, const Colocation& colocation) {
+  const Duration apart = spacing(), lasts = std::max(apart, broadcast->turn);
+
+  LinkParcel front = *this;
+  front.receivers = first;
+  front.first_left = std::max(first_left, broadcast->own_link_left(first.front(), colocation));
+  front.left = std::max(front.first_left, first_left + (std::ssize(first) - 1) * apart);
+  front.own_link_left = broadcast->own_link_left(first.back(), colocation);
+
+  receivers = receivers.subspan(first.size());
+  if (receivers.empty()) return front;
+  to = receivers.front();
+  serial += first.size();
+  first_left += std::ssize(first) * apart;
+  head = std::max(head, std::max(first_left, broadcast->own_link_left(to, colocation)) - lasts);
+  return front;
+}
+
 }  // namespace conclave

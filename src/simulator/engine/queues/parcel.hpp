@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <span>
+#include <vector>
 
 #include "core/record.hpp"
 #include "simulator/engine/colocation.hpp"
@@ -39,6 +40,8 @@ struct BatchedBroadcast {
   Time first_leaves;
   Duration turn;  ///< The time for which each copy occupies the sender's own link.
   RecordPtr body;
+  /// The receivers behind cards, host by host. Their batches refer to this list until they reach those cards.
+  std::vector<AgentId> behind_cards{};
 
   /// Where the windowed executor keeps the broadcast, and when the last copy that it knows of arrives.
   std::uint32_t slot = kNoSlot;
@@ -111,6 +114,9 @@ struct LinkParcel {
   Duration pass(Time start, Duration takes, Duration whole);
   /// The copy of a batch for the receiver at this position.
   LinkParcel copy_of_batch(std::size_t receiver, const Colocation& colocation) const;
+  /// Moves the first receivers of a batch into a batch of their own, and lets this one begin with its next copy.
+  /// `first` lists them in ascending order, and must outlive the broadcast.
+  LinkParcel split_off(std::span<const AgentId> first, const Colocation& colocation);
 };
 
 /// When a link that starts a parcel at `start` is free again. No two parcels start at one instant, which keeps their

@@ -20,6 +20,22 @@ constexpr std::uint32_t kBatchedReceiversMin = 64;
 /// A batch takes a link in one turn, so this bounds the error in the order of packets.
 constexpr std::uint64_t kBatchBytesMax = 16'000;
 
+/// Adds the receivers of one class to `behind_cards`, but for those of the sender's host, and returns them. The hosts
+/// are in the order in which their first copies leave.
+std::span<const AgentId> list_by_host(BatchedBroadcast& broadcast, std::span<const AgentId> receivers,
+                                      const Topology& topology, const Colocation& colocation) {
+  std::vector<AgentId>& list = broadcast.behind_cards;
+  list.reserve(broadcast.to.count);  // The batches of earlier classes refer to the list, so it must not move.
+  const std::size_t listed = list.size();
+
+  for (const AgentId id : receivers) {
+    const std::uint32_t host = topology.destinations[index(id)].host;
+    const std::span<const AgentId> of_host = colocation.among(broadcast.to, host);
+    if (host != broadcast.host && of_host.front() == id) list.insert(list.end(), of_host.begin(), of_host.end());
+  }
+  return std::span<const AgentId>(list).subspan(listed);
+}
+
 }  // namespace
 
 bool QueuedTransport::queue_if_needed(Time now, Agent& from, const Departure& departure) {
@@ -323,9 +339,15 @@ bool QueuedTransport::send_in_batches(Agent& from, const Departure& departure) {
 
   const auto broadcast = std::make_shared<BatchedBroadcast>(
       BatchedBroadcast{departure.id, range, from.host, departure.bytes, begins, turn, departure.body});
+  const Topology& topology = simulation_.topology;
   for (const std::vector<AgentId>& members : links_.classes()) {
     const auto first = std::ranges::lower_bound(members, range.first);
     const auto end = std::lower_bound(first, members.end(), agent(index(range.first) + range.count));
+    if (topology.routes.has_card(topology.destinations[index(members.front())].host)) {
+      send_class(from, broadcast, list_by_host(*broadcast, {first, end}, topology, links_.colocation()));
+      continue;
+    }
+
     const auto self = std::lower_bound(first, end, from.id);
     const bool has_sender = self != end && *self == from.id;
     send_class(from, broadcast, {first, has_sender ? self : end});
@@ -360,7 +382,7 @@ void QueuedTransport::send_class(Agent& from, const std::shared_ptr<BatchedBroad
     batch.alone = broadcast->turn;
     batch.left = batch.first_left = broadcast->own_link_left(batch.to, links_.colocation());
     batch.head = batch.left - broadcast->turn;
-    batch.own_link_left = broadcast->own_link_left(batch.receivers.back(), links_.colocation());
+    batch.own_link_left = broadcast->own_link_left(std::ranges::max(batch.receivers), links_.colocation());
     expect_slower_link(from, batch.to, batch.bytes_on_links(), batch.head);
     set_out(from, is_divided ? batch.copy_of_batch(0, links_.colocation()) : std::move(batch));
   }

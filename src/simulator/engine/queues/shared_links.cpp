@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "simulator/engine/agents/agent_process.hpp"
 #include "simulator/engine/platform/route_extremes.hpp"
 #include "simulator/engine/queues/link_paths.hpp"
 #include "simulator/engine/queues/receiver_classes.hpp"
@@ -102,8 +103,44 @@ void SharedLinks::on_parcel(std::uint32_t slot) {
   if (parcel.link == kAtExit) return leave(release(slot));
   if (parcel.link == kAtFatPipe) return pass_fat_pipe(slot);
 
+  const RouteTable& routes = simulation_.topology.routes;
+  const std::uint32_t host = simulation_.topology.destinations[index(parcel.to)].host;
+  if (parcel.is_batch() && routes.has_card(host) && parcel.link == routes.cards[host].down)
+    return on_batch_at_cards(slot);
+  enter_link(slot);
+}
+
+/// Gives the first host of a batch its copies. The rest goes on to the next host, so that a broadcast to hundreds of
+/// cards never needs a parcel for each of them at once.
+void SharedLinks::on_batch_at_cards(std::uint32_t slot) {
+  const Topology& topology = simulation_.topology;
+  const auto host_of = [&](AgentId id) { return topology.destinations[index(id)].host; };
+  LinkParcel& batch = parcels_[slot];
+  const std::uint32_t host = host_of(batch.to);
+  const auto last = std::ranges::find_if(batch.receivers, [&](AgentId id) { return host_of(id) != host; }) - 1;
+
+  const std::uint32_t front = parcels_.take();
+  parcels_[front] =
+      batch.split_off(colocation_.among({batch.to, index(*last) - index(batch.to) + 1}, host), colocation_);
+  if (batch.is_batch()) {
+    batch.link = topology.routes.cards[host_of(batch.to)].down;
+    schedule(slot);
+  } else {
+    release(slot);
+  }
+  enter_link(front);
+}
+
+void SharedLinks::enter_link(std::uint32_t slot) {
+  const LinkParcel& parcel = parcels_[slot];
   Link& link = link_at(parcel.link);
-  if (link.queue.empty() && link.free_at <= now_) return carry(link, slot);
+  if (link.queue.empty() && link.free_at <= now_) return carry(link, slot, now_);
+  if (may_reserve(link, parcel)) {
+    report_backlog(link, parcel, parcel.bytes_on_links());
+    carry(link, slot, link.free_at);
+    link.reserved_until = link.free_at;
+    return;
+  }
   if (parcel.is_batch() && link.queue.has_sender(parcel.id.from)) return split_batch(slot);
 
   if (link.queue.empty()) events_.push({.time = link.free_at, .what = kLinkIsFree, .source = parcel.link});
@@ -125,7 +162,7 @@ void SharedLinks::on_turn(std::uint32_t trunk) {
     if (!parcel.is_packet())
       report_backlog(link, parcel, link.queue.bytes_until_served(flow_of(parcel, priority_at_link(parcel))));
 
-    carry(link, slot);
+    carry(link, slot, now_);
     break;
   }
   if (!link.queue.empty()) events_.push({.time = link.free_at, .what = kLinkIsFree, .source = trunk});
@@ -148,6 +185,17 @@ SharedLinks::Link& SharedLinks::link_at(std::uint32_t trunk) {
 bool SharedLinks::is_at_senders_card(const LinkParcel& parcel) const {
   const std::uint32_t host = simulation_.topology.destinations[index(parcel.id.from)].host;
   return parcel.next_hop == (simulation_.topology.routes.has_access_link(host) ? 1 : 2);
+}
+
+/// Nothing that comes later overtakes a packet, so its turn is known if only packets are ahead of it. That spares the
+/// queue the batches, and the packets behind them, unless something can happen to them while they wait.
+bool SharedLinks::may_reserve(const Link& link, const LinkParcel& parcel) const {
+  if (!parcel.is_batch() && (!parcel.is_packet() || link.reserved_until <= now_)) return false;
+  if (!link.queue.empty() || link.free_at >= simulation_.ending.stop_at()) return false;
+
+  const Agent& from = simulation_.agents[parcel.id.from];
+  return !simulation_.topology.outages.any() && !simulation_.network.link_faults.cuts(from.id) &&
+         !(from.process && from.process->may_lose_unsent());
 }
 
 /// A packet joins its pair's flow only to stay behind earlier pieces, or where priorities must order it.
@@ -221,14 +269,14 @@ bool SharedLinks::discard_if_stopped(std::uint32_t slot) {
   return true;
 }
 
-/// Requires that the link is free.
-void SharedLinks::carry(Link& link, std::uint32_t slot) {
+/// Requires that the link is free from that time on.
+void SharedLinks::carry(Link& link, std::uint32_t slot, Time from) {
   LinkParcel& parcel = parcels_[slot];
   const Topology& topology = simulation_.topology;
   const Trunk& trunk = topology.routes.trunks[parcel.link];
-  const Time start = now_ - parcel.position, begins = start + parcel.latency_before;
+  const Time start = from - parcel.position, begins = start + parcel.latency_before;
   const Duration takes = parcel.crossing(link.rate, begins);
-  link.free_at = free_after(now_, takes);
+  link.free_at = free_after(from, takes);
 
   const Duration waited = parcel.pass(start, takes, link.rate.at(begins).rate.of(parcel.bytes));
   link.waited_s += seconds(waited);

@@ -94,6 +94,7 @@ class SharedLinks {
     LinkRate rate;
     TurnQueue queue{};
     Time free_at{};
+    Time reserved_until{};  ///< When the packets have passed that got their times without entering the queue.
     double waited_s = 0;
   };
   /// The latest times at which parcels of a pair reach their receiver.
@@ -110,6 +111,8 @@ class SharedLinks {
 
   void schedule(std::uint32_t slot);
   void on_parcel(std::uint32_t slot);
+  void on_batch_at_cards(std::uint32_t slot);
+  void enter_link(std::uint32_t slot);
   void on_turn(std::uint32_t trunk);
   void on_stop(AgentId sender);
 
@@ -118,11 +121,12 @@ class SharedLinks {
   std::uint8_t priority_at_link(const LinkParcel& parcel) const {
     return parcel.priority > 0 && is_at_senders_card(parcel) ? parcel.priority : std::uint8_t{0};
   }
+  bool may_reserve(const Link& link, const LinkParcel& parcel) const;
   void enqueue(Link& link, std::uint32_t slot);
   void split_batch(std::uint32_t slot);
   void report_backlog(const Link& link, const LinkParcel& parcel, std::uint64_t bytes);
   bool discard_if_stopped(std::uint32_t slot);
-  void carry(Link& link, std::uint32_t slot);
+  void carry(Link& link, std::uint32_t slot, Time from);
   void note_contention(const Link& link, const LinkParcel& parcel, TimeWindow crossing);
   void pass_fat_pipe(std::uint32_t slot);
   void move_on(std::uint32_t slot);
