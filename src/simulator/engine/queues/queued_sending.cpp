@@ -20,6 +20,13 @@ constexpr std::uint32_t kBatchedReceiversMin = 64;
 /// A batch takes a link in one turn, so this bounds the error in the order of packets.
 constexpr std::uint64_t kBatchBytesMax = 16'000;
 
+/// A message of a few packets begins with its remainder. At its end, one further byte would wait for a whole round of
+/// turns, and a message of 1,501 B would take 40% longer than one of 1,500 B.
+std::uint64_t next_piece_bytes(const LinkParcel& message) {
+  const std::uint64_t usual = piece_bytes(message.bytes), rest = message.bytes - message.offset;
+  return usual == kPacketBytes ? (rest - 1) % usual + 1 : std::min(usual, rest);
+}
+
 /// Adds the receivers of one class to `behind_cards`, but for those of the sender's host, and returns them. The hosts
 /// are in the order in which their first copies leave.
 std::span<const AgentId> list_by_host(BatchedBroadcast& broadcast, std::span<const AgentId> receivers,
@@ -267,7 +274,7 @@ void QueuedTransport::send_piece(Agent& from, std::uint32_t slot) {
   AgentQueues& queues = queues_of(from);
   LinkParcel& message = parcels_[slot];
   LinkParcel piece = message;
-  piece.size = std::min(piece_bytes(message.bytes), message.bytes - message.offset);
+  piece.size = next_piece_bytes(message);
   const Duration takes = piece.crossing(simulation_.network.uplink_rate(simulation_.topology, from), now_);
   piece.head = now_;
   piece.left = std::min(now_ + takes, kFarFuture);
