@@ -30,6 +30,17 @@ class PredictionMarks(AllocationTest):
             with self.subTest(work=work, crypto=crypto):
                 self.assertEqual([is_marked] * 2, self.marks("signatures", work, crypto=crypto))
 
+    def test_a_core_link_for_which_transfers_compete_is_marked(self):
+        """The prediction knows the job's own transfers, but not the upload of another group."""
+        regions = {"names": ["x", "y"], "round_trips": [["2ms", "10ms"], ["10ms", "2ms"]], "core_bandwidth": "8Mbps"}
+        for payload, is_marked in ("12MB", True), ("1kB", False):
+            document = short_hierarchy(9, {"structure": "flat"}, {"tasks": 8, "work": "1Gf", "bytes": "1MB"}, {"requests": 1},
+                                       platform={"regions": regions}, stop_at="40s")
+            document["agents"].append({"group": "peer", "count": 4, "hosts": ["x", "y"], "stack": ["traffic"],
+                                       "workload": {"requests": 1, "payload": payload, "start": "1s"}})
+            predicted = self.run_document(document)["outcome"]["hierarchy"]["jobs"][0]["predicted"]
+            self.assertEqual(is_marked, "transfers do not compete for the link x~y" in predicted.get("assumes", ""), predicted)
+
     def test_a_wrong_estimate_is_marked_in_either_direction(self) -> None:
         for actual_work in "100Mf", "2Gf":
             document = short_hierarchy(2, {}, {"graph": [{"work": "1Gf", "actual_work": actual_work}]}, {"requests": 1})

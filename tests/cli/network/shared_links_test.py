@@ -3,6 +3,7 @@
 import collections
 import json
 import random
+import statistics
 import unittest
 
 import sizes
@@ -165,9 +166,64 @@ class Cases(SharedLinks):
             scenario = {"platform": SLOW_STAR, "network": network, "executor": executor, "agents": groups, "faults": [crash]}
             self.assertEqual(arrive, len(self.arrivals(scenario)))
 
+    def test_a_crash_at_a_step_loses_the_queue_unless_it_follows_that_step(self):
+        sender = traffic("a", workload={"requests": 30, "every": "100ms", "payload": "1MB"})
+        after = {"kinds": ["traffic_item"], "when": {"nth": 11}}
+        for moment, arrive in ({"when": {"nth": 16}}, 1), ({"after": {**after, "wait": "500ms"}}, 1), ({"after": after}, 11):
+            scenario = {"platform": SLOW_STAR, "agents": [sender, traffic("b")],
+                        "faults": [{"behaviour": "crash", "agents": "a", **moment}]}
+            self.assertEqual(arrive, len(self.arrivals(scenario)), moment)
+
+    def test_a_stop_loses_what_waits_for_a_loopback(self):
+        """10 GB take 1 s."""
+        groups = [traffic("a", "1GB", options={"burst": 20}, hosts=["host-0"]), traffic("b", hosts=["host-0"])]
+        crash = {"faults": [{"behaviour": "crash", "agents": "a", "at": "250ms"}]}
+        outage = {"outages": [{"host": "host-0", "at": "250ms", "until": "260ms"}]}
+        for stop in crash, outage:
+            for executor, threads in ("exact", 1), ("windowed", 1), ("windowed", 2):
+                copies = self.simulate({"executor": executor, "agents": groups, **stop}, "--threads", threads)[1]
+                self.assertEqual(20, len(copies))
+                self.assert_times([0.1, 0.2], [copy.ended_s for copy in copies if copy.is_delivered], delta=0.001)
+
+    def test_sparse_connections_cannot_overfill_a_fair_link(self):
+        """Ten full segments meet the first burst of a large message."""
+        groups = [traffic("a", "14kB", hosts=["host-0"]), traffic("small", "1300B", start="1ms", count=10, hosts=["host-0"]),
+                  traffic("b", hosts=["host-1"])]
+        fast_receiver = {"star": {"upload": "8Mbps", "download": "1Gbps"}}
+        bits = 0
+        for copy in self.simulate({"platform": fast_receiver, "network": {**TCP, "queue": "fair"}, "agents": groups})[1]:
+            bits += copy.bits
+            self.assertLessEqual(bits, 8e6 * copy.ended_s + 2 * 12_000)
+
     def test_flow_above_names_its_upgrade_step(self):
         self.write("s.yaml", json.dumps({"network": {"flow_above": "1MB"}, "agents": [traffic("b", "1B", count=2)]}))
         self.assertIn("`flow_above` has been removed", self.expect(USAGE, self.conclave("run", "s.yaml")).stderr)
+
+
+class Thresholds(SharedLinks):
+    """Results do not jump where the engine changes its method. Each peer sends one message to all others."""
+
+    def mean_and_last(self, platform, count, payload_bytes):
+        """The times of the deliveries, in units of the time that 8 Mbit/s need for all copies."""
+        peers = traffic("b", f"{payload_bytes}B", count=count, options={"pattern": "all"})
+        copies = self.simulate({"platform": platform, "agents": [peers]})[1]
+        unit_s = sum(copy.bits for copy in copies) / 8e6
+        return statistics.mean(copy.ended_s for copy in copies) / unit_s, copies[-1].ended_s / unit_s, copies[0].bits // 8
+
+    def assert_alike(self, below, above):
+        for before, after in zip(below[:2], above[:2]):
+            self.assertAlmostEqual(1, after / before, delta=0.05)
+
+    def test_a_packet_and_a_message_in_pieces(self):
+        for platform in SLOW_STAR, {"star": {"bandwidth": "8Mbps", "hosts": 4}}, two_regions(4, "1Gbps", "8Mbps"):
+            below, above = (self.mean_and_last(platform, 8, size) for size in (1412, 1413))
+            self.assertEqual((1500, 1501), (below[2], above[2]))
+            self.assert_alike(below, above)
+
+    def test_copies_and_batches(self):
+        for platform in ({"star": {"bandwidth": "8Mbps", "hosts": 4}}, {"star": {"bandwidth": "8Mbps", "hosts": 32}},
+                         two_regions(32, "1Gbps", "8Mbps")):
+            self.assert_alike(*(self.mean_and_last(platform, count, 100) for count in (63, 64)))
 
 
 class Priorities(SharedLinks):
@@ -185,6 +241,14 @@ class Priorities(SharedLinks):
     def test_a_message_waits_for_one_piece_of_its_pair(self):
         sender = traffic("a", hosts=["host-0"], workload={"requests": 2, "every": "500ms", "payload": "1MB"})
         self.assert_times([2, 1.5], self.with_priority({"number": 2}, sender))
+
+    def test_a_packet_waits_for_one_piece_and_has_its_priority_in_the_trace(self):
+        self.write("log.csv", "time,bytes\n0s,4000000\n0.5s,1000\n")
+        sender = traffic("a", hosts=["host-0"], workload={"replay": {"file": "log.csv", "payload": "bytes"}})
+        self.assert_times([4.002, 0.514], self.with_priority({"number": 2}, sender), delta=0.001)
+
+        events = [json.loads(line) for line in (self.folder / "out/trace.jsonl").read_text().splitlines()[1:]]
+        self.assertEqual([None, 1], [event.get("priority") for event in events if event["event"] == "sent"])
 
     def test_priorities_hold_among_the_agents_of_a_host(self):
         groups = traffic("small", "1MB", hosts=["host-0"]), traffic("large", "2MB", hosts=["host-0"], options={"burst": 2})
