@@ -1,5 +1,7 @@
 // How the exact executor ends computations and flows early: for a cancellation, a crash, a pause or an outage. All of
 // them ask SimGrid for a StopActivity. After a pause, the rest of a computation begins as a new activity.
+//
+// Crashes, pauses and `cancel_work` reach the executor as WorkControl records, which are no events.
 
 #include <algorithm>
 #include <limits>

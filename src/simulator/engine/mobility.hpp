@@ -1,4 +1,8 @@
 // The interface between the exact executor and the model of positions and radio range (docs/movement.md).
+//
+// The loader attaches a Geography to the roster. Mobility keeps one track for each agent, and narrows a broadcast to
+// the agents in range before its copies are made. It judges each copy again on arrival, for the time in which the copy
+// left. Checkers ask the CutTimeline, which reads the tracks.
 #pragma once
 
 #include <memory>

@@ -2,6 +2,9 @@
 // summary of the pending inputs. A pause changes no event, and the summary does not depend on the executor or on
 // threads. Pauses lie at multiples of the lookahead, where both executors are in the same state, so they end at the
 // same event.
+//
+// SettledEnd is the rule of `stop_early`, which IdleDeclarations must allow. WorkEnd passes its looks on to that rule,
+// or replaces it under `stop_after_work`. It also counts the events that come after the last work.
 #pragma once
 
 #include <cstdint>

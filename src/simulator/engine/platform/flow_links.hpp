@@ -1,4 +1,7 @@
 // The links that SimGrid's flows use, with the limits that `bandwidth` faults put on them.
+//
+// Such a fault limits each link of its host separately. Flows have no queue, and a rule that loses a flow loses its
+// whole message.
 #pragma once
 
 #include <algorithm>

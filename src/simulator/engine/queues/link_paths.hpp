@@ -5,6 +5,10 @@
 // An agent's own link has the rate of its host's access link and the limits of its `bandwidth` faults. If the host has
 // several agents, or if its link is half-duplex, that link is also a card with a shared queue. Links forward from the
 // first bit, so an idle route is no slower for having both.
+//
+// An access link is the first link of all of a host's routes, and of no other host's. If a host has none, or if the
+// routes from its zone cross different links, as with `limiter_link`, all links of its routes are trunks. With more
+// than 256 such hosts, routes are looked up on first use, which needs the exact executor.
 #pragma once
 
 #include <cstdint>

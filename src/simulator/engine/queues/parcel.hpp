@@ -2,6 +2,9 @@
 //
 // A parcel's times are on its sender's clock, which leaves out all latency. So on an idle route they never change, and
 // each queue and the receiver add the latency that lies before them.
+//
+// A piece is a sixteenth of its message, but from 1,500 B to 64 kB, and no message has more than 65,536 pieces. A batch
+// has the copies for one zone, and is divided again at the cards of its receivers.
 #pragma once
 
 #include <algorithm>

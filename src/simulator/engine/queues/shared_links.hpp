@@ -2,6 +2,10 @@
 // executor between the agents' events, and under the windowed one after each window.
 //
 // An event here affects an agent only a lookahead later, so both executors give the same result.
+//
+// The backlog that an agent can read covers its own link with its limits, and is an estimate for shared links: the
+// agent learns of other senders' load a lookahead later, and not of waits below 1 ms. The backlog covers neither the
+// receiver's own queues nor bulk transfers. For flows it ignores those of other agents.
 #pragma once
 
 #include <cstdint>

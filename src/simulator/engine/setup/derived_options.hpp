@@ -1,4 +1,24 @@
 // The protocols and layers of a scenario with the options that follow from its platform (core/derivation.hpp).
+//
+// The run's scenario.yaml records these options, and so reproduces the fingerprint. If a timer that the user has set is
+// too short, a warning names a value that suffices between the most distant agents, but leaves no room for faults, loss
+// or jitter. Beyond the formulas in their descriptions, the families derive their options as follows.
+//
+// Consensus. In a view, the leader receives the requests that arrive together and proposes them, and the replicas vote,
+// sign and sync their disks. With a `lag`, the view includes the execution of its batch; the client's `retry` and the
+// bound of `progress` allow for the executor's queue in any case. A fixed limit could cap the throughput while the
+// links are idle, so `batch`, PBFT's `pipeline`, and Raft's limits on entries and appends are derived too. A client
+// that retries every second would hide a failover of 200 ms. Its `retry` therefore follows the replicas' timeout up to
+// 1 s, and is longer only if the latency or the queue of many clients needs it.
+//
+// Delivery. Retransmission timers allow for the farthest agent, the queue that the workload can cause there, the syncs
+// of a durable layer, and a retransmission of TCP.
+//
+// Auctions and hierarchies. Timers allow for the longest queue of auctions, or that at the root's link or processor.
+// Transfers count if they can hold a heartbeat up for more than two of its periods.
+//
+// Gossip. The estimate of a protocol above a dissemination layer, such as `coded`, allows for the additional hops and
+// copies.
 #pragma once
 
 #include <cstddef>

@@ -3,6 +3,13 @@
 // An exchange is as slow as its busiest link, so the messages that cross each link are counted. Hosts of one zone
 // differ only in their own links. So three hosts stand for a zone, and the time does not grow with the pairs of hosts.
 // Three are the fewest that tell a host's own link from a link of its zone.
+//
+// The three are the fullest hosts of the zone. Beyond 64 zones, neighbouring ones are sampled together, and on a large
+// platform with irregular routes the whole estimate comes from a sample of each group's hosts.
+//
+// A leader's proposal or an auction's call has the links to itself. Votes, bids or requests for one receiver share them
+// with each other. The whole group shares them for votes among all replicas, gossip, relays, SWIM, CBBA, a hierarchy's
+// heartbeats, delivery layers and several auctioneers.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,8 @@
 // The congestion window of one connection, in segments: slow start (RFC 5681), Cubic (RFC 9438) and the restart after
 // idle (RFC 2861). As in Linux, a window that is not used does not grow.
+//
+// In slow start the window therefore doubles in each round trip only up to twice what was used. It restarts after idle
+// only if nothing is in flight.
 #pragma once
 
 #include <algorithm>

@@ -3,6 +3,9 @@
 //
 // The queues run on a clock that is early by the smallest latency of any access link. That changes no result, and it
 // leaves more latency between a queue and the receiver, which bounds the lookahead of the windowed executor.
+//
+// A link with a profile is shared at its present bandwidth. A fat pipe has no queue, and limits each connection
+// separately.
 #pragma once
 
 #include <cstdint>

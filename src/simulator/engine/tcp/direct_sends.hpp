@@ -7,6 +7,9 @@
 //
 // A copy that queues at core links travels as a burst, but also needs no connection and no acknowledgement: the last of
 // these links enters the time of the acknowledgement here.
+//
+// This path needs `queue: fifo`, and direct_path.cpp has the other conditions. Both paths must give the same result,
+// which tests/unit/runs/tcp_paths_test.cpp checks on random traffic.
 #pragma once
 
 #include <algorithm>

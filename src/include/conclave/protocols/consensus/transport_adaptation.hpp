@@ -4,6 +4,10 @@
 //   - If retries reach it over a reduced link, it tells the clients that link's rate.
 //
 // It reads only the present state of its transport, which neither a crash nor a partition changes.
+//
+// The measurements are idealised. A replica reads the rate that a `bandwidth` fault leaves exactly and at once, and the
+// share of its recent segments that were lost. Permanent faults and link profiles never count as a slower transport.
+// The replica returns to `batch_bytes` when the transport is healthy again.
 #pragma once
 
 #include <optional>
