@@ -125,11 +125,11 @@ TEST_CASE("a QueuedTransport reports the rest of a message as lost when its send
 TEST_CASE("MessagePriorities take the first rule that selects a message and has a priority") {
   CHECK(make_message_priorities(actors_on_star(2, 2)) == nullptr);
 
-  const auto priorities = make_message_priorities(
-      actors_on_star(2, 2,
-                     "messages: [{ when: { fields: { label: 1 } }, priority: 2 },\n"
-                     "           { when: { fields: { label: 1 } }, priority: 7 },\n"
-                     "           { when: { fields: { label: 2 } }, priority: 5 }]\n"));
+  const auto priorities =
+      make_message_priorities(actors_on_star(2, 2,
+                                             "messages: [{ when: { fields: { label: 1 } }, priority: 2 },\n"
+                                             "           { when: { fields: { label: 1 } }, priority: 7 },\n"
+                                             "           { when: { fields: { label: 2 } }, priority: 5 }]\n"));
   REQUIRE(priorities != nullptr);
   CHECK(priorities->of(*stage::parcel(100, 1)) == 2);
   CHECK(priorities->of(*stage::parcel(100, 2)) == 5);
