@@ -48,7 +48,7 @@ class CrashRecover final : public Stop {
       : Stop({.name = "crash_recover",
               .kind = crash_kind(options.state),
               .state = options.state,
-              .loses_unsent = loses_queue(options.queued, !options.at),
+              .loses_unsent = loses_queue(options.queued, follows_step(options.after)),
               .period = options.at ? options.window() : TimeWindow{kNever, kNever},
               .when = options.when,
               .after = options.after,
@@ -85,7 +85,7 @@ const bool registered = BehaviourCatalog::add<CrashRecover>(
               "recovers from its `disk`, as after `power_failure`. This tests recovery, state"
               " transfer, and which state a protocol must persist before it sends.",
      .example = "- { behaviour: crash_recover, agents: \"replica[3]\", at: 1s, until: 3s, state: lost }",
-     .traits = {.fault = {.kind = BenignFault::restart, .state_option = "state", .queue_option = "queued"},
+     .traits = {.fault = {.kind = BenignFault::restart, .state_option = "state"},
                 .idle_when_silent = true}});
 
 }  // namespace

@@ -2,6 +2,9 @@
 //
 // A parcel's times are on its sender's clock, which leaves out all latency. So on an idle route they never change, and
 // each queue and the receiver add the latency that lies before them.
+//
+// A piece is a sixteenth of its message, but from 1,500 B to 64 kB, and no message has more than 65,536 pieces. A batch
+// has the copies for one zone, and is divided again at the cards of its receivers.
 #pragma once
 
 #include <algorithm>
@@ -9,6 +12,7 @@
 #include <memory>
 #include <optional>
 #include <span>
+#include <vector>
 
 #include "core/record.hpp"
 #include "simulator/engine/colocation.hpp"
@@ -39,6 +43,8 @@ struct BatchedBroadcast {
   Time first_leaves;
   Duration turn;  ///< The time for which each copy occupies the sender's own link.
   RecordPtr body;
+  /// The receivers behind cards, host by host. Their batches refer to this list until they reach those cards.
+  std::vector<AgentId> behind_cards{};
 
   /// Where the windowed executor keeps the broadcast, and when the last copy that it knows of arrives.
   std::uint32_t slot = kNoSlot;
@@ -111,6 +117,9 @@ struct LinkParcel {
   Duration pass(Time start, Duration takes, Duration whole);
   /// The copy of a batch for the receiver at this position.
   LinkParcel copy_of_batch(std::size_t receiver, const Colocation& colocation) const;
+  /// Moves the first receivers of a batch into a batch of their own, and lets this one begin with its next copy.
+  /// `first` lists them in ascending order, and must outlive the broadcast.
+  LinkParcel split_off(std::span<const AgentId> first, const Colocation& colocation);
 };
 
 /// When a link that starts a parcel at `start` is free again. No two parcels start at one instant, which keeps their
@@ -120,7 +129,7 @@ inline Time free_after(Time start, Duration takes) {
 }
 
 /// The events of queues that have no parcel. The kind is stored in the entry's field `copy`.
-enum class QueueEvent : std::uint8_t { sending_turn, receiving_turn, backlog, crash, shared_links };
+enum class QueueEvent : std::uint8_t { sending_turn, receiving_turn, loopback, backlog, crash, shared_links };
 
 inline QueueEntry queue_entry(QueueEvent event, Time time, AgentId at, std::uint64_t number = 0) {
   return {.time = time,

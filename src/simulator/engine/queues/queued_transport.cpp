@@ -36,6 +36,12 @@ QueuedTransport::QueuedTransport(Simulation& simulation, QueueDriver& driver, Me
 
 QueueEntry QueuedTransport::store(LinkParcel&& parcel) {
   QueueEntry entry = arrival_entry(parcel);
+
+  // A packet that has overtaken a message ends in the instant in which its next piece begins, and must stay ahead.
+  constexpr std::uint64_t kAfterPackets = std::uint64_t{1} << 63;
+  if (simulation_.network.priorities && !parcel.is_packet() && parcel.stage != LinkParcel::Stage::through)
+    entry.number |= kAfterPackets;
+
   entry.slot = parcels_.take();
   parcels_[entry.slot] = std::move(parcel);
   return entry;
@@ -49,6 +55,7 @@ void QueuedTransport::handle(const QueueEntry& entry) {
   switch (static_cast<QueueEvent>(entry.copy)) {
     case QueueEvent::sending_turn: return on_sending_turn(agent);
     case QueueEvent::receiving_turn: return on_receiving_turn(agent);
+    case QueueEvent::loopback: return on_loopback(agent);
     case QueueEvent::crash: return drop_unsent(agent, entry.number, coming_crashes_.at({agent.id, now_}));
     case QueueEvent::backlog:
       // A report from before a stop concerns messages that are lost.

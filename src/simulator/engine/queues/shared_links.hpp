@@ -2,6 +2,10 @@
 // executor between the agents' events, and under the windowed one after each window.
 //
 // An event here affects an agent only a lookahead later, so both executors give the same result.
+//
+// The backlog that an agent can read covers its own link with its limits, and is an estimate for shared links: the
+// agent learns of other senders' load a lookahead later, and not of waits below 1 ms. The backlog covers neither the
+// receiver's own queues nor bulk transfers. For flows it ignores those of other agents.
 #pragma once
 
 #include <cstdint>
@@ -9,6 +13,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -93,6 +98,7 @@ class SharedLinks {
     LinkRate rate;
     TurnQueue queue{};
     Time free_at{};
+    Time reserved_until{};  ///< When the packets have passed that got their times without entering the queue.
     double waited_s = 0;
   };
   /// The latest times at which parcels of a pair reach their receiver.
@@ -109,6 +115,8 @@ class SharedLinks {
 
   void schedule(std::uint32_t slot);
   void on_parcel(std::uint32_t slot);
+  void on_batch_at_cards(std::uint32_t slot);
+  void enter_link(std::uint32_t slot);
   void on_turn(std::uint32_t trunk);
   void on_stop(AgentId sender);
 
@@ -117,11 +125,12 @@ class SharedLinks {
   std::uint8_t priority_at_link(const LinkParcel& parcel) const {
     return parcel.priority > 0 && is_at_senders_card(parcel) ? parcel.priority : std::uint8_t{0};
   }
+  bool may_reserve(const Link& link, const LinkParcel& parcel) const;
   void enqueue(Link& link, std::uint32_t slot);
   void split_batch(std::uint32_t slot);
   void report_backlog(const Link& link, const LinkParcel& parcel, std::uint64_t bytes);
   bool discard_if_stopped(std::uint32_t slot);
-  void carry(Link& link, std::uint32_t slot);
+  void carry(Link& link, std::uint32_t slot, Time from);
   void note_contention(const Link& link, const LinkParcel& parcel, TimeWindow crossing);
   void pass_fat_pipe(std::uint32_t slot);
   void move_on(std::uint32_t slot);
@@ -142,8 +151,9 @@ class SharedLinks {
   SharedLinkOutput* output_ = nullptr;  ///< It is borrowed during run().
   EventQueue events_;
   Pool<LinkParcel> parcels_;
-  std::deque<Link> links_;          ///< The index is that of the trunk. The list grows on demand.
-  std::map<Pair, Time> fat_pipes_;  ///< When the fat pipes of each pair are free.
+  std::deque<Link> links_;  ///< The index is that of the trunk. The list grows on demand.
+  /// When the fat pipes are free for each sender, receiver and channel of a FlowKey.
+  std::map<std::tuple<AgentId, AgentId, std::uint64_t>, Time> fat_pipes_;
   std::map<AgentId, LimitedSender> limited_;
   std::map<Pair, PairTimes> latest_arrivals_;
   std::size_t arrivals_kept_ = 0;  ///< The size of `latest_arrivals_` when its old entries were last removed.
