@@ -143,14 +143,14 @@ class Explanations(ConsensusTest):
 
         usual = election_timeout()
         peak = [{"for": "60s", "factor": 1}, {"for": "10s", "factor": 1000}]
-        late = {"rate": "5000/s", "duration": "70s", "profile": [{"for": "60s", "factor": 0}, {"for": "10s", "factor": 1}],
-                "payload": "100B"}
+        pause = [{"for": "60s", "factor": 0}, {"for": "10s", "factor": 1}]
+        large = {"rate": "5000/s", "duration": "70s", "profile": pause, "payload": "10MB"}
         self.write("rows.csv", "time (s)\n" + "".join(f"{row / 10}\n" for row in range(600)) + "60\n" * 20000)
 
         self.assertEqual(usual, election_timeout(profile=peak))
-        self.assertEqual(usual, election_timeout({"group": "late", "stack": ["consensus_client"], "workload": late}))
-        self.assertEqual(usual, election_timeout({"group": "log", "stack": ["consensus_client"],
-                                                  "workload": {"replay": "rows.csv"}}))
+        for late in large, {"replay": "rows.csv"}:
+            with self.subTest(late):
+                self.assertEqual(usual, election_timeout({"group": "late", "stack": ["consensus_client"], "workload": late}))
 
     def test_the_note_on_a_timer_names_the_later_peak_that_has_raised_it(self) -> None:
         for stated in {}, {"election_timeout": "6s"}:

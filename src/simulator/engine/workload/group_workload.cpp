@@ -73,6 +73,14 @@ RateProfile offered_profile(const WorkloadSection& workload, Duration until_end)
   return RateProfile(workload.profile).until(static_cast<double>(offered.count()));
 }
 
+/// The time from the start of the workload to the end of the run. It is negative if no request comes by then.
+Duration time_for_offers(const WorkloadSection& workload, Time stop_at) {
+  const Duration until_end = stop_at - Time(workload.start);
+  const bool offers_nothing = workload.replay ? workload.replay->table.times.front() > until_end
+                                              : offered_profile(workload, until_end).peak_factor() == 0;
+  return offers_nothing ? std::min(until_end, Duration(-1)) : until_end;
+}
+
 std::uint64_t most_generated_within(const WorkloadSection& workload, const RateProfile& profile, std::uint32_t agents,
                                     Duration window) {
   if (is_unpaced(workload)) return workload.requests * agents;
@@ -101,7 +109,7 @@ GroupWorkload::GroupWorkload(const GroupSection& group, std::uint64_t seed, Time
       periodic_{Time(section_.start), section_.every, section_.requests,
                 static_cast<std::uint32_t>(section_.payload.bytes)},
       size_draws_(seed, "sizes of " + group.name),
-      until_end_(stop_at - Time(section_.start)),
+      until_end_(time_for_offers(section_, stop_at)),
       offered_profile_(offered_profile(section_, until_end_)),
       agents_(lists_times_ || section_.sizes ? count_ : 0),
       largest_payload_bytes_(section_.payload.bytes),
@@ -116,7 +124,7 @@ GroupWorkload::GroupWorkload(const GroupSection& group, std::uint64_t seed, Time
       agents_[rank].times = generated_times(section_, profile, draws.child(rank), rank, count_, stop_at);
   }
   if (section_.sizes) sample_sizes(stop_at);
-  if (until_end_ < Duration::zero()) largest_payload_bytes_ = 0;
+  if (until_end_ < Duration::zero()) largest_payload_bytes_ = mean_payload_bytes_ = 0;
 
   for (const Listed& agent : agents_)
     if (!agent.times.empty()) last_offer_ = std::max(last_offer_, agent.times.back());
@@ -186,7 +194,8 @@ void GroupWorkload::sample_sizes(Time stop_at) {
     agents_[rank].sizes =
         sampled_sizes(section_, size_draws_.child(rank), schedule(rank).before(stop_at + Duration(1)));
 
-  const std::uint64_t sample = std::min(section_.requests * count_, kSampleMax);
+  const std::uint64_t offered = std::max<std::uint64_t>(most_within(until_end_), 1);
+  const std::uint64_t sample = std::min({section_.requests * count_, offered, kSampleMax});
   largest_payload_bytes_ =
       std::max<std::uint64_t>(std::min(section_.payload, section_.sizes->cap).bytes,
                               std::ranges::max(sampled_sizes(section_, Stream(0, "largest size"), sample)));
