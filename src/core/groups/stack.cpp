@@ -7,6 +7,7 @@
 
 #include "core/faults/fault_traits.hpp"
 #include "core/faults/window_shortcut.hpp"
+#include "core/groups/plan_reader.hpp"
 
 namespace conclave {
 
@@ -16,6 +17,8 @@ std::unique_ptr<Protocol> make_part(const std::shared_ptr<const StackPlan>& plan
                                     std::uint32_t height) {
   if (height == 0) return plan->protocol(deployment);
   std::unique_ptr<Layer> layer = plan->layers[height - 1](deployment);
+  if (auto* reader = dynamic_cast<PlanReader*>(layer.get())) reader->read_plan(*plan);
+
   const auto make_inner = [plan, deployment, height](std::uint64_t instance) {
     Deployment inner = deployment;
     if (instance > 0) inner.instance = mix(inner.instance + instance);

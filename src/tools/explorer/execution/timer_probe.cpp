@@ -1,19 +1,25 @@
 #include "tools/explorer/execution/timer_probe.hpp"
 
 #include <algorithm>
+#include <bitset>
 #include <memory>
 
 #include "core/catalog.hpp"
-#include "core/groups/execution.hpp"
+#include "core/groups/plan_reader.hpp"
+#include "core/host/clock_layer.hpp"
 #include "core/layer.hpp"
-#include "core/messages/rule_stack.hpp"
+#include "core/reconnections.hpp"
 
 namespace conclave {
 
-class TimerProbe::Recorder final : public Layer {
+class TimerProbe::Recorder final : public Layer, public PlanReader {
  public:
-  Recorder(TimerProbe& probe, std::size_t layers, bool has_executor)
-      : probe_(probe), layers_(layers + (has_executor ? 1 : 0)), has_executor_(has_executor) {}
+  explicit Recorder(TimerProbe& probe) : probe_(probe) {}
+
+  void read_plan(const StackPlan& plan) override {
+    for (std::size_t i = 0; i < plan.layers.size(); i++)
+      is_honest_.set(i + 1, plan.layers[i].target<HonestLayer>() != nullptr);
+  }
 
  private:
   void on_input(const View& view, const Input& input, Outbox& out) override {
@@ -28,15 +34,14 @@ class TimerProbe::Recorder final : public Layer {
     out.put(wanted);
   }
 
-  /// Timers above the stack's layers belong to the disk and its faults. An executor is the innermost layer.
+  /// The timers of disks, executors, behaviours and the engine are no timeouts.
   bool is_of_stack(TimerKey key) const {
     const std::uint32_t depth = key.layer & ~kSecondTwin;
-    return depth <= layers_ && !(has_executor_ && depth == 1);
+    return depth == 0 ? key.name != kReconnectionNotice : is_honest_.test(depth);
   }
 
   TimerProbe& probe_;
-  const std::size_t layers_;
-  const bool has_executor_;
+  std::bitset<kLayersMax + 1> is_honest_;  ///< The index is the depth of a layer.
 };
 
 void TimerProbe::attach(Scenario& scenario) {
@@ -44,9 +49,8 @@ void TimerProbe::attach(Scenario& scenario) {
     BehaviourFault fault;
     fault.behaviour.name = "timer_probe";
     fault.behaviour.options = Value::map();
-    const std::size_t layers = group.layers.size() + (rule_layer_position(scenario.resolved, group.stack) ? 1 : 0);
-    fault.behaviour.make = [this, layers](const Deployment& deployment) -> std::unique_ptr<Layer> {
-      return std::make_unique<Recorder>(*this, layers, execution_of(deployment.estimate, deployment.group).has_value());
+    fault.behaviour.make = [this](const Deployment&) -> std::unique_ptr<Layer> {
+      return std::make_unique<Recorder>(*this);
     };
     for (const AgentId id : scenario.roster.find(group.name)->agents) fault.agents.push_back(id);
     scenario.faults.insert(scenario.faults.begin(), std::move(fault));  // inside the other behaviours
