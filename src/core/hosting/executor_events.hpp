@@ -20,6 +20,9 @@ struct BlocksQueued : RecordOf<BlocksQueued> {
   // A trace does not have these members.
   Time ready_at{};
   Duration then{};
+  /// The executor has finished all its blocks at max(`decided`, `free_at`) + `cost`.
+  Time free_at{};
+  Duration cost{};
   /// The engine sets it to the end of the step's own work, which a layer cannot know.
   mutable std::optional<Time> decided{};
 
@@ -27,6 +30,14 @@ struct BlocksQueued : RecordOf<BlocksQueued> {
     field("sequence", self.sequence);
     field("unfinished", self.unfinished);
   }
+};
+
+/// A step has done its own work, and waits for the blocks beyond its `lag`. Its other events follow that wait, so they
+/// are missing if the run ends first.
+struct ExecutorAwaited : RecordOf<ExecutorAwaited> {
+  static constexpr std::string_view kName = "executor_awaited";
+  Duration lasts{};
+  static void fields(auto& self, auto& field) { field("lasts", self.lasts); }
 };
 
 /// The replica releases the results of a block. That is later than `ended` if it was paused or in a step.

@@ -18,7 +18,7 @@ bool ExecutorLedger::has_executors(const NetworkEstimate& estimate, const Roster
 }
 
 bool ExecutorLedger::reads_record(const RecordType& kind) const {
-  return is_kind_among<BlocksQueued, BlockExecuted, FaultInjected>(kind);
+  return is_kind_among<BlocksQueued, ExecutorAwaited, BlockExecuted, FaultInjected>(kind);
 }
 
 void ExecutorLedger::observe(const Event& event) {
@@ -26,9 +26,11 @@ void ExecutorLedger::observe(const Event& event) {
   if (event.kind != EventKind::emitted) return;
 
   if (const auto* queued = event.record->as<BlocksQueued>()) {
-    OneExecutor& executor = executors_[event.agent];
-    if (!executor.busy_since) executor.busy_since = queued->decided.value_or(event.time);
+    const Time decided = queued->decided.value_or(event.time);
+    executors_[event.agent].note_blocks({decided, std::max(decided, queued->free_at) + queued->cost});
     lag_max_ = std::max(lag_max_, queued->unfinished);
+  } else if (const auto* wait = event.record->as<ExecutorAwaited>()) {
+    executors_[event.agent].note_blocks({event.time, event.time + wait->lasts});
   } else if (const auto* block = event.record->as<BlockExecuted>()) {
     OneExecutor& executor = executors_[event.agent];
     executor.add_period({block->ended - block->took, block->ended});
@@ -44,8 +46,14 @@ void ExecutorLedger::abandon_block(AgentId replica, Time at) {
   if (known == executors_.end()) return;
 
   OneExecutor& executor = known->second;
-  executor.add_period({executor.busy_since.value_or(at), at});
+  executor.add_period({executor.busy_since.value_or(at), std::min(at, executor.free_at)});
   executor.busy_since.reset();
+  executor.free_at = at;
+}
+
+void ExecutorLedger::OneExecutor::note_blocks(TimeWindow period) {
+  if (!busy_since) busy_since = period.from;
+  free_at = std::max(free_at, period.until);
 }
 
 /// The executors of twins work at the same time, and count as one.
@@ -67,7 +75,7 @@ Duration ExecutorLedger::OneExecutor::time_within(TimeWindow window) const {
   if (!busy_since) return total;
 
   const Time unfinished = periods.empty() ? *busy_since : std::max(*busy_since, periods.back().until);
-  return total + (window.until - std::clamp(unfinished, window.from, window.until));
+  return total + std::max(std::min(free_at, window.until) - std::max(unfinished, window.from), Duration::zero());
 }
 
 ExecutorLedger::Busiest ExecutorLedger::busiest(const Roster& roster, TimeWindow period) const {

@@ -40,8 +40,10 @@ class ExecutorLedger final : public Observer {
   struct OneExecutor {
     std::vector<TimeWindow> periods;  ///< They ascend, and do not overlap.
     std::optional<Time> busy_since;   ///< The beginning of a block that has not ended.
+    Time free_at{};                   ///< The end of its last block, which a paused replica does not report.
     bool has_delayed_results = false;
 
+    void note_blocks(TimeWindow period);
     void add_period(TimeWindow period);
     Duration time_within(TimeWindow window) const;
   };

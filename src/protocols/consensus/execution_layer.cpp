@@ -101,6 +101,10 @@ class ExecutionLayer final : public Layer {
 
   void queue_new_blocks(const View& view, bool has_timer, Outbox& out) {
     BlocksQueued queued{.sequence = blocks_.last().slot, .unfinished = blocks_.size()};
+    const BlockQueue::Wait for_all = blocks_.wait_for_lag(0).value_or(BlockQueue::Wait());
+    queued.free_at = for_all.ready_at;
+    queued.cost = for_all.then;
+
     if (const auto wait = section_.lag ? blocks_.wait_for_lag(*section_.lag) : std::nullopt) {
       queued.unfinished = section_.lag.value_or(0);
       queued.ready_at = wait->ready_at;

@@ -43,16 +43,24 @@ template <class Derived>
   simulation_.agents.last_turns[index(agent.id)] = turn;
 
   Time done = turn.done;
+  bool is_first_call = false;
   for (const Effect& effect : out_.effects()) {
     const auto* queued = emitted_as<BlocksQueued>(effect);
     if (!queued) continue;
+    is_first_call = !queued->decided;
     const Time decided = queued->decided.value_or(turn.done);
     queued->decided = decided;
     done = std::max(done, std::max(decided, queued->ready_at) + queued->then);
   }
 
-  if (const Time until = std::min(done, next_stop(agent)); until > turn.done && simulation_.meters.step_recorder)
-    simulation_.meters.step_recorder->note_executor_wait(agent, {turn.done, until});
+  const Time until = std::min(done, next_stop(agent));
+  if (until <= turn.done) return done;
+
+  if (simulation_.meters.step_recorder) simulation_.meters.step_recorder->note_executor_wait(agent, {turn.done, until});
+  if (is_first_call && turn.done <= simulation_.ending.stop_at()) {
+    last_event_ = std::max(last_event_, turn.done);
+    stream_.emitted(agent.log, agent.id, turn.done, share(ExecutorAwaited{.lasts = done - turn.done}));
+  }
   return done;
 }
 

@@ -5,7 +5,7 @@ import json
 import unittest
 
 from consensus_protocols import BYZANTINE, PROTOCOLS, for_each, with_trait
-from sizes import count
+from sizes import count, in_both_sizes
 from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
 MS = 10**6
@@ -189,9 +189,16 @@ class Executor(ExecutionTest):
         self.assertRegex(self.conclave("run", "s.yaml").stdout, r"execution +bottleneck: replica\[\d\] executor")
 
     def test_a_block_that_outlasts_the_run_counts_until_the_end(self):
-        file = self.write("s.yaml", json.dumps(cluster("pbft", {"per_block": "10s"}, stop_at="4100ms")))
-        execution = self.run_json(file, code=CHECK_FAILED)["outcome"]["consensus"]["execution"]
-        self.assertAlmostEqual(3960 / 4000, execution["busy_share"], 3)
+        for lag in {}, {"lag": 0}:
+            with self.subTest(lag):
+                file = self.write("s.yaml", json.dumps(cluster("pbft", {"per_block": "10s", **lag}, stop_at="4100ms")))
+                execution = self.run_json(file, code=CHECK_FAILED)["outcome"]["consensus"]["execution"]
+                self.assertAlmostEqual(3960 / 4000, execution["busy_share"], 3)
+
+    def test_the_executor_of_a_paused_replica_is_busy_only_for_its_block(self):
+        pause = {"behaviour": "pause", "agents": "replica[3]", "from": "150ms", "until": "1h"}
+        result = self.simulate(cluster("pbft", COSTS, {"requests": 10, "every": "450ms"}, faults=[pause], stop_at="5s"))
+        self.assertAlmostEqual(0.1, result["outcome"]["consensus"]["execution"]["busy_share"], 1)
 
     def test_both_executors_of_the_engine_and_the_run_folder_agree(self):
         twins = {"behaviour": "twins", "agents": "replica[1]"}
@@ -216,12 +223,30 @@ class Executor(ExecutionTest):
                 result = self.simulate(cluster(protocol, {**COSTS, "lag": 0}, {"requests": 20, "rate": "20/s"}, replica=plan))
                 self.assertEqual([20, 1], [result["work"][kind]["completed"] for kind in ("requests", "member_changes")])
 
+    @in_both_sizes
     def test_random_faults_break_no_protocol(self):
         files = [PROJECT / f"scenarios/swarm/{protocol}{kind}.yaml" for protocol in PROTOCOLS for kind in ("", "_disks_clocks")]
         for lag in "", ", lag: 0":
             execution = f"--set=agents.replica.execution={{per_block: 10ms, per_request: 1ms{lag}}}"
             self.expect(OK, self.conclave("swarm", *files, f"--seeds={count(2, 200)}", execution, timeout=3600))
 
+    def test_a_search_takes_the_timers_of_layers_and_not_those_of_the_executor(self):
+        """The shortest timer is that of a delayed acknowledgement."""
+        for clock in {}, {"clock": {"offset": "1ms"}}:
+            with self.subTest(clock):
+                content = cluster("pbft", {"per_block": "25ms"}, replica=clock)
+                for group in content["agents"]:
+                    group["stack"].insert(0, "exactly_once")
+                    group["exactly_once"] = {"timer": "fixed", "timeout": "1s"}
+                printed = self.expect(OK, self.conclave("explore", self.write("s.yaml", json.dumps(content)), "--schedules=1"))
+                self.assertIn("timers from 40 ms", printed.stdout)
+
+    def test_a_sweep_varies_its_costs(self):
+        self.write("s.yaml", json.dumps(cluster("pbft", COSTS)))
+        printed = self.expect(OK, self.conclave("sweep", "sensitivity", "s.yaml", "--seeds=1")).stdout
+        self.assertIn("execution.per_block", printed)
+
+    @in_both_sizes
     def test_a_search_finds_nothing(self):
         file = self.write("s.yaml", json.dumps(cluster("tendermint", {**COSTS, "lag": 0}, {"requests": 2})))
         self.expect(OK, self.conclave("explore", file, f"--schedules={count(30, 2000)}", timeout=3600))

@@ -15,9 +15,10 @@ namespace conclave {
 
 namespace {
 
-/// True if the agent's executor is still in a block at the end. That of a step which has not ended is not reported yet.
-bool is_executing_at(Agent& agent, Time end) {
-  if (agent.executor_layer == 0 || agent.busy_until > end) return false;
+/// True if the agent's executor is still in a block at the end. A step that outlasts its own work waits for one.
+bool is_executing_at(Agent& agent, Time end, const Agents& agents) {
+  if (agent.executor_layer == 0) return false;
+  if (agent.busy_until > end) return agents.last_turns[index(agent.id)].done <= end;
   if (agent.process && agent.process->state() == Process::State::down) return false;
 
   const PendingTimer* timer = agent.timers.find({.name = kExecutorTimer, .layer = agent.executor_layer});
@@ -238,7 +239,7 @@ void UsageSampler::describe_queues(Time until, Metrics& metrics) {
 void UsageSampler::conclude(Executor& executor, Metrics& metrics) {
   Time end = end_of_activity(simulation_.ending, executor);
   const Time last = simulation_.ending.last_instant();
-  const auto is_executing = [last](Agent& agent) { return is_executing_at(agent, last); };
+  const auto is_executing = [&](Agent& agent) { return is_executing_at(agent, last, simulation_.agents); };
   if (!executor.interrupted() && std::ranges::any_of(simulation_.agents, is_executing)) end = std::max(end, last);
   if (end <= kStartOfRun) end = end_of_link_use(simulation_, end);  // Nothing but pieces has moved.
   metrics.period = {kStartOfRun, end};

@@ -30,6 +30,7 @@ const bool registered = add_phrases({
     {"disk_interrupted", "stops, and loses {lost} of {unsynced} unsynced writes"},
     {"disk_recovered", "restarts from {records} stored records"},
     {"blocks_queued", "gives its executor the blocks up to slot {sequence}"},
+    {"executor_awaited", "waits {~lasts} for its executor"},
     {"block_executed", "has executed the block of slot {sequence} in {~took}, after a wait of {~waited}"},
     {"work_unit_started", "starts number {number} of its {kind}"},
     {"work_unit_ended", "ends number {number} of the {kind}"},
