@@ -43,8 +43,7 @@ class LateEquivocationTest(CliTest):
     def test_a_late_copy_or_a_corrupted_bid_is_no_evidence(self):
         copies = '{ link: duplicate, senders: "bidder[6]", probability: 100% }'
         corruption = '{ behaviour: corrupt_bytes, agents: "bidder[6]", probability: 50% }'
-        no_evidence = "--set=expect.warnings=[family_absent]"  # without any, `accountability` has nothing to judge
-        self.assertEqual(0, self.accusations(MARKET, [SLOW_LINK, copies, corruption], no_evidence))
+        self.assertEqual(0, self.accusations(MARKET, [SLOW_LINK, copies, corruption]))
 
 
 if __name__ == "__main__":

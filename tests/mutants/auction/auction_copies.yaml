@@ -8,4 +8,3 @@ faults:
   - { link: duplicate, probability: 100% }
 stop_at: 30s
 checks: [auction_holders, auction_progress, accountability]
-expect: { warnings: [optional family_absent] }

@@ -9,12 +9,15 @@
 
 #include <map>
 #include <set>
+#include <string>
 
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/stake.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observers/ledgers/served_work.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/evidence.hpp"
 
@@ -36,7 +39,10 @@ class Accountability final : public Checker {
       : roster_(facts.roster),
         least_(options.least),
         keys_(facts.signatures, facts.seed, facts.roster.size()),
-        court_(keys_, facts.roster, facts.estimate) {}
+        court_(keys_, facts.roster, facts.estimate) {
+    for (const Group& group : roster_.groups())
+      if (served_by(group) == kAuctionedWork || sells_work(facts.estimate, group)) auctioneers_.insert(group.name);
+  }
 
   void observe(const Event& event) override {
     if (event.record->as<FaultInjected>() && FaultTimeline::loses_state(event)) lost_state_.insert(event.agent);
@@ -88,6 +94,8 @@ class Accountability final : public Checker {
   }
 
   bool may_accuse(AgentId id) const {
+    if (auctioneers_.contains(roster_.group_of(id).name)) return true;
+
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, roster_.group_of(id).protocol);
     return accusations_ > 0 || !protocol || protocol->family == "consensus" || protocol->family == "any";
   }
@@ -106,6 +114,7 @@ class Accountability final : public Checker {
   const std::uint32_t least_;
   const KeyRing keys_;
   Court court_;
+  std::set<std::string> auctioneers_;  ///< These groups accuse a bidder that signs two bids.
   std::set<AgentId> caught_;
   std::set<AgentId> lost_state_;
   bool any_active_ = false;
@@ -118,7 +127,7 @@ const bool registered = CheckerCatalog::add<Accountability>(
     {.name = "accountability",
      .family = "consensus",
      .summary = "only Byzantine agents are accused, and transferable evidence verifies",
-     .about = "A case is an honest replica that can accuse others, unless none of them does anything.",
+     .about = "A case is an honest replica or auctioneer that can accuse others, unless none of them does anything.",
      .traits = {.checker = {.property = PropertyKind::safety, .search_options = "least: 0"},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::run}}});
