@@ -3,6 +3,7 @@
 import json
 import unittest
 
+from sizes import only_in_full
 from support import CHECK_FAILED, CliTest
 
 # Each request writes twice to one of 300 accounts, so a conversation is used again after it has been freed.
@@ -81,6 +82,18 @@ class SettledConversations(CliTest):
         result = self.simulate(["exactly_once", "fifo"], [*NOISE, restart("b", "lost")])
         self.assertEqual(0, result["outcome"]["delivery"]["unsettled"])
         self.assertGreater(self.count_in_trace("sequenced_release"), 0)
+
+    @only_in_full
+    def test_a_stack_that_frees_nothing_has_no_limit_either(self):
+        """At most 1,048,576 conversations may wait at a gap."""
+        for layers in ["fifo"], ["exactly_once", "per_key", "fifo"]:
+            with self.subTest(layers):
+                stack = [*layers, "traffic"]
+                workload = {"requests": 1_050_000, "every": "100us"}
+                agents = [{"group": "a", "stack": stack, "traffic": {"to": "b"}, "workload": workload},
+                          {"group": "b", "stack": stack}]
+                file = self.write("s.yaml", json.dumps({"messages": [{"conversation": "number"}], "agents": agents}))
+                self.assertEqual(1_050_000, self.run_json(file, "--no-trace", timeout=600)["outcome"]["delivery"]["delivered"])
 
     def test_the_checker_remembers_an_open_conversation_among_many_settled_ones(self):
         scenario = self.write("s.yaml", """\

@@ -6,8 +6,8 @@ import unittest
 
 import yaml
 
-from consensus_protocols import PROTOCOLS
-from sizes import count, sample
+from consensus_protocols import PROTOCOLS, with_trait
+from sizes import count, in_both_sizes, sample
 from support import OK, PROGRAM, PROJECT, USAGE, CliTest
 
 MS = 10**6
@@ -230,6 +230,22 @@ class Scenarios(PerAgentTest):
         content["agents"][0]["disk"] = {"sync": "0s"}
         self.assertEqual([(1230, 3)], [event[:2] for event in self.events(content, "phase_timed_out")])
 
+    def test_it_holds_over_tcp_and_at_a_byzantine_replica(self):
+        twins = {"behaviour": "twins", "agents": "replica[0]"}
+        for sections in {"network": {"transport": "tcp"}}, {"faults": [twins]}:
+            with self.subTest(sections):
+                proposed = self.events(cluster("pbft", BATCHES, entry(0, pbft={"batch": 2}), **sections), "proposed")
+                self.assertEqual(5, max(record["sequence"] for _, _, record in proposed))
+
+    def test_an_agent_that_joins_later_has_its_options(self):
+        for protocol in with_trait("reconfiguration"):
+            with self.subTest(protocol):
+                content = cluster(protocol, {}, entry(4, execution={"per_block": "7ms"}), replicas=5,
+                                  workload={"requests": 20, "rate": "20/s"})
+                content["agents"][0] |= {"members": "replica[0..3]", "changes": [{"at": "300ms", "add": "replica[4]"}]}
+                executed = self.events(content, "block_executed")
+                self.assertEqual({(4, 7 * MS)}, {(agent, record["took"]) for _, agent, record in executed})
+
     def test_the_shipped_scenario_fails_over_with_the_short_timeout(self):
         timers = self.run_json(PROJECT / "scenarios/raft/preferred_leader.yaml")["outcome"]["consensus"]["timers"]
         self.assertEqual(["agents.replica.per_agent[0].raft.election_timeout"],
@@ -254,6 +270,7 @@ class MarkedOptions(PerAgentTest):
         return [{option["name"]: value} for option in differing_options(component)
                 for value in self.VALUES.get(option["type"], [])]
 
+    @in_both_sizes
     def test_a_search_finds_no_violation_of_safety(self):
         for protocol in PROTOCOLS:
             for options in sample(self.deviations(protocol), 9):
@@ -262,6 +279,7 @@ class MarkedOptions(PerAgentTest):
                     self.assert_folder_repeats(content)
                     self.expect(OK, self.conclave("explore", "s.yaml", f"--schedules={count(10, 300)}", timeout=3600))
 
+    @in_both_sizes
     def test_the_other_families_pass_their_checks(self):
         for file, group, component in (("swarm/exactly_once.yaml", None, "exactly_once"),
                                        ("swarm/pbft.yaml", "client", "consensus_client"),
