@@ -163,6 +163,30 @@ class Reconnection(ConsensusTest):
                 with self.subTest(protocol, state=state):
                     self.assert_caught_up(protocol, CUT_OFF | {"until": "40s"}, restart(at="9s", until="11s", state=state))
 
+    def test_the_end_of_a_partial_loss_counts(self):
+        for protocol in BYZANTINE:
+            with self.subTest(protocol):
+                self.assert_caught_up(protocol, CUT_OFF | {"link": "loss", "probability": "98%"})
+
+    def test_it_asks_again_when_its_own_messages_arrive_again(self):
+        unheard = {"link": "loss", "senders": "replica[3]", "from": "7950ms", "until": "14s"}
+        self.assert_caught_up("hotstuff", CUT_OFF, unheard)
+
+    def test_it_repeats_its_question_over_links_that_stay_lossy(self):
+        lossy = {"link": "loss", "agents": "replica[3]", "probability": "50%", "from": "9s"}
+        for seed in range(1, 6):
+            with self.subTest(seed):
+                self.assert_caught_up("simplex", CUT_OFF, lossy, seed=seed, stop_at="60s")
+
+    def test_it_catches_up_with_peers_that_were_down_when_it_asked(self):
+        peers = [restart(rank, at="3s", until="5s") for rank in range(3)]
+        for protocol in BYZANTINE:
+            for absence in CUT_OFF | {"from": "1700ms", "until": "4s"}, restart(at="1700ms", until="4s"):
+                with self.subTest(protocol, absence=absence):
+                    document = hundred_requests(protocol, absence, *peers)
+                    document["agents"][1]["workload"] = {"requests": 10, "every": "200ms"}
+                    self.assertEqual([], lag_notes(self.simulate(document)))
+
     def test_only_the_replica_that_was_cut_off_asks(self):
         result = self.simulate(hundred_requests("pbft", CUT_OFF | {"from": "9750ms"}))
         self.assertEqual(3, result["sent"]["status"])

@@ -72,6 +72,9 @@ void HotStuff::on_reconnection_timer(const View& view, Outbox& out) {
 void HotStuff::on_rejoin(const View& view, AgentId from, const HotStuffRejoin& rejoin, Outbox& out) const {
   if (rejoin.view < pacemaker_.view())
     out.send(from, share(HotStuffNewView{.view = pacemaker_.view(), .high = high_, .after = pacemaker_.after()}));
+  // The peer is ahead, and may have been down when this replica asked.
+  if (rejoin.view > pacemaker_.view()) out.send(from, share(HotStuffRejoin{.view = pacemaker_.view()}));
+
   const auto& vote = own_votes_.latest();
   if (vote && vote->view > high_->view && leader(view, vote->view + 1) == from) out.send(from, vote);
 }

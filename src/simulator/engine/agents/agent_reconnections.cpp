@@ -1,60 +1,48 @@
 #include "simulator/engine/agents/agent_reconnections.hpp"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 
 #include "simulator/engine/agents/reconnection_notifier.hpp"
+#include "simulator/engine/agents/reconnection_schedule.hpp"
 #include "simulator/engine/network/scheduled_cuts.hpp"
 
 namespace conclave {
 
 namespace {
 
-/// Counts the peers from which each replica of a group is cut off over time. A peer counts once for each cut.
-class UnheardPeers {
- public:
-  explicit UnheardPeers(const Group& group)
-      : replicas_(group.agents), notable_(group.stake || group.plan ? 1 : (group.agents.count + 2) / 3) {}
+/// For each rank, the number of peers with which the replica has a link in the scope. A question needs both directions.
+std::vector<std::int64_t> affected_peers(const LinkScope& scope, AgentRange replicas) {
+  // The agents with equal directions are affected alike, so one of them stands for all.
+  std::map<std::pair<std::uint32_t, std::uint32_t>, std::pair<AgentId, std::int64_t>> sides;
+  for (const AgentId id : replicas)
+    sides.try_emplace({scope.directions_from(id), scope.directions_to(id)}, id, 0).first->second.second++;
 
-  void add(AgentId replica, Time from, Time until, std::int64_t peers) {
-    if (peers == 0 || !replicas_.contains(replica)) return;
-    std::map<Time, std::int64_t>& changes = changes_[replica];
-    changes[from] += peers;
-    if (until != kNever) changes[until] -= peers;
-  }
-
-  void add_reconnections_to(std::map<AgentId, std::vector<Time>>& times) const {
-    for (const auto& [replica, changes] : changes_) {
-      std::int64_t unheard = 0;
-      for (const auto& [time, change] : changes) {
-        if (change < 0 && unheard >= notable_) times[replica].push_back(time);
-        unheard += change;
-      }
-    }
-  }
-
- private:
-  AgentRange replicas_;
-  std::int64_t notable_;
-  std::map<AgentId, std::map<Time, std::int64_t>> changes_;
-};
-
-void add_blocked_peers(const LinkScope& blocked, AgentRange replicas, UnheardPeers& unheard) {
-  // The senders with equal directions are blocked alike, so one of them stands for all.
-  std::map<std::uint32_t, std::pair<AgentId, std::int64_t>> senders;
-  for (const AgentId id : replicas) senders.try_emplace(blocked.directions_from(id), id, 0).first->second.second++;
-
+  std::vector<std::int64_t> peers;
   for (const AgentId id : replicas) {
-    std::int64_t peers = blocked.covers_link(id, id) ? -1 : 0;
-    for (const auto& [directions, alike] : senders)
-      if (blocked.covers_link(alike.first, id)) peers += alike.second;
-    unheard.add(id, blocked.from(), blocked.until(), peers);
+    peers.push_back(scope.covers_link(id, id) ? -1 : 0);
+    for (const auto& [directions, alike] : sides)
+      if (scope.covers_link(alike.first, id) || scope.covers_link(id, alike.first)) peers.back() += alike.second;
   }
+  return peers;
+}
+
+void add_cut_links(const LinkScope& scope, AgentRange replicas, ReconnectionSchedule& schedule) {
+  const std::vector<std::int64_t> peers = affected_peers(scope, replicas);
+  for (const AgentId id : replicas) schedule.add_cut(id, {scope.from(), scope.until()}, peers[replicas.rank(id)]);
+}
+
+/// A partial loss can take all messages of a slot as well, so one that ends counts as a cut.
+void add_lossy_links(const LinkScope& scope, AgentRange replicas, ReconnectionSchedule& schedule) {
+  if (scope.until() != kNever) return add_cut_links(scope, replicas, schedule);
+
+  const std::vector<std::int64_t> peers = affected_peers(scope, replicas);
+  for (const AgentId id : replicas)
+    schedule.add_lasting_loss(id, scope.from(), peers[replicas.rank(id)], scope.share().value());
 }
 
 void add_peers_behind_outages(const Topology& topology, const std::vector<std::uint32_t>& placed, AgentRange replicas,
-                              UnheardPeers& unheard) {
+                              ReconnectionSchedule& schedule) {
   std::map<std::uint32_t, std::int64_t> on_host, in_zone;
   for (const AgentId id : replicas) {
     on_host[placed[index(id)]]++;
@@ -64,7 +52,7 @@ void add_peers_behind_outages(const Topology& topology, const std::vector<std::u
   for (const AgentId id : replicas) {
     const std::uint32_t host = placed[index(id)];
     const auto add = [&](const OutageList& outages, std::int64_t peers) {
-      for (const Outage& outage : outages) unheard.add(id, outage.from, outage.until, peers);
+      for (const Outage& outage : outages) schedule.add_cut(id, {outage.from, outage.until}, peers);
     };
     if (const auto own = topology.outages.downlinks.find(host); own != topology.outages.downlinks.end())
       add(own->second, replicas.count - on_host[host]);
@@ -75,11 +63,11 @@ void add_peers_behind_outages(const Topology& topology, const std::vector<std::u
   }
 }
 
-void add_isolated_replicas(const Scenario& scenario, AgentRange replicas, UnheardPeers& unheard) {
+void add_isolated_replicas(const Scenario& scenario, AgentRange replicas, ReconnectionSchedule& schedule) {
   for (const BehaviourFault& fault : scenario.faults) {
     if (traits_of(BehaviourKind::kName, fault.behaviour.name).fault.kind != BenignFault::isolation) continue;
-    const TimeWindow window = fault.behaviour.window;
-    for (const AgentId id : fault.agents) unheard.add(id, window.from, window.until, replicas.count - 1);
+    for (const AgentId id : fault.agents)
+      if (replicas.contains(id)) schedule.add_cut(id, fault.behaviour.window, replicas.count - 1);
   }
 }
 
@@ -87,17 +75,24 @@ void add_isolated_replicas(const Scenario& scenario, AgentRange replicas, Unhear
 
 AgentReconnections::AgentReconnections(const Simulation& simulation, const std::vector<std::string>& hosts,
                                        const std::vector<std::uint32_t>& placed) {
-  std::optional<std::vector<LinkScope>> blocked;
-  for (const Group& group : simulation.scenario.roster.groups()) {
-    if (!orders_client_requests(group.protocol)) continue;
-    if (!blocked) blocked.emplace(blocked_links(simulation, hosts, placed));
+  const std::vector<Group>& groups = simulation.scenario.roster.groups();
+  const auto has_replicas = [](const Group& group) { return orders_client_requests(group.protocol); };
+  if (std::ranges::none_of(groups, has_replicas)) return;
 
-    UnheardPeers unheard(group);
-    for (const LinkScope& scope : *blocked) add_blocked_peers(scope, group.agents, unheard);
+  const std::vector<LinkScope> blocked = blocked_links(simulation, hosts, placed);
+  const std::vector<LinkScope> lossy = lossy_links(simulation, hosts, placed);
+  for (const Group& group : groups) {
+    if (!has_replicas(group)) continue;
+
+    ReconnectionSchedule schedule(group);
+    for (const LinkScope& scope : blocked) add_cut_links(scope, group.agents, schedule);
+    for (const LinkScope& scope : lossy) add_lossy_links(scope, group.agents, schedule);
     if (!simulation.topology.outages.links.empty())
-      add_peers_behind_outages(simulation.topology, placed, group.agents, unheard);
-    add_isolated_replicas(simulation.scenario, group.agents, unheard);
-    unheard.add_reconnections_to(times_);
+      add_peers_behind_outages(simulation.topology, placed, group.agents, schedule);
+    add_isolated_replicas(simulation.scenario, group.agents, schedule);
+
+    for (const AgentId id : group.agents)
+      if (std::vector<Time> times = schedule.times_of(id); !times.empty()) times_.emplace(id, std::move(times));
   }
 }
 

@@ -1,7 +1,7 @@
 // Tells each replica when it is connected to its peers again (core/reconnections.hpp).
 //
-// A replica reconnects when a partition, a total loss or an outage of links ends while it is cut off from a third of
-// its group. If it hears more peers, any quorum includes one of them. With stake or changing members, one peer counts.
+// The cuts are partitions, outages of links, and losses that take messages of any kind. A loss of selected messages is
+// no cut, because the others show the replica what it lacks. reconnection_schedule.hpp has the rule for their ends.
 #pragma once
 
 #include <cstdint>

@@ -128,6 +128,12 @@ bool is_total_loss(const LinkFault& fault, const Scenario& scenario) {
   return plain && !rule->interrupts() && plain->plainly().value_or(PlainFate()).lost.has_value();
 }
 
+bool is_partial_loss(const LinkFault& fault, const Scenario& scenario) {
+  const FaultTraits& traits = traits_of(LinkKind::kName, fault.rule.name).fault;
+  if (!traits.loses_messages || !fault.kinds.empty() || fault.when || fault.probability.value() == 0) return false;
+  return fault.probability.value() < 1 || (traits.kind != BenignFault::isolation && !is_total_loss(fault, scenario));
+}
+
 }  // namespace
 
 std::vector<LinkScope> blocked_links(const Simulation& simulation, const std::vector<std::string>& hosts,
@@ -139,6 +145,18 @@ std::vector<LinkScope> blocked_links(const Simulation& simulation, const std::ve
     if (!shared) shared = std::make_shared<const std::vector<std::uint32_t>>(placed);
     scopes.emplace_back(fault, false, simulation.scenario.roster.size(), hosts, shared);
   }
+  return scopes;
+}
+
+std::vector<LinkScope> lossy_links(const Simulation& simulation, const std::vector<std::string>& hosts,
+                                   const std::vector<std::uint32_t>& placed) {
+  const Scenario& scenario = simulation.scenario;
+  if (scenario.network.tcp()) return {};
+
+  std::vector<LinkScope> scopes;
+  const auto shared = std::make_shared<const std::vector<std::uint32_t>>(placed);
+  for (const LinkFault& fault : scenario.link_faults)
+    if (is_partial_loss(fault, scenario)) scopes.emplace_back(fault, false, scenario.roster.size(), hosts, shared);
   return scopes;
 }
 
