@@ -16,6 +16,12 @@ struct StackPlan {
   std::vector<std::function<std::unique_ptr<Layer>(const Deployment&)>> layers;  ///< innermost first
 };
 
+/// Marks an element of StackPlan::layers as named in the group's `stack`.
+struct HonestLayer {
+  std::function<std::unique_ptr<Layer>(const Deployment&)> make;
+  std::unique_ptr<Layer> operator()(const Deployment& deployment) const { return make(deployment); }
+};
+
 /// The plan of an agent that misbehaves, from that of an honest one with this `stack` (outermost first, the protocol
 /// last). A liar of a family stands right around whatever of that family is outermost: it lies in the words of its
 /// family, and layers further out carry its lies as faithfully as anything. Other behaviours are around it all.

@@ -11,12 +11,6 @@
 
 namespace conclave {
 
-/// Marks an element of StackPlan::layers as named in the group's `stack`.
-struct HonestLayer {
-  std::function<std::unique_ptr<Layer>(const Deployment&)> make;
-  std::unique_ptr<Layer> operator()(const Deployment& deployment) const { return make(deployment); }
-};
-
 struct ClockPlan {
   struct Fault {
     ClockChange change;

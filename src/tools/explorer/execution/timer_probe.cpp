@@ -6,7 +6,6 @@
 
 #include "core/catalog.hpp"
 #include "core/groups/plan_reader.hpp"
-#include "core/host/clock_layer.hpp"
 #include "core/layer.hpp"
 #include "core/reconnections.hpp"
 
