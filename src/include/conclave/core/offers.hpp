@@ -77,7 +77,7 @@ class OfferedLoad {
   /// The token counts of one agent's requests; see core/work/offered_tokens.hpp.
   virtual std::span<const RecordedTokens> tokens(std::uint32_t rank) const;
   /// The time from the start of the workload to the end of the run, in which a backlog can form. It is negative if the
-  /// workload starts after the end.
+  /// workload offers nothing by then.
   virtual Duration time_until_end() const { return kLongestDuration; }
 };
 
