@@ -354,26 +354,32 @@ class Benchmark:
         first = explore(case, 1, self.bounds)
         return [first, *(explore(case, seed, self.bounds) for seed in range(2, self.options.seeds + 1) if first.found)]
 
-    def swarm(self, case: Case) -> str:
-        return swarm(case, self.options.swarm, self.options.seeds) if self.options.swarm and case.swarm else "–"
-
     def row(self, case: Case) -> list[str]:
         return self.row_of(case, self.searches_if_found(case))
 
     def row_of(self, case: Case, results: list[Result]) -> list[str]:
-        repeats = self.options.slow and results[0].found
-        slow = [summary([explore(case, 1, self.bounds, case.slow)]) if repeats else "–"] if case.slow else []
+        slow = []
+        if self.options.slow and case.slow:
+            slow = [summary([explore(case, 1, self.bounds, case.slow)]) if results[0].found else "–"]
         title = case.title + (" (crashes)" if any(result.crashed for result in results) else "")
         title += f" ({ALARM})" if any(result.alarm for result in results) else ""
         finders = ", ".join(dict.fromkeys(f"`{result.generator}`" for result in results if result.generator)) or "–"
         faults = str(max(result.faults for result in results) or "–")
         longest = f"{max(result.cpu_s for result in results):.1f} s"
         budget = max(result.budget for result in results)
-        return [title, summary(results), f"{budget:,}" if budget else "–", finders, faults, longest, *slow, self.swarm(case)]
+        return [title, summary(results), f"{budget:,}" if budget else "–", finders, faults, longest, *slow]
+
+    def beside_swarm(self, titles: list[str], cases: list[Case]) -> Iterator[str]:
+        if not self.options.swarm:
+            return table(titles, self.each(self.row, cases))
+        return table([*titles, "`swarm` seeds"], self.each(self.row_with_swarm, cases))
+
+    def row_with_swarm(self, case: Case) -> list[str]:
+        return [*self.row(case), swarm(case, self.options.swarm, self.options.seeds) if case.swarm else "–"]
 
     def published(self) -> Iterator[str]:
         cases = self.chosen(published(self.options.build, "original"))
-        yield from table(["bug", *SEARCH_TITLES, "`swarm` seeds"], self.each(self.row, cases))
+        return self.beside_swarm(["bug", *SEARCH_TITLES], cases)
 
     def compiled(self) -> Iterator[str]:
         return self.planted("C++")
@@ -383,8 +389,8 @@ class Benchmark:
 
     def planted(self, language: str) -> Iterator[str]:
         cases = [case for case in self.chosen(planted(self.options.build, repaired=False)) if language in case.title]
-        titles = ["bug", *SEARCH_TITLES, f"timers × {SLOW_FACTOR}", "`swarm` seeds"]
-        yield from table(titles, self.each(self.row, cases))
+        slow = [f"timers × {SLOW_FACTOR}"] if self.options.slow else []
+        return self.beside_swarm(["bug", *SEARCH_TITLES, *slow], cases)
 
     def services(self) -> Iterator[str]:
         return self.without_swarm(services(self.options.build, repaired=False))
@@ -397,7 +403,7 @@ class Benchmark:
         finding = [seed for seed, result in results.items() if result.found]
         described = explore(case, finding[0], self.bounds) if finding else results[1]
 
-        title, _, *columns, _ = self.row_of(case, [described])
+        title, _, *columns = self.row_of(case, [described])
         schedules = summary([results[seed] for seed in finding or results])
         return [title, f"{len(finding)} of {len(results)}", schedules, *columns]
 
@@ -422,12 +428,10 @@ class Benchmark:
         return table(["form", "f", "votes", "failed", "most schedules", "largest budget", "against the theory"], rows)
 
     def without_swarm(self, cases: Iterator[Case]) -> Iterator[str]:
-        rows = self.each(self.row, self.chosen(cases))
-        yield from table(["bug", *SEARCH_TITLES], (row[:-1] for row in rows))
+        return table(["bug", *SEARCH_TITLES], self.each(self.row, self.chosen(cases)))
 
     def mutants(self) -> Iterator[str]:
-        rows = self.each(self.row, self.chosen(mutants(self.options.build)))
-        for line in table(["mutant", *SEARCH_TITLES, "`swarm` seeds"], rows):
+        for line in self.beside_swarm(["mutant", *SEARCH_TITLES], self.chosen(mutants(self.options.build))):
             self.alarms += ALARM in line
             yield line
 
