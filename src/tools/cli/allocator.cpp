@@ -3,11 +3,13 @@
 
 #include "tools/cli/allocator.hpp"
 
+#include <algorithm>
 #include <array>
 #include <atomic>
+#include <cstddef>
+#include <cstdint>
 #include <cstdlib>
 #include <new>
-#include <utility>
 
 #if defined(__GLIBC__) && !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
 
@@ -29,57 +31,74 @@ bool has_sanitizer() {
 /// One thread's free lists, by size class. A simulation constantly allocates and frees small blocks of a few sizes. All
 /// blocks come from malloc, and return there if their list is full. With these lists, messages between two agents take
 /// about 8% less time than with mimalloc or jemalloc, and 20% less than with malloc alone.
+///
+/// A list is an array of addresses, because its blocks have often left the cache. Links inside the blocks would make
+/// each allocation wait for the one before.
 struct Freed {
   static constexpr std::size_t kStep = 16, kLargest = 520, kKeptMost = 4096;
   /// The usable size of a glibc block is a multiple of kStep plus this many bytes.
   static constexpr std::size_t kSpare = 8;
-  struct Piece {
-    Piece* next;
-  };
+  /// A block is prefetched this many allocations before its own. So many null addresses precede each list.
+  static constexpr std::ptrdiff_t kLookahead = 3;
+  /// All three are null until the first block is cached.
   struct Pieces {
-    Piece* first;
-    std::size_t count;
+    void** begin;
+    void** end;
+    void** end_of_room;
   };
   static constexpr std::size_t rank(std::size_t size) { return (size + kStep - 1 - kSpare) / kStep; }
   std::array<Pieces, kLargest / kStep + 1> by_rank;
-  bool some;  ///< this thread has cached a block before
+  bool has_ended;  ///< The thread has ended, and caches no further blocks.
 };
 constinit thread_local Freed freed{};
 /// True once the operator new below has allocated a small block, which shows that the program has not replaced it.
 constinit std::atomic<bool> sizes_are_rounded = false;
 
-/// Frees a thread's cached blocks when it ends. It marks the lists as full, so later deletions go directly to free().
+/// Frees a thread's cached blocks when it ends.
 struct GiveBack {
   ~GiveBack() {
+    freed.has_ended = true;
     for (Freed::Pieces& pieces : freed.by_rank) {
-      while (pieces.first) std::free(std::exchange(pieces.first, pieces.first->next));
-      pieces.count = Freed::kKeptMost;
+      if (!pieces.begin) continue;
+      while (pieces.end != pieces.begin) std::free(*--pieces.end);
+      std::free(static_cast<void*>(pieces.begin - Freed::kLookahead));
+      pieces = {};
     }
   }
 };
-[[gnu::noinline]] void keep_first(void* piece) {
-  freed.some = true;
+
+void return_to_malloc(void* piece) {
+  if (!conclave::is_about_to_exit) std::free(piece);
+}
+
+/// Takes a block whose list is full or does not exist yet.
+[[gnu::noinline]] void keep_without_room(void* piece, Freed::Pieces& pieces) {
+  if (pieces.begin || freed.has_ended) return return_to_malloc(piece);
+
+  auto* const room = static_cast<void**>(std::malloc((Freed::kLookahead + Freed::kKeptMost) * sizeof(void*)));
+  if (!room) return return_to_malloc(piece);
+  void** const begin = std::fill_n(room, Freed::kLookahead, nullptr);
+  *begin = piece;
+  pieces = {begin, begin + 1, begin + Freed::kKeptMost};
+
   if (gettid() != getpid()) {  // the main thread's blocks are released when the process exits
     static thread_local GiveBack at_end;
     static_cast<void>(&at_end);
   }
-  operator delete(piece);
 }
 
-void return_to_malloc(void* piece) {
-  if (!conclave::is_about_to_exit) std::free(piece);
+/// The address need not be valid.
+[[gnu::always_inline]] inline void prefetch_for_writing(std::uintptr_t address) {
+  __builtin_prefetch(reinterpret_cast<const void*>(address), 1);  // NOLINT(performance-no-int-to-ptr)
 }
 
 /// Caches or frees a block. Requires that it is large enough for every size of the class `rank`.
 [[gnu::always_inline]] inline void keep(void* piece, std::size_t rank) {
   if (rank >= freed.by_rank.size()) return return_to_malloc(piece);
   Freed::Pieces& pieces = freed.by_rank[rank];
-  if (pieces.count == Freed::kKeptMost) return return_to_malloc(piece);
-
-  if (!freed.some) [[unlikely]]
-    return keep_first(piece);
-  pieces.first = new (piece) Freed::Piece{pieces.first};
-  pieces.count++;
+  if (pieces.end == pieces.end_of_room) [[unlikely]]
+    return keep_without_room(piece, pieces);
+  *pieces.end++ = piece;
 }
 
 }  // namespace
@@ -89,11 +108,13 @@ void return_to_malloc(void* piece) {
 [[gnu::weak]] void* operator new(std::size_t size) {
   if (size <= Freed::kLargest) [[likely]] {
     Freed::Pieces& pieces = freed.by_rank[Freed::rank(size)];
-    if (Freed::Piece* const piece = pieces.first) [[likely]] {
-      pieces.first = piece->next;
-      __builtin_prefetch(pieces.first, 1);  // the next block may have left the cache
-      pieces.count--;
-      return piece;
+    if (pieces.end != pieces.begin) [[likely]] {
+      void** const last = --pieces.end;
+      const auto coming = reinterpret_cast<std::uintptr_t>(*(last - Freed::kLookahead));
+      prefetch_for_writing(coming);
+      prefetch_for_writing(coming + size / 2);
+      prefetch_for_writing(coming + size);
+      return *last;
     }
     if (!has_sanitizer()) {
       size = Freed::rank(size) * Freed::kStep + Freed::kSpare;
