@@ -18,6 +18,9 @@ add_custom_target(conclave_installable ALL DEPENDS ${TEXTS} conclave conclave_li
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME conclave)
 install(TARGETS conclave RUNTIME DESTINATION bin)
+if(TARGET conclave_empty_ns3)
+  install(DIRECTORY ${CONCLAVE_EMPTY_NS3}/ DESTINATION lib/conclave FILES_MATCHING PATTERN "lib*")
+endif()
 install(DIRECTORY docs/templates DESTINATION share/conclave/docs PATTERN results EXCLUDE PATTERN build EXCLUDE
         PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY scenarios platforms analysis DESTINATION share/conclave
