@@ -156,7 +156,7 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
   note_size(departure.bytes);
   const std::uint32_t slot = flights_.take();
   Flight& flight = flights_[slot];
-  prefetch_bytes(&flight, kUsualFlightBytes);
+  flights_.prefetch_next(kUsualFlightBytes);
   Mobility* const mobility = simulation_.network.mobility.get();
   if (mobility) flight.signal = departure.radio ? departure.radio->signal : mobility->signal();
   AnyWire wire(simulation_, from, departure);

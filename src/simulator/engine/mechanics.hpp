@@ -711,6 +711,8 @@ void Mechanics<Derived>::step(Agent& agent, const Input& input, const Carried* m
   last_event_ = std::max(last_event_, now_);
   if (agent.process) [[unlikely]]
     return step_of_process(agent, input, message);
+  if (simulation_.meters.step_recorder) [[unlikely]]
+    simulation_.meters.step_recorder->prefetch_next_step(agent.id);
   const Duration work = run_protocol(agent, input);
   Processors::Turn turn{now_, now_ + work};
   if (!simulation_.agents.processors.own()) [[unlikely]] {

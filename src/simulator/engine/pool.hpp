@@ -1,9 +1,12 @@
 // A pool whose slots are used again, last freed first.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <vector>
+
+#include "core/containers/prefetch.hpp"
 
 namespace conclave {
 
@@ -16,6 +19,10 @@ class Pool {
     const std::uint32_t slot = free_.back();
     free_.pop_back();
     return slot;
+  }
+  /// Begins to load the first bytes of the slot that take() would return.
+  [[gnu::always_inline]] void prefetch_next(std::size_t bytes) const {
+    if (!free_.empty()) prefetch_bytes(&(*this)[free_.back()], bytes);
   }
   /// Slots that were ever taken: all are below.
   std::uint32_t made() const { return made_; }

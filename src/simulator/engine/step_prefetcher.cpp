@@ -6,13 +6,26 @@
 
 namespace conclave {
 
+namespace {
+
+/// True for a large group whose outermost object describes its memory. The last agent stands for all.
+bool is_large_and_prefetchable(const Simulation& simulation, const Group& group) {
+  if (group.agents.count <= StepPrefetcher::kCachedBareAgents) return false;
+  const Protocol* outermost = simulation.agents[group.agents[group.agents.count - 1]].protocol.get();
+  return dynamic_cast<const Prefetchable*>(outermost) != nullptr;
+}
+
+}  // namespace
+
 StepPrefetcher::StepPrefetcher(const Simulation& simulation, AgentRange agents)
     : simulation_(simulation), agents_(agents) {
   constexpr std::size_t kCachedStacks = 64;
-  std::size_t layered = 0;
+  std::size_t staged = 0;
   for (const GroupSection& group : simulation.scenario.groups)
-    if (!group.layers.empty()) layered += group.count;
-  if (layered <= kCachedStacks) return;
+    if (!group.layers.empty()) staged += group.count;
+  for (const Group& group : simulation.scenario.roster.groups())
+    if (is_large_and_prefetchable(simulation, group)) staged += group.agents.count;
+  if (staged <= kCachedStacks) return;
 
   stacks_.reserve(agents.count);
   for (const AgentId id : agents) stacks_.push_back(stack_of(*simulation.agents[id].protocol));
@@ -26,7 +39,7 @@ StepPrefetcher::Stack StepPrefetcher::stack_of(const Protocol& outermost) {
   const Protocol* object = &outermost;
   for (std::size_t depth = 0; object && depth < Stack::kObjectsMax; depth++) {
     const auto* layer = dynamic_cast<const Layer*>(object);
-    const auto* described = dynamic_cast<const Prefetchable*>(layer);
+    const auto* described = dynamic_cast<const Prefetchable*>(object);
     if (depth == 0 || (depth == 1 && stack.layers[0])) stack.layers[depth] = described;
 
     const std::size_t bytes = described ? described->hot_bytes() : layer ? kUsualLayerBytes : kUsualInnermostBytes;

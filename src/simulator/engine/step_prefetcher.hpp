@@ -2,7 +2,7 @@
 // the stages as it nears the front of the queue. A stage follows only pointers in memory that the stage before it has
 // loaded:
 //
-//   0  the agent
+//   0  the agent, and the list of its logged steps
 //   1  its timers, its outermost layer, the message, and the lists of its workload
 //   2  level 0 of that layer, the objects inside it, and the items of those lists
 //   3  level 1 of that layer, and level 0 of the next one
@@ -17,6 +17,7 @@
 
 #include "core/containers/prefetch.hpp"
 #include "simulator/engine/simulation.hpp"
+#include "simulator/engine/steps/step_recorder.hpp"
 
 namespace conclave {
 
@@ -28,7 +29,7 @@ class StepPrefetcher {
   /// Prefetches for the entries of these agents. Borrows the simulation.
   StepPrefetcher(const Simulation& simulation, AgentRange agents);
 
-  /// Returns true if the run has so many agents with layers that they leave the cache between their steps.
+  /// Returns true if the run has so many layered or Prefetchable agents that they leave the cache between steps.
   bool has_stacks() const { return !stacks_.empty(); }
 
   /// `message` is the body of an arrival, and null for other entries. Stages above 1 require has_stacks().
@@ -39,6 +40,7 @@ class StepPrefetcher {
     if constexpr (kStage == 0) {
       prefetch_bytes(&agent, sizeof agent);
       if (has_stacks()) prefetch_bytes(&stacks_[agents_.rank(entry.agent)]);
+      if (const StepRecorder* recorder = simulation_.meters.step_recorder) recorder->prefetch_list(entry.agent);
     } else if constexpr (kStage == 1) {
       prefetch_record(message);
       prefetch_agent_state(agent, entry);

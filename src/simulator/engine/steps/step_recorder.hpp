@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/containers/prefetch.hpp"
 #include "core/hosting/timer_labels.hpp"
 #include "core/link_rule.hpp"
 #include "core/protocol.hpp"
@@ -34,6 +35,14 @@ class StepRecorder final : private TimerLabels {
     const Carried* message;
     Time arrived;
   };
+
+  /// Begins to load what prefetch_next_step() reads.
+  [[gnu::always_inline]] void prefetch_list(AgentId agent) const { prefetch_bytes(&log_.agents[index(agent)]); }
+  /// Begins to load the memory that the agent's next step will be written to, which is never in the cache.
+  [[gnu::always_inline]] void prefetch_next_step(AgentId agent) const {
+    const std::vector<LoggedStep>& steps = log_.agents[index(agent)].steps;
+    prefetch_bytes(steps.data() + steps.size(), sizeof(LoggedStep));
+  }
 
   // Each of these comes before the effects are executed.
   void note_step(const Agent& agent, const Cause& cause, Time done, const Outbox& effects);
