@@ -8,10 +8,11 @@ namespace conclave {
 void LossHistory::record(Millionths loss, Millionths memory) {
   for (Case& old : cases_) old.weight = scaled(old.weight, memory, kOne);
   cases_.push_back({loss, kOne});
-  if (cases_.size() > kLossesMax) cases_.pop_front();
+  if (cases_.size() > kLossesMax) cases_.erase(cases_.begin());
 }
 
 void LossHistory::add(const LossHistory& other, Millionths share) {
+  cases_.reserve(cases_.size() + other.cases_.size());
   for (const Case& each : other.cases_) cases_.push_back({each.loss, scaled(each.weight, share, kOne)});
 }
 

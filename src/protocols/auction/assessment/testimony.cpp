@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/containers/prefetch.hpp"
 #include "words/auction/bid_pledges.hpp"
 
 namespace conclave {
@@ -29,12 +30,28 @@ void Testimony::compare(AgentId bidder, const BidPtr& first, const BidPtr& secon
 }
 
 void Testimony::remember(AgentId bidder, const BidPtr& bid) {
-  remembered_[bidder].put(bid);
+  remembered_of(bidder).put(bid);
+}
+
+Testimony::RecentBids& Testimony::remembered_of(AgentId bidder) {
+  return remembered_[index(bidder) / kPageBidders][index(bidder) % kPageBidders];
+}
+
+void Testimony::prefetch_for_bid(int level, AgentId bidder) const {
+  const auto page = remembered_.find(index(bidder) / kPageBidders);
+  if (page == remembered_.end()) return;
+
+  const RecentBids& recent = page->second[index(bidder) % kPageBidders];
+  if (level == 0) {
+    prefetch_bytes(&recent, sizeof recent);
+  } else {
+    prefetch_record(recent.oldest());
+  }
 }
 
 void Testimony::compare_late(AgentId bidder, const BidPtr& bid, Crypto& crypto, Outbox& out) {
   if (accused_.contains(bidder)) return;
-  const BidPtr* first = remembered_[bidder].find(*bid);
+  const BidPtr* first = remembered_of(bidder).find(*bid);
   if (!first) return remember(bidder, bid);
   if ((*first)->pledge().content == bid->pledge().content || !crypto.verify(*bid, bidder)) return;
 

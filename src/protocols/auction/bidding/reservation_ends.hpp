@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/containers/prefetch.hpp"
 #include "core/time.hpp"
 
 namespace conclave {
@@ -30,6 +31,12 @@ class ReservationEnds {
     heap_.pop_back();
     earliest_ = heap_.empty() ? kNever : heap_.front().first;
     return number;
+  }
+
+  /// Begins to load the memory that add() will use.
+  [[gnu::always_inline]] void prefetch_addition() const {
+    prefetch_bytes(heap_.data());
+    prefetch_bytes(heap_.data() + heap_.size());
   }
 
   void clear() {

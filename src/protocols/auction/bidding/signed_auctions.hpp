@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/containers/prefetch.hpp"
 #include "core/ids.hpp"
 #include "core/time.hpp"
 
@@ -48,6 +49,9 @@ class SignedAuctions {
     all[joined].first = all.front().first;
     all.erase(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(joined));
   }
+
+  /// Begins to load the record of the first auctioneer, which is usually the only one.
+  [[gnu::always_inline]] void prefetch_first() const { prefetch_bytes(known_.data(), sizeof(Known)); }
 
  private:
   struct Range {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/containers/prefetch.hpp"
 #include "words/auction/follow_up.hpp"
 
 namespace conclave {
@@ -11,6 +12,7 @@ namespace conclave {
 std::vector<TaskOffers> Session::offers() const {
   std::vector<TaskOffers> by_task(tasks.size());
   if (!tasks.empty()) by_task.front().reserve(bids.size());
+  for (const auto& [bidder, bid] : bids) prefetch_bytes(bid->offers.data(), sizeof(TaskOffer));
   for (const auto& [bidder, bid] : bids)
     for (const TaskOffer& offer : bid->offers) by_task[position(offer.task)].emplace_back(bidder, offer);
   return by_task;

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/containers/prefetch.hpp"
 #include "core/derivation.hpp"
 #include "core/offers.hpp"
 #include "protocols/auction/assessment/testimony.hpp"
@@ -38,7 +39,7 @@ inline std::uint64_t numbering_base(bool restarted, Time start) {
 class AdaptiveWindow;
 class InputLink;
 
-class Auctioneer final : public Protocol {
+class Auctioneer final : public Protocol, public Prefetchable {
  public:
   using Options = AuctioneerOptions;
 
@@ -48,6 +49,8 @@ class Auctioneer final : public Protocol {
                     Diagnostics& diagnostics);
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
+  std::size_t hot_bytes() const override { return kCacheLineBytes; }
+  bool prefetch(int level, const ComingInput& input) const override;
 
  private:
   enum Timer : std::uint32_t { kDeadline, kRound, kAnswer, kResult, kData, kCall, kOverdue };

@@ -7,7 +7,7 @@
 #pragma once
 
 #include <cstddef>
-#include <deque>
+#include <vector>
 
 #include "words/auction/terms.hpp"
 
@@ -30,7 +30,7 @@ class LossHistory {
     Millionths loss;
     Millionths weight;
   };
-  std::deque<Case> cases_;
+  std::vector<Case> cases_;
 };
 
 }  // namespace conclave

@@ -31,6 +31,8 @@ class Testimony {
   /// Compares a bid that came too late to count with the remembered one for its auction and round, or else remembers
   /// it. Signatures are verified only if the two differ, so an honest late bid costs no simulated time.
   void compare_late(AgentId bidder, const BidPtr& bid, Crypto& crypto, Outbox& out);
+  /// Begins to load the memory that remember() will use, in the levels of Prefetchable.
+  void prefetch_for_bid(int level, AgentId bidder) const;
 
  private:
   /// The latest bids of one bidder. Each has a copy of its auction and round, because its record has left the cache.
@@ -40,6 +42,8 @@ class Testimony {
     BidPtr* find(const Bid& bid);
     /// Replaces that bid if there is one, and otherwise the oldest.
     void put(const BidPtr& bid);
+    /// The bid that a new one replaces, or null.
+    const Bid* oldest() const { return entries_[oldest_].bid.get(); }
 
    private:
     static constexpr std::uint32_t kBidsMax = 4;  // The manual states this number.
@@ -53,11 +57,16 @@ class Testimony {
     std::array<Entry, kBidsMax> entries_;
   };
 
+  /// Consecutive bidders share a node of the map, so that a search follows few pointers.
+  static constexpr std::uint32_t kPageBidders = 16;
+  using Page = std::array<RecentBids, kPageBidders>;
+
+  RecentBids& remembered_of(AgentId bidder);
   template <class Statement>
   void judge(AgentId bidder, const Statement& first, const Statement& second, Outbox& out);
 
   std::map<AgentId, BidPtr> heard_;
-  std::map<AgentId, RecentBids> remembered_;
+  std::map<std::uint32_t, Page> remembered_;
   std::set<AgentId> accused_;
 };
 

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/containers/prefetch.hpp"
 #include "words/auction/bidding_strategy.hpp"
 #include "words/auction/follow_up.hpp"
 #include "words/auction/messages.hpp"
@@ -25,6 +26,9 @@ class StrategyDriver {
   void on_award(AgentId self, AgentId auctioneer, const Award& award);
   void on_rejected(AgentId auctioneer, std::uint64_t auction);
   void on_results(AgentId self, AgentId auctioneer, const AuctionResults& results);
+
+  /// Begins to load the memory that price() will read.
+  [[gnu::always_inline]] void prefetch_for_price() const { prefetch_bytes(strategy_.get()); }
 
  private:
   using Key = std::pair<AgentId, std::uint64_t>;
