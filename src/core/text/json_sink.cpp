@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cmath>
 #include <cstdint>
 #include <cstring>
@@ -12,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/random.hpp"
 #include "core/text/json.hpp"
 
 namespace conclave {
@@ -109,6 +111,12 @@ class TextSink final : public JsonSink {
  private:
   static constexpr std::size_t kPieceBytes = 32 * 1024;
 
+  struct RealText {
+    std::uint64_t bits = 0;
+    std::size_t size = 0;
+    std::array<char, 32> digits{};
+  };
+
   void begin(char opener, char closer) {
     separate();
     text_.push_back(opener);
@@ -122,8 +130,15 @@ class TextSink final : public JsonSink {
   void put_integer(const fmt::format_int& digits) { put({digits.data(), digits.size()}); }
   /// Uses the library's own conversion, whose digits are not always the shortest.
   void put_real(double number) {
-    std::array<char, 64> digits;
-    put({digits.data(), nlohmann::detail::to_chars(digits.data(), digits.data() + digits.size(), number)});
+    const auto bits = std::bit_cast<std::uint64_t>(number);
+    RealText& known = reals_[mix(bits) % reals_.size()];
+    if (known.size == 0 || known.bits != bits) {
+      char* const first = known.digits.data();
+      const char* const end = nlohmann::detail::to_chars(first, first + known.digits.size(), number);
+      known.bits = bits;
+      known.size = static_cast<std::size_t>(end - first);
+    }
+    put({known.digits.data(), known.size});
   }
   void put_string(std::string_view text) {
     if (!is_plain_json_text(text)) return put(json_line(nlohmann::ordered_json(text)));
@@ -136,6 +151,7 @@ class TextSink final : public JsonSink {
   fmt::memory_buffer text_;
   std::string closers_;  ///< the closing brackets of the open objects and arrays
   bool needs_comma_ = false;
+  std::array<RealText, 128> reals_;  ///< The texts of recent numbers, because the rows of a list repeat many.
 };
 
 }  // namespace
