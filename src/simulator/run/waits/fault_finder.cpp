@@ -83,14 +83,19 @@ void FaultFinder::collect_losses() {
 }
 
 void FaultFinder::collect_related_groups() {
-  for (const Group& group : roster_.groups())
+  for (const Group& group : roster_.groups()) {
+    AgentRange senders = group.agents;  // The group of the previous sender is usually that of the next one.
     for (const AgentId agent : group.agents)
       for (const LoggedStep& step : graph_.log().agents[index(agent)].steps) {
-        if (step.input != LoggedStep::Input::message || group.agents.contains(AgentId{step.source})) continue;
-        const AgentId other = first_of_group(AgentId{step.source});
-        if (related_groups_.insert({group.agents.first, other}).second)
-          related_groups_.insert({other, group.agents.first});
+        const AgentId sender{step.source};
+        if (step.input != LoggedStep::Input::message || group.agents.contains(sender) || senders.contains(sender))
+          continue;
+
+        senders = roster_.group_of(sender).agents;
+        related_groups_.insert({group.agents.first, senders.first});
+        related_groups_.insert({senders.first, group.agents.first});
       }
+  }
 }
 
 bool FaultFinder::is_related(AgentId agent, AgentId other) const {

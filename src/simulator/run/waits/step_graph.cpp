@@ -14,24 +14,9 @@ std::pair<bool, TimerKey> identity_of(const LoggedStart& start) {
   return {start.kind == LoggedStart::Kind::timer, start.key};
 }
 
-/// Returns the last step whose `first` is at most `number`.
-StepId last_step_up_to(const StepLog& log, AgentId agent, std::uint64_t LoggedStep::*first, std::uint64_t number) {
-  const std::vector<LoggedStep>& steps = log.agents[index(agent)].steps;
-  if (steps.empty() || steps.front().*first > number) return {};
-
-  // This search has fewer branches than std::upper_bound, and is the largest cost of a walk.
-  const LoggedStep* found = steps.data();
-  for (std::size_t left = steps.size(); left > 1;) {
-    const std::size_t half = left / 2;
-    found = found[half].*first <= number ? found + half : found;
-    left -= half;
-  }
-  return {agent, static_cast<std::uint32_t>(found - steps.data())};
-}
-
 }  // namespace
 
-StepGraph::StepGraph(const StepLog& log) : log_(log) {
+StepGraph::StepGraph(const StepLog& log) : log_(log), last_found_(log.agents.size()) {
   std::size_t count = 0;
   first_of_agent_.reserve(log.agents.size());
   for (const AgentSteps& each : log.agents) {
@@ -61,13 +46,35 @@ StepGraph::Origin StepGraph::find_origin(StepId id) {
   return {{id.agent, start.step}, &start};
 }
 
+/// Returns the last step whose `first` is at most `number`.
+StepId StepGraph::last_step_up_to(AgentId agent, std::uint64_t LoggedStep::*first, std::uint64_t number) const {
+  const std::vector<LoggedStep>& steps = log_.agents[index(agent)].steps;
+  if (steps.empty() || steps.front().*first > number) return {};
+
+  // Units are walked in the order of time. So the range begins at the previous answer, and grows until it has this one.
+  std::uint32_t& found = last_found_[index(agent)];
+  std::size_t low = found, high = low + 1;
+  for (std::size_t width = 1; steps[low].*first > number; width *= 2) {
+    high = low;
+    low -= std::min(low, width);
+  }
+  for (std::size_t width = 1; high < steps.size() && steps[high].*first <= number; width *= 2) {
+    low = high;
+    high = std::min(high + width, steps.size());
+  }
+
+  const auto after = std::ranges::upper_bound(steps.data() + low, steps.data() + high, number, {}, first);
+  found = static_cast<std::uint32_t>(after - 1 - steps.data());
+  return {agent, found};
+}
+
 StepId StepGraph::sender_of(AgentId from, std::uint64_t message) const {
-  return last_step_up_to(log_, from, &LoggedStep::first_message, message);
+  return last_step_up_to(from, &LoggedStep::first_message, message);
 }
 
 StepId StepGraph::emitter_of(AgentId agent, std::uint64_t event, Time time) const {
   // A step that a crash has abandoned leaves its events, but is not in the log.
-  const StepId id = last_step_up_to(log_, agent, &LoggedStep::first_event, event);
+  const StepId id = last_step_up_to(agent, &LoggedStep::first_event, event);
   return id && (*this)[id].done >= time ? id : StepId();
 }
 

@@ -50,12 +50,15 @@ class StepGraph {
   static constexpr std::uint32_t kUnknown = UINT32_MAX, kNone = UINT32_MAX - 1;
 
   Origin find_origin(StepId id);
+  StepId last_step_up_to(AgentId agent, std::uint64_t LoggedStep::*first, std::uint64_t number) const;
   std::uint32_t find_start(StepId id);
   /// The positions of an agent's starts, ordered by their keys and then by time.
   std::span<const std::uint32_t> starts_by_key(AgentId agent);
 
   const StepLog& log_;
   const StepDetails no_details_{};
+  /// The position at which the last search among each agent's steps ended. It affects only the speed of the next one.
+  mutable std::vector<std::uint32_t> last_found_;
   std::vector<std::size_t> first_of_agent_;  ///< The position of each agent's first step in `origins_`.
   /// The position of the parent of a step with a message, or of the start of a step with a timer or work.
   std::vector<std::uint32_t> origins_;
