@@ -29,6 +29,7 @@ bool MessageWork::reads_record(const RecordType& kind) const {
 
 void MessageWork::observe(const Event& event) {
   all_submitted_at_.reset();
+  if (listings_.count > 0) listings_ = {};
   ledger_.observe(event);
   timeline_.observe(event);
   offers_.observe(event);
@@ -71,11 +72,32 @@ void MessageWork::list_lost(Time end, const WorkAccount::Visit& visit) const {
   });
 }
 
+/// The rules that end a run list the units once or twice between two events. Only further listings are worth a copy.
+void MessageWork::list_units(Time end, const WorkAccount::Visit& visit) const {
+  constexpr std::uint32_t kListingsBeforeCopy = 2;
+  // A visitor can begin a listing for another end, while the copy is being read.
+  if (listings_.end != end && listings_.kept) {
+    list_from_book(end, visit);
+    return;
+  }
+  if (listings_.end != end) listings_ = {.end = end};
+
+  if (!listings_.kept && listings_.count >= kListingsBeforeCopy && listings_.units <= MessageListing::kUnitsMax) {
+    MessageListing& kept = listings_.kept.emplace(listings_.units);
+    list_from_book(end, [&](const WorkUnit& unit) { kept.add(unit); });
+  }
+  if (listings_.kept) return listings_.kept->each(visit);
+
+  listings_.units = list_from_book(end, visit);
+  listings_.count++;
+}
+
 /// Another family reports its own work, and sends heartbeats until the run ends. So its missing messages count only if
 /// they are overdue and neither end was down.
-void MessageWork::list_units(Time end, const WorkAccount::Visit& visit) const {
+std::size_t MessageWork::list_from_book(Time end, const WorkAccount::Visit& visit) const {
   const Duration in_flight_for = std::max<Duration>(std::chrono::seconds(1), 2 * ledger_->longest_latency());
 
+  std::size_t copies = 0;
   const auto list_missing = [&](const MessageName& message, AgentId to, const Copy& copy) __attribute__((noinline)) {
     if (is_lost_in_downtime(message, to, copy, end)) return;
     WorkUnit missing = resumed_unit_of(message, to, copy);
@@ -88,6 +110,7 @@ void MessageWork::list_units(Time end, const WorkAccount::Visit& visit) const {
   MessageOffers::Waits waits(offers_);
   book().each([&](const MessageName& message, AgentId to, const Copy& copy) __attribute__((always_inline)) {
     if (copy.is_best_effort) return;
+    copies++;
     if (!copy.received) return list_missing(message, to, copy);
 
     received.owner = message.author;
@@ -100,13 +123,14 @@ void MessageWork::list_units(Time end, const WorkAccount::Visit& visit) const {
     visit(received);
   });
 
-  if (all_submitted_at_ == end) return;
-  bool any = false;
+  if (all_submitted_at_ == end) return copies;
+  const std::size_t submitted = copies;
   each_unsubmitted(end, [&](const WorkUnit& unit) {
-    any = true;
+    copies++;
     visit(unit);
   });
-  if (!any) all_submitted_at_ = end;
+  if (copies == submitted) all_submitted_at_ = end;
+  return copies;
 }
 
 }  // namespace conclave

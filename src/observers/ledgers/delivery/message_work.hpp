@@ -1,11 +1,13 @@
 // The source of `messages` in the work ledger. A copy is a message for one receiver.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <vector>
 
 #include "observers/ledgers/delivery/message_ledger.hpp"
+#include "observers/ledgers/delivery/message_listing.hpp"
 #include "observers/ledgers/delivery/message_offers.hpp"
 #include "observers/ledgers/work_account.hpp"
 #include "observers/ledgers/work_recorder.hpp"
@@ -39,9 +41,19 @@ class MessageWork final : public Observer {
   void each_unsubmitted(Time end, const WorkAccount::Visit& visit) const { offers_.each_unsubmitted(end, visit); }
 
  private:
+  /// What is known of the listings for one end since the last event.
+  struct Listings {
+    Time end = kNever;
+    std::uint32_t count = 0;
+    std::size_t units = 0;
+    std::optional<MessageListing> kept{};
+  };
+
   bool is_lost_in_downtime(const MessageName& message, AgentId to, const Copy& copy, Time end) const;
   void list_lost(Time end, const WorkAccount::Visit& visit) const;
   void list_units(Time end, const WorkAccount::Visit& visit) const;
+  /// Returns the number of copies, which is at least that of the listed units.
+  std::size_t list_from_book(Time end, const WorkAccount::Visit& visit) const;
 
   const Roster& roster_;
   WorkView<MessageLedger> ledger_;
@@ -51,6 +63,7 @@ class MessageWork final : public Observer {
   /// An end at which no copy is unsubmitted. The results list the units many times, and finding that out visits every
   /// request. Each event resets it.
   mutable std::optional<Time> all_submitted_at_;
+  mutable Listings listings_;
   WorkAccount account_;
 };
 
