@@ -114,10 +114,22 @@ class TaskPositions {
   std::map<std::string, std::vector<std::size_t>> by_name_;
 };
 
+/// Reads tasks whose predecessors are positions. A task takes a kilobyte, so a workflow's list is allocated only once.
+bool read_numbered_tasks(const Value& graph, void* target, Diagnostics& diagnostics) {
+  if (!graph.is_list()) return ParamKindOf<std::vector<TaskSection>>::read(graph, target, diagnostics);
+
+  std::vector<TaskSection> tasks;
+  tasks.reserve(graph.items.size());
+  for (const Value& item : graph.items)
+    if (auto task = ParamType<TaskSection>::read(item, diagnostics)) tasks.push_back(std::move(*task));
+  *static_cast<std::vector<TaskSection>*>(target) = std::move(tasks);
+  return true;
+}
+
 bool read_task_list(const Value& written, void* target, Diagnostics& diagnostics) {
-  using TaskList = ParamKindOf<std::vector<TaskSection>>;
   reject_ambiguous_positions(written, diagnostics);
-  if (std::ranges::none_of(written.items, has_named_predecessor)) return TaskList::read(written, target, diagnostics);
+  if (std::ranges::none_of(written.items, has_named_predecessor))
+    return read_numbered_tasks(written, target, diagnostics);
 
   const TaskPositions positions(written);
   Value graph = written;
@@ -129,7 +141,7 @@ bool read_task_list(const Value& written, void* target, Diagnostics& diagnostics
       reference = Value::scalar(std::to_string(position), false, reference.at);
     }
   }
-  return diagnostics.count() < kDiagnosticsMax && TaskList::read(graph, target, diagnostics);
+  return diagnostics.count() < kDiagnosticsMax && read_numbered_tasks(graph, target, diagnostics);
 }
 
 }  // namespace

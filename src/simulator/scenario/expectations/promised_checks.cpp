@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "core/checker.hpp"
@@ -49,20 +50,28 @@ std::string_view name_of_promised_checker(const ComponentInfo& component, std::s
 class PromiseTable {
  public:
   explicit PromiseTable(Draft& draft) : draft_(draft) {
+    // The groups can hold large tables, so they are borrowed and not copied.
+    Value groups = std::exchange(draft.section.agents.written, Value::list());
     Value resolved = ScenarioSection::params().write(&draft.section);
+    resolved.set("agents", std::move(groups));
+
     const SettingScope root(resolved, &ScenarioSection::params());
     for (std::size_t group = 0; group < draft.scenario.groups.size(); group++) {
       // A promise can also depend on whether the group has a Byzantine agent.
       Value& settings = resolved.find("agents")->items.at(group);
       const Roster& roster = draft.scenario.roster;
       const AgentRange agents = roster.groups()[group].agents;
-      if (std::any_of(agents.begin(), agents.end(), [&roster](AgentId id) { return !roster.truthful(id); }))
-        settings.set("byzantine", Value::scalar("true"));
+      const bool is_attacked =
+          std::any_of(agents.begin(), agents.end(), [&roster](AgentId id) { return !roster.truthful(id); });
+      if (is_attacked) settings.set("byzantine", Value::scalar("true"));
 
       const SettingScope scope(settings, &GroupSection::params(), &root);
       for (const StackComponent& component : stack_components(draft.scenario.groups[group]))
         add(*component.info, SettingScope(*component.options, component.info->params, &scope), group);
+      if (is_attacked)
+        std::erase_if(settings.entries, [](const Value::Entry& each) { return each.key == "byzantine"; });
     }
+    draft.section.agents.written = std::move(*resolved.find("agents"));
   }
 
   /// A checker with the option `group` gets an entry for each group, unless all groups of its family promise it.
