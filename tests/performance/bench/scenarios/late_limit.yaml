@@ -6,3 +6,4 @@ agents:
   - { group: client, stack: [consensus_client], workload: { requests: 1 } }
 faults:
   - { link: bandwidth, limit: 100Mbps, from: 5s, until: 6s }
+expect: { warnings: [fault_after_work] }

@@ -24,3 +24,4 @@ faults:
   - { link: partition, agents: replica, count: 5%, from: 3900ms, until: 4050ms }
   - { link: partition, agents: replica, count: 5%, from: 4100ms, until: 4250ms }
   - { link: partition, agents: replica, count: 5%, from: 4300ms, until: 4450ms }
+expect: { warnings: [fault_after_work, idle_link_fault] }  # The row measures faults that are not in force.
