@@ -1,11 +1,16 @@
 // Rows for runs with processing costs, faults, ordering layers and expensive checkers. Each case is the CPU time of a
 // whole `conclave` process, so it includes loading, checkers, outcomes and the run folder.
+//
+// With processing costs, a vote that waits at a busy replica takes 4 to 8 bytes. It takes 56 bytes with the exact
+// executor, on a host that has an outage, and if the sender's route is slower than its access link.
 
 #include <fmt/format.h>
 
 #include <cmath>
 #include <filesystem>
+#include <fstream>
 #include <limits>
+#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "performance/bench/bench.hpp"
@@ -55,13 +60,16 @@ Case reading_trace(std::string name, const std::string& file, const Settings& se
           }};
 }
 
-/// A run whose work is the size of its trace in bytes.
+/// A run whose work is the bytes of its trace for each auction. Lost and late messages decide how many calls for bids
+/// are repeated, so two runs of one scenario can differ by a tenth in their number.
 Case writing_trace(std::string name, const std::string& file, const Settings& settings) {
   return {std::move(name), [=] {
             const conclave::Scratch scratch;
-            Measurement measured =
-                cpu_time_of(run_command(file, settings, scratch.path() / "run") + Settings{"--trace"});
-            measured.work = static_cast<double>(std::filesystem::file_size(scratch.path() / "run" / kTraceFile));
+            const std::filesystem::path folder = scratch.path() / "run";
+            Measurement measured = cpu_time_of(run_command(file, settings, folder) + Settings{"--trace"});
+            const auto outcome = nlohmann::json::parse(std::ifstream(folder / "outcome.json"));
+            measured.work = static_cast<double>(std::filesystem::file_size(folder / kTraceFile)) /
+                            outcome.at("auction").at("auctions_total").get<double>();
             return measured;
           }};
 }
@@ -170,7 +178,7 @@ std::vector<Row> realistic_causal_rows() {
                             {{.against = 1,
                               .sense = Target::Sense::at_most,
                               .limit = 3.4,
-                              .unit = "× the bytes",
+                              .unit = "× the bytes for each auction",
                               .figure = [](const Medians& medians) { return medians[0].work / medians[1].work; },
                               .guard = true}});
   trace.counts = "bytes";
