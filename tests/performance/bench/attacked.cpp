@@ -1,5 +1,9 @@
 // Rows for each protocol under loss, reordering and 10% faulty agents. Each case is a whole `conclave run` of a
 // scenario in scenarios/attacked/.
+//
+// Raft, CBBA and SWIM do not tolerate Byzantine agents, so theirs only stop. A behaviour may find nothing to do:
+// `at_most_once` has no acknowledgements to withhold, and a bidder with `no_show` may never win. Mysticeti and CBBA
+// have fewer agents, because their cost grows too fast for 1,000.
 
 #include <fmt/format.h>
 

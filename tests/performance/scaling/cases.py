@@ -34,7 +34,7 @@ class Case:
 
 CASES: dict[str, Case] = {}
 
-# Growth that the problem itself causes, by case and dimension. docs/reference/benchmarks.md states each of these limits.
+# Growth that the problem itself causes, by case and dimension. docs/performance.md states each of these limits.
 INHERENT: dict[tuple[str, str], str] = {
     ("delivery/causal_matrix", "size"): "Up to 32 agents, the header of a unicast has an entry for each pair.",
     ("auction/cbba_stream", "size"): "Every message lists all unfinished tasks and all agents.",

@@ -4,6 +4,27 @@
     tests/project/docs/speed.py print peers              one block of a page
     tests/project/docs/speed.py record build             take the rows that are in build/bench.json, and rewrite the pages
 
+Running the benchmark
+
+    make bench                       all rows; every sample goes to build/bench.json
+    make bench ROWS=--list           their titles
+    make bench ROWS="tcp/ timers"    the rows whose title contains one of these words
+
+Each measurement is a separate process, because SimGrid allows one engine per process. In ROWS, `--repeats N` sets the number of
+turns, and `--seconds S` begins no further turn of a row after that time. `make peer` installs libns3-dev, which adds the cases
+for ns-3. Tests never assert speed. `make scaling CASES=--help` describes the survey of growth, memory and expensive settings.
+
+Small runs of a sweep share a worker process, because a process for each would spend much of its time in the kernel. To compare
+both, repeat a sweep with CONCLAVE_PROCESS_PER_RUN=1 and --force. In the rows sweep/, each run of the hierarchy also forms its
+organisation, and spends about 35% of its time on loading, setting up and results.
+
+The baselines
+
+- SimGrid's actors have one actor and mailbox per agent. They use FATPIPE links, no cross-traffic and no TCP window. Bandwidth
+  sharing on all links (LV08) is far slower, but more detailed.
+- The bare heap is a std::priority_queue that pops deliveries and pushes their successors.
+- Bare windows are a loop over receivers in windows as long as the smallest delay, with a sort and a set of voters.
+
 Renewing the record
 
     make bench ROWS="--seconds 1"
@@ -52,9 +73,9 @@ import sys
 
 import pages
 from speed_record import RECORD, RecordError, Rows, save, take_benchmark
-from speed_tables import BLOCKS
+from speed_tables import BLOCKS, block_text
 
-PAGES = ("README.md", "docs/performance.md", "docs/reference/benchmarks.md")
+PAGES = ("README.md", "docs/performance.md")
 
 
 def record(rows: Rows, build: pathlib.Path) -> None:
@@ -80,7 +101,7 @@ def main() -> None:
     rows = json.loads(RECORD.read_text(encoding="utf-8"))
     try:
         if arguments.action == "print":
-            print(BLOCKS[arguments.block](rows))
+            print(block_text(arguments.block, rows))
         else:
             record(rows, arguments.build.resolve())
     except (RecordError, pages.PageError, OSError) as error:

@@ -1,4 +1,4 @@
-"""The blocks of the README, docs/performance.md and docs/reference/benchmarks.md that quote the record of speeds."""
+"""The blocks of the README and of docs/performance.md that quote the record of speeds."""
 
 import re
 from collections.abc import Callable
@@ -223,3 +223,27 @@ def baselines(rows: Rows) -> str:
 BLOCKS: dict[str, Callable[[Rows], str]] = {
     block.__name__: block for block in (readme, peers, thousands, large, search, steady, tcp, tcp_voting, sweep, short_runs,
                                         coroutines, decisions, layers, baselines, attacked, primaries)}
+
+# The command that measures each block of docs/performance.md.
+COMMANDS = {
+    "peers": "make peer",
+    "thousands": "make bench ROWS=thousands/",
+    "large": 'make bench ROWS="realistic/costs_ realistic/mysticeti_100 gossip/ models/"',
+    "search": "make bench ROWS=search",
+    "steady": "make bench ROWS=steady/",
+    "tcp": "make bench ROWS=tcp/",
+    "tcp_voting": "make bench ROWS=tcp/",
+    "sweep": "make bench ROWS=sweep",
+    "short_runs": "make bench ROWS=sweep/",
+    "coroutines": "make bench ROWS=peers/quorum",
+    "decisions": "make bench ROWS=decision",
+    "layers": 'make bench ROWS="unicasts broadcasts"',
+    "baselines": 'make bench ROWS="all-to-all rounds request-reply timers"',
+    "attacked": "make bench ROWS=attacked/",
+    "primaries": "make bench ROWS=primaries/",
+}
+
+
+def block_text(name: str, rows: Rows) -> str:
+    table = BLOCKS[name](rows)
+    return f"{table}\n\nMeasured with `{COMMANDS[name]}`." if name in COMMANDS else table
