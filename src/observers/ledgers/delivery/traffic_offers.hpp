@@ -6,6 +6,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/estimate.hpp"
 #include "core/params.hpp"
 
 namespace conclave {
