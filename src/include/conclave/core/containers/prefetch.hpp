@@ -34,7 +34,7 @@ struct ComingInput {
   std::optional<TimerKey> timer{};
 };
 
-/// A layer that can tell which memory a step will need. It must never replace its inner protocol.
+/// A protocol or layer that can tell which memory a step will need. A layer must never replace its inner protocol.
 class Prefetchable {
  public:
   /// Returns how many bytes at the start of the object a usual step uses. The caller loads them before level 0.
