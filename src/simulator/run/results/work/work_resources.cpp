@@ -36,8 +36,8 @@ std::vector<const Group*> WorkResources::family_groups(const WorkAccount& accoun
 
 Bottleneck WorkResources::named(const ResourceUse& use) const {
   const bool has_host = use.kind != ResourceUse::Kind::core_link && !use.is_device();
-  return {resource_name(use, resources_.placement(), facts_.roster.whole()), use.utilisation,
-          has_host ? use.owner : "", use.kind};
+  return {resource_name(use, resources_.placement(), facts_.roster.whole()), use.utilisation, has_host ? use.owner : "",
+          use.kind};
 }
 
 // Utilisation alone shows no overload, because smaller batches fill the spare time of a processor or disk, and one
