@@ -99,7 +99,8 @@ class ErrorExamples(CliTest):
 
     def test_an_example_is_shown_once_and_not_for_a_wrong_value(self):
         self.assertEqual(1, len(examples_in(self.errors(self.write("s.yaml", PBFT + "crypto: { qqqq: 1, zzzz: 2 }\n")))))
-        self.assertEqual([], examples_in(self.errors(self.write("s.yaml", PBFT + "stop_at: soon\n"))))
+        for mistake in ("stop_at: soon", "network: { transport: pigeon }"):
+            self.assertEqual([], examples_in(self.errors(self.write("s.yaml", PBFT + mistake))))
 
     def test_a_list_of_regions_is_one_error(self):
         self.assertEqual(1, self.errors(self.write("s.yaml", PBFT + "platform: { regions: [a, b] }")).count("error:"))

@@ -27,6 +27,7 @@ bool needs_example(const Diagnostic& error) {
     if (error.hint.find(replacement) != std::string::npos) return false;
 
   const std::string& message = error.message;
+  if (message.starts_with("unknown choice ")) return false;
   return message.starts_with("unknown ") || message.starts_with("missing key ") ||
          message.ends_with(" does not name agents") || message.ends_with(" a map of options");
 }
