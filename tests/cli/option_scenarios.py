@@ -51,12 +51,12 @@ def backlog(protocol):
                     star={"latency": "5ms"}, stop_at="1s")
 
 
-def narrowed(protocol):
+def narrowed(protocol, limit="1Mbps"):
     """The derived batches and timers suit the links as they are at the start."""
     client = group("client", 1, "consensus_client", consensus_client={"outstanding": 40, "closed_loop": True},
                    workload={"duration": "10s", "payload": "4kB"})
     return scenario([group("replica", 4, protocol, **{protocol: {}}), client],
-                    [{"link": "bandwidth", "agents": "replica", "limit": "1Mbps", "from": "500ms"}], "10s", {"latency": "20ms"},
+                    [{"link": "bandwidth", "agents": "replica", "limit": limit, "from": "500ms"}], "10s", {"latency": "20ms"},
                     promised_checks=False, stop_early=False)
 
 
@@ -355,7 +355,8 @@ OF_COMPONENT = {
     "hotstuff": replicas("hotstuff", {"history": 1}, consensus("hotstuff", [LOSS], {"timeout": "100ms"}, **CONGESTED)),
     "tendermint": replicas("tendermint", {"history": 1}, consensus("tendermint", [crash("replica[1..2]", "0s")], count=7)),
     "mysticeti": replicas("mysticeti", {"history": 1, "gc_depth": 3, "timeout": "20ms"},
-                          consensus("mysticeti", [cut("replica[0]", "5ms", "3s")], {"timeout": "20ms"}, every="100ms")),
+                          consensus("mysticeti", [cut("replica[0]", "5ms", "3s")], {"timeout": "20ms"}, every="100ms"),
+                          narrowed("mysticeti", "500kbps")),
     "raft": replicas("raft", {"history": 1}, consensus("raft", client=READS, every="50ms"),
                      consensus("raft", [{"link": "loss", "receivers": "replica[1..2]", "from": "600ms", "until": "1500ms"}],
                                count=5),
