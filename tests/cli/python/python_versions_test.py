@@ -12,7 +12,7 @@ from support import OK
 
 NOTE = "was tested up to Python"
 # Of seed 1 of python_event_order_test.py without its blocking agents, which need greenlet.
-RECORDED = "da3827dc1c5bb50cd49adff8e82850cc"
+RECORDED = "ebeea122aa4d4445992ae9d429d4204a"
 
 
 def newer_interpreter(test):
