@@ -34,7 +34,7 @@ void filter_scenarios(ScenarioSelection& selection, const std::vector<std::strin
 /// Throws UserError if no other remains.
 void leave_out_expected_failures(ScenarioSelection& selection);
 
-/// The scenarios that select_scenarios() finds in this folder, and its sweeps. Throws std::filesystem::filesystem_error.
+/// The scenarios that select_scenarios() finds in this folder, and its sweeps. Throws filesystem_error.
 std::set<std::filesystem::path> inputs_below(const std::filesystem::path& folder);
 
 /// Whether select_scenarios() finds any in this folder. Throws UserError if the folder cannot be searched.

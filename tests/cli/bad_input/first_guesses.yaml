@@ -7,4 +7,4 @@ faults:
   - { behaviour: crash, agents: "node[follower]", at: 2s }   #! 33: `node[follower]` does not name agents => expected such as `node`
   - { link: loss, agents: "node[leader]" }   #! 27: the leader is not known before the run => select only `[leader]` and give a time
   - { link: loss, agents: "node[leader]", from: 0s }   #! 49: no agent is known to lead before the run begins
-  - { link: delay, agents: "node[leader]" }   #! 13: unknown link rule `delay` => `delay` is a behaviour
+  - { link: delay, agents: "node[leader]" }   #! 13: unknown link rule `delay` => `jitter`: adds a random delay

@@ -153,7 +153,8 @@ void judge_expected_values(std::ifstream& outcome, bool is_stated, Report& repor
 }
 
 std::string repeat_command(const RunCommand& command, const Scenario& scenario) {
-  std::string text = fmt::format("{} run {} --seed {}", program_name(), shell_word(typed_name(command.file)), scenario.seed);
+  std::string text =
+      fmt::format("{} run {} --seed {}", program_name(), shell_word(typed_name(command.file)), scenario.seed);
   if (command.swarm) text += " --swarm";
   for (const std::string& change : command.set) text += " --set " + shell_word(change);
   return text;
