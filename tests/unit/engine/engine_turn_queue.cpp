@@ -69,6 +69,24 @@ TEST_CASE("a late packet goes before the pieces of later messages") {
   CHECK(serve_all(queue, 10) == std::vector<std::uint32_t>{1, 2, 3});
 }
 
+TEST_CASE("a queue knows the senders of its flows in channel 0") {
+  TurnQueue queue = TurnQueue::counting_senders();
+  queue.add({0, AgentId{1}, AgentId{5}}, 0, {.slot = 1, .bytes = 10});
+  queue.add({0, AgentId{2}, AgentId{5}}, 0, {.slot = 2, .bytes = 40});
+  queue.add({kPriorities, AgentId{3}, AgentId{5}}, 0, {.slot = 3, .bytes = 40});
+  CHECK(queue.has_sender(AgentId{1}));
+  CHECK_FALSE(queue.has_sender(AgentId{3}));
+
+  for (int turn = 0; turn < 4; turn++) {
+    queue.choose();
+    queue.serve(10);
+  }
+  CHECK_FALSE(queue.has_sender(AgentId{1}));
+  CHECK(queue.has_sender(AgentId{2}));
+  serve_all(queue, 10);
+  CHECK_FALSE(queue.has_sender(AgentId{2}));
+}
+
 TEST_CASE("a piece is a sixteenth of its message within limits") {
   CHECK(piece_bytes(2'000) == 1'500);
   CHECK(piece_bytes(160'000) == 10'000);

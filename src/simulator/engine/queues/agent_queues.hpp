@@ -4,14 +4,16 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <utility>
 
 #include "simulator/engine/agents/agent.hpp"
+#include "simulator/engine/queues/outgoing_copies.hpp"
+#include "simulator/engine/queues/slot_map.hpp"
 #include "simulator/engine/queues/turn_queue.hpp"
+#include "simulator/engine/queues/unsent_bytes.hpp"
 
 namespace conclave {
 
-/// The slots in these queues refer to the parcels of the agent's QueuedTransport.
+/// The slots in `written` and `outgoing` refer to `copies`, and the others to the parcels of the QueuedTransport.
 struct AgentQueues {
   /// A message in pieces that has begun to arrive. It is recorded only if something can lose or delay it.
   struct Arriving {
@@ -21,12 +23,13 @@ struct AgentQueues {
     std::optional<DropReason> outage{};
   };
 
+  OutgoingCopies copies;
   /// The copies of steps that have not ended yet, in the order of sending.
   Fifo<std::uint32_t> written;
   TurnQueue outgoing;
-  Time sending_turn = kNever;                     ///< The time of the event that serves `outgoing` next.
-  Time outgoing_until{};                          ///< An estimate of when the messages in both lists will have left.
-  std::map<AgentId, std::uint64_t> unsent_bytes;  ///< The bytes of those messages, for each receiver that has some.
+  Time sending_turn = kNever;  ///< The time of the event that serves `outgoing` next.
+  Time outgoing_until{};       ///< An estimate of when the messages in both lists will have left.
+  UnsentBytes unsent_bytes;    ///< The bytes of those messages.
   /// When each slower link behind its own would be free if the agent had that link to itself.
   std::map<std::uint64_t, Time> slower_links;
   std::uint64_t serials = 0;
@@ -38,8 +41,10 @@ struct AgentQueues {
 
   TurnQueue incoming;
   Time receiving_turn = kNever;
-  std::map<std::pair<AgentId, std::uint64_t>, Arriving> arriving;  ///< The key is the sender and the number.
+  SlotMap<2, Arriving> arriving;
 
+  /// The key of a message in `arriving`.
+  static SlotMap<2, Arriving>::Key key_of(const CopyId& id) { return {id.number, index(id.from)}; }
   bool has_unsent() const { return !written.empty() || !outgoing.empty(); }
 };
 

@@ -91,22 +91,23 @@ std::optional<DropReason> QueuedTransport::loss_by_distance(const LinkParcel& pa
 Duration QueuedTransport::judge_piece(const Agent& to, LinkParcel& piece) {
   const LinkFaults& faults = simulation_.network.link_faults;
   auto& arriving = queues_of(to).arriving;
-  auto known = arriving.find({piece.id.from, piece.id.number});
+  const auto key = AgentQueues::key_of(piece.id);
+  AgentQueues::Arriving* known = arriving.find(key);
 
   if (piece.offset == 0) {
     const Envelope envelope = piece.id.envelope(to.id, piece.head, piece.left);
     const Fate fate = faults.any() ? faults.judge(*piece.body, envelope) : Fate();
-    known = arriving.insert({{piece.id.from, piece.id.number}, {envelope, fate, now_ + fate.delay}}).first;
-  } else if (known == arriving.end()) {
+    known = &arriving.at_slot(arriving.insert(key, {envelope, fate, now_ + fate.delay}).first);
+  } else if (!known) {
     piece.lost = DropReason::host_off;  // A stop has lost the first piece, or reported the loss already.
     return {};
-  } else if (faults.any() && !known->second.fate.lost) {
-    const Envelope so_far = piece.id.envelope(to.id, known->second.envelope.leaves, piece.left);
-    known->second.fate.lost = faults.interruption(*piece.body, so_far);
-    if (known->second.fate.lost) known->second.envelope = so_far;
+  } else if (faults.any() && !known->fate.lost) {
+    const Envelope so_far = piece.id.envelope(to.id, known->envelope.leaves, piece.left);
+    known->fate.lost = faults.interruption(*piece.body, so_far);
+    if (known->fate.lost) known->envelope = so_far;
   }
 
-  AgentQueues::Arriving& message = known->second;
+  AgentQueues::Arriving& message = *known;
   if (!message.outage) message.outage = piece.lost ? piece.lost : outage_on_route(to, piece, message.envelope.leaves);
   piece.lost = message.outage ? message.outage : message.fate.lost;
   return message.fate.delay;
@@ -125,9 +126,11 @@ void QueuedTransport::queue_incoming(Time now, Agent& to, const Carried& message
 }
 
 /// A packet arrives with its last bit, so pieces of a later message may be there already.
-void QueuedTransport::enqueue_incoming(Agent& to, LinkParcel&& parcel) {
+void QueuedTransport::enqueue_incoming(Agent& to, LinkParcel&& arrived) {
   AgentQueues& queues = queues_of(to);
-  const TurnQueue::Item item{parcels_.take(), parcel.is_last() ? 1U : 0U, parcel.size, parcel.id.number, now_};
+  const std::uint32_t slot = parcels_.put(std::move(arrived));
+  const LinkParcel& parcel = parcels_[slot];
+  const TurnQueue::Item item{slot, parcel.is_last() ? 1U : 0U, parcel.size, parcel.id.number, now_};
   const FlowKey flow = flow_of(parcel, 0);
   if (!parcel.is_packet()) {
     queues.incoming.add(flow, 0, item);
@@ -136,7 +139,6 @@ void QueuedTransport::enqueue_incoming(Agent& to, LinkParcel&& parcel) {
   } else {
     queues.incoming.add_to_lane(item);
   }
-  parcels_[item.slot] = std::move(parcel);
 
   if (std::exchange(to.receives_in_turns, true)) return;
   queues.receiving_turn = to.downlink.free_at();
@@ -148,7 +150,7 @@ void QueuedTransport::on_receiving_turn(Agent& to) {
   if (queues.receiving_turn != now_) return;
 
   while (!queues.incoming.empty() && to.downlink.free_at() <= now_) {
-    LinkParcel parcel = release(queues.incoming.choose().slot);
+    LinkParcel parcel = parcels_.take(queues.incoming.choose().slot);
     if (links_.is_cancelled(parcel)) {
       queues.incoming.discard();
       continue;
@@ -157,6 +159,7 @@ void QueuedTransport::on_receiving_turn(Agent& to) {
     pass_own_link(to, std::move(parcel));
   }
 
+  if (const auto next = queues.incoming.look_ahead()) parcels_.prefetch(*next);
   to.receives_in_turns = !queues.incoming.empty();
   queues.receiving_turn = to.receives_in_turns ? to.downlink.free_at() : kNever;
   if (to.receives_in_turns) driver_.remind(queue_entry(QueueEvent::receiving_turn, queues.receiving_turn, to.id));
@@ -170,10 +173,8 @@ void QueuedTransport::pass_own_link(Agent& to, LinkParcel&& parcel) {
   to.receiving.busy += takes;
 
   if (!parcel.is_transfer && off_during(simulation_.topology.outages.downlinks, to.host, now_, now_ + takes)) {
-    auto& arriving = queues_of(to).arriving;
-    const auto known = arriving.find({parcel.id.from, parcel.id.number});
-    std::optional<DropReason>& loss =
-        known == arriving.end() || parcel.is_packet() ? parcel.lost : known->second.outage;
+    AgentQueues::Arriving* known = queues_of(to).arriving.find(AgentQueues::key_of(parcel.id));
+    std::optional<DropReason>& loss = !known || parcel.is_packet() ? parcel.lost : known->outage;
     loss = DropReason::link_off;
   }
   if (!parcel.is_last()) return;
@@ -196,17 +197,20 @@ void QueuedTransport::pass_own_link(Agent& to, LinkParcel&& parcel) {
 void QueuedTransport::on_through(Agent& to, LinkParcel&& parcel) {
   if (!judges_pieces_ || parcel.is_transfer) return driver_.hand_over(to, {parcel.id, parcel.body}, parcel.lost);
 
-  const auto known = queues_of(to).arriving.extract({parcel.id.from, parcel.id.number});
-  const Time first_arrival = known ? known.mapped().first_arrival : parcel.is_packet() ? parcel.head : now_;
+  auto& arriving = queues_of(to).arriving;
+  const auto key = AgentQueues::key_of(parcel.id);
+  const AgentQueues::Arriving* known = arriving.find(key);
+  const Time first_arrival = known ? known->first_arrival : parcel.is_packet() ? parcel.head : now_;
   if (!to.running || off_during(simulation_.topology.outages.hosts, to.host, first_arrival, now_))
     parcel.lost = DropReason::host_off;
 
   if (known) {
-    const auto& [envelope, fate, first, outage] = known.mapped();
+    const auto& [envelope, fate, first, outage] = *known;
     if (simulation_.network.logs_departure(simulation_.meters, envelope.departs, envelope.left, fate.lost.has_value()))
       simulation_.network.departures.add(envelope);
     parcel.lost = either_loss(parcel.lost ? parcel.lost : outage, loss_by_distance(parcel, envelope.leaves));
     post_duplicates(parcel, fate);
+    arriving.erase(key);
   }
   driver_.hand_over(to, {parcel.id, parcel.body}, parcel.lost);
 }
@@ -217,11 +221,11 @@ void QueuedTransport::drop_incoming(Agent& to) {
   queues.receiving_turn = kNever;
 
   for (const TurnQueue::Item& item : queues.incoming.take_all()) {
-    const LinkParcel parcel = release(item.slot);
+    const LinkParcel parcel = parcels_.take(item.slot);
     if (!parcel.is_last() || parcel.is_transfer) continue;
     to.copies_accepted++;
     to.receiving.waited += now_ - item.since;
-    queues.arriving.erase({parcel.id.from, parcel.id.number});
+    queues.arriving.erase(AgentQueues::key_of(parcel.id));
     driver_.hand_over(to, {parcel.id, parcel.body}, DropReason::host_off);
   }
 }

@@ -83,28 +83,22 @@ void QueuedTransport::send_transfer(Time now, Agent& from, const Departure& depa
   simulation_.topology.look_up_if_new(from.host, simulation_.agents[departure.to.only()].host);
 
   const MessagePriorities* priorities = simulation_.network.priorities.get();
-  const std::uint32_t slot = parcels_.take();
-  parcels_[slot] = {.id = departure.id,
-                    .body = departure.body,
-                    .to = departure.to.only(),
-                    .bytes = departure.bytes,
-                    .priority = priorities ? priorities->of(*departure.body) : std::uint8_t{0},
-                    .is_transfer = true};
-  enqueue_outgoing(queues_of(from), slot);
+  AgentQueues& queues = queues_of(from);
+  const std::uint32_t slot =
+      queues.copies.add({.id = departure.id,
+                         .body = departure.body,
+                         .to = departure.to.only(),
+                         .bytes = departure.bytes,
+                         .priority = priorities ? priorities->of(*departure.body) : std::uint8_t{0},
+                         .is_transfer = true});
+  enqueue_outgoing(queues, slot);
   ask_for_sending_turn(from);
 }
 
 std::uint64_t QueuedTransport::unsent_bytes(const Agent& from, std::optional<AgentId> to) const {
   const AgentQueues* queues = simulation_.network.agent_queues[index(from.id)].get();
   if (!queues) return 0;
-  if (to) {
-    const auto unsent = queues->unsent_bytes.find(*to);
-    return unsent == queues->unsent_bytes.end() ? 0 : unsent->second;
-  }
-
-  std::uint64_t all = 0;
-  for (const auto& [receiver, bytes] : queues->unsent_bytes) all += bytes;
-  return all;
+  return to ? queues->unsent_bytes.to(*to) : queues->unsent_bytes.total();
 }
 
 /// The routes decide whether a host has an access link, so all must be known before the first copy enters it. Rules
@@ -156,9 +150,7 @@ void QueuedTransport::send_locally(Agent& from, const Departure& departure, Agen
   const bool may_stop = outage <= left || (may_crash && from.process->may_stop_by(left));
   if (queues.on_loopback.empty() && (is_spared || !may_stop)) return launch_locally(from, copy);
 
-  const std::uint32_t slot = parcels_.take();
-  parcels_[slot] = parcel_of(departure, to);
-  queues.on_loopback.emplace(left, slot);
+  queues.on_loopback.emplace(left, parcels_.put(parcel_of(departure, to)));
   from.sends_through_queues = true;
   driver_.remind(queue_entry(QueueEvent::loopback, left, from.id));
 }
@@ -173,7 +165,7 @@ void QueuedTransport::launch_locally(Agent& from, const Departure& departure) {
 void QueuedTransport::on_loopback(Agent& from) {
   auto& waiting = queues_of(from).on_loopback;
   while (!waiting.empty() && waiting.begin()->first <= now_) {
-    const LinkParcel copy = release(waiting.extract(waiting.begin()).mapped());
+    const LinkParcel copy = parcels_.take(waiting.extract(waiting.begin()).mapped());
     launch_locally(from, {copy.id, copy.bytes, Recipients::one(copy.to), copy.body, {}, copy.radio.get()});
   }
 }
@@ -184,17 +176,15 @@ void QueuedTransport::write(Agent& from, LinkParcel&& message) {
   const Time begins = std::max({message.id.departed, from.uplink_free, queues.outgoing_until});
   queues.outgoing_until = std::min(begins + serialisation(simulation_, from, message.bytes, begins), kFarFuture);
   from.held_until = std::max(from.held_until, queues.outgoing_until);
-  queues.unsent_bytes[message.to] += message.bytes;
+  queues.unsent_bytes.add(message.to, message.bytes);
 
   // Until the message is sent, `left` holds the estimate for its slowest link.
   message.left = expect_slower_link(from, message.to, message.bytes, begins);
-  const std::uint32_t slot = parcels_.take();
-  parcels_[slot] = std::move(message);
-  queues.written.push(slot);
+  queues.written.push(queues.copies.add(std::move(message)));
 }
 
 void QueuedTransport::enqueue_outgoing(AgentQueues& queues, std::uint32_t slot) {
-  const LinkParcel& message = parcels_[slot];
+  const LinkParcel message = queues.copies.parcel(slot);
   const FlowKey flow = flow_of(message, message.priority);
   const TurnQueue::Item item{slot, 1, message.bytes - message.offset, message.id.number, message.id.departed};
   if (message.is_packet() && !simulation_.network.priorities && !queues.outgoing.has(flow))
@@ -227,7 +217,7 @@ void QueuedTransport::ask_for_sending_turn(Agent& from) {
   from.sends_through_queues = from.always_queues || queues.has_unsent() || !queues.on_loopback.empty();
   if (!queues.has_unsent()) return;
 
-  const Time ready = queues.outgoing.empty() ? parcels_[queues.written.front()].id.departed : now_;
+  const Time ready = queues.outgoing.empty() ? queues.copies.departed(queues.written.front()) : now_;
   const Time due = std::max({now_, ready, from.uplink_free});
   if (due >= queues.sending_turn) return;
   queues.sending_turn = due;
@@ -238,26 +228,30 @@ void QueuedTransport::on_sending_turn(Agent& from) {
   AgentQueues& queues = queues_of(from);
   if (queues.sending_turn != now_) return;
   queues.sending_turn = kNever;
-  while (!queues.written.empty() && parcels_[queues.written.front()].id.departed <= now_)
+  while (!queues.written.empty() && queues.copies.departed(queues.written.front()) <= now_)
     enqueue_outgoing(queues, queues.written.pop());
 
   while (!queues.outgoing.empty() && from.uplink_free <= now_) {
     const std::uint32_t slot = queues.outgoing.choose().slot;
-    if (links_.is_cancelled(parcels_[slot])) {
+    LinkParcel message = queues.copies.parcel(slot);
+    if (links_.is_cancelled(message)) {
       queues.outgoing.discard();
-      release(slot);
-    } else if (parcels_[slot].is_packet()) {
-      queues.outgoing.serve(parcels_[slot].bytes);
-      send_queued_packet(from, release(slot));
+      queues.copies.remove(slot);
+    } else if (message.is_packet()) {
+      queues.outgoing.serve(message.bytes);
+      queues.copies.remove(slot);
+      send_queued_packet(from, std::move(message));
     } else {
-      send_piece(from, slot);
+      send_piece(from, slot, std::move(message));
     }
   }
+
+  if (const auto next = queues.outgoing.look_ahead()) queues.copies.prefetch(*next);
   ask_for_sending_turn(from);
 }
 
 void QueuedTransport::send_queued_packet(Agent& from, LinkParcel&& packet) {
-  note_sent(queues_of(from), packet, packet.bytes);
+  queues_of(from).unsent_bytes.remove(packet.to, packet.bytes);
   from.uplink_free = now_;
   if (simulation_.topology.routes.meets_shared_queue[from.host]) return reserve_packet(from, std::move(packet));
 
@@ -269,24 +263,23 @@ void QueuedTransport::send_queued_packet(Agent& from, LinkParcel&& packet) {
       from.id, {now_ - packet.id.departed, LongQueues::Place::uplink, from.id, 0, packet.priority});
 }
 
-/// Sends the next piece of the message that the queue has chosen.
-void QueuedTransport::send_piece(Agent& from, std::uint32_t slot) {
+/// Sends the next piece of the message that the queue has chosen. `piece` comes as the parcel of that slot.
+void QueuedTransport::send_piece(Agent& from, std::uint32_t slot, LinkParcel&& piece) {
   AgentQueues& queues = queues_of(from);
-  LinkParcel& message = parcels_[slot];
-  LinkParcel piece = message;
-  piece.size = next_piece_bytes(message);
+  const Time through_slowest_link = piece.left;
+  piece.size = next_piece_bytes(piece);
   const Duration takes = piece.crossing(simulation_.network.uplink_rate(simulation_.topology, from), now_);
   piece.head = now_;
   piece.left = std::min(now_ + takes, kFarFuture);
-  piece.alone = message.alone += takes;
+  piece.alone += takes;
 
-  message.offset += piece.size;
+  queues.copies.advance(slot, piece.size, takes);
   queues.outgoing.serve(piece.size);
   from.uplink_free = free_after(now_, takes);
   from.sending.busy += takes;
 
   if (!piece.is_transfer) {
-    note_sent(queues, piece, piece.size);
+    queues.unsent_bytes.remove(piece.to, piece.size);
   } else if (!queues.unsent_bytes.empty()) {
     // Transfers are not in the send buffer, but its messages wait for their turns.
     queues.outgoing_until = std::min(queues.outgoing_until + takes, kFarFuture);
@@ -296,17 +289,10 @@ void QueuedTransport::send_piece(Agent& from, std::uint32_t slot) {
   if (piece.is_last()) {
     note_own_wait(from, piece, piece.left - piece.id.departed - piece.alone);
     if (from.queued && !piece.is_transfer)
-      from.queued->add(now_, piece.to, piece.bytes, std::max(piece.left, message.left));
-    release(slot);
+      from.queued->add(now_, piece.to, piece.bytes, std::max(piece.left, through_slowest_link));
+    queues.copies.remove(slot);
   }
   set_out(from, std::move(piece));
-}
-
-void QueuedTransport::note_sent(AgentQueues& queues, const LinkParcel& message, std::uint64_t bytes) {
-  const auto unsent = queues.unsent_bytes.find(message.to);
-  if (unsent == queues.unsent_bytes.end()) return;  // Only a message without bytes can have no entry.
-  unsent->second -= bytes;
-  if (unsent->second == 0) queues.unsent_bytes.erase(unsent);
 }
 
 void QueuedTransport::note_own_wait(Agent& from, const LinkParcel& message, Duration waited) const {
@@ -435,29 +421,38 @@ void QueuedTransport::drop_unsent(Agent& from, std::uint64_t messages, const std
   if (simulation_.topology.routes.meets_shared_queue[from.host])
     driver_.post_to_links(SenderStop{from.id, now_, messages, crash});
 
-  const auto is_lost = [&](std::uint32_t slot) {
-    if (parcels_[slot].is_transfer || parcels_[slot].id.number >= messages) return false;
-    LinkParcel rest = release(slot);
+  const auto is_lost = [&](const LinkParcel& message) { return !message.is_transfer && message.id.number < messages; };
+  const auto lose = [&](LinkParcel&& rest) {
     rest.size = rest.bytes - rest.offset;
     rest.head = rest.left = now_;
     if (is_local(from, rest.to)) {
       rest.position = simulation_.network.loopbacks.of(from.host).latency;
     } else {
-      note_sent(queues, rest, rest.size);
+      queues.unsent_bytes.remove(rest.to, rest.size);
       note_own_wait(from, rest, std::max(now_ - rest.id.departed - rest.alone, Duration::zero()));
       move_to_receiver(simulation_.topology, rest);
     }
     report_unsent(std::move(rest), crash);
-    return true;
   };
 
   queues.loopback_free.clear();
-  std::erase_if(queues.on_loopback, [&](const auto& waiting) { return is_lost(waiting.second); });
+  std::erase_if(queues.on_loopback, [&](const auto& waiting) {
+    if (!is_lost(parcels_[waiting.second])) return false;
+    lose(parcels_.take(waiting.second));
+    return true;
+  });
 
+  const auto survives = [&](std::uint32_t slot) {
+    LinkParcel message = queues.copies.parcel(slot);
+    if (!is_lost(message)) return true;
+    queues.copies.remove(slot);
+    lose(std::move(message));
+    return false;
+  };
   for (const TurnQueue::Item& item : queues.outgoing.take_all())
-    if (!is_lost(item.slot)) enqueue_outgoing(queues, item.slot);
+    if (survives(item.slot)) enqueue_outgoing(queues, item.slot);
   std::exchange(queues.written, {}).each([&](std::uint32_t slot) {
-    if (!is_lost(slot)) queues.written.push(slot);
+    if (survives(slot)) queues.written.push(slot);
   });
   ask_for_sending_turn(from);
 }

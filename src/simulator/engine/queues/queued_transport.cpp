@@ -42,15 +42,15 @@ QueueEntry QueuedTransport::store(LinkParcel&& parcel) {
   if (simulation_.network.priorities && !parcel.is_packet() && parcel.stage != LinkParcel::Stage::through)
     entry.number |= kAfterPackets;
 
-  entry.slot = parcels_.take();
-  parcels_[entry.slot] = std::move(parcel);
+  const bool is_travelling = parcel.stage == LinkParcel::Stage::travelling;
+  entry.slot = is_travelling ? parcels_.put_in_flight(std::move(parcel)) : parcels_.put(std::move(parcel));
   return entry;
 }
 
 void QueuedTransport::handle(const QueueEntry& entry) {
   now_ = entry.time;
   Agent& agent = simulation_.agents[entry.agent];
-  if (entry.what == Occurrence::arrival) return on_parcel(agent, release(entry.slot));
+  if (entry.what == Occurrence::arrival) return on_parcel(agent, parcels_.take(entry.slot));
 
   switch (static_cast<QueueEvent>(entry.copy)) {
     case QueueEvent::sending_turn: return on_sending_turn(agent);
@@ -84,11 +84,6 @@ AgentQueues& QueuedTransport::queues_of(const Agent& agent) {
   std::shared_ptr<AgentQueues>& queues = simulation_.network.agent_queues[index(agent.id)];
   if (!queues) queues = std::make_shared<AgentQueues>();
   return *queues;
-}
-
-LinkParcel QueuedTransport::release(std::uint32_t slot) {
-  parcels_.give_back(slot);
-  return std::move(parcels_[slot]);
 }
 
 }  // namespace conclave

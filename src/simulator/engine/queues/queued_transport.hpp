@@ -13,6 +13,7 @@
 
 #include "simulator/engine/handover.hpp"
 #include "simulator/engine/queues/agent_queues.hpp"
+#include "simulator/engine/queues/parcel_store.hpp"
 #include "simulator/engine/queues/shared_links.hpp"
 
 namespace conclave {
@@ -71,7 +72,6 @@ class QueuedTransport {
 
  private:
   AgentQueues& queues_of(const Agent& agent);
-  LinkParcel release(std::uint32_t slot);
   bool is_local(const Agent& from, AgentId to) const {
     return simulation_.topology.destinations[index(to)].host == from.host;
   }
@@ -89,8 +89,7 @@ class QueuedTransport {
   void ask_for_sending_turn(Agent& from);
   void on_sending_turn(Agent& from);
   void send_queued_packet(Agent& from, LinkParcel&& packet);
-  void send_piece(Agent& from, std::uint32_t slot);
-  void note_sent(AgentQueues& queues, const LinkParcel& message, std::uint64_t bytes);
+  void send_piece(Agent& from, std::uint32_t slot, LinkParcel&& piece);
   void note_own_wait(Agent& from, const LinkParcel& message, Duration waited) const;
   void reserve_packet(Agent& from, LinkParcel&& packet);
   bool send_in_batches(Agent& from, const Departure& departure);
@@ -106,7 +105,7 @@ class QueuedTransport {
   std::optional<DropReason> outage_on_route(const Agent& to, const LinkParcel& parcel, Time leaves) const;
   std::optional<DropReason> loss_by_distance(const LinkParcel& parcel, Time leaves) const;
   Duration judge_piece(const Agent& to, LinkParcel& piece);
-  void enqueue_incoming(Agent& to, LinkParcel&& parcel);
+  void enqueue_incoming(Agent& to, LinkParcel&& arrived);
   void on_receiving_turn(Agent& to);
   void pass_own_link(Agent& to, LinkParcel&& parcel);
   void on_through(Agent& to, LinkParcel&& parcel);
@@ -119,7 +118,7 @@ class QueuedTransport {
   TrunkCrossings& crossings_;
   const bool judges_pieces_;  ///< True if a rule, an outage or a distance can affect a message.
   Time now_{};
-  Pool<LinkParcel> parcels_;
+  ParcelStore parcels_;
   std::map<std::pair<AgentId, Time>, FaultSources> coming_crashes_;
 };
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/containers/prefetch.hpp"
 #include "simulator/engine/agents/agent_process.hpp"
 #include "simulator/engine/platform/route_extremes.hpp"
 #include "simulator/engine/queues/link_paths.hpp"
@@ -165,6 +166,8 @@ void SharedLinks::on_turn(std::uint32_t trunk) {
     carry(link, slot, now_);
     break;
   }
+
+  if (const auto next = link.queue.look_ahead()) prefetch_bytes(&parcels_[*next], sizeof(LinkParcel));
   if (!link.queue.empty()) events_.push({.time = link.free_at, .what = kLinkIsFree, .source = trunk});
 }
 

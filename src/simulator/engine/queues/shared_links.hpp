@@ -96,7 +96,7 @@ class SharedLinks {
  private:
   struct Link {
     LinkRate rate;
-    TurnQueue queue{};
+    TurnQueue queue = TurnQueue::counting_senders();
     Time free_at{};
     Time reserved_until{};  ///< When the packets have passed that got their times without entering the queue.
     double waited_s = 0;

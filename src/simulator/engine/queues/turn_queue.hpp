@@ -7,11 +7,15 @@
 
 #include <array>
 #include <cstdint>
-#include <map>
+#include <memory>
+#include <optional>
 #include <vector>
 
 #include "core/ids.hpp"
 #include "core/time.hpp"
+#include "simulator/engine/queues/slot_list.hpp"
+#include "simulator/engine/queues/slot_map.hpp"
+#include "simulator/engine/queues/turn_order.hpp"
 
 namespace conclave {
 
@@ -23,8 +27,6 @@ struct FlowKey {
   std::uint64_t channel;
   AgentId from;
   AgentId to;
-
-  auto operator<=>(const FlowKey&) const = default;
 };
 
 class TurnQueue {
@@ -37,7 +39,10 @@ class TurnQueue {
     Time since{};
   };
 
-  bool empty() const { return items_ == 0; }
+  /// A queue that can answer has_sender().
+  static TurnQueue counting_senders();
+
+  bool empty() const { return nodes_.empty(); }
   std::uint64_t bytes() const { return bytes_; }
   /// The bytes that the link will carry until the present items of a flow, or of the lane, are served, if no others
   /// come. Both are estimates.
@@ -45,7 +50,7 @@ class TurnQueue {
   std::uint64_t bytes_until_lane_is_served() const;
   /// True if the flow has an item.
   bool has(const FlowKey& key) const;
-  /// True if a flow of this sender in channel 0 may have an item.
+  /// True if a flow of this sender in channel 0 may have an item. Requires counting_senders().
   bool has_sender(AgentId from) const;
   std::size_t flows() const { return flows_.size(); }
 
@@ -61,6 +66,9 @@ class TurnQueue {
   void serve(std::uint64_t bytes);
   /// Removes the chosen item, at no cost to its flow.
   void discard();
+  /// Starts loading the memory of the coming turns. Returns the `slot` of the item that is probably chosen next, unless
+  /// the queue is too short to leave the cache.
+  std::optional<std::uint32_t> look_ahead() const;
 
   /// Empties the queue, and returns its items in the order in which they were added.
   std::vector<Item> take_all();
@@ -80,30 +88,26 @@ class TurnQueue {
     std::uint32_t last = kNone;
     std::uint64_t bytes = 0;
   };
-  using Flows = std::map<FlowKey, List>;
-  /// A flow keeps its turn after its last item, so that it gains nothing by running empty.
-  struct Turn {
-    std::uint8_t priority;
-    std::uint64_t start;  ///< The bytes that each flow has had when this turn is due.
-    std::uint64_t order;
-    Flows::iterator flow;
-  };
+  using Flows = SlotMap<2, List>;
 
-  static bool is_later(const Turn& a, const Turn& b);
+  static Flows::Key words_of(const FlowKey& key);
   List& list_of(const FlowKey& key, std::uint8_t priority);
+  void remove_flow(std::uint32_t flow);
   void link(List& list, std::uint32_t after, const Item& item);
   void take(List& list, std::uint64_t bytes);
-  List& chosen() { return is_lane_chosen_ ? lane_ : turns_.front().flow->second; }
+  List& due_flow() { return flows_.at_slot(turns_.first().flow); }
+  List& chosen() { return is_lane_chosen_ ? lane_ : due_flow(); }
 
-  std::vector<Node> nodes_;
-  std::vector<std::uint32_t> free_nodes_;
+  SlotList<Node> nodes_;
   List lane_;
   Flows flows_;
-  std::vector<Turn> turns_;                          ///< A heap with one turn for each flow.
+  /// One turn for each flow. A flow keeps it after its last item, so that it gains nothing by running empty.
+  TurnOrder turns_;
+  /// The number of each sender's flows in channel 0, if they are counted.
+  std::unique_ptr<SlotMap<1, std::uint32_t>> senders_;
   std::array<std::uint64_t, kPriorities> served_{};  ///< The `start` of the latest turn at each priority.
   std::uint64_t overtaken_bytes_ = 0;                ///< The bytes of the lane since the latest turn.
   std::uint64_t orders_ = 0;
-  std::size_t items_ = 0;
   std::uint64_t bytes_ = 0;
   bool is_lane_chosen_ = false;
 };
