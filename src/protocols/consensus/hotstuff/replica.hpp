@@ -110,7 +110,7 @@ class HotStuff final : public Protocol, public ReconnectionListener {
   void on_status(const View& view, AgentId from, const HotStuffStatus& status, Outbox& out);
   void rejoin(const View& view, Outbox& out) const;
   void on_reconnection_timer(const View& view, Outbox& out);
-  void on_rejoin(const View& view, AgentId from, const HotStuffRejoin& rejoin, Outbox& out) const;
+  void on_rejoin(const View& view, AgentId from, const HotStuffRejoin& rejoin, Outbox& out);
 
   // recovery.cpp
   void on_short_proposal(const View& view, AgentId from, const std::shared_ptr<const HotStuffShortProposal>& proposal,

@@ -69,9 +69,11 @@ void HotStuff::on_reconnection_timer(const View& view, Outbox& out) {
   if (reconnection_.on_timer(tree_.root().height, !service_.waiting(), out)) rejoin(view, out);
 }
 
-void HotStuff::on_rejoin(const View& view, AgentId from, const HotStuffRejoin& rejoin, Outbox& out) const {
+void HotStuff::on_rejoin(const View& view, AgentId from, const HotStuffRejoin& rejoin, Outbox& out) {
   if (rejoin.view < pacemaker_.view())
     out.send(from, share(HotStuffNewView{.view = pacemaker_.view(), .high = high_, .after = pacemaker_.after()}));
+  // A proposal that the peer has missed may still lack its quorum, for which the next request would wait.
+  if (proposed_ > high_->view) on_status(view, from, {.view = rejoin.view + 1}, out);
   // The peer is ahead, and may have been down when this replica asked.
   if (rejoin.view > pacemaker_.view()) out.send(from, share(HotStuffRejoin{.view = pacemaker_.view()}));
 
