@@ -38,6 +38,7 @@ def warnings(report):
 def line_to_copy(report):
     note, = (each["text"] for each in report["advisories"] if each["kind"] == "unstated_warnings")
     return re.search("expect: .*", note)[0]
+PEERS_ALONE = "agents: [{ group: peer, count: 2, stack: [traffic], workload: { requests: 3 } }]\n"
 
 
 class RunTest(CliTest):
@@ -65,7 +66,7 @@ class IdleFaults(RunTest):
     def test_a_fault_that_tests_nothing_fails_until_the_printed_line_accepts_it(self):
         for scenario, kind in (
                 (NEVER_SENT, "idle_link_fault"),
-                (MARKET + "checks: [accountability]\n", "family_absent"),
+                (PEERS_ALONE + "checks: [accountability]\n", "family_absent"),
                 (PBFT + 'faults: [{ behaviour: crash, agents: "replica[0]", when: { phase: comit } }]\n', "unknown_name"),
                 (PBFT + 'faults: [{ behaviour: crash, agents: "replica[0..2]", at: 20s }]\n', "fault_after_work"),
                 (MARKET + 'faults: [{ link: partition, between: ["bidder[0]", "bidder[1]"] }]\n', "idle_link_fault")):

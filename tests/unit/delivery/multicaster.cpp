@@ -7,6 +7,8 @@
 #include <variant>
 
 #include "core/component.hpp"
+#include "core/estimate.hpp"
+#include "core/roster.hpp"
 #include "protocols/delivery/total/own_copies.hpp"
 #include "words/delivery/messages.hpp"
 

@@ -30,7 +30,10 @@ class SignedAuctions {
       known = known_.insert(known, {auctioneer, auction, {{auction, auction, deadline}}});
 
     // The usual case is the auction that follows the latest one.
-    if (auction > known->highest && auction - 1 == known->highest) return void(known->highest = auction);
+    if (auction > known->highest && auction - 1 == known->highest) {
+      known->highest = auction;
+      return;
+    }
 
     std::vector<Range>& all = known->ranges;
     all.back().last = known->highest;

@@ -134,8 +134,7 @@ class ExampleChoice {
       const bool is_fault = home.written.size() == 2 && document_.entries[home.written[0]].key == "faults";
       if (is_fault) return fault_example(map);
 
-      const std::string example =
-          most_alike(*home.table, named, names_in_text(home.written.empty() ? "" : flow_text(map)));
+      std::string example = most_alike(*home.table, named, names_in_text(home.written.empty() ? "" : flow_text(map)));
       if (!example.empty()) return example;
     }
     return {};

@@ -146,7 +146,7 @@ class RemedySearch {
         return seeds_remedy(entry.value);
       const std::string slip = slip_remedy(entry, path.back() > 0 ? &map.entries[path.back() - 1] : nullptr);
       if (!slip.empty()) return stacked_hints(slip, error.hint);
-      const std::string correction = accepted(error, path, key_corrections(document_, path, homes_));
+      std::string correction = accepted(error, path, key_corrections(document_, path, homes_));
       const ValuePath here(path.begin(), path.end() - 1);
       const bool is_key_of_fault = !here.empty() && fault_around(document_, here) == here;
       if (!correction.empty()) return correction;

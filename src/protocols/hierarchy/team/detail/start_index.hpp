@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <utility>
 #include <vector>
 
 #include "core/ids.hpp"
@@ -61,8 +62,8 @@ class StartIndex {
       seen = changes;
     }
 
-    for (; seen < changes; seen++) {
-      const std::uint32_t position = changes_[seen - forgotten_changes_];
+    for (auto change = std::exchange(seen, changes); change < changes; change++) {
+      const std::uint32_t position = changes_[change - forgotten_changes_];
       tree[workers + position] = bound_of(position);
       for (std::size_t node = (workers + position) / 2; node > 0; node /= 2) join_children(tree, node);
     }
