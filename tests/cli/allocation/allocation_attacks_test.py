@@ -30,7 +30,10 @@ class Attacks(AllocationTest):
         for options in *cases, {"mechanism": "vcg", "lot": 2}, {"mechanism": "bertsekas", "lot": 2}:
             def earned(faults):
                 strategy = "truthful" if options["mechanism"] == "first_score" else "equilibrium"
-                by_bidder = self.outcome(options, {"strategy": strategy}, faults, requests=15)["earned"]
+                document = market(options, {"strategy": strategy}, faults, requests=15)
+                if options["mechanism"] == "bertsekas":  # A ring with outsiders cannot act in its rounds.
+                    document["expect"] = {"warnings": ["optional idle_behaviour"]}
+                by_bidder = self.run_document(document)["outcome"]["auction"]["earned"]
                 return [by_bidder.get(f"bidder[{rank}]", 0) for rank in range(4)]
 
             with self.subTest(options):
