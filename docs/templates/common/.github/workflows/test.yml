@@ -8,7 +8,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: da4713fd7045be7254ccf2dfa9adf348c47aeb95
+  CONCLAVE_VERSION: 71ec260e27215d2ce5ed36c91378781c1cc8c23a
 jobs:
   test:
     runs-on: ubuntu-latest
