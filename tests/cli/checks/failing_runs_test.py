@@ -24,6 +24,7 @@ agents:
 """
 PEERS = "agents: [{ group: peer, count: 4, stack: [exactly_once, fifo, traffic], workload: { rate: 20/s, duration: 1s } }]\n"
 LOSS = "{ link: loss, probability: 10% }"
+PEERS_ALONE = "agents: [{ group: peer, count: 2, stack: [traffic], workload: { requests: 3 } }]\n"
 NEVER_SENT = PBFT + "faults: [{ link: loss, probability: 100%, kinds: [view_change] }]\n"
 
 
@@ -38,7 +39,6 @@ def warnings(report):
 def line_to_copy(report):
     note, = (each["text"] for each in report["advisories"] if each["kind"] == "unstated_warnings")
     return re.search("expect: .*", note)[0]
-PEERS_ALONE = "agents: [{ group: peer, count: 2, stack: [traffic], workload: { requests: 3 } }]\n"
 
 
 class RunTest(CliTest):
