@@ -100,7 +100,7 @@ class SampledLinks(unittest.TestCase):
     @sizes.in_both_sizes
     def test_bursts_on_unequal_and_limited_links_end_as_arithmetic_and_flows_say(self):
         """A message stands for a fluid only up to its own length, and flows yield to a slow receiver instead of queueing."""
-        for seed in range(sizes.count(30, 200)):
+        for seed in sorted({*range(sizes.count(30, 200)), 43, 78}):  # In these two, the receiver's limit begins within a piece.
             case = slow_links.sample_case(seed)
             times = slow_links.measure(PROGRAM, case)
             with self.subTest(seed=seed, times=times):

@@ -8,6 +8,29 @@
 
 namespace conclave {
 
+namespace {
+
+/// A link takes a piece from its first bit on, so bytes that arrive after a change of its rate would pass at the old
+/// one. This leaves the piece the bytes that arrive before that time, and returns the others.
+std::optional<LinkParcel> split_at_arrival(LinkParcel& piece, Time at) {
+  if (at >= piece.left + piece.position || at <= piece.head + piece.position) return std::nullopt;
+
+  __extension__ using Wide = __int128;
+  const Time split = at - piece.position;
+  const auto early =
+      static_cast<std::uint64_t>(Wide{piece.size} * (split - piece.head).count() / (piece.left - piece.head).count());
+  if (early == 0) return std::nullopt;
+
+  LinkParcel rest = piece;
+  rest.offset += early;
+  rest.size -= early;
+  rest.head = piece.left = split;
+  piece.size = early;
+  return rest;
+}
+
+}  // namespace
+
 void QueuedTransport::on_parcel(Agent& to, LinkParcel&& parcel) {
   if (parcel.stage == LinkParcel::Stage::through) return on_through(to, std::move(parcel));
   if (parcel.is_packet()) return on_packet(to, std::move(parcel));
@@ -25,7 +48,13 @@ void QueuedTransport::on_parcel(Agent& to, LinkParcel&& parcel) {
   if (parcel.lost) {
     parcel.stage = LinkParcel::Stage::through;
     if (parcel.is_last()) driver_.post(std::move(parcel));
-  } else if (to.receives_in_turns || to.downlink.free_at() > now_) {
+    return;
+  }
+
+  const Time rate_changes = simulation_.network.downlink_rate(simulation_.topology, to).at(now_).until;
+  if (std::optional<LinkParcel> rest = split_at_arrival(parcel, rate_changes)) driver_.post(std::move(*rest));
+
+  if (to.receives_in_turns || to.downlink.free_at() > now_) {
     enqueue_incoming(to, std::move(parcel));
   } else {
     pass_own_link(to, std::move(parcel));
