@@ -8,7 +8,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 71ec260e27215d2ce5ed36c91378781c1cc8c23a
+  CONCLAVE_VERSION: ec6e40f3c685f64850e911fa7189e23ef8c21349
 jobs:
   test:
     runs-on: ubuntu-latest
