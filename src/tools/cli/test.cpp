@@ -122,7 +122,7 @@ Json failed_seeds_json(const std::vector<FailedSeed>& failed, const SeededScenar
     list.push_back({{"seed", seed},
                     {"status", name_of(verdict.status)},
                     {"failed_checks", checks_json(verdict.failures())},
-                    {"repeat", scenario.command(seed)}});
+                    {"repeat", scenario.failing_command(seed, verdict)}});
   return list;
 }
 

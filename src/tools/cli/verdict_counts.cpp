@@ -6,6 +6,7 @@
 
 #include "core/text/wording.hpp"
 #include "simulator/process/shell_word.hpp"
+#include "simulator/run/judge/expectations.hpp"
 #include "simulator/run/results/verdicts/shown_verdict.hpp"
 #include "tools/cli/command.hpp"
 #include "tools/cli/style.hpp"
@@ -30,6 +31,11 @@ std::string SeededScenario::command(std::uint64_t seed) const {
       fmt::format("{} run {}{} --seed {}", program_name(), shell_word(typed_name(file)), swarm ? " --swarm" : "", seed);
   for (const std::string& change : set) line += " --set " + shell_word(change);
   return line;
+}
+
+std::string SeededScenario::failing_command(std::uint64_t seed, const RunVerdict& verdict) const {
+  const bool is_strict = std::ranges::count(set, "strict=true") > 0;
+  return command(seed) + (!is_strict && fails_only_expectations(verdict) ? " --strict" : "");
 }
 
 std::string counts_text(const VerdictTally& tally, std::string_view indent, std::string_view file) {

@@ -19,6 +19,8 @@ struct SeededScenario {
 
   /// The command that reproduces a seed.
   std::string command(std::uint64_t seed) const;
+  /// The command with which a failed seed fails again.
+  std::string failing_command(std::uint64_t seed, const RunVerdict& verdict) const;
 };
 
 /// A line for each count, such as "! warning in 2 runs of FILE, first with seed 1: TEXT". `file` may be empty.

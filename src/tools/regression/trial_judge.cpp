@@ -8,6 +8,7 @@
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "simulator/process/shell_word.hpp"
+#include "simulator/run/judge/expectations.hpp"
 #include "simulator/run/judge/strict_check.hpp"
 #include "simulator/scenario/document/include.hpp"
 #include "simulator/scenario/expectations/expect_advice.hpp"
@@ -157,9 +158,7 @@ class TrialJudge {
 
     std::string failure = fmt::format("{} of {} failed, {}", failed.size(), counted(options_.seeds, "seed"),
                                       first_failure(failed.front()));
-    for (std::size_t i = 1; i < failed.size(); i++)
-      failure +=
-          command_line("also fails", "run", scenario_, options_.strict) + fmt::format(" --seed {}", failed[i].seed);
+    for (std::size_t i = 1; i < failed.size(); i++) failure += seed_line("also fails", failed[i]);
     return {.failure = std::move(failure), .failed_seeds = std::move(failed)};
   }
 
@@ -268,8 +267,13 @@ class TrialJudge {
     const std::string problems = run.has_result()
                                      ? missed_expectation_lines(run)
                                      : fmt::format("\n  {}: {}", name_of(run.status), indented(run.reason, 2));
-    return fmt::format("first with seed {}{}{}{}{} --seed {}", failed.seed, problems, failed_check_lines(run),
-                       warning_advice_line(run), run_line(), failed.seed);
+    return fmt::format("first with seed {}{}{}{}{}", failed.seed, problems, failed_check_lines(run),
+                       warning_advice_line(run), seed_line("reproduce", failed));
+  }
+
+  std::string seed_line(std::string_view label, const FailedSeed& failed) const {
+    const bool strict = options_.strict || fails_only_expectations(failed.verdict);
+    return command_line(label, "run", scenario_, strict) + fmt::format(" --seed {}", failed.seed);
   }
 
   /// Says where a passing test has shown less than it seems to.

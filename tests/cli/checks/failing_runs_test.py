@@ -213,6 +213,19 @@ class UndoneWork(RunTest):
         self.assertIn("fails as it is written", self.expect(CHECK_FAILED, self.conclave(*search)).stdout)
         self.expect(OK, self.conclave(*search, "--set", "agents.replica.count=7"))
 
+    def test_a_strict_run_fails_on_any_missed_expectation(self):
+        for statement in ('values: { seed: 0 }', "verdict: fail, because: x", "warnings: [incomplete_work]"):
+            scenario = PBFT + f"expect: {{ {statement} }}"
+            for arguments in ("--strict",), ("--set", "strict=true"), ("--strict", "--seed", 2):
+                self.assertEqual({"expect": "violated"}, failures(self.simulate(scenario, *arguments, code=CHECK_FAILED)))
+            self.simulate(scenario, "--strict", "--seeds", 2, code=CHECK_FAILED)
+
+    def test_the_printed_command_reproduces_a_missed_expectation(self):
+        self.write("s.yaml", PBFT + "expect: { values: { seed: 1 } }")
+        for command in ("run", "s.yaml", "--seeds", 2), ("test", "s.yaml", "--seeds", 2), ("test", "s.yaml", "--seed", 2):
+            printed = self.expect(CHECK_FAILED, self.conclave(*command)).stdout.split("reproduce: conclave ")[1]
+            self.expect(CHECK_FAILED, self.conclave(*printed.splitlines()[0].split()))
+
 
 class MistakesInPython(PythonTest):
     BALANCE = """

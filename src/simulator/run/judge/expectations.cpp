@@ -8,6 +8,7 @@
 
 #include "core/diagnostics.hpp"
 #include "core/results/result_units.hpp"
+#include "core/text/join_text.hpp"
 #include "core/text/json.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
@@ -145,6 +146,21 @@ std::vector<ExpectationResult> judge_expectations(const Report& report, const nl
   judge_exceptions(report, problems_of("exceptions"));
   if (all.back().met()) all.pop_back();  // the scenario has not stated it
   return all;
+}
+
+std::string missed_text(const std::vector<ExpectationResult>& expectations, RequiredExpectations required) {
+  if (required == RequiredExpectations::none) return {};
+  if (required == RequiredExpectations::values) return missed_values_text(expectations);
+
+  std::vector<std::string> missed;
+  for (const ExpectationResult& each : expectations)
+    if (!each.met()) missed.push_back(each.detail());
+  return join_text(missed, "; ");
+}
+
+bool fails_only_expectations(const RunVerdict& verdict) {
+  if (verdict.violation_of(kExpectCheck)) return true;
+  return verdict.status == RunStatus::passed && !verdict.missed_expectations().empty();
 }
 
 std::vector<ExpectedValue> missed_measurements(const FinishedRun& run, const Measurements& measurements) {

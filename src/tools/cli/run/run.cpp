@@ -103,11 +103,7 @@ void add_cost_note(const RunCommand& command, Report& report) {
 }
 
 constexpr const char* kUnmetExpectation = "unmet_expectation";
-
-/// False if a flag has changed the scenario, so that its `expect.values` may assume another run.
-bool has_stated_settings(const RunCommand& command) {
-  return !command.swarm && command.set.size() == (command.strict ? 1U : 0U);
-}
+constexpr const char* kStrictSetting = "strict=true";
 
 /// True for the scenario in the folder of a run that a flag had changed. It has the changes, but the original `expect`.
 bool repeats_changed_run(const std::filesystem::path& file) {
@@ -119,16 +115,28 @@ bool repeats_changed_run(const std::filesystem::path& file) {
   return std::ranges::any_of(stored.value("advisories", nlohmann::ordered_json::array()), is_unmet);
 }
 
-bool is_stated_run(const RunCommand& command, const GivenScenario& given) {
-  if (!has_stated_settings(command)) return false;
+/// False if a flag has changed the scenario, or the seed of a single run, so that `expect` may assume another run.
+bool is_stated_run(const RunCommand& command, const GivenScenario& given, const Scenario& scenario) {
+  if (command.swarm || !command.set.empty()) return false;
+  if (command.seeds > 1) return true;
+
+  const Value* expect = scenario.resolved.find("expect");
+  if (expect && expect->find("values") && repeats_changed_run(command.file)) return false;
   if (!command.seed) return true;
 
   const Value document = given.parsed().stated({});
   return *command.seed == option_in<std::uint64_t>(&document, "seed").value_or(ScenarioSection().seed);
 }
 
-/// Judges the scenario's `expect`. A missed value fails the stated run, and gives any other a note.
-void judge_expected_values(std::ifstream& outcome, bool is_stated, Report& report) {
+RequiredExpectations required_expectations(const RunCommand& command, const GivenScenario& given,
+                                           const Scenario& scenario) {
+  if (std::ranges::count(command.set, kStrictSetting) > 0) return RequiredExpectations::all;
+  if (!is_stated_run(command, given, scenario)) return RequiredExpectations::none;
+  return scenario.strict ? RequiredExpectations::all : RequiredExpectations::values;
+}
+
+/// Judges the scenario's `expect`. A missed statement fails the run if it is required. Otherwise a value gets a note.
+void apply_expectations(std::ifstream& outcome, RequiredExpectations required, Report& report) {
   nlohmann::json results;
   if (!report.expect.values.empty() && !report.result.end.interrupted) {
     results = report_value(report);
@@ -138,10 +146,10 @@ void judge_expected_values(std::ifstream& outcome, bool is_stated, Report& repor
   }
   report.expectations = judge_expectations(report, results);
 
-  const std::string missed = missed_values_text(report.expectations);
-  if (is_stated && report.passed() && !missed.empty()) {
+  const std::string missed = missed_text(report.expectations, required);
+  if (report.passed() && !missed.empty()) {
     report.verdicts.checks.push_back(
-        {std::string(kExpectCheck), {.holds = false, .detail = missed, .judged = report.expect.values.size()}});
+        {std::string(kExpectCheck), {.holds = false, .detail = missed, .judged = report.expectations.size()}});
     return;
   }
 
@@ -209,7 +217,7 @@ RunOptions run_options_of(const RunCommand& command, const RunPlan& plan, const 
 struct RecordedRunParts {
   CauseTester& causes;
   NodeLogs& logs;
-  bool is_stated_run;
+  RequiredExpectations required;
   std::optional<std::string> second{};  ///< With `--twice`, this is the fingerprint of the other run.
   std::ifstream outcome{};
 };
@@ -228,7 +236,7 @@ Report record_with_progress(const RunCommand& command, const Scenario& scenario,
   recording.causes = &parts.causes;
   recording.amend = [&](Report& report) {
     if (parts.second) check_determinism(report, *parts.second, &parts.outcome);
-    judge_expected_values(parts.outcome, parts.is_stated_run, report);
+    apply_expectations(parts.outcome, parts.required, report);
     progress.finish(report.result.end.at);
     if (parts.causes.will_repeat(report, run)) preview.show(report);
   };
@@ -262,9 +270,7 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   PreparedRun run(scenario);
   announce_growth(command, run);
 
-  const Value* expect = scenario.resolved.find("expect");
-  const bool has_foreign_values = expect && expect->find("values") && repeats_changed_run(command.file);
-  RecordedRunParts parts{causes, logs, is_stated_run(command, given) && !has_foreign_values};
+  RecordedRunParts parts{causes, logs, required_expectations(command, given, scenario)};
   if (command.twice) {
     parts.second = second_fingerprint(scenario.seed, given.input());
     if (!parts.second) return kExitInterrupted;
@@ -345,7 +351,7 @@ int execute(const RunCommand& command) {
                       .json = command.json,
                       .verbose = command.verbose,
                       .quiet = command.quiet,
-                      .requires_values = has_stated_settings(command),
+                      .required = required_expectations(command, given, *loaded.scenario),
                       .first = loaded.scenario->seed,
                       .count = command.seeds,
                       .jobs = command.jobs,
@@ -402,7 +408,7 @@ void add_run(const Command& app) {
   run.flag("--waits", command->waits, "divide the latency into its parts even if the run is large");
   run.flag("--no-waits", command->no_waits, "do not divide the latency into its parts, unless `expect` reads them");
   run.flag("--strict", command->strict,
-           "fail on any warning that `expect` does not state; short for --set strict=true");
+           "fail on any unexpected warning, and on any missed `expect`; short for --set strict=true");
   run.flag("--swarm", command->swarm, "generate random faults for this seed from the scenario's `swarm` section");
   run.flag("--compress", command->compress, "write the trace, compressed with zstd");
   run.option("--threads", command->threads, "threads for the windowed executor; the result does not depend on it")
@@ -419,7 +425,7 @@ void add_run(const Command& app) {
 conclave run FILE --seed 8 --set stop_at=10s      with another seed and an override
 conclave run FILE --seeds 20                      means and confidence intervals over 20 seeds)");
   run.runs([command] {
-    if (command->strict) command->set.emplace_back("strict=true");
+    if (command->strict) command->set.emplace_back(kStrictSetting);
     return execute_within_limit(*command);
   });
 }

@@ -38,8 +38,8 @@ std::vector<CheckVerdict> listed_failures(const RunVerdict& verdict) {
   return verdict.has_result() ? verdict.failures() : std::vector{CheckVerdict{"crash", verdict.reason}};
 }
 
-void fail_on_missed_values(RunVerdict& verdict) {
-  const std::string missed = missed_values_text(verdict.expectations);
+void fail_on_missed_expectations(RunVerdict& verdict, RequiredExpectations required) {
+  const std::string missed = missed_text(verdict.expectations, required);
   if (verdict.status != RunStatus::passed || missed.empty()) return;
 
   verdict.status = RunStatus::failed;
@@ -95,7 +95,7 @@ class SeedsPrinter {
         failures.push_back({{"seed", seed},
                             {"status", name_of(run.verdict.status)},
                             {"checks", checks_json(listed_failures(run.verdict))},
-                            {"repeat", command_.scenario.command(seed)}});
+                            {"repeat", command_.scenario.failing_command(seed, run.verdict)}});
 
     for (const auto& [path, values] : numbers_) {
       if (values.size() < 2) continue;
@@ -168,7 +168,7 @@ class SeedsPrinter {
       for (const CheckVerdict& check : verdict.failures())
         lines += fmt::format("  {} {}  {}\n", style_.red(check.state == CheckState::vacuous ? "?" : "✘"), check.name,
                              check.shown());
-      lines += fmt::format("    {}\n", style_.dim("reproduce: " + command_.scenario.command(seed)));
+      lines += fmt::format("    {}\n", style_.dim("reproduce: " + command_.scenario.failing_command(seed, verdict)));
     }
     return lines.empty() ? lines : lines + '\n';
   }
@@ -227,8 +227,7 @@ int run_seeds(const SeedsCommand& command, const GivenScenario& given) {
         progress.show([&] { return fmt::format("{} of {} seeds done", done, command.count); });
       });
   progress.clear();
-  if (command.requires_values)
-    for (auto& [seed, run] : results.runs) fail_on_missed_values(run.verdict);
+  for (auto& [seed, run] : results.runs) fail_on_missed_expectations(run.verdict, command.required);
 
   const SeedsPrinter printer(command, results);
   fmt::print("{}", command.json ? json_line(printer.value()) + "\n" : printer.text());

@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "core/time.hpp"
+#include "simulator/run/judge/expectations.hpp"
 #include "simulator/run/trials/given_scenario.hpp"
 #include "tools/cli/verdict_counts.hpp"
 
@@ -14,7 +15,7 @@ struct SeedsCommand {
   bool json = false;
   bool verbose = false;
   bool quiet = false;
-  bool requires_values = false;  ///< a seed fails if it misses `expect.values`
+  RequiredExpectations required = RequiredExpectations::none;
   std::uint64_t first = 0;
   std::uint64_t count = 0;
   unsigned jobs = 1;
