@@ -274,6 +274,7 @@ int run_tests(const TestCommand& command) {
 }
 
 int list_tests(const TestCommand& command) {
+  if (command.json || command.tap) throw UserError("`--list` prints one path on each line: omit `--json` and `--tap`");
   for (const fs::path& scenario : selection_of(command).scenarios) fmt::print("{}\n", scenario.string());
   return kExitOk;
 }

@@ -194,8 +194,9 @@ class TrialJudge {
     if (is_new_folder_ && (expect_ || explore_in(document_))) {
       if (change_.is_regression()) return refused("a check fails, and `expect` does not say so");
     } else if (!wanted_) {
-      return {fmt::format("{} does not mention it{}{}{}", (scenario_.parent_path() / kExpectedFile).string(),
-                          finding_lines(), acceptance_line(), run_line())};
+      const std::filesystem::path records = scenario_.parent_path() / kExpectedFile;
+      const char* problem = std::filesystem::exists(records) ? "does not mention it" : "does not exist";
+      return {fmt::format("{} {}{}{}{}", records.string(), problem, finding_lines(), acceptance_line(), run_line())};
     } else if (!meets(*wanted_)) {
       return {mismatch(*wanted_)};
     }

@@ -48,6 +48,11 @@ class Conventions(CliTest):
         self.write("halted.yaml", HALTED)
         self.assertEqual("halted.yaml\npbft.yaml\n", self.said("test", "--list").replace("./", ""))
         self.assertEqual("pbft.yaml\n", self.said("test", "--list", "-k", "pb").replace("./", ""))
+        self.assertIn("omit `--json`", self.error("test", "--list", "--json"))
+
+    def test_the_scenario_for_a_part_of_a_family_is_that_of_the_family(self):
+        self.said("new", "scenario", "consensus_client")
+        self.assertIn("stack: [pbft]", (self.folder / "consensus_client.yaml").read_text())
 
     def test_a_single_run_has_a_time_limit(self):
         self.assertIn("PASS", self.said("run", "pbft.yaml", "--time-limit", "1h"))

@@ -99,7 +99,7 @@ class Expectation(Regression):
     def test_missing(self):
         result = self.expect(CHECK_FAILED, self.run_tests())
         self.assertIn("1 passed, 2 failed", result.stdout)  # b.yaml has `expect`
-        self.assertIn("scenarios/expected.txt does not mention it", result.stdout)
+        self.assertIn("scenarios/expected.txt does not exist", result.stdout)
         self.assertIn("if this is intended: conclave test --update scenarios/a.yaml", result.stdout)
         self.assertFalse(self.expected_a.exists())
 

@@ -22,8 +22,12 @@ std::vector<std::string> starter_names() {
 }
 
 std::string starter_with_component(const std::string& component) {
-  const std::vector<std::string> names = starter_names();
+  std::vector<std::string> names = starter_names();
   if (std::ranges::count(names, component) > 0) return starter_text(component);
+
+  // The scenarios of other families may use the component too.
+  if (const ComponentInfo* protocol = find_component(ProtocolKind::kName, component))
+    std::ranges::stable_partition(names, [&](const std::string& name) { return name == protocol->family; });
 
   for (const std::string& name : names) {
     std::string text = starter_text(name);
