@@ -42,6 +42,11 @@ GUESSES = (
     (PEERS, ["`fanout` is an option of `forward_once`"], None),
     (AUCTION.replace("requests", "auctions"), ["`requests: 3`"], None),
     (AUCTION.replace("workload:", "auctioneer: { payment: second_price }, workload:"), ["`mechanism: second_price`"], None),
+    (AUCTION.replace("workload:", "auctioneer: { payment: 10 }, workload:"), ["did you mean `mechanism`?"], None),
+    (PBFT + 'faults: [{ behaviour: crash, agents: "node[0]", at: 1s, restart: true }]', ["did you mean `until`?"], None),
+    ("agents: [{ group: peer, count: 3, stack: [traffic, fifo, exactly_once] }]", ["[exactly_once, fifo, traffic]"], None),
+    (AUCTION + "swarm: true", [], ["of: buyer"]),
+    (AUCTION + "checks: [{ auction_holders: 5s }]", [], None),
     (AUCTION.replace("requests: 3", "requests: 3, qqqq: 1"), [], ["workload: {requests: 3}"]),
 )
 
@@ -74,6 +79,7 @@ class ErrorExamples(CliTest):
                 guess = self.write("guess.yaml", AUCTION + f"faults: [{{ {fault}, agents: buyer, qqqq: 1 }}]")
                 example, = examples_in(self.errors(guess))
                 self.assertIn(fault + ",", example)
+                self.assertNotIn("prepare", example)
                 self.expect(OK, self.conclave("validate", self.write("example.yaml", AUCTION + "faults:\n" + example)))
 
     def test_no_example_has_a_protocol_or_a_group_of_another_family(self):

@@ -80,21 +80,6 @@ const ComponentInfo* written_protocol(const Value& group) {
   return stack && !stack->items.empty() ? find_component(ProtocolKind::kName, stack->items.back().text) : nullptr;
 }
 
-/// Returns the names of the groups, with those of clients last.
-std::vector<std::string> written_group_names(const Value& document) {
-  std::vector<std::string> names, clients;
-  const Value* groups = document.find("agents");
-  if (!groups) return names;
-  for (const Value& group : groups->items) {
-    const ComponentInfo* protocol = written_protocol(group);
-    const bool is_client = group.find("workload") || (protocol && protocol->traits.client);
-    std::vector<std::string>& list = is_client ? clients : names;
-    if (const Value* name = group.find("group")) list.push_back(name->text);
-  }
-  names.insert(names.end(), clients.begin(), clients.end());
-  return names;
-}
-
 /// Entries of `faults` for `NAME: value`: with the value as the options, as one option, or else as in the example.
 std::vector<Value> fault_entries_for(const ComponentInfo& fault, const Value& value, const std::string& victims) {
   Value base = map_with_entry(fault.kind, Value::scalar(std::string(fault.name)));
@@ -317,6 +302,20 @@ std::string selector_meant_by(const std::string& word, const std::string& group)
 }
 
 }  // namespace
+
+std::vector<std::string> written_group_names(const Value& document) {
+  std::vector<std::string> names, clients;
+  const Value* groups = document.find("agents");
+  if (!groups) return names;
+  for (const Value& group : groups->items) {
+    const ComponentInfo* protocol = written_protocol(group);
+    const bool is_client = group.find("workload") || (protocol && protocol->traits.client);
+    std::vector<std::string>& list = is_client ? clients : names;
+    if (const Value* name = group.find("group")) list.push_back(name->text);
+  }
+  names.insert(names.end(), clients.begin(), clients.end());
+  return names;
+}
 
 ValuePath fault_around(const Value& document, const ValuePath& path) {
   const std::string_view section = path.empty() ? std::string_view() : document.entries[path.front()].key;

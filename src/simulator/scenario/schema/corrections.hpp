@@ -16,6 +16,9 @@ struct Correction {
   std::size_t rank = 0;  ///< the most plausible corrections have the lowest rank
 };
 
+/// Returns the names of the groups, with those of clients last.
+std::vector<std::string> written_group_names(const Value& document);
+
 /// The entry of `faults` or of a swarm's `draw` in which the map at this path lies. Empty if there is none.
 ValuePath fault_around(const Value& document, const ValuePath& path);
 

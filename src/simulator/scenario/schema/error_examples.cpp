@@ -11,6 +11,7 @@
 
 #include "core/component.hpp"
 #include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/schema/corrections.hpp"
 #include "simulator/scenario/schema/example_inputs.hpp"
 #include "simulator/scenario/schema/fault_examples.hpp"
 #include "simulator/scenario/schema/key_homes.hpp"
@@ -56,14 +57,21 @@ std::string backticked_parts(const std::string& text) {
   return parts;
 }
 
+std::string entry_line(const Value::Entry& entry) {
+  return entry.key + ": " + flow_text(entry.value) + '\n';
+}
+
 /// A key of an example with its value.
 struct Excerpt {
   const ExampleInput* example;
-  std::string text;
+  const Value::Entry* entry;
+  std::string text = entry_line(*entry);
 };
 
-std::string entry_line(const Value::Entry& entry) {
-  return entry.key + ": " + flow_text(entry.value) + '\n';
+void rename_group(Value& value, const std::string& group, const std::string& name) {
+  if (value.text == group || value.text.starts_with(group + '[')) value.text.replace(0, group.size(), name);
+  for (Value& item : value.items) rename_group(item, group, name);
+  for (Value::Entry& entry : value.entries) rename_group(entry.value, group, name);
 }
 
 /// The document and its groups have keys about many subjects, so an example shows only one of these.
@@ -90,11 +98,11 @@ std::vector<Excerpt> excerpts_of(const ParamTable& table, const ParamTable& top_
     for (const KeyHome& home : key_homes(example.document, top_level)) {
       if (home.table != &table || !home.missing.empty()) continue;
       if (!has_many_subjects(table, top_level)) {
-        excerpts.push_back({&example, entry_line(entry_around(example.document, home.written))});
+        excerpts.push_back({&example, &entry_around(example.document, home.written)});
         continue;
       }
       for (const Value::Entry& entry : value_at_path(example.document, home.written).entries)
-        excerpts.push_back({&example, entry_line(entry)});
+        excerpts.push_back({&example, &entry});
     }
   }
   return excerpts;
@@ -147,12 +155,26 @@ class ExampleChoice {
     return known->second;
   }
 
-  /// Whether an excerpt has a protocol of a family that the user's scenario does not have, if that has any.
-  bool is_foreign(const std::set<std::string>& names) const {
+  /// Whether an excerpt has a protocol or a check of a family that the user's scenario does not have, if that has any.
+  bool is_foreign(const Excerpt& excerpt, const std::set<std::string>& names) const {
+    const std::string_view kind = excerpt.entry->key == "checks" ? CheckerKind::kName : ProtocolKind::kName;
     return families_.size() > 1 && std::ranges::any_of(names, [&](const std::string& name) {
-             const ComponentInfo* protocol = find_component(ProtocolKind::kName, name);
-             return protocol && !families_.contains(std::string(protocol->family));
+             const ComponentInfo* component = find_component(kind, name);
+             return component && !families_.contains(std::string(component->family));
            });
+  }
+
+  /// A section outside `agents` refers to the groups of its example. This returns it with a group of the user's.
+  std::string text_with_own_group(const Excerpt& excerpt) const {
+    const Value& example = excerpt.example->document;
+    const std::vector<std::string> own = written_group_names(document_);
+    if (own.empty() || example.find(excerpt.entry->key) != &excerpt.entry->value || excerpt.entry->key == "agents")
+      return excerpt.text;
+
+    Value::Entry entry = *excerpt.entry;
+    for (const std::string& group : written_group_names(example))
+      if (std::ranges::count(own, group) == 0) rename_group(entry.value, group, own.front());
+    return entry_line(entry);
   }
 
   /// Returns the first excerpt that has the most names of the error. Among equal ones, it prefers an example of the
@@ -168,9 +190,9 @@ class ExampleChoice {
       const std::array likeness{shared_names(named, own),
                                 shared_names(families_, families_in_use(excerpt.example->document)),
                                 shared_names(stacked_, own), shared_names(named, all), shared_names(context, all)};
-      if (likeness <= most || likeness.front() < shared_least || is_foreign(own)) continue;
+      if (likeness <= most || likeness.front() < shared_least || is_foreign(excerpt, own)) continue;
       most = likeness;
-      best = excerpt.text;
+      best = text_with_own_group(excerpt);
     }
     return best;
   }

@@ -94,7 +94,8 @@ std::size_t errors_with_faults(Value document, const Value& faults, const TrialL
   return errors.count();
 }
 
-/// An example may name an agent or a message that the user's scenario lacks. Returns the form with the fewest errors.
+/// An example may name an agent or a message that the user's scenario lacks. Returns the form with the fewest errors,
+/// and without messages unless it needs them.
 Value adapted_fault(Value fault, const std::string& group, const Value& document, const TrialLoad& load) {
   if (group.empty()) return fault;
 
@@ -104,20 +105,22 @@ Value adapted_fault(Value fault, const std::string& group, const Value& document
     fault.set("agents", Value::scalar(group));
 
   std::size_t errors = errors_with_faults(document, Value::list({fault}), load);
-  const auto take_if_better = [&](Value edited) {
+  const auto take_if_at_most = [&](std::size_t most, Value edited) {
     const std::size_t remaining = errors_with_faults(document, Value::list({edited}), load);
-    if (remaining >= errors) return;
+    if (remaining > most) return;
     errors = remaining;
     fault = std::move(edited);
   };
 
   if (Value edited = fault; errors > 0 && fault.find("agents")) {
     edited.set("agents", Value::scalar(group + "[0]"));
-    take_if_better(std::move(edited));
+    take_if_at_most(errors - 1, std::move(edited));
   }
+
+  // The messages of another protocol are no error, but the fault would never act.
   const auto names_messages = [](const Value::Entry& option) { return option.key == "kinds" || option.key == "when"; };
-  if (Value edited = fault; errors > 0 && std::erase_if(edited.entries, names_messages) > 0)
-    take_if_better(std::move(edited));
+  if (Value edited = fault; std::erase_if(edited.entries, names_messages) > 0)
+    take_if_at_most(errors, std::move(edited));
   return fault;
 }
 

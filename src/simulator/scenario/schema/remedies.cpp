@@ -77,7 +77,8 @@ std::string other_components_remedy(const std::string& key, const ComponentInfo&
 std::string foreign_option_remedy(const std::string& key, const Value& map, std::string_view name) {
   const Value* behaviour = map.find(BehaviourKind::kName);
   if (behaviour && key == "between")
-    return "`between` selects links, so it needs `link:` instead of `behaviour:`; `conclave list links` has the rules";
+    return "a period is written with `from` and `until`\n"
+           "`between` selects links, so it needs `link:` with one of the rules that `conclave list links` has";
 
   const Value* link = map.find(LinkKind::kName);
   const ComponentInfo* written = find_component(LayerKind::kName, name);
@@ -85,6 +86,14 @@ std::string foreign_option_remedy(const std::string& key, const Value& map, std:
   if (behaviour) written = find_component(BehaviourKind::kName, behaviour->text);
   if (link) written = find_component(LinkKind::kName, link->text);
   return written ? other_components_remedy(key, *written) : "";
+}
+
+/// Returns the remedy for a key that has another name in its own map, although its value does not suit that.
+std::string synonym_remedy(const std::vector<Correction>& corrections, const Value::Entry& entry,
+                           const ValuePath& map) {
+  if (corrections.empty() || corrections.front().rank > 0 || corrections.front().target != map) return {};
+  const std::string& key = corrections.front().content.entries.front().key;
+  return fmt::format("did you mean `{}`? It needs another value than {}", key, entry.value.describe());
 }
 
 /// The near key `seed` would load, but give one run instead of many.
@@ -146,13 +155,15 @@ class RemedySearch {
         return seeds_remedy(entry.value);
       const std::string slip = slip_remedy(entry, path.back() > 0 ? &map.entries[path.back() - 1] : nullptr);
       if (!slip.empty()) return stacked_hints(slip, error.hint);
-      std::string correction = accepted(error, path, key_corrections(document_, path, homes_));
+      const std::vector<Correction> corrections = key_corrections(document_, path, homes_);
+      std::string correction = accepted(error, path, corrections);
       const ValuePath here(path.begin(), path.end() - 1);
       const bool is_key_of_fault = !here.empty() && fault_around(document_, here) == here;
       if (!correction.empty()) return correction;
 
       std::string remedy = is_key_of_fault ? repetition_remedy(entry, map) : "";
       if (remedy.empty()) remedy = foreign_option_remedy(entry.key, map, key_holding(here));
+      if (remedy.empty() && !error.hint.starts_with("did you mean")) remedy = synonym_remedy(corrections, entry, here);
       return remedy.empty() ? remedy : stacked_hints(remedy, error.hint);
     }
 
