@@ -151,7 +151,7 @@ class Searches(ApplicationTest):
         search = self.conclave("explore", "shop.yaml", "--schedules=100", "--json", *KEYED, timeout=600)
         found = json.loads(self.expect(CHECK_FAILED, search).stdout)["found"]
         self.assertEqual(("application_states", True, 1), (found["check"], found["confirmed"], len(found["faults"])))
-        self.assertIn("crash_recover", found["faults"][0])
+        self.assertRegex(found["faults"][0], "behaviour: (crash_recover|power_failure), agents: service,")
 
     def replicas(self, more=""):
         self.write("replica.py", textwrap.dedent(REPLICA))
