@@ -305,6 +305,43 @@ agents:
     count: 7
     stack: [hierarchy_member]
     hierarchy_member:
+      chart:
+        - { manager: 0, reports: [1, 2] }
+        - { manager: 1, reports: 3..4 }
+        - { manager: 2, reports: 5..6 }
+  - { group: owner, stack: [job_owner], workload: { requests: 3 } }
+---
+agents:
+  - group: member
+    count: 7
+    stack: [hierarchy_member]
+    hierarchy_member:
+      elastic: { least: 1, start_up: 5s, keep_alive: 20s }
+  - { group: owner, stack: [job_owner], workload: { requests: 3 } }
+---
+agents:
+  - { group: replica, count: 4, stack: [pbft], execution: { per_block: 40ms, per_request: 5ms } }
+  - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
+---
+agents:
+  - group: replica
+    count: 5
+    stack: [raft]
+    per_agent: [{ agents: "replica[3]", raft: { election_timeout: 250ms } }]
+  - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
+---
+agents:
+  - group: auctioneer
+    stack: [auctioneer]
+    auctioneer: { scales: { cost: 100 } }
+    workload: { requests: 3 }
+  - { group: bidder, count: 4, stack: [bidder] }
+---
+agents:
+  - group: member
+    count: 7
+    stack: [hierarchy_member]
+    hierarchy_member:
       machine: { cores: 1, speed: 1Gf }
   - { group: owner, stack: [job_owner], workload: { requests: 3 } }
 ---
