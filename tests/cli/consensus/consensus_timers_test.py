@@ -44,11 +44,11 @@ class Derived(ConsensusTest):
         for number, protocol in enumerate(DEFAULTS):
             for name, (star, payload, crypto) in sample(deployments.items(), 3, number):
                 with self.subTest(protocol, deployment=name):
-                    workload = {"requests": 3, "every": "1s", "payload": payload, "start": "100s"}
+                    workload = {"requests": 3, "every": "30s", "payload": payload, "start": "100s"}
                     result = self.complete(scenario(protocol, 10, workload, star=star, crypto=crypto, stop_at="300s"))
                     self.assertEqual(set(), RETRANSMISSIONS & set(result["sent"]))
                     self.assertEqual([], result["warnings"])
-                    # Raft's first request goes to rank 0, which forwards it.
+                    # Raft's first request goes to rank 0, which forwards it. Its answer precedes the next request.
                     self.assertLessEqual(result["sent"]["request"], {"pbft": 3, "raft": 4}.get(protocol, 30))
 
     def test_the_recorded_scenario_reproduces_the_run(self):

@@ -16,7 +16,7 @@ class Forgery(CliTest):
                     **({"overlay": {"random_regular": {"degree": 2}}} if layers else {})}
         client = {"group": "client", "count": 2, "stack": ["consensus_client"], "workload": {"requests": 12}}
         content = {"seed": seed, "platform": {"star": {"hosts": 6}}, "agents": [replicas, client], "faults": faults,
-                   "stop_at": "5s", "checks": ["accountability"]}
+                   "checks": ["accountability"]}
         outcome = self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--out", "run")["outcome"]["consensus"]
         return {each["agent"] for each in outcome["byzantine_detected"] if each["type"] == "invalid signature"}
 

@@ -174,7 +174,7 @@ class CommandLines(ApplicationTest):
                 ("'uvicorn shop:app'", "", "give its arguments under `arguments`"),
                 ("main.py", "folder: nowhere", "no folder `nowhere`"),
                 ("main.py", "arguments: ['{rnak}']", "did you mean `{rank}`"),
-                ("main.py", "environment: [A]", "expected NAME=value"),
+                ("main.py", "environment: [=1]", "expected NAME=value"),
                 ("main.py", "arguments: ['{hosts.nodes}']", "there is no group `nodes`"),
                 ("main.py", "fresh: [json]", "cannot list"),
                 ("main.py", "fresh: [absent]", "there is no module `absent`")], 3):

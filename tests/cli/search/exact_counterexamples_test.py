@@ -444,13 +444,13 @@ checks: [belief]
         pins = [{"behaviour": "clock_error", "agents": f"node[{rank}]", "speed": speed}
                 for rank, speed in enumerate((1.08, 0.92, 1.08))]
         scenario = self.write("s.yaml", LENT + f"faults: {json.dumps(pins)}\n")
-        check, = self.run_json(scenario, "--seed=52", code=CHECK_FAILED)["cause_test"]["checks"]  # its sampled clocks fail too
+        check, = self.run_json(scenario, "--seed=5", code=CHECK_FAILED)["cause_test"]["checks"]  # its sampled clocks fail too
         self.assertEqual(([0, 1], [2]), (check.get("necessary"), check.get("redundant")))
 
     @only_in_full
     def test_a_failure_of_the_seed_alone_gets_its_clocks(self):
         self.write("lender.py", LENDER)
-        self.assert_pins_both_clocks("small.yaml", self.call("shrink", LENT, "--seed=52"))
+        self.assert_pins_both_clocks("small.yaml", self.call("shrink", LENT, "--seed=5"))
 
 
 if __name__ == "__main__":
