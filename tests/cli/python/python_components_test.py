@@ -334,6 +334,7 @@ class Exploring(PythonTest):
         quorum = "self.quorum = byzantine_quorum(len(self.peers), self.f)"
         planted = f"{quorum} - (len(started) < 8)\n        started.append(self.id)"
         self.write("unison.py", source.replace(quorum, planted) + "\nstarted = []\n")
+        search += ["--set", "expect.warnings=[shared_variable]"]
         found = json.loads(self.expect(CHECK_FAILED, self.conclave(*search, "--schedules", 20000)).stdout)["found"]
         self.assertEqual("agreement", found["check"])
         self.expect(CHECK_FAILED, self.conclave("run", "found.yaml"))
