@@ -11,6 +11,7 @@ namespace {
 
 thread_local ParseCache parse_cache_of_thread;
 thread_local std::uint32_t loads_in_progress = 0;
+thread_local std::uint32_t readings_in_progress = 0;
 
 }  // namespace
 
@@ -83,7 +84,15 @@ CachedLoad::~CachedLoad() {
 }
 
 ParseCache* CachedLoad::cache() {
-  return loads_in_progress > 0 ? &parse_cache_of_thread : nullptr;
+  return loads_in_progress > 0 || readings_in_progress > 0 ? &parse_cache_of_thread : nullptr;
+}
+
+CachedReading::CachedReading() {
+  readings_in_progress++;
+}
+
+CachedReading::~CachedReading() {
+  readings_in_progress--;
 }
 
 void append_report(FileReport& report, const FileReport& added) {

@@ -97,7 +97,7 @@ class ParseCache {
   std::uint64_t uses_of_earlier_loads_ = 0;
 };
 
-/// Marks the loading of a scenario. Only during one do the readers use the thread's cache. Forked children inherit it.
+/// Marks the loading of a scenario. During one, the readers use the thread's cache. Forked children inherit it.
 class CachedLoad {
  public:
   CachedLoad();
@@ -105,8 +105,17 @@ class CachedLoad {
   CachedLoad(const CachedLoad&) = delete;
   CachedLoad& operator=(const CachedLoad&) = delete;
 
-  /// Returns null outside a load.
+  /// Returns null outside a load and a CachedReading.
   static ParseCache* cache();
+};
+
+/// Lets a reader use the thread's cache while a run is prepared. Such a use counts as one of the next load.
+class CachedReading {
+ public:
+  CachedReading();
+  ~CachedReading();
+  CachedReading(const CachedReading&) = delete;
+  CachedReading& operator=(const CachedReading&) = delete;
 };
 
 /// Adds what a reader has put into a report of its own. The number of taken rows is replaced.

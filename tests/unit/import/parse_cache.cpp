@@ -51,6 +51,23 @@ TEST_CASE("parse cache: the readings of earlier loads are limited, and the oldes
   CHECK(parses_in_load(third, 1, 0) == 1);
 }
 
+TEST_CASE("parse cache: a reading between two loads is kept, and displaces no large file of the loads") {
+  int parses = 0;
+  const auto read_for_run = [&parses] {
+    const CachedReading reading;
+    parse_once(ParseKey("count for a test", "a platform"), [&parses] { return ++parses; });
+  };
+
+  const std::string large(ParseCache::kSpareBytesMax + 1, 'y');
+  for (int run = 0; run < 4; run++) {
+    CHECK(parses_in_load(large) == (run < 2 ? 1 : 0));
+    read_for_run();
+    read_for_run();
+  }
+  CHECK(parses == 1);
+  CHECK(CachedLoad::cache() == nullptr);
+}
+
 TEST_CASE("parse cache: options that join to the same text have different keys") {
   using Texts = std::vector<std::string>;
   using Title = std::optional<std::string>;

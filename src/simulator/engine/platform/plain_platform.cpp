@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "simulator/engine/platform/host_meter.hpp"
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/import/xml.hpp"
 #include "simulator/scenario/files/input_files.hpp"
 
@@ -34,9 +35,15 @@ bool is_plain_platform(const PlatformFile& platform) {
   if (platform.graph) return true;
   if (platform.path.extension() != ".xml") return false;
 
-  const InputFile file = read_input(platform.path, InputKind::external);
-  const XmlDocument document(decode_xml(*file.text, TextForm::verbatim));
-  return std::ranges::all_of(document.elements(), is_plain_element);
+  return is_plain_platform_xml(*read_input(platform.path, InputKind::external).text);
+}
+
+bool is_plain_platform_xml(std::string_view bytes) {
+  const CachedReading cached;
+  return parse_once(ParseKey("is a plain platform", bytes), [bytes] {
+    const XmlDocument document(decode_xml(bytes, TextForm::verbatim));
+    return std::ranges::all_of(document.elements(), is_plain_element);
+  });
 }
 
 }  // namespace conclave

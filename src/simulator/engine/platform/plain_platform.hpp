@@ -4,6 +4,8 @@
 // then warns or fails, the run is repeated in a fresh worker, which reports that.
 #pragma once
 
+#include <string_view>
+
 #include "simulator/scenario/scenario.hpp"
 
 namespace conclave {
@@ -12,5 +14,7 @@ namespace conclave {
 /// numbers the links of some cluster topologies across engines. So a file is plain only if it has nothing but zones,
 /// hosts, flat clusters, links and routes. A graph is always plain. Throws InputError and TableError.
 bool is_plain_platform(const PlatformFile& platform);
+/// The same for the bytes of an XML file. Throws TableError.
+bool is_plain_platform_xml(std::string_view bytes);
 
 }  // namespace conclave

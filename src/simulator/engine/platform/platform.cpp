@@ -12,8 +12,10 @@
 #include "core/assert.hpp"
 #include "core/text/natural_order.hpp"
 #include "simulator/engine/platform/graph_platform.hpp"
+#include "simulator/engine/platform/plain_platform.hpp"
 #include "simulator/engine/platform/wifi_rates.hpp"
 #include "simulator/engine/platform/zones.hpp"
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/import/tables/sheet.hpp"
 #include "simulator/scenario/files/input_files.hpp"
 
@@ -123,7 +125,14 @@ bool is_about_machines(const std::string& setting) {
 /// A compiled platform has no text. Throws InputError, and TableError for a file that is not XML.
 PlatformText read_tidied(const std::filesystem::path& file, bool (*keep)(const std::string&), KeptProfiles profiles) {
   const InputFile input = read_input(file, InputKind::external);
-  return file.extension() == ".so" ? PlatformText() : tidy_platform(*input.text, file.parent_path(), keep, profiles);
+  if (file.extension() == ".so") return {};
+
+  const auto tidy = [&] { return tidy_platform(*input.text, file.parent_path(), keep, profiles); };
+  if (!is_plain_platform_xml(*input.text)) return tidy();
+
+  // A plain file has neither settings nor profiles, so its bytes alone decide the result.
+  const CachedReading cached;
+  return parse_once(ParseKey("plain platform", *input.text), tidy);
 }
 
 /// SimGrid looks for a profile beside the platform file and in the current folder.

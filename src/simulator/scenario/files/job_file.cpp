@@ -14,6 +14,7 @@
 #include "core/text/text_forms.hpp"
 #include "core/text/utf8.hpp"
 #include "core/work/offered_jobs.hpp"
+#include "simulator/import/parse_cache.hpp"
 #include "simulator/import/workflows/workflow.hpp"
 #include "simulator/import/xml.hpp"
 #include "simulator/scenario/files/named_file.hpp"
@@ -125,7 +126,8 @@ std::optional<std::uint32_t> most_cores(const PlatformFile& file) {
 
   try {
     const std::string bytes = text_of_file(file.path, InputKind::external);
-    return most_cores_in(XmlDocument(decode_xml(bytes, TextForm::verbatim)));
+    return parse_once(ParseKey("most cores", bytes),
+                      [&] { return most_cores_in(XmlDocument(decode_xml(bytes, TextForm::verbatim))); });
   } catch (const TableError&) {
     return std::nullopt;
   }
