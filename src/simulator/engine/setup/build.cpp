@@ -395,9 +395,11 @@ void add_agents(const HostFacts& facts, const std::vector<std::string>& hosts, c
       const DerivedStack& stack = simulation.plan.options->stack(position, id);
       const Value answer = facts.answer(asked, id, placed[index(id)]);
       std::shared_ptr<const StackPlan>& honest = plans[{stack.number, key_of(answer)}];
-      if (!honest)
-        honest = std::make_shared<const StackPlan>(with_rule_layer(
-            plan_of(stack, asked.empty() ? stack.protocol : with_answer(stack.protocol, answer)), scenario, section));
+      if (!honest) {
+        StackPlan own =
+            asked.empty() ? plan_of(stack, stack.protocol) : plan_of(stack, with_answer(stack.protocol, answer));
+        honest = std::make_shared<const StackPlan>(with_rule_layer(std::move(own), scenario, section));
+      }
       const NetworkEstimate& estimate = stack.estimate ? *stack.estimate : *simulation.plan.estimate;
       const Deployment deployment{scenario.roster, group, id, scenario.seed, 0, estimate};
       const auto [with_faults, process] = behaviours.plan(deployment, position, section, honest);

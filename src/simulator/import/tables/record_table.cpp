@@ -211,6 +211,7 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
     if (columns[key].chosen) table.require(key);
 
   Value list = Value::list();
+  list.items.reserve(table.size());
   std::vector<std::uint32_t> lines, empty_lines = lines_of_empty_rows(decoded, rows);
   std::vector<std::size_t> taken;
   messages.report.taken += empty_lines.size();
@@ -246,8 +247,9 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
 
 Value read_record_table(std::string_view text, const ParamTable& keys, const TableMessages& messages,
                         const RecordChoice& choice, RowLabels* labels) {
-  const Value list = reporting_position(messages, [&] { return read_records(text, keys, messages, choice, labels); });
-  return list.is_list() ? list : Value::list();
+  Value list = reporting_position(messages, [&] { return read_records(text, keys, messages, choice, labels); });
+  if (!list.is_list()) return Value::list();
+  return list;
 }
 
 }  // namespace conclave

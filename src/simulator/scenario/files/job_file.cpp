@@ -236,10 +236,6 @@ std::optional<ComputeSpeed> speed_of(const Value& job, Diagnostics& diagnostics)
   return written ? ParamType<ComputeSpeed>::read(*written, diagnostics) : std::nullopt;
 }
 
-void put_job(Value& entry, Value job) {
-  entry.find(protocol_of(entry))->set("job", std::move(job));
-}
-
 }  // namespace
 
 Value with_tasks_of_file(const Value& entry, Draft& draft) {
@@ -275,7 +271,7 @@ Value with_tasks_of_file(const Value& entry, Draft& draft) {
   }
 
   Value full = entry;
-  put_job(full, std::move(tasks));
+  full.find(protocol_of(full))->set("job", std::move(tasks));
   return full;
 }
 
@@ -298,16 +294,22 @@ Value with_electors(Value entry, const Value& document) {
   return entry;
 }
 
-void name_job_file(const Value& entry, const Draft& draft, Value& resolved) {
+Value with_job_file(const Value& options, const Value& entry, const Draft& draft) {
   const Value* job = job_of(entry);
-  if (!job || !resolved.find(protocol_of(entry))) return;
+  if (!job) return options;
 
   Value named = *job;
   std::error_code failed;
   Value& file = *named.find("file");
   const auto path = std::filesystem::canonical(or_shipped(draft.files.folder(file.at), file.text), failed);
   if (!failed) file.text = path.string();
-  put_job(resolved, std::move(named));
+
+  // The file's tasks are not copied, because they can take many megabytes.
+  Value shortened = Value::map(options.at);
+  for (const Value::Entry& option : options.entries)
+    shortened.entries.push_back({option.key, option.at, option.key == "job" ? Value() : option.value});
+  shortened.set("job", std::move(named));
+  return shortened;
 }
 
 }  // namespace conclave

@@ -12,7 +12,8 @@ Value with_tasks_of_file(const Value& entry, Draft& draft);
 /// The entry with at least as many `electors` as its members have, so that the owner knows every possible root.
 Value with_electors(Value entry, const Value& document);
 
-/// Makes the resolved entry name the file again, by its absolute path. Its tasks may not fit into a scenario file.
-void name_job_file(const Value& entry, const Draft& draft, Value& resolved);
+/// Returns the resolved options of the entry's protocol, which name the job's file again, by its absolute path. Its
+/// tasks may not fit into a scenario file.
+Value with_job_file(const Value& options, const Value& entry, const Draft& draft);
 
 }  // namespace conclave

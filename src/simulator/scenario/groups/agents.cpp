@@ -162,11 +162,12 @@ bool enrol(const Value& entry, const GroupSection& group, Draft& draft) {
   return fits;
 }
 
-Value resolved(const GroupSection& group) {
+Value resolved(const GroupSection& group, const Value& written, const Draft& draft) {
   Value map = GroupSection::params().write(&group);
   if (group.workload) map.set("workload", resolved_workload(*group.workload));
   for (const LayerCatalog::Chosen& layer : group.layers) set_options(map, layer);
-  set_options(map, group.protocol);
+  if (!group.protocol.options.entries.empty())
+    map.set(group.protocol.name, with_job_file(group.protocol.options, written, draft));
   return map;
 }
 
@@ -215,8 +216,7 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   complete_stake(group, draft);
   complete_plan(entry, group, draft);
   read_per_agent(group, draft);
-  all_resolved.items.push_back(resolved(group));
-  name_job_file(written, draft, all_resolved.items.back());
+  all_resolved.items.push_back(resolved(group, written, draft));
   if (draft.diagnostics.count() == errors_before) complete_application(written, draft, all_resolved.items.back());
   draft.scenario.groups.push_back(std::move(group));
   return true;

@@ -75,6 +75,12 @@ bool is_former_default(const std::string& option, std::string_view value) {
   return option == "network.fluid" && value == "CM02";
 }
 
+/// A table with more rows than the default has characters differs from it, and is not written out as text.
+bool has_default_value(const ParamTable::Param& option, const Value& value) {
+  if (value.items.size() > option.default_value.size() && value.items.front().is_map()) return false;
+  return params_detail::inline_text(value) == option.default_value;
+}
+
 class UnusedSettings {
  public:
   UnusedSettings(const Scenario& scenario, Diagnostics& diagnostics)
@@ -228,7 +234,7 @@ class UnusedSettings {
     const ParamTable* section = embedded ? static_cast<const ParamTable*>(embedded->params) : param.section;
     const bool nested = section && has_conditions(*section);
     if (param.condition.empty() && !nested) return;
-    if (params_detail::inline_text(*value) == param.default_value) return;
+    if (has_default_value(param, *value)) return;
     if (is_former_default(prefix + param.name, value->text)) return;
 
     const auto applies = [&param](const SettingScope* scope) {

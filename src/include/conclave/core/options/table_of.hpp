@@ -30,10 +30,16 @@ struct ParamType<TableOf<T>> {
            R"("properties":{"file":{"type":"string"},"columns":{"type":"object"},"where":{"type":"object"}}}]})";
   }
   static std::optional<TableOf<T>> read(const Value& value, Diagnostics& diagnostics) {
-    std::optional<std::vector<T>> items = List::read(value, diagnostics);
-    if (!items) return std::nullopt;
+    if (!value.is_list()) {
+      params_detail::wrong_type(value, List::name(), diagnostics);
+      return std::nullopt;
+    }
+
+    // A file can have many thousands of large rows, so the table is allocated only once.
     TableOf<T> table;
-    table.swap(*items);
+    table.reserve(value.items.size());
+    for (const Value& row : value.items)
+      if (std::optional<T> read = ParamType<T>::read(row, diagnostics)) table.push_back(std::move(*read));
     return table;
   }
   static Value write(const TableOf<T>& table) { return List::write(table); }
