@@ -3,31 +3,28 @@
 #pragma once
 
 #include <cstdint>
-#include <memory>
 #include <vector>
 
 #include "core/checker.hpp"
 #include "core/offers.hpp"
 #include "observers/ledgers/agent_table.hpp"
+#include "observers/ledgers/request_set.hpp"
 #include "observers/ledgers/work_account.hpp"
 
 namespace conclave {
 
-/// The requests for which a source lists units of its own. It takes one bit for each request.
+/// The requests for which a source lists units of its own.
 class ServedRequests {
  public:
   /// Requires a number that OfferLog::has().
   void add(AgentId id, std::uint64_t number);
   bool contains(AgentId id, std::uint64_t number) const;
-  std::uint64_t first_unserved(AgentId id) const { return index(id) < all_.size() ? all_[index(id)].prefix + 1 : 1; }
+  std::uint64_t first_unserved(AgentId id) const {
+    return index(id) < all_.size() ? all_[index(id)].first_absent() : 1;
+  }
 
  private:
-  struct Served {
-    std::vector<bool> numbers;
-    std::uint64_t prefix = 0;  ///< All requests up to this number are served.
-  };
-
-  std::vector<Served> all_;  ///< The index is the agent's number.
+  std::vector<RequestSet> all_;  ///< The index is the agent's number.
 };
 
 class OfferLog {
@@ -36,7 +33,7 @@ class OfferLog {
 
   /// Borrows the estimate and the timeline.
   OfferLog(const RunFacts& facts, const FaultTimeline& faults)
-      : estimate_(facts.estimate), faults_(faults), workloads_(facts.roster) {}
+      : estimate_(facts.estimate), faults_(faults), positions_(facts.roster) {}
 
   /// Takes the events of kInterests, after the timeline has seen them.
   void observe(const Event& event);
@@ -54,19 +51,25 @@ class OfferLog {
                      const WorkAccount::Visit& visit) const;
 
  private:
+  /// What each request needs comes first.
   struct Workload {
-    OfferSchedule schedule;
-    std::vector<bool> taken_up{};  ///< There is one entry for each request, from number 1 on.
-    std::vector<Time> times{};     ///< The time of each offer, unless the schedule gives it.
+    bool is_scheduled = false;     ///< The schedule gives the time of each offer.
+    std::uint64_t latest = 0;      ///< The number of the latest request.
     std::uint64_t last_event = 0;  ///< The agent's number of its latest `requested` event.
+    RequestSet taken_up{};
+    OfferSchedule schedule{};
+    std::vector<Time> times{};  ///< The time of each offer, unless the schedule gives it.
   };
 
-  static bool is_scheduled(const OfferSchedule& schedule) { return schedule.requests > 0 && !schedule.burst(); }
+  /// Returns null before the agent's first request.
+  const Workload* find(AgentId id) const;
+  Workload& find_or_add(AgentId id);
   void on_requested(const Event& event);
 
   const NetworkEstimate& estimate_;
   const FaultTimeline& faults_;
-  AgentTable<std::unique_ptr<Workload>> workloads_;  ///< An entry is null before the agent's first request.
+  std::vector<Workload> workloads_;
+  AgentTable<std::uint32_t> positions_;  ///< The position of each agent in `workloads_` from 1, or 0 if it has none.
 };
 
 }  // namespace conclave
