@@ -126,7 +126,7 @@ class PythonWarnings final : public WarningSource, public CodeAdvisories {
   EventKinds interests() const override { return kInterests | EventKinds{EventKind::requested}; }
   void observe(const Event& event) override {
     note_event(event);
-    if (event.kind == EventKind::requested) requests_[event.agent]++;
+    if (event.kind == EventKind::requested && is_python_execution()) requests_[event.agent]++;
   }
   void note_idle_end() override { read_waiting_tasks(); }
   Advisories advisories(const RunFacts& facts) const override {
