@@ -58,37 +58,48 @@ class ServiceGapFinder {
   TimeWindow longest_{kStartOfRun, kStartOfRun}, later_{kStartOfRun, kStartOfRun};
 };
 
+/// The extremes of the listed units.
+struct UnitExtremes {
+  Time last_offer = kStartOfRun, last_served_offer = kStartOfRun;
+  Time first_completion = kNever, last_completion = kStartOfRun;
+  Duration worst_latency{};
+  bool is_any_undone = false;
+
+  void add(const WorkUnit& unit) {
+    last_offer = std::max(last_offer, unit.offered);
+    if (unit.state != WorkState::completed) {
+      is_any_undone = true;
+      return;
+    }
+
+    last_served_offer = std::max(last_served_offer, unit.offered);
+    first_completion = std::min(first_completion, unit.ended);
+    last_completion = std::max(last_completion, unit.ended);
+    worst_latency = std::max(worst_latency, unit.ended - unit.offered);
+  }
+};
+
 /// Tells lost work from an outage. Both leave units waiting after the last completion. Such a unit waits only until
 /// one that was offered with it or later completes. The others wait until the end, unless most of these units were
 /// overtaken by far, by more than the worst latency. The system was then still serving, and the others were only
 /// offered too late to be overtaken, so they wait until the last offer.
 class LostUnitWaits {
  public:
-  LostUnitWaits(const WorkAccount& account, Time end) : end_(end) {
-    Time last_offer = kStartOfRun, last_served_offer = kStartOfRun;
-    Duration worst{};
-    bool is_any_undone = false;
-    account.each_listed(end, [&](const WorkUnit& unit) {
-      last_offer = std::max(last_offer, unit.offered);
-      is_any_undone = is_any_undone || unit.state != WorkState::completed;
-      if (unit.state != WorkState::completed) return;
-      last_completion_ = std::max(last_completion_, unit.ended);
-      last_served_offer = std::max(last_served_offer, unit.offered);
-      worst = std::max(worst, unit.ended - unit.offered);
-    });
-    if (!is_any_undone) return;
+  LostUnitWaits(const WorkAccount& account, const UnitExtremes& extremes, Time end)
+      : end_(end), last_completion_(extremes.last_completion) {
+    if (!extremes.is_any_undone) return;
 
     std::uint64_t left = 0, lost = 0;
     account.each(end, [&](const WorkUnit& unit) {
       if (unit.ended <= last_completion_) return;
       left += unit.count;
-      if (last_served_offer - unit.offered > worst) lost += unit.count;
+      if (extremes.last_served_offer - unit.offered > extremes.worst_latency) lost += unit.count;
       waits_.push_back({turn_of(unit), kNever});
     });
     if (waits_.empty()) return;
 
     std::ranges::sort(waits_, {}, &Wait::turn);
-    if (2 * lost > left) waits_.back().until = std::max(last_offer, last_completion_);
+    if (2 * lost > left) waits_.back().until = std::max(extremes.last_offer, last_completion_);
     end_when_overtaken(account);
   }
 
@@ -121,7 +132,7 @@ class LostUnitWaits {
   }
 
   Time end_;
-  Time last_completion_ = kStartOfRun;
+  Time last_completion_;
   std::vector<Wait> waits_;  ///< The units that outlast the last completion, sorted by their turns.
 };
 
@@ -133,17 +144,17 @@ nlohmann::ordered_json service_gaps_value(const WorkAccount& account, Time end, 
   constexpr std::size_t kSampledEvery = 257, kSamplesPerSlice = 128, kSlicesMax = 4;
   std::vector<Time> samples;
   std::size_t units = 0;
-  Time first_completion = kNever;
+  UnitExtremes extremes;
   account.each_listed(end, [&](const WorkUnit& unit) {
     if (++units % kSampledEvery == 0) samples.push_back(std::min(unit.ended, end));
-    if (unit.state == WorkState::completed) first_completion = std::min(first_completion, unit.ended);
+    extremes.add(unit);
   });
 
   std::ranges::sort(samples);
   const std::size_t slices = std::clamp<std::size_t>(samples.size() / kSamplesPerSlice, 1, kSlicesMax);
 
-  const LostUnitWaits waits(account, end);
-  ServiceGapFinder finder(after, first_completion);
+  const LostUnitWaits waits(account, extremes, end);
+  ServiceGapFinder finder(after, extremes.first_completion);
   std::vector<OpenUnitSpan> spans;
   spans.reserve(units / slices + units / slices / 8);
   Time until = kNever;
