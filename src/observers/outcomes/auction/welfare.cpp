@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
+#include "core/containers/prefetch.hpp"
 #include "core/groups/group_stack.hpp"
 #include "words/auction/best_assignment.hpp"
 #include "words/auction/planned_abilities.hpp"
@@ -35,6 +37,11 @@ void MarketWelfare::on_placed(AgentId bidder, const BidPlaced& bid) {
   forget_results();
   Task* task = tasks_.find({bid.auctioneer, bid.task});
   if (!task) return;
+
+  // Bidders mostly answer a call in their order, and their declarations have left the cache since the last one.
+  constexpr std::uint32_t kBiddersAhead = 4;
+  if (const std::size_t later = std::as_const(positions_)[bidder] + kBiddersAhead; later < bidders_.size())
+    prefetch_bytes(&bidders_[later], sizeof(Bidder));
 
   const TaskPlan& plan = *task->plan;
   const AuctionTerms& terms = terms_of({bid.auctioneer, bid.task}, plan);
