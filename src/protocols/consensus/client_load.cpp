@@ -5,12 +5,14 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "core/estimates/lossy_rate.hpp"
+#include "core/estimates/remembering_estimate.hpp"
 #include "core/estimates/tcp.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/member_plan.hpp"
@@ -392,33 +394,7 @@ ViewTime with_execution_wait(const ViewTime& ordering, const ClientLoad& load) {
   };
 }
 
-}  // namespace
-
-Duration ClientLoad::execution_wait(std::uint64_t requests_max) const {
-  return std::min(wait_per_block + repeated(wait_per_request, std::min(requests_max, backlog)), kLongestDuration);
-}
-
-ClientLoad ClientLoad::in_slow_start() const {
-  ClientLoad load = *this;
-  load.direct_bytes = std::max(direct_bytes, slow_start_bytes);
-  return load;
-}
-
-MessageEstimate ClientLoad::batch(std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max) const {
-  const std::uint64_t fitting = bytes_max ? std::max<std::uint64_t>(bytes_max->bytes / request_bytes, 1) : 1;
-  const std::uint64_t requests = std::min(requests_max, sessions);
-  const std::uint64_t for_load = bytes_max ? 0 : std::min(requests_max, per_round) * arrival_bytes;
-  const std::uint64_t for_sessions = bytes_max ? 0 : std::min(requests * request_bytes, direct_bytes);
-
-  return {.bytes = std::max({std::min(requests, fitting) * request_bytes, for_load, for_sessions}),
-          .signatures = 1 + requests};
-}
-
-Duration ClientLoad::proposing(const PathEstimate& peers, MessageEstimate proposal) const {
-  return bulk ? bulk->broadcast(proposal) : peers.broadcast(proposal);
-}
-
-ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
+ClientLoad load_of_all_clients(const Deployment& deployment, const Group& replicas) {
   ClientLoad load{.request_bytes = kRequestOverheadBytes, .sessions = 0, .mean_request_bytes = kRequestOverheadBytes};
   const std::vector<Clients> all = all_clients(deployment, replicas);
   const Duration queue = longest_queue(all, &Clients::cost);
@@ -474,6 +450,36 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
   return load;
 }
 
+}  // namespace
+
+Duration ClientLoad::execution_wait(std::uint64_t requests_max) const {
+  return std::min(wait_per_block + repeated(wait_per_request, std::min(requests_max, backlog)), kLongestDuration);
+}
+
+ClientLoad ClientLoad::in_slow_start() const {
+  ClientLoad load = *this;
+  load.direct_bytes = std::max(direct_bytes, slow_start_bytes);
+  return load;
+}
+
+MessageEstimate ClientLoad::batch(std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max) const {
+  const std::uint64_t fitting = bytes_max ? std::max<std::uint64_t>(bytes_max->bytes / request_bytes, 1) : 1;
+  const std::uint64_t requests = std::min(requests_max, sessions);
+  const std::uint64_t for_load = bytes_max ? 0 : std::min(requests_max, per_round) * arrival_bytes;
+  const std::uint64_t for_sessions = bytes_max ? 0 : std::min(requests * request_bytes, direct_bytes);
+
+  return {.bytes = std::max({std::min(requests, fitting) * request_bytes, for_load, for_sessions}),
+          .signatures = 1 + requests};
+}
+
+Duration ClientLoad::proposing(const PathEstimate& peers, MessageEstimate proposal) const {
+  return bulk ? bulk->broadcast(proposal) : peers.broadcast(proposal);
+}
+
+ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
+  return *remembered(deployment.estimate, replicas, [&] { return load_of_all_clients(deployment, replicas); });
+}
+
 ClientLoad load_for_timers(const Deployment& deployment, const Derivation& derivation) {
   ClientLoad load = client_load(deployment, deployment.group);
   if (!derivation.given(replica_traits(deployment.group).leader_timeout)) return load;
@@ -490,21 +496,29 @@ bool is_open_loop(const Deployment& deployment, const Group& replicas) {
 }
 
 std::uint32_t default_sessions(const Deployment& deployment, const Group& replicas) {
-  for (const Clients& clients : all_clients(deployment, replicas))
-    if (clients.group->name == deployment.group.name) return usual_backlog(clients, deployment, replicas);
-  return 1;
+  const auto by_group = remembered(deployment.estimate, replicas, [&] {
+    std::map<std::string, std::uint32_t> sessions;
+    for (const Clients& clients : all_clients(deployment, replicas))
+      sessions.emplace(clients.group->name, usual_backlog(clients, deployment, replicas));
+    return sessions;
+  });
+
+  const auto own = by_group->find(deployment.group.name);
+  return own == by_group->end() ? 1 : own->second;
 }
 
 std::uint64_t client_count(const Deployment& deployment, const Group& replicas) {
-  std::uint64_t count = 0;
-  for (const Group* group : deployment.estimate.groups_naming(deployment.roster, replicas))
-    if (sends_requests(deployment, *group, replicas))
-      count += std::min<std::uint64_t>(group->agents.count, deployment.estimate.of(group->agents).requests);
-  return count;
+  return *remembered(deployment.estimate, replicas, [&] {
+    std::uint64_t count = 0;
+    for (const Group* group : deployment.estimate.groups_naming(deployment.roster, replicas))
+      if (sends_requests(deployment, *group, replicas))
+        count += std::min<std::uint64_t>(group->agents.count, deployment.estimate.of(group->agents).requests);
+    return count;
+  });
 }
 
 Duration longest_backlog(const Deployment& deployment, const Group& replicas) {
-  return unbounded_queue(all_clients(deployment, replicas));
+  return *remembered(deployment.estimate, replicas, [&] { return unbounded_queue(all_clients(deployment, replicas)); });
 }
 
 Duration longest_processor_backlog(const Deployment& deployment, const Group& replicas) {

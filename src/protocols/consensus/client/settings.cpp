@@ -4,11 +4,13 @@
 
 #include <algorithm>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
 #include "core/component.hpp"
 #include "core/estimates/relay_estimate.hpp"
+#include "core/estimates/remembering_estimate.hpp"
 #include "core/groups/group_stake.hpp"
 #include "core/work/unpaced_workload.hpp"
 #include "protocols/consensus/client_load.hpp"
@@ -157,6 +159,19 @@ RequestRouting routing_to(const Group& replicas, const RetrySettings& retries, c
                         std::move(choice), std::move(queues));
 }
 
+/// The name of the first group whose reads these replicas answer by a quorum.
+std::optional<std::string> first_quorum_readers(const Deployment& deployment, const Group& replicas) {
+  const NetworkEstimate& estimate = deployment.estimate;
+  for (const Group* group : estimate.groups_naming(deployment.roster, replicas)) {
+    const auto reads = configured_option<Probability>(estimate, *group, "read_only").value_or(Probability());
+    const auto mode = reads_with(configured_option<ClientReads>(estimate, *group, "reads"), estimate, replicas);
+    if (configured_option<std::string>(estimate, *group, "replicas") == replicas.name &&
+        reads_by_quorum(reads, mode, replicas))
+      return group->name;
+  }
+  return std::nullopt;
+}
+
 /// Warns about options of other groups that weaken this client's results or delay its requests.
 void warn_about_peers(const ClientOptions& options, const Deployment& deployment, Derivation& derivation) {
   const Group& replicas = *deployment.roster.find(options.replicas);
@@ -169,15 +184,11 @@ void warn_about_peers(const ClientOptions& options, const Deployment& deployment
   if (options.quorum_replies ||
       reads_by_quorum(options.read_only, reads_with(options.reads, estimate, replicas), replicas))
     return;
-  for (const Group* naming : estimate.groups_naming(deployment.roster, replicas)) {
-    const Group& other = *naming;
-    const auto reads = configured_option<Probability>(estimate, other, "read_only").value_or(Probability());
-    const auto mode = reads_with(configured_option<ClientReads>(estimate, other, "reads"), estimate, replicas);
-    if (configured_option<std::string>(estimate, other, "replicas") == options.replicas &&
-        reads_by_quorum(reads, mode, replicas))
-      return derivation.warn("quorum_replies",
-                             fmt::format("is not set, so the reads of `{}` can miss completed writes", other.name));
-  }
+
+  const auto readers = remembered(estimate, replicas, [&] { return first_quorum_readers(deployment, replicas); });
+  if (*readers)
+    derivation.warn("quorum_replies",
+                    fmt::format("is not set, so the reads of `{}` can miss completed writes", **readers));
 }
 
 /// A refusal depends on no state, so it needs no quorum even if results do.

@@ -10,6 +10,7 @@
 #include "core/diagnostics.hpp"
 #include "core/estimates/layer_holds.hpp"
 #include "core/estimates/relay_estimate.hpp"
+#include "core/estimates/remembering_estimate.hpp"
 #include "core/groups/executor_layer.hpp"
 #include "core/groups/stack.hpp"
 #include "core/host/disk_timers.hpp"
@@ -369,8 +370,12 @@ void derive_options(const std::vector<sg::Host*>& hosts, const Placement& placem
       std::move(sample), crossed_links(hosts, simulation.topology.changing_links),
       [options](std::string_view group, std::string_view component) { return options->find(group, component); });
   simulation.plan.estimate = with_relays(simulation.plan.estimate, simulation.scenario.roster);
-  simulation.plan.estimate = with_holds(simulation.plan.estimate, simulation.scenario.roster);
-  options->derive(*simulation.plan.estimate);
+  const auto estimate =
+      std::make_shared<RememberingEstimate>(with_holds(simulation.plan.estimate, simulation.scenario.roster));
+
+  options->derive(*estimate);
+  estimate->forget();
+  simulation.plan.estimate = estimate;
   simulation.plan.options = options;
 }
 
