@@ -37,7 +37,7 @@ Time DeadlineTally::deadline(const Obligation& obligation, Time now) const {
   Time start = std::max(obligation.since, heal_at_);
   std::vector<Downtime> downtimes;
   for (const AgentId id : {obligation.agent, obligation.partner})
-    for (const Downtime& downtime : faults_->downtimes(id)) {
+    for (const Downtime& downtime : faults_->downtimes(id, {start, now})) {
       const Time back = downtime.window.until;
       if (back <= start || downtime.window.from >= now) continue;
       downtimes.push_back(downtime);

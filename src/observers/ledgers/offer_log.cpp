@@ -53,7 +53,8 @@ void OfferLog::on_requested(const Event& event) {
   if (event.message <= workload.latest) return;
 
   // Crashes can overlap, so the one that lasts need not be the latest.
-  const bool crashed = std::ranges::any_of(faults_.downtimes(event.agent), [&](const Downtime& one) {
+  const std::span<const Downtime> recent = faults_.downtimes(event.agent, {event.time, event.time});
+  const bool crashed = std::ranges::any_of(recent, [&](const Downtime& one) {
     return one.cause == Downtime::Cause::crash && one.window.contains(event.time);
   });
   if (!crashed) workload.taken_up.add(event.message);

@@ -126,8 +126,10 @@ class StallTimeline {
       if (found != stalls.end()) next = *found;
     }
 
-    for (const Downtime& down : faults_.downtimes(agent))
-      if (down.window.until > std::max(at, down.window.from) && down.window.from < next.from) next = down.window;
+    for (const Downtime& down : faults_.downtimes(agent, {at, kNever})) {
+      if (down.window.from >= next.from) break;
+      if (down.window.until > std::max(at, down.window.from)) next = down.window;
+    }
     return next;
   }
 

@@ -83,13 +83,23 @@ DurationSummary summary_of_packed(const PackedTable<Duration>& values) {
   return summary;
 }
 
+/// An owner can hand a unit on long before it starts.
+Time begun_at(const WorkUnit& unit) {
+  return unit.event.agent == unit.owner ? std::min(unit.event.time, unit.started) : unit.started;
+}
+
+/// False if is_lost_in() holds for none of the owner's downtimes.
+bool may_be_lost_in(const WorkUnit& unit, const DowntimeLog& log) {
+  if (!unit.taken_up) return true;
+  return begun_at(unit) == kNever ? log.has_lost_work_since(unit.offered) : log.has_lost_all_work_since(unit.offered);
+}
+
 /// Requires a downtime of the owner that ends after the offer.
 bool is_lost_in(const WorkUnit& unit, const Downtime& downtime) {
   using Kept = Downtime::WorkKept;
   if (downtime.cause == Downtime::Cause::pause) return false;
   if (!unit.taken_up) return true;
-  // An owner can hand a unit on long before it starts.
-  const Time begun = unit.event.agent == unit.owner ? std::min(unit.event.time, unit.started) : unit.started;
+  const Time begun = begun_at(unit);
   if (begun == kNever) return downtime.work_kept != Kept::all;
   return downtime.work_kept == Kept::none && begun < downtime.window.until;
 }
@@ -103,7 +113,9 @@ Time interrupted_deadline(const WorkUnit& unit, DeadlineClock bound, const Fault
       bound.interrupt(excused.front());
   };
 
-  std::span<const Downtime> own = faults.downtimes(unit.owner), partners = faults.downtimes(partner);
+  const TimeWindow since_offer{unit.offered, kNever};
+  std::span<const Downtime> own = faults.downtimes(unit.owner, since_offer);
+  std::span<const Downtime> partners = faults.downtimes(partner, since_offer);
   while (!own.empty() || !partners.empty()) {
     const bool is_own = partners.empty() || (!own.empty() && own.front().window.from <= partners.front().window.from);
     std::span<const Downtime>& rest = is_own ? own : partners;
@@ -157,7 +169,8 @@ struct OwedUnits {
 
 std::optional<Time> lost_by_owner(const WorkUnit& unit, const FaultTimeline& faults, Time end) {
   if (unit.owner == kNobody) return std::nullopt;
-  for (const Downtime& downtime : faults.downtimes(unit.owner)) {
+  const DowntimeLog& log = faults.log_of(unit.owner);
+  for (const Downtime& downtime : log.around({may_be_lost_in(unit, log) ? unit.offered : end, kNever})) {
     if (downtime.cause == Downtime::Cause::pause || downtime.window.until <= unit.offered) continue;
     if (is_lost_in(unit, downtime) || downtime.window.until > end) return std::max(unit.offered, downtime.window.from);
   }

@@ -22,6 +22,7 @@
 #include "core/options/time_window.hpp"
 #include "core/roster.hpp"
 #include "core/traits.hpp"
+#include "observe/downtime_log.hpp"
 
 namespace conclave {
 
@@ -86,6 +87,10 @@ class FaultTimeline {
   bool lost_state(AgentId id, TimeWindow during, StateOwner owner) const;
   /// The agent's downtimes in the order of their starts. Periods with different causes can overlap.
   std::span<const Downtime> downtimes(AgentId id) const;
+  /// The part of them that can touch the window; see DowntimeLog::around(). Its cost does not grow with the run, so use
+  /// it for a question about each event or unit of work.
+  std::span<const Downtime> downtimes(AgentId id, TimeWindow around) const { return log_of(id).around(around); }
+  const DowntimeLog& log_of(AgentId id) const;
   /// The impairments that have had an effect, in the order of their first effects.
   std::span<const Impairment> impairments(AgentId id) const;
 
@@ -101,7 +106,7 @@ class FaultTimeline {
 
   const Roster* roster_;
   const FaultTimeline* shared_ = nullptr;  ///< The run's timeline, if this is a view.
-  std::map<AgentId, std::vector<Downtime>> downtimes_;
+  std::map<AgentId, DowntimeLog> downtimes_;
   std::map<AgentId, std::vector<Impairment>> impairments_;
   /// The planned faults, by agent and position, that have been considered for `impairments_`.
   std::set<std::pair<AgentId, std::size_t>> noticed_;

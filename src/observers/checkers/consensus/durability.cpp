@@ -330,16 +330,17 @@ class Durability final : public Checker {
 
   /// A paused replica keeps its memory, so it does not count.
   bool down_at(AgentId replica, Time at) const {
-    return std::ranges::any_of(timeline_.downtimes(replica), [&](const Downtime& downtime) {
+    return std::ranges::any_of(timeline_.downtimes(replica, {at, at}), [&](const Downtime& downtime) {
       return downtime.cause != Downtime::Cause::pause && downtime.window.contains(at);
     });
   }
 
   bool down_throughout(AgentId replica, TimeWindow window) const {
-    return std::ranges::any_of(timeline_.downtimes(replica), [&](const Downtime& downtime) {
-      return downtime.cause != Downtime::Cause::pause && downtime.window.from < window.from &&
-             downtime.window.until > window.until;
-    });
+    return std::ranges::any_of(timeline_.downtimes(replica, {window.until, window.from}),
+                               [&](const Downtime& downtime) {
+                                 return downtime.cause != Downtime::Cause::pause &&
+                                        downtime.window.from < window.from && downtime.window.until > window.until;
+                               });
   }
 
   /// Requires some evidence; its last event is the one that `loss` describes.

@@ -261,7 +261,7 @@ class Conservation final : public DeliveryChecker {
   bool has_lost_an_end(const WorkUnit& copy, TimeWindow during, Time end) const {
     const FaultTimeline& faults = work_->timeline();
     for (const AgentId id : {copy.owner, copy.peer})
-      for (const Downtime& downtime : faults.downtimes(id)) {
+      for (const Downtime& downtime : faults.downtimes(id, during)) {
         if (!excuses_ || !downtime.window.overlaps(during)) continue;
         const Time back = downtime.window.until;
         if (back >= end || faults.lost_state(id, {back, back + Duration(1)}, StateOwner::delivery_layers)) return true;

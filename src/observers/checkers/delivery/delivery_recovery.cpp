@@ -131,7 +131,7 @@ class DeliveryRecovery final : public DeliveryChecker {
     for (const TimeWindow& period : fault_periods_)
       if (period.overlaps(on_its_way)) last = std::max(last, period.until);
     for (const AgentId id : {from, to})
-      for (const Downtime& downtime : timeline_.downtimes(id))
+      for (const Downtime& downtime : timeline_.downtimes(id, on_its_way))
         if (downtime.window.overlaps(on_its_way)) last = std::max(last, downtime.window.until);
     return last == kStartOfRun && on_its_way.from < heal_at_ ? heal_at_ : last;
   }
@@ -139,7 +139,8 @@ class DeliveryRecovery final : public DeliveryChecker {
   /// True if the sender or the receiver is down without a break from before `since` to the end of the run.
   bool stays_down(AgentId from, AgentId to, Time since, Time end) const {
     const auto lasts = [&](const Downtime& each) { return each.window.from < since && each.window.until >= end; };
-    return std::ranges::any_of(timeline_.downtimes(from), lasts) || std::ranges::any_of(timeline_.downtimes(to), lasts);
+    return std::ranges::any_of(timeline_.downtimes(from, {end, kNever}), lasts) ||
+           std::ranges::any_of(timeline_.downtimes(to, {end, kNever}), lasts);
   }
 
   /// Takes a missing copy that a fault excuses. Its pair has recovered if a newer message has arrived. In a large

@@ -29,7 +29,7 @@ class FaultHorizon {
     }
 
     for (const AgentId id : AgentRange{agent(0), roster.size()})
-      for (const Downtime& down : faults.timeline.downtimes(id))
+      for (const Downtime& down : faults.timeline.downtimes(id, period))
         if (down.window.overlaps(period)) reach(id, std::max(down.window.from, period.from));
 
     if (everywhere) {
@@ -80,7 +80,7 @@ class FaultHorizon {
 Duration pause_delay(const Roster& roster, const GossipFaults& faults) {
   std::vector<TimeWindow> pauses;
   for (const AgentId id : AgentRange{agent(0), roster.size()})
-    for (const Downtime& down : faults.timeline.downtimes(id))
+    for (const Downtime& down : faults.timeline.downtimes(id, faults.period))
       if (down.cause == Downtime::Cause::pause && down.window.overlaps(faults.period))
         pauses.push_back({down.began, down.window.until});
   std::ranges::sort(pauses, {}, &TimeWindow::from);

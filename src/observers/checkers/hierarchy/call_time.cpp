@@ -117,7 +117,7 @@ Time CallTime::first_live(Time latest) const {
   for (const auto& [member, conversations] : open_) {
     if (conversations.by_submission.begin()->first > latest) continue;
     Time up = last_;
-    for (const Downtime& downtime : faults_.downtimes(member))
+    for (const Downtime& downtime : faults_.downtimes(member, {last_, kNever}))
       if (downtime.window.contains(up)) up = downtime.window.until;
     first = std::min(first, up);
     if (first == last_) break;

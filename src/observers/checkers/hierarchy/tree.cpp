@@ -395,7 +395,7 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
 
   /// The start of the agent's current downtime, if it is down.
   std::optional<Time> down_since(AgentId agent, Time at) const {
-    for (const Downtime& down : faults_.downtimes(agent))
+    for (const Downtime& down : faults_.downtimes(agent, {at, at}))
       if (down.window.contains(at)) return down.window.from;
     return std::nullopt;
   }

@@ -27,7 +27,7 @@ Time start_of_membership(std::span<const ConfigurationPeriod> periods, std::uint
 /// Returns kNever if the replica has kept its state since then.
 Time first_loss_of_state(const FaultTimeline& faults, AgentId replica, Time after) {
   Time first = kNever;
-  for (const Downtime& downtime : faults.downtimes(replica))
+  for (const Downtime& downtime : faults.downtimes(replica, {after, kNever}))
     if (downtime.state_lost && downtime.window.until > after) first = std::min(first, downtime.window.until);
   return first;
 }

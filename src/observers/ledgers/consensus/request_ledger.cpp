@@ -40,16 +40,14 @@ RequestLedger::Change RequestLedger::observe(const Event& event) {
     const Name name{event.agent, queued->request};
     const Time offered =
         queued->offered_ns ? Time(Duration(static_cast<std::int64_t>(*queued->offered_ns))) : event.time;
-    clients_.try_emplace(event.agent);
-    const auto [known, fresh] = incomplete_.try_emplace(name, Entry{name, offered, {}, event});
-    return {fresh ? &known->second : nullptr, {}};
+    const auto [known, fresh] = add_incomplete({name, offered, {}, event});
+    return {fresh ? known : nullptr, {}};
   }
 
   if (const auto* issued = event.record->as<RequestIssued>()) {
     const Name name{event.agent, issued->request};
-    clients_.try_emplace(event.agent);
-    const auto [known, fresh] = incomplete_.try_emplace(name, Entry{name, event.time, {}, event});
-    Entry& request = known->second;
+    const auto [known, fresh] = add_incomplete({name, event.time, {}, event});
+    Entry& request = *known;
     if (!request.issued) {  // A read is issued again if it has to be ordered.
       request.issued = event.time;
       request.event = event;
@@ -63,6 +61,16 @@ RequestLedger::Change RequestLedger::observe(const Event& event) {
     if (const auto request = incomplete_.extract({event.agent, completed->request})) return {nullptr, request.mapped()};
   if (const auto* refusal = event.record->as<RefusalAccepted>()) incomplete_.erase({event.agent, refusal->request});
   return {};
+}
+
+std::pair<RequestLedger::Entry*, bool> RequestLedger::add_incomplete(const Entry& request) {
+  const auto& [agent, number] = request.name;
+  const auto [known, fresh] = incomplete_.try_emplace(request.name, request);
+
+  Client& client = clients_[agent];
+  client.first_kept = std::min(client.first_kept, number);
+  if (fresh) client.latest_added = number;
+  return {&known->second, fresh};
 }
 
 const RequestLedger::Entry* RequestLedger::on_requested(const Event& event) {
@@ -82,7 +90,7 @@ const RequestLedger::Entry* RequestLedger::on_requested(const Event& event) {
   client.last_number = event.message;
   skipped_ += steps - 1;
   const Name name{event.agent, event.message};
-  return &incomplete_.try_emplace(name, Entry{name, client.last_offered, {}, event, client.crashed}).first->second;
+  return add_incomplete({name, client.last_offered, {}, event, client.crashed}).first;
 }
 
 void RequestLedger::on_fault(const Event& event) {
@@ -97,15 +105,25 @@ void RequestLedger::on_fault(const Event& event) {
     if (latest != incomplete_.end() && !latest->second.issued && latest->second.event.number + 1 == event.number)
       latest->second.lost = true;
   } else if (is_process_restart(fault_effect(event))) {
-    Client& client = clients_[event.agent];
-    client.crashed = false;
-    const bool state_lost = FaultTimeline::loses_state(event);
-    for (auto next = incomplete_.lower_bound({event.agent, 0});
-         next != incomplete_.end() && next->first.first == event.agent; ++next) {
-      Entry& request = next->second;
-      const bool given_to_this_step = !request.issued && request.event.number + 1 == event.number;
-      request.lost = !given_to_this_step && (request.lost || state_lost);
-    }
+    on_restart(event);
+  }
+}
+
+void RequestLedger::on_restart(const Event& event) {
+  Client& client = clients_[event.agent];
+  client.crashed = false;
+
+  if (FaultTimeline::loses_state(event)) {
+    auto next = incomplete_.lower_bound({event.agent, client.first_kept});
+    for (; next != incomplete_.end() && next->first.first == event.agent; ++next) next->second.lost = true;
+    client.first_kept = UINT64_MAX;
+  }
+
+  // The step that reports the restart may be the one that was given a request.
+  const auto latest = incomplete_.find({event.agent, client.latest_added});
+  if (latest != incomplete_.end() && !latest->second.issued && latest->second.event.number + 1 == event.number) {
+    latest->second.lost = false;
+    client.first_kept = std::min(client.first_kept, client.latest_added);
   }
 }
 

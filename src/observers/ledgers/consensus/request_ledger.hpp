@@ -78,9 +78,16 @@ class RequestLedger {
     OfferSchedule offers{};
     bool crashed = false;
     bool stopped = false;  ///< The client has stopped permanently.
+    /// The request that was last added to the incomplete ones.
+    std::uint64_t latest_added = 0;
+    /// All incomplete requests with lower numbers are lost, so a restart need not visit them.
+    std::uint64_t first_kept = 0;
   };
 
+  /// Returns the entry of this name, and whether it is new.
+  std::pair<Entry*, bool> add_incomplete(const Entry& request);
   const Entry* on_requested(const Event& event);
+  void on_restart(const Event& event);
   void on_fault(const Event& event);
 
   const Roster& roster_;

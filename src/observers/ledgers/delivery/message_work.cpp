@@ -50,7 +50,8 @@ WorkUnit MessageWork::unit_of(const MessageName& message, AgentId to, const Copy
 WorkUnit MessageWork::resumed_unit_of(const MessageName& message, AgentId to, const Copy& copy) const {
   WorkUnit unit = unit_of(message, to, copy);
   if (!copy.accepted || copy.received) return unit;
-  for (const Downtime& downtime : timeline_.downtimes(message.author)) {
+  if (!timeline_.log_of(message.author).has_lost_work_since(unit.started)) return unit;
+  for (const Downtime& downtime : timeline_.downtimes(message.author, {unit.started, kNever})) {
     if (downtime.window.until <= unit.started || downtime.work_kept == Downtime::WorkKept::all) continue;
     if (downtime.state_lost || downtime.window.until > unit.ended) break;
     unit.started = downtime.window.until;

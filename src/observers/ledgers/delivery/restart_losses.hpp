@@ -98,7 +98,7 @@ class RestartLosses {
     const std::optional<MessageWork::Copy>& copy = work_->before();
     if (!durable_[index(event.agent)] || !copy || !copy->received || copy->is_best_effort) return false;
     const TimeWindow since{copy->submitted + copy->took, event.time + Duration(1)};
-    for (const Downtime& downtime : work_->timeline().downtimes(event.agent))
+    for (const Downtime& downtime : work_->timeline().downtimes(event.agent, since))
       if (downtime.work_kept != Downtime::WorkKept::all && since.contains(downtime.window.until)) return true;
     return false;
   }

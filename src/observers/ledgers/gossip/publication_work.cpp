@@ -10,7 +10,7 @@ namespace conclave {
 namespace {
 
 bool was_crashed(const FaultTimeline& faults, AgentId id, Time at) {
-  return std::ranges::any_of(faults.downtimes(id), [&](const Downtime& downtime) {
+  return std::ranges::any_of(faults.downtimes(id, {at, at}), [&](const Downtime& downtime) {
     return downtime.cause != Downtime::Cause::pause && downtime.window.contains(at);
   });
 }

@@ -150,7 +150,7 @@ class BroadcastOutcome final : public Outcome {
 
   /// True if the agent was down in a way that loses messages.
   bool crashed_during(AgentId id, TimeWindow during) const {
-    const auto all = timeline_.downtimes(id);
+    const auto all = timeline_.downtimes(id, during);
     return std::any_of(all.begin(), all.end(), [&](const Downtime& downtime) {
       return downtime.cause != Downtime::Cause::pause && downtime.window.overlaps(during);
     });

@@ -52,7 +52,7 @@ WorkUnit GossipWork::unit_of(const MessageSpread& message, Time end) const {
 
   Time failed = published + spreading + std::max(spreading, kStalledAfter);
   if (message.lost_with_origin)
-    for (const Downtime& downtime : ledger_.timeline().downtimes(id.origin))
+    for (const Downtime& downtime : ledger_.timeline().downtimes(id.origin, message.spreading))
       if (downtime.window.overlaps(message.spreading))
         failed = std::min(failed, std::clamp(downtime.window.from, published, std::max(published, end)));
   if (failed <= std::max(published, end)) unit.end(failed, false);

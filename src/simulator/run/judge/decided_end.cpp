@@ -26,7 +26,7 @@ constexpr unsigned kWaitExtensionsMost = 80;
 /// run waits for the messages to such an agent all the same, because recorded fingerprints include that wait.
 bool has_later_restart(const FaultTimeline& faults, AgentId id, Time now) {
   Time began = kStartOfRun;
-  for (const Downtime& downtime : faults.downtimes(id))
+  for (const Downtime& downtime : faults.downtimes(id, {now, now}))
     if (downtime.window.contains(now)) began = std::max(began, downtime.began);
 
   return std::ranges::any_of(faults.roster().planned_faults(id), [&](const PlannedFault& fault) {

@@ -90,7 +90,7 @@ void PathWalker::add_time_at_agent(const LoggedStep& step, Cutter& cutter) const
   if (is_impaired_[index(agent)] == 0) return add_busy_time(step.arrived, {}, cutter);
 
   const Circumstance slow = impairment_of(agent, BenignFault::slowness, {step.arrived, step.done});
-  const std::span<const Downtime> downtimes = faults_.downtimes(agent);
+  const std::span<const Downtime> downtimes = faults_.downtimes(agent, {step.arrived, cutter.now()});
   for (auto downtime = downtimes.rbegin(); downtime != downtimes.rend(); ++downtime) {
     if (downtime->window.until <= step.arrived || downtime->began >= cutter.now()) continue;
     add_busy_time(downtime->window.until, slow, cutter);
@@ -188,7 +188,7 @@ void PathWalker::add_stop(StepId id, StepId previous, Cutter& cutter) const {
 
 const Downtime* PathWalker::downtime_at(AgentId agent, Time time) const {
   if (is_impaired_[index(agent)] == 0) return nullptr;
-  for (const Downtime& downtime : faults_.downtimes(agent))
+  for (const Downtime& downtime : faults_.downtimes(agent, {time, time}))
     if (downtime.began <= time && time < downtime.window.until) return &downtime;
   return nullptr;
 }

@@ -11,8 +11,9 @@ namespace {
 /// A unit uses no resource while it waits for a receiver that stays down.
 Time end_of_resource_use(const WorkUnit& unit, const FaultTimeline& faults, Time end) {
   if (unit.state == WorkState::completed) return unit.ended;
-  for (const Downtime& downtime : faults.downtimes(unit.peer))
-    if (downtime.window.contains(std::min(unit.ended, end))) return std::max(unit.offered, downtime.window.from);
+  const Time last = std::min(unit.ended, end);
+  for (const Downtime& downtime : faults.downtimes(unit.peer, {last, last}))
+    if (downtime.window.contains(last)) return std::max(unit.offered, downtime.window.from);
   return unit.ended;
 }
 
