@@ -14,15 +14,15 @@ namespace conclave {
 
 namespace {
 
-/// Builds the parts, after a trial run for each leader that a link fault selects.
+/// Builds the parts, after the trial runs for the leaders that link faults select.
 std::unique_ptr<RunParts> make_run_parts(const Scenario& scenario, RunPurpose purpose, bool energy,
                                          const char* log = kOnlyCritical) {
   const auto trial = [](const Scenario& so_far, Time until, const auto& inspect) {
     const RunParts tried(so_far, false, kOnlyCritical);
+    inspect(*tried.simulation, tried.placement);
     const LateStarts subscribed(*tried.simulation, {});
     const std::unique_ptr<Executor> executor = tried.make_executor([until](Time now) { return now >= until; }, 1);
     run_on_simgrid(*tried.engine, tried.hosts, *tried.simulation, *executor);
-    inspect(*tried.simulation);
   };
   auto leaders = purpose == RunPurpose::start ? name_link_leaders(scenario, trial) : nullptr;
 

@@ -48,9 +48,10 @@ void connect_link_readers(Simulation& simulation, const Placement& placement, co
 
 /// Rehearses a variant whose link faults name their leaders, or a LeaderTrial.
 RunEnd rehearse_named(const RunParts& parts, const Scenario& variant, const RunOptions& options,
-                      const std::function<void(const Simulation&)>& inspect = {}) {
+                      const TrialInspector& inspect = {}) {
   const std::unique_ptr<Simulation> rebuilt =
       rebuild_simulation(*parts.simulation, variant, parts.profiles, parts.hosts);
+  if (inspect) inspect(*rebuilt, parts.placement);
   rebuilt->agents.behaviour_changes.stop_watching();
   connect_link_readers(*rebuilt, parts.placement, options);
   LateStarts subscribed(*rebuilt, options.observers);
@@ -61,7 +62,6 @@ RunEnd rehearse_named(const RunParts& parts, const Scenario& variant, const RunO
   rebuilt->meters.stream.settle(kNever);
   RunEnd end = end_of_run(rebuilt->ending, executor);
   record_idleness(*rebuilt, executor, options, end);
-  if (inspect) inspect(*rebuilt);
   return end;
 }
 

@@ -42,6 +42,17 @@ class LeaderLinks(CliTest):
         self.assertEqual(2, len(set(exact[1])))
         self.assertEqual(exact, self.leaders(*faults, more="executor: windowed"))
 
+    def test_each_of_many_faults_finds_the_leader_that_the_earlier_ones_leave(self):
+        for protocol, rule in (("raft", "partition"), ("hotstuff", "partition"), ("hotstuff", "bandwidth, limit: 20kbps")):
+            with self.subTest(protocol=protocol, rule=rule):
+                faults = [f'{{ link: {rule}, agents: "node[leader]", from: {at}ms, until: {at + 450}ms }}'
+                          for at in range(700, 3000, 550)]
+                numbered = []
+                for fault in faults:
+                    _, (leader,) = self.leaders(*numbered, fault, protocol=protocol)
+                    numbered.append(fault.replace("node[leader]", leader))
+                self.assertEqual(self.leaders(*numbered, protocol=protocol)[0], self.leaders(*faults, protocol=protocol)[0])
+
     def test_the_summary_names_the_leader_and_the_amount(self):
         for fault, row in ((LIMIT, "bandwidth at node[leader] ({}) from 1 s, limit 1Mbps"),
                            ('{ behaviour: crash, agents: "node[leader]", at: 1s }', "crash: node[leader] ({}) at 1 s"),

@@ -1,12 +1,14 @@
 #include "simulator/engine/agents/agent_behaviours.hpp"
 
 #include <algorithm>
+#include <map>
 #include <string>
 
 #include "core/assert.hpp"
 #include "core/faults/fault_traits.hpp"
 #include "core/groups/executor_layer.hpp"
 #include "core/messages/rule_stack.hpp"
+#include "simulator/engine/agents/leader_history.hpp"
 #include "simulator/engine/platform/platform.hpp"
 #include "simulator/engine/setup/derived_options.hpp"
 #include "simulator/engine/steps/stack_elements.hpp"
@@ -30,11 +32,30 @@ std::vector<std::string> element_names(const StackPlan& honest, const GroupSecti
   return names;
 }
 
+std::size_t position_of_group(AgentId member, const Roster& roster) {
+  return static_cast<std::size_t>(&roster.group_of(member) - roster.groups().data());
+}
+
+LeaderRule leader_rule_of(std::size_t position, const Simulation& simulation) {
+  const Group& group = simulation.scenario.roster.groups()[position];
+  const ProtocolCatalog::Chosen& protocol = simulation.plan.options->stack(position).protocol;
+  return {group, leader_order(protocol.name, protocol.options, group)};
+}
+
+Duration leader_lookahead(const Simulation& simulation) {
+  return std::min(simulation.topology.routes.smallest_latency, kLookaheadMax);
+}
+
+template <class Reader>
+MakeLayer leader_observer(Reader& reader) {
+  return [&reader](const Deployment&) { return std::make_unique<LeaderObserver<Reader>>(reader); };
+}
+
 }  // namespace
 
 AgentBehaviours::AgentBehaviours(Simulation& simulation)
     : by_agent_(simulation.scenario.roster.size()),
-      choices_(simulation.scenario.groups.size()),
+      leader_observers_(simulation.scenario.groups.size()),
       resets_streams_(!simulation.network.link_faults.resets().empty()),
       has_host_outages_(!simulation.topology.outages.hosts.empty()) {
   for (const BehaviourFault& fault : simulation.scenario.faults) {
@@ -60,8 +81,7 @@ AgentBehaviours::AgentBehaviours(Simulation& simulation)
     }
   }
 
-  const WantedLeaders wanted = next_wanted_leaders(simulation.scenario);
-  for (const AgentRange group : wanted.groups) choose_leader(group.first, wanted.at, simulation);
+  record_wanted_leaders(simulation);
 
   rebooted_ = [&simulation](AgentId id, Time since, Time now) {
     return ends_during(simulation.topology.outages.of_host(simulation.agents[id].host), since, now);
@@ -72,7 +92,8 @@ AgentBehaviours::Planned AgentBehaviours::plan(const Deployment& deployment, std
                                                const GroupSection& group,
                                                const std::shared_ptr<const StackPlan>& honest) const {
   const std::vector<const Fault*>& faults = by_agent_[index(deployment.self)];
-  if (faults.empty() && !group.disk && !resets_streams_ && choices_[position].empty()) return {honest, nullptr};
+  if (faults.empty() && !group.disk && !resets_streams_ && leader_observers_[position].empty())
+    return {honest, nullptr};
 
   auto process = std::make_shared<AgentProcess>(group.disk != nullptr);
   std::vector<const BehaviourCatalog::Chosen*> layers;
@@ -100,34 +121,43 @@ AgentBehaviours::Planned AgentBehaviours::plan(const Deployment& deployment, std
 StackPlan AgentBehaviours::stack(const StackPlan& honest, std::size_t position, const GroupSection& group,
                                  const std::vector<const BehaviourCatalog::Chosen*>& own, const MakeLayer& disk) const {
   const std::vector<std::string> elements = element_names(honest, group);
-  if (choices_[position].empty()) return with_behaviours(honest, elements, own, disk);
+  const std::vector<MakeLayer>& observers = leader_observers_[position];
+  if (observers.empty()) return with_behaviours(honest, elements, own, disk);
 
   // Any element of the stack may be the one with a leader, and layers further out hide its messages.
   StackPlan observed{.protocol = honest.protocol, .layers = {}};
   for (std::size_t inside = 0; inside <= honest.layers.size(); inside++) {
-    for (LeaderChoice* choice : choices_[position])
-      observed.layers.emplace_back([choice](const Deployment&) { return choice->make_observer(); });
+    observed.layers.insert(observed.layers.end(), observers.begin(), observers.end());
     if (inside < honest.layers.size()) observed.layers.push_back(honest.layers[inside]);
   }
 
   std::vector<std::string> names;  // An observer has the name of the element that it observes.
-  for (const std::string& name : elements) names.insert(names.end(), choices_[position].size() + 1, name);
+  for (const std::string& name : elements) names.insert(names.end(), observers.size() + 1, name);
   if (observed.layers.size() + own.size() + (disk ? 1 : 0) > kLayersMax)
     throw PlatformError("faults: too many faults are about the leader of `" + group.name + "` at a given time");
   return with_behaviours(observed, names, own, disk);
 }
 
 const LeaderChoice& AgentBehaviours::choose_leader(AgentId member, Time at, Simulation& simulation) {
-  const Roster& roster = simulation.scenario.roster;
-  const Group& group = roster.group_of(member);
-  const auto position = static_cast<std::size_t>(&group - roster.groups().data());
-  const ProtocolCatalog::Chosen& protocol = simulation.plan.options->stack(position).protocol;
-
+  const std::size_t position = position_of_group(member, simulation.scenario.roster);
   LeaderChoice& choice = *simulation.agents.leader_choices.emplace_back(
-      std::make_unique<LeaderChoice>(group, leader_order(protocol.name, protocol.options, group), at,
-                                     std::min(simulation.topology.routes.smallest_latency, kLookaheadMax)));
-  choices_[position].push_back(&choice);
+      std::make_unique<LeaderChoice>(leader_rule_of(position, simulation), at, leader_lookahead(simulation)));
+  leader_observers_[position].push_back(leader_observer(choice));
   return choice;
+}
+
+void AgentBehaviours::record_wanted_leaders(Simulation& simulation) {
+  std::map<std::size_t, std::vector<Time>> times_by_group;
+  for (const WantedLeaders& wanted : wanted_leaders(simulation.scenario))
+    for (const AgentRange group : wanted.groups)
+      times_by_group[position_of_group(group.first, simulation.scenario.roster)].push_back(wanted.at);
+
+  for (const auto& [position, times] : times_by_group) {
+    const auto history =
+        std::make_shared<LeaderHistory>(leader_rule_of(position, simulation), times, leader_lookahead(simulation));
+    simulation.agents.leader_histories.push_back(history);
+    leader_observers_[position].push_back(leader_observer(*history));
+  }
 }
 
 }  // namespace conclave

@@ -14,8 +14,8 @@ namespace conclave {
 
 class AgentBehaviours {
  public:
-  /// Adds a LeaderChoice to the simulation for each behaviour of a leader that is found during the run, and then for
-  /// each group of next_wanted_leaders(). Requires the simulation's routes and options.
+  /// Adds a LeaderChoice to the simulation for each behaviour of a leader that is found during the run, and a
+  /// LeaderHistory for each group of wanted_leaders(). Requires the simulation's routes and options.
   explicit AgentBehaviours(Simulation& simulation);
 
   struct Planned {
@@ -36,10 +36,11 @@ class AgentBehaviours {
   StackPlan stack(const StackPlan& honest, std::size_t position, const GroupSection& group,
                   const std::vector<const BehaviourCatalog::Chosen*>& own, const MakeLayer& disk) const;
   const LeaderChoice& choose_leader(AgentId member, Time at, Simulation& simulation);
+  void record_wanted_leaders(Simulation& simulation);
 
   std::vector<std::vector<const Fault*>> by_agent_;
-  /// The choices of each group, by the group's position in the roster.
-  std::vector<std::vector<LeaderChoice*>> choices_;
+  /// The layers that find the leaders of each group, by the group's position in the roster.
+  std::vector<std::vector<MakeLayer>> leader_observers_;
   std::deque<Fault> faults_;
   HostRebooted rebooted_;
   const bool resets_streams_;

@@ -3,50 +3,20 @@
 #include <algorithm>
 
 #include "core/assert.hpp"
-#include "core/component.hpp"
-#include "core/roster.hpp"
 
 namespace conclave {
 
-namespace {
-
-class LeaderObserver final : public Layer {
- public:
-  explicit LeaderObserver(LeaderChoice& choice) : choice_(choice) {}
-
- protected:
-  void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
-    if (const auto* send = std::get_if<Send>(&wanted)) choice_.note_sent(view, send->body->meaning());
-    out.put(wanted);
-  }
-
- private:
-  LeaderChoice& choice_;
-};
-
-}  // namespace
-
-LeaderChoice::LeaderChoice(const Group& group, std::unique_ptr<const LeaderOrder> order, Time at, Duration lookahead)
-    : group_(group.agents),
-      order_(std::move(order)),
-      by_slot_(order_ ? order_->by_slot()
-                      : group.plan && traits_of(ProtocolKind::kName, group.protocol).replica.rounds_per_slot),
-      at_(at),
-      observed_until_(at - lookahead),
-      latest_(group_.count) {
-  CONCLAVE_ASSERT(group_.count > 0 && lookahead >= Duration::zero());
+LeaderChoice::LeaderChoice(LeaderRule rule, Time at, Duration lookahead)
+    : rule_(std::move(rule)), at_(at), observed_until_(at - lookahead), latest_(rule_.group().count) {
+  CONCLAVE_ASSERT(lookahead >= Duration::zero());
 }
 
-void LeaderChoice::note_sent(const View& sender, const Meaning& meaning) {
-  CONCLAVE_ASSERT(group_.contains(sender.self));
-  const bool leads =
-      meaning.role == MessageRole::proposal || meaning.role == MessageRole::new_view || meaning.phase == "heartbeat";
-  if (sender.now >= observed_until_ || !leads || !meaning.view) return;
+void LeaderChoice::note_sent(AgentId sender, Time now, const Meaning& meaning) {
+  CONCLAVE_ASSERT(rule_.group().contains(sender));
+  if (now >= observed_until_) return;
 
-  const std::uint64_t slot = meaning.slot.value_or(0);
-  const std::optional<Progress> progress = by_slot_ ? Progress{slot, *meaning.view} : Progress{*meaning.view, slot};
-  std::optional<Progress>& latest = latest_[group_.rank(sender.self)];
-  latest = std::max(latest, progress);
+  std::optional<LeaderRule::Progress>& latest = latest_[rule_.group().rank(sender)];
+  latest = std::max(latest, rule_.progress_of(meaning));
 }
 
 bool LeaderChoice::bypasses(const View& view) const {
@@ -55,18 +25,10 @@ bool LeaderChoice::bypasses(const View& view) const {
   return view.self != leader_;
 }
 
-std::unique_ptr<Layer> LeaderChoice::make_observer() {
-  return std::make_unique<LeaderObserver>(*this);
-}
-
 AgentId LeaderChoice::choose() const {
   const auto furthest = std::max_element(latest_.begin(), latest_.end());
-  const std::optional<Progress>& progress = *furthest;
-  if (!progress) return kNobody;
-  if (!order_) return group_[static_cast<std::size_t>(furthest - latest_.begin())];
-  // The sender may only have forwarded the leader's message.
-  return by_slot_ ? order_->leader(progress->second, progress->first)
-                  : order_->leader(progress->first, progress->second);
+  if (!*furthest) return kNobody;
+  return rule_.leader(**furthest, rule_.group()[static_cast<std::size_t>(furthest - latest_.begin())]);
 }
 
 }  // namespace conclave

@@ -15,6 +15,7 @@
 
 namespace conclave {
 
+class LeaderHistory;
 struct StackPlan;
 
 /// A range of Agent, in the order of their ids.
@@ -23,6 +24,8 @@ class Agents {
   std::unique_ptr<KeyRing> keys;
   Processors processors;
   std::vector<std::unique_ptr<LeaderChoice>> leader_choices;
+  /// One for each group whose leader a link fault has left unnamed, as it has in a trial run.
+  std::vector<std::shared_ptr<const LeaderHistory>> leader_histories;
   BehaviourChanges behaviour_changes;
   /// The latest turn of each agent with a process, an executor or shared processors. It is not free while it waits.
   std::vector<Processors::Turn> last_turns;

@@ -1,6 +1,7 @@
 #include "simulator/scenario/faults/link_leaders.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace conclave {
 
@@ -41,15 +42,17 @@ std::vector<AgentRange> groups_with_unnamed_leader(const LinkFault& fault) {
   return groups;
 }
 
-WantedLeaders next_wanted_leaders(const Scenario& scenario) {
-  WantedLeaders next;
+std::vector<WantedLeaders> wanted_leaders(const Scenario& scenario) {
+  std::map<Time, std::vector<AgentRange>> by_time;
   for (const LinkFault& fault : scenario.link_faults) {
     const std::vector<AgentRange> groups = groups_with_unnamed_leader(fault);
-    if (groups.empty() || fault.from > next.at) continue;
-    if (fault.from < next.at) next = {fault.from, {}};
-    add_new_groups(groups, next.groups);
+    if (!groups.empty()) add_new_groups(groups, by_time[fault.from]);
   }
-  return next;
+
+  std::vector<WantedLeaders> wanted;
+  wanted.reserve(by_time.size());
+  for (const auto& [at, groups] : by_time) wanted.push_back({at, groups});
+  return wanted;
 }
 
 void name_leader(LinkFault& fault, AgentRange group, AgentId leader) {

@@ -16,8 +16,8 @@ struct WantedLeaders {
   std::vector<AgentRange> groups;
 };
 
-/// The earliest time at which link faults have unnamed leaders, with their groups. It has no group if there is none.
-WantedLeaders next_wanted_leaders(const Scenario& scenario);
+/// The times at which link faults have unnamed leaders, in ascending order, with their groups.
+std::vector<WantedLeaders> wanted_leaders(const Scenario& scenario);
 
 /// Puts an agent in the place of the group's leader. `leader` is kNobody if the group has none.
 void name_leader(LinkFault& fault, AgentRange group, AgentId leader);

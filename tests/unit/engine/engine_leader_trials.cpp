@@ -1,0 +1,84 @@
+// The parts of the trial runs that find the leaders for link faults.
+
+#include <doctest/doctest.h>
+
+#include <cstddef>
+#include <cstdint>
+
+#include "core/roster.hpp"
+#include "simulator/engine/agents/leader_history.hpp"
+#include "simulator/engine/setup/leader_guesses.hpp"
+
+namespace conclave {
+namespace {
+
+using namespace std::chrono_literals;
+
+struct TrialCosts {
+  std::size_t trials = 0;
+  std::size_t times = 0;  ///< The sum of the times that the trials have reached.
+};
+
+/// The true leader at time t is agent t. A trial finds the wrong agents after the first time that it has named wrongly,
+/// or has not named although its fault `is_hard` to follow.
+TrialCosts search_leaders(std::uint32_t times, bool (*is_hard)(std::uint32_t)) {
+  LeaderGuesses guesses(times);
+  TrialCosts costs;
+  while (!guesses.is_done()) {
+    LeaderGuesses::Leaders found;
+    bool has_strayed = false;
+    for (auto time = static_cast<std::uint32_t>(guesses.known()); time < guesses.reach(); time++) {
+      found.push_back({has_strayed ? kNobody : agent(time)});
+      has_strayed |= time < guesses.leaders().size() ? guesses.leaders()[time][0] != agent(time) : is_hard(time);
+    }
+    costs = {costs.trials + 1, costs.times + guesses.reach()};
+    guesses.note_trial(found);
+  }
+
+  for (std::uint32_t time = 0; time < times; time++) CHECK(guesses.leaders().at(time)[0] == agent(time));
+  return costs;
+}
+
+}  // namespace
+
+TEST_CASE("leader guesses: right guesses take two trials, and wrong ones little more than one for each time") {
+  CHECK(search_leaders(1, [](std::uint32_t) { return false; }).trials == 1);
+  CHECK(search_leaders(100, [](std::uint32_t) { return false; }).trials == 2);
+  CHECK(search_leaders(100, [](std::uint32_t time) { return time == 50; }).trials == 4);
+
+  const TrialCosts useless = search_leaders(100, [](std::uint32_t) { return true; });
+  CHECK(useless.trials <= 100);
+  CHECK(useless.times < 5050 + 5050 / 10);
+}
+
+TEST_CASE("leader guesses: after a failure, the next trial guesses nothing") {
+  LeaderGuesses guesses(3);
+  guesses.note_trial({{agent(0)}, {agent(1)}, {agent(2)}});
+  REQUIRE(guesses.is_speculative());
+
+  guesses.note_failure();
+  CHECK(guesses.leaders().size() == 1);
+  CHECK(guesses.reach() == 2);
+  CHECK_FALSE(guesses.is_speculative());
+}
+
+TEST_CASE("leader history: the latest view up to one lookahead before each time counts, in any order of the steps") {
+  const Group group{.name = "node", .agents = {agent(0), 4}};
+  LeaderHistory history({group, nullptr}, {Time(10s), Time(20s), Time(30s), Time(40s)}, 1s);
+  const auto propose = [&](std::uint32_t sender, Duration at, std::uint64_t view) {
+    history.note_sent(agent(sender), Time(at), {.role = MessageRole::proposal, .view = view});
+  };
+
+  propose(3, 9s, 1);
+  propose(2, 25s, 2);
+  history.note_sent(agent(0), Time(26s), {.role = MessageRole::vote, .view = 3});
+  CHECK(history.leader_at(Time(10s)) == kNobody);
+  CHECK(history.leader_at(Time(20s)) == agent(3));
+  CHECK(history.leader_at(Time(40s)) == agent(2));
+
+  propose(1, 18s, 2);
+  CHECK(history.leader_at(Time(20s)) == agent(1));
+  CHECK(history.leader_at(Time(30s)) == agent(1));
+}
+
+}  // namespace conclave
