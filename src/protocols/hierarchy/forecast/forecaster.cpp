@@ -114,6 +114,7 @@ Duration Forecaster::handover_time(std::size_t members) const {
 
 void Forecaster::note_arrival(Time now, const TaskLedger& ledger, JobOrder order, const JobSchedule& plan) {
   stream_.note_arrival(now, ledger, timetable_, order, plan);
+  add_to_backlog(ledger);
 }
 
 /// A scheduler plans only the written tasks, so its schedule is judged by these.
@@ -122,7 +123,10 @@ Forecaster::Draft Forecaster::judge_schedule(const Start& start, const JobSchedu
   PredictionQueue queue{.follows = worker_order(plan, job.tasks),
                         .stated_order = timetable_.stated_order(job.job),
                         .at_team_leaders = start.in_teams};
-  if (jobs_.begun() > 1) queue.backlog = backlog(start.nodes, start.progress, tasks_ahead_of(start.ledger));
+  if (jobs_.begun() > 1) {
+    const BegunJobs jobs = begun_jobs(least_precedence(start.ledger));
+    queue.backlog = backlog(start.nodes, start.progress, jobs, tasks_ahead_of(start.ledger));
+  }
   for (const auto& [worker, wait] : start.start_up) queue.backlog[worker] += wait;
 
   const auto written = [&](const std::vector<AgentId>& workers, const PredictionQueue& waits) {

@@ -11,9 +11,9 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <tuple>
 #include <vector>
 
+#include "protocols/hierarchy/forecast/job_backlog.hpp"
 #include "protocols/hierarchy/forecast/stream_forecast.hpp"
 #include "protocols/hierarchy/forecast/tree_simulation.hpp"
 #include "protocols/hierarchy/root/detail/job_table.hpp"
@@ -57,8 +57,15 @@ class Forecaster {
   /// The cost of a new design: a charter and an answer for each member in turn, and a round trip through the levels.
   Duration handover_time(std::size_t members) const;
 
+  // Changes of the begun jobs.
+
+  void note_settled(std::uint64_t job) { backlog_.note_started(job); }
+  void forget(std::uint64_t job) { backlog_.end(job); }
+  void forget_all_jobs() { backlog_ = {}; }
+
   // The forecast for a job that begins, in the order of the calls.
 
+  void note_progress(const TaskProgress& progress);
   /// Each worker's time for the begun jobs' tasks that this job cannot overtake by its priority.
   std::map<AgentId, Duration> backlog_before(const HierarchyJob& job, const std::vector<OrgNode>& nodes,
                                              const TaskProgress& progress) const;
@@ -86,8 +93,12 @@ class Forecaster {
 
  private:
   using TaskFilter = std::function<bool(const TaskLedger&, std::uint32_t)>;
-  /// A task with a higher precedence goes first.
-  using Precedence = std::tuple<std::uint32_t, std::uint64_t, Duration>;
+  using Precedence = TaskPrecedence;
+  /// The sums of some begun jobs, and the ledgers of all others in the order of their numbers.
+  struct BegunJobs {
+    QueuedWork queued;
+    std::vector<const TaskLedger*> ledgers;
+  };
 
   PerformancePredicted expect_whole(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
                                     const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
@@ -97,8 +108,11 @@ class Forecaster {
   Precedence precedence(const TaskLedger& ledger, std::uint32_t task) const;
   Precedence least_precedence(const TaskLedger& ledger) const;
   TaskFilter tasks_ahead_of(const TaskLedger& ledger) const;
+  void add_to_backlog(const TaskLedger& ledger);
+  QueuedWork queued_work(const TaskLedger& ledger) const;
+  BegunJobs begun_jobs(const Precedence& least) const;
   std::map<AgentId, Duration> backlog(const std::vector<OrgNode>& nodes, const TaskProgress& progress,
-                                      const TaskFilter& counts) const;
+                                      const BegunJobs& jobs, const TaskFilter& counts) const;
   Duration blocking_time(const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const;
   void add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
                     const TaskProgress& progress) const;
@@ -110,6 +124,7 @@ class Forecaster {
   const PredictionFacts facts_;
   MemberNetwork network_;
   StreamForecast stream_;
+  JobBacklog backlog_;
   Scheduler* previewed_scheduler_ = nullptr;
 };
 

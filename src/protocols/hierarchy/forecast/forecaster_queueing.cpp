@@ -17,10 +17,24 @@ std::uint32_t lowest_priority(const HierarchyJob& job) {
   return lowest;
 }
 
+/// Calls `visit(task, flops)` for each open task that `counts`, with the longest chain of such tasks that it waits for.
+template <class Counts, class Visit>
+void each_open_task(const TaskLedger& ledger, const Counts& counts, const Visit& visit) {
+  const std::vector<JobTask>& tasks = ledger.job().tasks;
+  std::vector<double> chain(tasks.size());  // for each task, the flops of the longest open chain that ends with it
+  for (std::uint32_t task = 0; task < tasks.size(); task++) {
+    if (!ledger.exists(task) || ledger.settled(task) || !counts(ledger, task)) continue;
+    for (const std::uint32_t before : tasks[task].after) chain[task] = std::max(chain[task], chain[before]);
+    visit(task, chain[task]);
+    chain[task] += static_cast<double>(tasks[task].flops);
+  }
+}
+
 /// Estimates for how long tasks keep each worker busy.
 class BacklogEstimate {
  public:
-  explicit BacklogEstimate(const std::vector<OrgNode>& nodes) : nodes_(nodes) {
+  BacklogEstimate(const std::vector<OrgNode>& nodes, const QueuedWork& queued)
+      : nodes_(nodes), unassigned_(queued.existing.flops), chain_flops_(queued.chain_flops) {
     for (const OrgNode& node : nodes) {
       if (node.skills == 0) continue;
       workforce_.add(node.holder, {0, node.skills, node.speed, node.paces}, Time(), node.cores, node.memory);
@@ -81,7 +95,7 @@ class BacklogEstimate {
   /// The time for which each worker's tasks would fill its memory.
   std::map<AgentId, double> memory_seconds_;
   std::map<std::uint32_t, double> unassigned_;  ///< The flops of each kind of task.
-  double chain_flops_ = 0;
+  double chain_flops_;
 };
 
 }  // namespace
@@ -105,26 +119,64 @@ Forecaster::TaskFilter Forecaster::tasks_ahead_of(const TaskLedger& ledger) cons
   };
 }
 
-/// Returns each worker's time for the open tasks that `counts` selects.
+void Forecaster::note_progress(const TaskProgress& progress) {
+  for (const auto& [name, given] : progress) backlog_.note_started(name.job);
+}
+
+/// The job before this one can queue only now, because an optional schedule lasts until the next job begins.
+void Forecaster::add_to_backlog(const TaskLedger& ledger) {
+  const std::optional<std::uint64_t> previous = backlog_.newcomer();
+  if (previous && !timetable_.has_workers(*previous)) backlog_.queue_newcomer(queued_work(*jobs_.ledger(*previous)));
+
+  double size = 0;
+  for (const JobTask& task : ledger.job().tasks)
+    size += static_cast<double>(task.flops) + static_cast<double>(task.bytes);
+  backlog_.begin(ledger.job().job, size);
+}
+
+/// Requires that no task of the job has a worker or has ended.
+QueuedWork Forecaster::queued_work(const TaskLedger& ledger) const {
+  const std::vector<JobTask>& tasks = ledger.job().tasks;
+  QueuedWork work;
+  const auto every_task = [](const TaskLedger&, std::uint32_t) { return true; };
+  each_open_task(ledger, every_task, [&](std::uint32_t task, double chain_flops) {
+    work.existing.add(tasks[task].kind, tasks[task].flops, 0);
+    work.chain_flops = std::max(work.chain_flops, chain_flops);
+  });
+
+  const std::vector<bool> is_contingent = contingent_tasks(*ledger.offered(), &ledger);
+  for (std::uint32_t task = 0; task < tasks.size(); task++) {
+    if (is_contingent[task]) continue;
+    work.expected.add(tasks[task].kind, tasks[task].flops, jobs_.result_bytes(ledger, task));
+    work.least = std::min(work.least, precedence(ledger, task));
+  }
+  return work;
+}
+
+/// The sums include only tasks of at least this precedence.
+Forecaster::BegunJobs Forecaster::begun_jobs(const Precedence& least) const {
+  const std::optional<QueuedWork> queued = backlog_.queued_before(least);
+  if (!queued) return {{}, jobs_.ledgers()};
+
+  BegunJobs jobs{*queued, {}};
+  for (const std::uint64_t job : backlog_.visited()) jobs.ledgers.push_back(jobs_.ledger(job));
+  return jobs;
+}
+
+/// Returns each worker's time for the queued work, and for the other open tasks that `counts` selects.
 std::map<AgentId, Duration> Forecaster::backlog(const std::vector<OrgNode>& nodes, const TaskProgress& progress,
-                                                const TaskFilter& counts) const {
-  BacklogEstimate estimate(nodes);
-  std::vector<double> chain;  // for each task, the flops of the longest open chain that ends with it
-  for (const TaskLedger* ledger : jobs_.ledgers()) {
-    const std::uint64_t id = ledger->job().job;
-    const std::vector<JobTask>& tasks = ledger->job().tasks;
-    chain.assign(tasks.size(), 0);
-    for (std::uint32_t task = 0; task < tasks.size(); task++) {
-      if (!ledger->exists(task) || ledger->settled(task) || !counts(*ledger, task)) continue;
-      for (const std::uint32_t before : tasks[task].after) chain[task] = std::max(chain[task], chain[before]);
-      const auto given = progress.find({id, task});
+                                                const BegunJobs& jobs, const TaskFilter& counts) const {
+  BacklogEstimate estimate(nodes, jobs.queued);
+  for (const TaskLedger* ledger : jobs.ledgers) {
+    const HierarchyJob& job = ledger->job();
+    each_open_task(*ledger, counts, [&](std::uint32_t task, double chain_flops) {
+      const auto given = progress.find({job.job, task});
       if (given == progress.end()) {
-        estimate.add_task(tasks[task], timetable_.worker({id, task}), chain[task]);
+        estimate.add_task(job.tasks[task], timetable_.worker({job.job, task}), chain_flops);
       } else {
-        estimate.add_time(tasks[task], given->second.worker, given->second.left);
+        estimate.add_time(job.tasks[task], given->second.worker, given->second.left);
       }
-      chain[task] += static_cast<double>(tasks[task].flops);
-    }
+    });
   }
   return estimate.by_worker();
 }
@@ -132,7 +184,8 @@ std::map<AgentId, Duration> Forecaster::backlog(const std::vector<OrgNode>& node
 std::map<AgentId, Duration> Forecaster::backlog_before(const HierarchyJob& job, const std::vector<OrgNode>& nodes,
                                                        const TaskProgress& progress) const {
   const std::uint32_t priority = lowest_priority(job);
-  return backlog(nodes, progress, [&](const TaskLedger& other, std::uint32_t task) {
+  const BegunJobs jobs = begun_jobs({priority, 0, Duration::min()});
+  return backlog(nodes, progress, jobs, [&](const TaskLedger& other, std::uint32_t task) {
     return details_of(other.job().tasks[task]).priority >= priority;
   });
 }
@@ -151,7 +204,8 @@ Duration Forecaster::blocking_time(const TaskLedger& ledger, const std::vector<O
   }
 
   const Precedence least = least_precedence(ledger);
-  for (const TaskLedger* other : jobs_.ledgers())
+  const BegunJobs jobs = begun_jobs(least);
+  for (const TaskLedger* other : jobs.ledgers)
     for (std::uint32_t number = 0; speed > 0 && number < other->job().tasks.size(); number++) {
       const JobTask& task = other->job().tasks[number];
       const TaskDetails& details = details_of(task);
@@ -175,8 +229,9 @@ Duration Forecaster::blocking_time(const TaskLedger& ledger, const std::vector<O
 void Forecaster::add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger,
                               const std::vector<OrgNode>& nodes, const TaskProgress& progress) const {
   const TaskFilter is_ahead = tasks_ahead_of(ledger);
-  TaskTotals ahead, own;
-  for (const TaskLedger* other : jobs_.ledgers()) {
+  const BegunJobs jobs = begun_jobs(least_precedence(ledger));
+  TaskTotals ahead = jobs.queued.expected, own;
+  for (const TaskLedger* other : jobs.ledgers) {
     const std::vector<bool> is_contingent = contingent_tasks(*other->offered(), other);
     for (std::uint32_t task = 0; task < other->job().tasks.size(); task++) {
       if (is_contingent[task] || other->settled(task) || (other != &ledger && !is_ahead(*other, task))) continue;

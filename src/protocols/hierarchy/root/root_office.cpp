@@ -111,6 +111,7 @@ void RootOffice::note_closed(const ReportPtr& report) {
   const std::uint64_t job = report->job;
   jobs_.close(report);
   timetable_->forget(job);
+  forecaster_->forget(job);
   worker_losses_.forget_job(job);
   results_.forget_job(job);
 }
@@ -367,6 +368,7 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
 void RootOffice::forget_progress() {
   jobs_.forget_progress();
   timetable_->clear();
+  forecaster_->forget_all_jobs();
   worker_losses_.clear();
   results_.clear();
   finished_.clear();
@@ -391,6 +393,7 @@ void RootOffice::begin_job(const View& view, Epoch epoch, const Offer& offer, co
                            Team& team, Outbox& out) {
   const std::uint64_t id = offer.job->job;
   const TaskProgress progress = team.progress(view.now);
+  forecaster_->note_progress(progress);
   JobSchedule plan = open_ledger(view, offer, nodes, progress);
   TaskLedger& ledger = *jobs_.ledger(id);
   if (jobs_.mark_analysed(id)) out.emit(analyse(id, offer.job->tasks));
@@ -513,6 +516,7 @@ void RootOffice::say_settled(Epoch epoch, const TaskLedger& ledger, const std::v
                              Outbox& out) {
   for (const TaskLedger::Settled& each : settled) {
     timetable_->note_settled({ledger.job().job, each.task});
+    forecaster_->note_settled(ledger.job().job);
     out.emit(TaskSettled{.epoch = epoch,
                          .job = ledger.job().job,
                          .task = each.task,
@@ -608,9 +612,9 @@ bool RootOffice::can_refill(AgentId root, const std::vector<OrgNode>& nodes) con
   const auto shortfall = [&](std::vector<OrgNode> design) {
     coverage_.put_to_work(design);
     std::size_t unmet = 0;
-    for (const auto& [id, offer] : jobs_.open())
-      for (const auto* tasks : {&offer.job->tasks, &offer.job->later})
-        unmet += unmet_needs(*tasks, design, profiles_, rules_).size();
+    for (const auto& [constraint, demand] : jobs_.demands().constraints())
+      if (!unmet_needs({demand.example}, design, profiles_, rules_).empty())
+        unmet += static_cast<std::size_t>(demand.lists);
     return std::pair(coverage_.vacancies(std::move(design), needed), unmet);
   };
   const auto now = shortfall(nodes);

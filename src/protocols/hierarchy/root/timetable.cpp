@@ -48,8 +48,11 @@ void Timetable::add(const TaskLedger& ledger, bool has_priorities, std::uint64_t
     served_ = 0;
     owner_turns_.clear();
   }
-  for (auto& [id, other] : jobs_)
+  for (auto id = scheduled_.begin(); id != scheduled_.end();) {
+    Job& other = jobs_.at(*id);
     if (other.optional) drop_schedule(other);
+    id = other.workers.empty() && other.freed.empty() ? scheduled_.erase(id) : std::next(id);
+  }
 
   Job& job = jobs_[ledger.job().job];
   if (order_ || has_priorities) job.stated_order = StatedOrder::of_jobs;
@@ -73,6 +76,7 @@ std::vector<std::uint64_t> Timetable::arrival_turns(const TaskLedger& ledger, st
 
 void Timetable::forget(std::uint64_t job) {
   jobs_.erase(job);
+  scheduled_.erase(job);
   for (auto each = classes_.begin(); each != classes_.end();) {
     each->second.jobs.erase(job);
     each = each->second.jobs.empty() ? classes_.erase(each) : std::next(each);
@@ -105,6 +109,7 @@ std::vector<std::uint64_t> Timetable::fair_turns(const TaskLedger& ledger) {
 
 void Timetable::fix(std::uint64_t id, JobSchedule schedule, std::vector<std::uint32_t> follows) {
   Job& job = jobs_.at(id);
+  scheduled_.insert(id);
   job.workers = std::move(schedule.workers);
   job.optional = schedule.only_if_faster;
   job.follows = std::move(follows);
@@ -171,8 +176,8 @@ std::vector<std::uint32_t> Timetable::take_ready(TaskLedger& ledger) {
 
 std::vector<std::uint64_t> Timetable::holding_back() const {
   std::vector<std::uint64_t> ids;
-  for (const auto& [id, job] : jobs_)
-    if (!job.held.empty() || !job.freed.empty()) ids.push_back(id);
+  for (const std::uint64_t id : scheduled_)
+    if (const Job& job = jobs_.at(id); !job.held.empty() || !job.freed.empty()) ids.push_back(id);
   return ids;
 }
 

@@ -56,6 +56,7 @@ class Timetable {
   void forget(std::uint64_t job);
   void clear() {
     jobs_.clear();
+    scheduled_.clear();
     classes_.clear();
   }
 
@@ -66,6 +67,7 @@ class Timetable {
   StatedOrder stated_order(std::uint64_t job) const { return jobs_.at(job).stated_order; }
   /// Returns kNobody if the task is assigned online.
   AgentId worker(TaskName name) const;
+  bool has_workers(std::uint64_t job) const { return !jobs_.at(job).workers.empty(); }
   /// True if the job's static schedule ends when another job begins.
   bool is_optional(std::uint64_t job) const { return jobs_.at(job).optional; }
   std::uint32_t follows(TaskName name) const;
@@ -109,6 +111,8 @@ class Timetable {
 
   const std::optional<JobOrder> order_;
   std::map<std::uint64_t, Job> jobs_;
+  /// At least the jobs that have a static schedule, or tasks that one has held back.
+  std::set<std::uint64_t> scheduled_;
   std::map<std::uint32_t, PriorityClass> classes_;
   std::uint64_t served_ = 0;                      ///< the highest turn of a settled task
   std::map<AgentId, std::uint64_t> owner_turns_;  ///< the turn after the last task of each owner

@@ -25,6 +25,7 @@
 //   RunningTasks         which of its tasks a worker is running
 //   WorkerPool           which workers are off, starting or ready
 //   BatchIndex           which workers of a batch system have room, or have changed
+//   ResourceIndex        at which of them a task fits now, or will fit first
 //
 // Its methods are in these files:
 //
@@ -59,6 +60,7 @@
 #include "protocols/hierarchy/team/detail/order_sender.hpp"
 #include "protocols/hierarchy/team/detail/planning_budget.hpp"
 #include "protocols/hierarchy/team/detail/reservation.hpp"
+#include "protocols/hierarchy/team/detail/resource_index.hpp"
 #include "protocols/hierarchy/team/detail/running_tasks.hpp"
 #include "protocols/hierarchy/team/detail/speed_estimates.hpp"
 #include "protocols/hierarchy/team/detail/task_assignment.hpp"
@@ -402,6 +404,7 @@ class Team {
   };
   static WorkerResources needs_of(const HierarchyDelegate& order);
   static WorkerResources free_resources(const Report& worker);
+  static std::optional<Reservation> reservation_at(const Report& worker, const WorkerResources& needs, Time now);
   bool is_eligible(const Report& worker, const HierarchyDelegate& order) const;
   bool stands_for_class(const HierarchyDelegate& order) const;
   bool is_batch_system() const { return rules_.backfills || pool_.has_value(); }
@@ -416,7 +419,7 @@ class Team {
                               const std::optional<Reserved>& reserved) const;
   Workforce::Choice choose_now(const View& view, const HierarchyDelegate& order,
                                const std::optional<Reserved>& reserved);
-  std::optional<Reserved> reserve(Time now, const HierarchyDelegate& order) const;
+  std::optional<Reserved> reserve(Time now, const HierarchyDelegate& order);
   bool falls_to_manager(AgentId self, const HierarchyDelegate& order) const;
   std::vector<OrderPtr> dispatch_batch(const View& view, Epoch epoch, Outbox& out);
 
@@ -456,6 +459,7 @@ class Team {
   PlanningBudget budget_;
   std::optional<WorkerPool> pool_;         ///< empty without `elastic`
   BatchIndex batch_index_;                 ///< empty unless is_batch_system()
+  ResourceIndex resource_index_;           ///< likewise
   bool has_taken_over_pool_ = false;       ///< this root has dispatched to its workers
   std::set<TaskName> held_;                ///< waiting or given out, and not done
   std::set<TaskName> doubled_;             ///< of them, those that two reports have

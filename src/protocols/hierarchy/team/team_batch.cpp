@@ -33,6 +33,7 @@ WorkerResources Team::free_resources(const Report& worker) {
 
 void Team::note_change_of_all() {
   batch_index_ = {};
+  if (is_batch_system()) resource_index_ = ResourceIndex(reports());
   for (const auto& [worker, report] : reports_) note_change(worker);
 }
 
@@ -41,11 +42,11 @@ void Team::file_worker(AgentId worker) {
   batch_index_.file(worker, {.has_room = report.joined && report.free_cores() > 0,
                              .is_on = pool_ && pool_->is_on(worker),
                              .accepts_tasks = report.accepts_tasks()});
+  resource_index_.file(worker, report.accepts_tasks() ? free_resources(report) : WorkerResources());
 }
 
 bool Team::has_open_worker_with(const WorkerResources& needs) const {
-  return std::ranges::any_of(batch_index_.open(),
-                             [&](AgentId worker) { return free_resources(reports_.at(worker)).covers(needs); });
+  return ResourceIndex::WorkersWithRoom(resource_index_, needs).next() != kNobody;
 }
 
 /// True if the worker may have the task once it is free.
@@ -66,9 +67,9 @@ Workforce::Choice Team::first_fit(const View& view, const HierarchyDelegate& ord
                                   const std::optional<Reserved>& reserved) const {
   const WorkerResources needs = needs_of(order);
   Workforce::Choice best{.done = kFarFuture};
-  for (const AgentId worker : batch_index_.open()) {
-    const Report& report = reports_.at(worker);
-    if (!free_resources(report).covers(needs) || !is_eligible(report, order)) continue;
+  ResourceIndex::WorkersWithRoom workers(resource_index_, needs);
+  for (AgentId worker = workers.next(); worker != kNobody; worker = workers.next()) {
+    if (!is_eligible(reports_.at(worker), order)) continue;
 
     const Time arrival = sender_.arrival_time(view.now, order, worker);
     Workforce::Choice choice = workforce_.of(worker, work_of(order), arrival);
@@ -89,22 +90,32 @@ Workforce::Choice Team::choose_now(const View& view, const HierarchyDelegate& or
   return chosen.worker == kNobody ? first : chosen;
 }
 
+std::optional<Reservation> Team::reservation_at(const Report& worker, const WorkerResources& needs, Time now) {
+  if (!worker.accepts_tasks()) return std::nullopt;
+
+  Reservation::Running running;
+  for (const auto& [name, given] : worker.given) running.emplace(given.due, needs_of(*given.order));
+  // The manager has no estimates for the tasks from an earlier organisation.
+  if (worker.hidden_cores > 0) running.emplace(now, WorkerResources{.cores = worker.hidden_cores});
+  return Reservation::earliest(needs, free_resources(worker), running, now);
+}
+
 /// The earliest time and worker at which the task fits, by the estimates. A tie goes to the lowest rank.
-std::optional<Team::Reserved> Team::reserve(Time now, const HierarchyDelegate& order) const {
-  std::optional<Reserved> best;
-  for (const auto& [worker, report] : reports_) {
-    if (!report.accepts_tasks() || !is_eligible(report, order)) continue;
+std::optional<Team::Reserved> Team::reserve(Time now, const HierarchyDelegate& order) {
+  const auto start_from = [this](Time from, AgentId worker, const WorkerResources& needs) {
+    const std::optional<Reservation> slot = reservation_at(reports_.at(worker), needs, from);
+    return slot ? std::optional(slot->start()) : std::nullopt;
+  };
+  const auto least_start = [&](AgentId worker, const WorkerResources& less) {
+    return start_from(Time::min(), worker, less);
+  };
+  const auto start_on = [&](AgentId worker) {
+    return is_eligible(reports_.at(worker), order) ? start_from(now, worker, needs_of(order)) : std::nullopt;
+  };
 
-    Reservation::Running running;
-    for (const auto& [name, given] : report.given) running.emplace(given.due, needs_of(*given.order));
-    // The manager has no estimates for the tasks from an earlier organisation.
-    if (report.hidden_cores > 0) running.emplace(now, WorkerResources{.cores = report.hidden_cores});
-
-    const std::optional<Reservation> slot =
-        Reservation::earliest(needs_of(order), free_resources(report), running, now);
-    if (slot && (!best || slot->start() < best->slot.start())) best = Reserved{worker, *slot};
-  }
-  return best;
+  const AgentId worker = resource_index_.earliest(needs_of(order), now, least_start, start_on);
+  if (worker == kNobody) return std::nullopt;
+  return Reserved{worker, *reservation_at(reports_.at(worker), needs_of(order), now)};
 }
 
 /// True if no worker will ever get the task from the queue, and the manager can do it.

@@ -11,37 +11,46 @@ namespace conclave {
 bool JobTable::offer(AgentId owner, const HierarchyJobPtr& job) {
   CONCLAVE_ASSERT(has_room() && !reports_.contains(job->job));
   latest_ = job;
-  return open_.try_emplace(job->job, Entry{owner, job, offers_++}).second;
+  if (!open_.try_emplace(job->job, Entry{owner, job, offers_++}).second) return false;
+
+  waiting_.insert(job->job);
+  demands_.add(*job);
+  return true;
+}
+
+void JobTable::erase(std::uint64_t job) {
+  waiting_.erase(job);
+  if (const auto entry = open_.extract(job); !entry.empty()) demands_.remove(*entry.mapped().job);
 }
 
 TaskLedger& JobTable::begin(std::uint64_t job, Time now, std::vector<Duration> urgencies) {
   Entry& entry = open_.at(job);
   CONCLAVE_ASSERT(!entry.ledger && entry.failures.empty());
-  begun_++;
+  waiting_.erase(job);
   return entry.ledger.emplace(entry.owner, entry.job, now, std::move(urgencies));
 }
 
 void JobTable::close(const ReportPtr& report) {
-  if (ledger(report->job)) begun_--;
-  open_.erase(report->job);
+  erase(report->job);
 
   if (reports_.insert_or_assign(report->job, report).second) closing_order_.push_back(report->job);
   if (reports_.size() > capacity_) {
     reports_.erase(closing_order_.front());
     closing_order_.pop_front();
   }
-  CONCLAVE_ASSERT(begun_ <= open_.size() && reports_.size() == closing_order_.size());
+  CONCLAVE_ASSERT(waiting_.size() <= open_.size() && reports_.size() == closing_order_.size());
 }
 
 void JobTable::drop(std::uint64_t job) {
   CONCLAVE_ASSERT(!open_.at(job).ledger);
-  open_.erase(job);
+  erase(job);
 }
 
 void JobTable::forget_progress() {
-  for (auto& [id, entry] : open_)
+  for (auto& [id, entry] : open_) {
     entry = {.owner = entry.owner, .job = entry.job, .arrival = entry.arrival, .is_analysed = entry.is_analysed};
-  begun_ = 0;
+    waiting_.insert(id);
+  }
 }
 
 void JobTable::keep_early_result(const HierarchyResult& result) {
@@ -66,17 +75,16 @@ bool JobTable::mark_analysed(std::uint64_t job) {
 
 std::vector<const JobTable::Entry*> JobTable::waiting() const {
   std::vector<const Entry*> all;
-  for (const auto& [id, entry] : open_)
-    if (!entry.ledger) all.push_back(&entry);
+  for (const std::uint64_t job : waiting_) all.push_back(&open_.at(job));
   return all;
 }
 
 std::vector<const TaskLedger*> JobTable::ledgers() const {
   std::vector<const TaskLedger*> all;
-  all.reserve(begun_);
+  all.reserve(begun());
   for (const auto& [id, entry] : open_)
     if (entry.ledger) all.push_back(&*entry.ledger);
-  CONCLAVE_ASSERT(all.size() == begun_);
+  CONCLAVE_ASSERT(all.size() == begun());
   return all;
 }
 
@@ -108,8 +116,11 @@ bool JobTable::needs_role(const Entry& entry, std::uint32_t task) const {
 }
 
 std::uint32_t JobTable::needed_kinds(std::size_t roles) const {
+  // The search ends when it has found all kinds that the jobs have, so it does not pass through a backlog.
+  const std::uint32_t offered = demands_.kinds(roles);
   std::uint32_t kinds = 0;
   for (const auto& [id, entry] : open_) {
+    if (kinds == offered) break;
     std::uint32_t number = 0;
     for (const auto* tasks : {&entry.job->tasks, &entry.job->later})
       for (const JobTask& task : *tasks)

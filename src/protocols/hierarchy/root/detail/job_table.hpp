@@ -11,9 +11,11 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/root/detail/job_demands.hpp"
 #include "protocols/hierarchy/root/ledger.hpp"
 #include "protocols/hierarchy/team/team.hpp"
 
@@ -69,8 +71,8 @@ class JobTable {
   bool empty() const { return open_.empty(); }
   std::size_t size() const { return open_.size(); }
   bool has_room() const { return open_.size() < capacity_; }
-  std::size_t begun() const { return begun_; }
-  bool has_waiting() const { return begun_ < open_.size(); }
+  std::size_t begun() const { return open_.size() - waiting_.size(); }
+  bool has_waiting() const { return !waiting_.empty(); }
   /// The waiting jobs, in the order of their numbers.
   std::vector<const Entry*> waiting() const;
   /// The ledgers of the begun jobs, in the order of their numbers.
@@ -88,6 +90,8 @@ class JobTable {
 
   // The work that remains.
 
+  /// The demands of all tasks of the open jobs, also of those that have ended.
+  const JobDemands& demands() const { return demands_; }
   /// The kinds of the remaining tasks that are below `roles`, as bits.
   std::uint32_t needed_kinds(std::size_t roles) const;
   /// The work for which roles are designed, as one graph. It includes the tasks that jobs will create. Between jobs it
@@ -100,13 +104,15 @@ class JobTable {
   std::uint64_t result_bytes(const TaskLedger& ledger, std::uint32_t task) const;
 
  private:
+  void erase(std::uint64_t job);
   bool needs_role(const Entry& entry, std::uint32_t task) const;
 
   std::size_t capacity_;
   bool direct_data_;
   std::map<std::uint64_t, Entry> open_;
-  /// The number of entries that have a ledger.
-  std::size_t begun_ = 0;
+  /// The jobs whose entries have no ledger.
+  std::set<std::uint64_t> waiting_;
+  JobDemands demands_;
   std::map<std::uint64_t, ReportPtr> reports_;
   /// The jobs of `reports_`, with the oldest first.
   std::deque<std::uint64_t> closing_order_;

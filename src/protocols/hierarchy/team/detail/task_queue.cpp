@@ -29,14 +29,24 @@ OrderPtr TaskQueue::without_plan(const OrderPtr& order) {
 
 void TaskQueue::add(const OrderPtr& order) {
   const Rank rank = rank_of(*order);
-  tasks_.emplace(rank, unplanned_jobs_.contains(order->name.job) ? without_plan(order) : order);
+  const std::uint64_t job = order->name.job;
+  if (tasks_.emplace(rank, unplanned_jobs_.contains(job) ? without_plan(order) : order).second) tasks_of_job_[job]++;
   Rank& first = first_ranks_.try_emplace(placement_class(*order), rank).first->second;
   first = std::min(first, rank);
 }
 
+TaskQueue::Position TaskQueue::erase(Position position) {
+  const auto count = tasks_of_job_.find(position->second->name.job);
+  CONCLAVE_ASSERT(count != tasks_of_job_.end());
+  if (--count->second == 0) tasks_of_job_.erase(count);
+  return tasks_.erase(position);
+}
+
 OrderPtr TaskQueue::take(Position position) {
   CONCLAVE_ASSERT(position != end());
-  return std::move(tasks_.extract(position).mapped());
+  OrderPtr order = position->second;
+  erase(position);
+  return order;
 }
 
 std::vector<OrderPtr> TaskQueue::take_all() {
@@ -45,17 +55,21 @@ std::vector<OrderPtr> TaskQueue::take_all() {
 }
 
 bool TaskQueue::remove(const HierarchyDelegate& order) {
-  return tasks_.erase(rank_of(order)) > 0;
+  const auto found = tasks_.find(rank_of(order));
+  if (found == tasks_.end()) return false;
+  erase(found);
+  return true;
 }
 
 bool TaskQueue::remove(TaskName name) {
   const auto found = std::ranges::find_if(tasks_, [&](const auto& each) { return each.second->name == name; });
   if (found == tasks_.end()) return false;
-  tasks_.erase(found);
+  erase(found);
   return true;
 }
 
 void TaskQueue::remove_job(std::uint64_t job) {
+  if (tasks_of_job_.erase(job) == 0) return;
   std::erase_if(tasks_, [&](const auto& each) { return each.second->name.job == job; });
 }
 

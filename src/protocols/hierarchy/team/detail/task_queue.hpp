@@ -85,8 +85,12 @@ class TaskQueue {
 
  private:
   static Rank rank_of(const HierarchyDelegate& order);
+  /// Returns the next position.
+  Position erase(Position position);
 
   std::map<Rank, OrderPtr> tasks_;
+  /// The number of waiting tasks of each job that has any.
+  std::map<std::uint64_t, std::size_t> tasks_of_job_;
   /// The index of classes. It keeps a class whose tasks have left until a pass has reached the end of the queue.
   std::map<PlacementClass, Rank> first_ranks_;
   /// The incident for which each paused task waits.
@@ -115,7 +119,7 @@ class TaskQueue::Pass {
   /// Leaves the current task in the queue, and moves on.
   void leave() { ++position_; }
   /// Removes the current task from the queue, and moves on.
-  void take() { position_ = queue_.tasks_.erase(position_); }
+  void take() { position_ = queue_.erase(position_); }
   /// If the pass has reached the end, removes the classes that it has not met from the index.
   void finish();
 
