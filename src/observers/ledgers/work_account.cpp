@@ -105,17 +105,20 @@ bool is_lost_in(const WorkUnit& unit, const Downtime& downtime) {
 }
 
 /// Returns the deadline after the downtimes of the unit's owner and of `partner`, and after the ascending `excused`.
-Time interrupted_deadline(const WorkUnit& unit, DeadlineClock bound, const FaultTimeline& faults, AgentId partner,
-                          std::span<const TimeWindow> excused) {
+Time interrupted_deadline(const WorkUnit& unit, Duration within, Time heal_at, const FaultTimeline& faults,
+                          AgentId partner, std::span<const TimeWindow> excused) {
   if (unit.deferred) return kNever;
+  const Time start = std::max(unit.offered, heal_at);
+  DeadlineClock bound(start, within);
   const auto take_excuses_until = [&](Time until) {
     for (; !excused.empty() && excused.front().from <= until; excused = excused.subspan(1))
       bound.interrupt(excused.front());
   };
 
-  const TimeWindow since_offer{unit.offered, kNever};
-  std::span<const Downtime> own = faults.downtimes(unit.owner, since_offer);
-  std::span<const Downtime> partners = faults.downtimes(partner, since_offer);
+  // A downtime that ends before the bound starts matters only if it loses the unit.
+  const DowntimeLog& log = faults.log_of(unit.owner);
+  std::span<const Downtime> own = log.around({may_be_lost_in(unit, log) ? unit.offered : start, kNever});
+  std::span<const Downtime> partners = faults.downtimes(partner, {start, kNever});
   while (!own.empty() || !partners.empty()) {
     const bool is_own = partners.empty() || (!own.empty() && own.front().window.from <= partners.front().window.from);
     std::span<const Downtime>& rest = is_own ? own : partners;
@@ -179,17 +182,16 @@ std::optional<Time> lost_by_owner(const WorkUnit& unit, const FaultTimeline& fau
 
 Time deadline_after_downtimes(const WorkUnit& unit, Duration within, Time heal_at, const FaultTimeline& faults,
                               AgentId partner) {
-  return interrupted_deadline(unit, DeadlineClock(std::max(unit.offered, heal_at), within), faults, partner, {});
+  return interrupted_deadline(unit, within, heal_at, faults, partner, {});
 }
 
 Time work_deadline(const WorkUnit& unit, Duration within, Time heal_at, const FaultTimeline& faults, AgentId partner) {
   const AgentExcuses excuses(faults.roster());
-  const DeadlineClock bound(std::max(unit.offered, heal_at), within);
 
   // Each excuse moves the deadline, so that a later one may come to precede it.
   std::vector<TimeWindow> excused;
   for (Time from = unit.offered;; from = excused.back().until) {
-    const Time due = interrupted_deadline(unit, bound, faults, partner, excused);
+    const Time due = interrupted_deadline(unit, within, heal_at, faults, partner, excused);
     const TimeWindow rest{from, std::min(due, unit.ended)};
     if (due == kNever || (!excused.empty() && rest.from > rest.until)) return due;
 
