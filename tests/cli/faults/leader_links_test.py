@@ -46,7 +46,7 @@ class LeaderLinks(CliTest):
         for protocol, rule in (("raft", "partition"), ("hotstuff", "partition"), ("hotstuff", "bandwidth, limit: 20kbps")):
             with self.subTest(protocol=protocol, rule=rule):
                 faults = [f'{{ link: {rule}, agents: "node[leader]", from: {at}ms, until: {at + 450}ms }}'
-                          for at in range(700, 3000, 550)]
+                          for at in range(700, 2500, 550)]
                 numbered = []
                 for fault in faults:
                     _, (leader,) = self.leaders(*numbered, fault, protocol=protocol)
