@@ -8,7 +8,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: ec6e40f3c685f64850e911fa7189e23ef8c21349
+  CONCLAVE_VERSION: d65e4cb211181544d05bf281b4885c1aa56a12ae
 jobs:
   test:
     runs-on: ubuntu-latest
