@@ -163,7 +163,7 @@ class RemedySearch {
 
       std::string remedy = is_key_of_fault ? repetition_remedy(entry, map) : "";
       if (remedy.empty()) remedy = foreign_option_remedy(entry.key, map, key_holding(here));
-      if (remedy.empty() && !error.hint.starts_with("did you mean")) remedy = synonym_remedy(corrections, entry, here);
+      if (remedy.empty()) remedy = synonym_remedy(corrections, entry, here);
       return remedy.empty() ? remedy : stacked_hints(remedy, error.hint);
     }
 
