@@ -84,7 +84,7 @@ constexpr FieldLegend kFieldEnumerations[] = {
     {kJobRecords, "end", "succeeded failed rejected limit budget"},
     {kJobRecords, "origin", "written created review failed rejected"},
     {"conversation_envelope", "order", "strict causal per_key dependencies none"},
-    {"delivery_transaction", "set", "submitted received dead numbered passed discarded"},
+    {"delivery_transaction", "set", "submitted received dead numbered passed discarded generations released"},
     {"swim_ack swim_exchange swim_fallback_ack swim_fallback_ping swim_gossip swim_nack swim_ping swim_ping_request",
      "state", "alive suspect dead"},
     {"model_chunk model_refusal model_reply", "kind reason",
