@@ -12,4 +12,5 @@ stop_at: 40s
 stop_after_work: 2s
 checks: [auction_holders, auction_progress, auction_bids, auction_payments, auction_deletion, auction_permutation,
          auction_dominance, auction_trust]
-expect: { verdict: pass }
+# On some seeds, every bidder asks more for an errand than the buyer pays.
+expect: { verdict: pass, warnings: [optional incomplete_work] }
