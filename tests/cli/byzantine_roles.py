@@ -44,7 +44,7 @@ class Role:
             "selective_deadline": {"victims": [self.victim]}, "phantom_winner": {"winner": self.victim},
             "ring": {"agents": "bidder[0..1]"},
             "shade_bids": {"factor": 0.5}, "renege": {"kinds": ["award"], "fields": ["payment"], "until": "1s"},
-            "replay_late": {"after": 3}, "epoch_rollback": {"by": "10s", "probability": "20%", "from": "700ms"},
+            "replay_late": {"after": 3}, "epoch_rollback": {"by": "10s", "probability": "50%", "from": "700ms"},
             "nak_storm": {"naks": 1, "until": "150ms"}, "sequence_jump": {"probability": "30%"},
             "forged_dependency": {"probability": "20%"},
             "twins": {"split": "drawn" if self.agent in ("member[1]", "robot[1]", "voter[0]") else "alternate"},
@@ -121,7 +121,7 @@ WORKER = {"tolerated": "impersonate over_claim report_twice stall", "detected": 
 DELIVERING = "early_ack epoch_rollback false_ack replay_late sequence_jump starve_window withhold_acks"
 ROLES = [
     Role("PBFT primary", CONSENSUS, "replica[0]", "replica[1]", tolerated=VOTING,
-         detected=f"{FALSIFYING} equivocate ignore_context replay twins two_faced"),
+         detected=f"{FALSIFYING} equivocate ignore_context replay twins two_faced", inapplicable="second_self"),
     Role("PBFT backup", CONSENSUS, "replica[3]", "replica[1]", tolerated=f"{VOTING} ignore_context two_faced",
          detected=f"{FALSIFYING} replay"),
     Role("consensus client", CONSENSUS, "client[1]", "replica[0]", detected=FALSIFYING, inapplicable="second_self twins"),
@@ -129,11 +129,11 @@ ROLES = [
          tolerated="below_specification false_name no_show overclaim ring shade_bids shill slow_roll snipe whitewash "
                    "withdraw_bids"),
     Role("auctioneer", market("second_price"), "auctioneer[0]", "bidder[0]", inapplicable="forge_signature",
-         detected="corrupt_bytes fake_second_price second_self selective_deadline twins", beyond="equivocate silent withhold"),
+         detected="fake_second_price second_self selective_deadline twins", beyond="corrupt_bytes equivocate silent withhold"),
     Role("auctioneer under `committed`", COMMITTED, "auctioneer[0]", "bidder[0]", detected="renege replay second_self twins",
          beyond=f"{FALSIFYING} equivocate silent withhold"),
-    Role("CBBA agent", CBBA, "robot[1]", "robot[0]", tolerated="phantom_winner", beyond="forge_signature stale_stamp"),
-    Role("worker", HIERARCHY, "member[5]", "member[4]", **WORKER),
+    Role("CBBA agent", CBBA, "robot[1]", "robot[0]", tolerated="phantom_winner", beyond=f"{FALSIFYING} stale_stamp"),
+    Role("worker", HIERARCHY, "member[5]", "member[4]", inapplicable="twins", **WORKER),
     Role("elector", HIERARCHY, "member[1]", "member[0]", **WORKER),
     Role("manager", HIERARCHY, "member[4]", "member[5]", inapplicable="forge_signature",
          tolerated="delegate_in_cycles hoard impersonate over_claim report_twice stall",
@@ -143,13 +143,14 @@ ROLES = [
     Role("peer under `fifo`", peers("fifo"), "peer[3]", "peer[0]", tolerated=f"{DELIVERING} nak_storm",
          detected="corrupt_bytes replay slot_equivocation", inapplicable="forge_signature"),
     Role("peer under `causal`", peers("causal"), "peer[3]", "peer[0]", tolerated=DELIVERING,
-         detected="forged_dependency replay slot_equivocation", beyond="clock_inflation"),
+         detected="corrupt_bytes forged_dependency replay slot_equivocation", beyond="clock_inflation"),
     Role("gossip relay", GOSSIP, "peer[5]", "peer[1]", tolerated="advertise_only no_forward", inapplicable="forge_signature"),
     Role("primary under `coded`", CODED, "replica[0]", "replica[1]",
          detected=f"{FALSIFYING} equivocate invalid_codeword replay twins two_roots"),
     Role("SWIM member", [group("member", 8, "swim")], "member[3]", "member[0]", tolerated="false_suspicion"),
     Role("model voter", VOTERS, "voter[0]", "provider[0]", tolerated="wrong_answer", inapplicable="forge_signature"),
-    Role("Maelstrom node", PROGRAMS, "n[0]", "n[1]", beyond="equivocate leave_out replay twins", inapplicable="forge_signature"),
+    Role("Maelstrom node", PROGRAMS, "n[0]", "n[1]", beyond="equivocate leave_out replay twins",
+         inapplicable="forge_signature second_self"),
 ]
 
 

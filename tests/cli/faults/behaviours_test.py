@@ -31,6 +31,7 @@ CLIENTS = f"  - {{ group: client, count: 2, stack: [consensus_client], {WORKLOAD
 # Where a behaviour finds nothing to do, and why.
 NO_VIEWS = "Bracha's broadcast has neither views nor timers"
 NO_OCCASION = {
+    ("equivocate", "raft"): "only the leader sends values, and it is another replica here",
     ("forge_signature", "raft"): "Raft signs nothing",
     ("forge_view_change", "raft"): "only a candidate asks for a new term, and it is another replica here",
     ("forge_view_change", "tendermint"): "Tendermint has no message that asks for the next round",

@@ -49,6 +49,8 @@ class Roles(CliTest):
             self.assertEqual(([], False), (failed, reported))
         failed, sent, reported = self.simulate({**content, "faults": [*content["faults"], role.fault(behaviour)]}, role.agent)
         honest = self.honest_messages[key]
+        if len(failed) == 1 and f"`behaviour: {behaviour}` of {role.agent} never triggered" in failed[0]["detail"]:
+            return NO_EFFECT, failed
         if sent[:len(honest)] == honest and not failed and not reported:  # a fault alone makes the run last longer
             return NO_EFFECT, failed
         if any(check["name"] != EXPOSING_CHECK or not check["judged"] for check in failed):

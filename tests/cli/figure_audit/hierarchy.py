@@ -104,6 +104,9 @@ def load(run, units, started):
     start, stop = min(unit.offered for unit in units.values()), max(unit.ended or run.last_event for unit in units.values())
     # The tasks of a job go on if its owner is down.
     stop = max([stop] + [each.t for each in run.events("task_settled") if run.ends_down(each.job >> 32)])
+    # The period covers all kinds of work, so an observed message that is lost prolongs it.
+    if run.running("witness") and any(each.get("link") == "loss" for each in run.scenario.get("faults", ())):
+        stop = run.end
     own = grouped(started, "by")
     roles = grouped(filter(is_worker, tenures(run)), "holder")
     workers, capacity = own.keys() | roles.keys(), 0
@@ -136,6 +139,7 @@ def jobs(run):
         "performance_predicted", "job_started", "job_finished", "makespan_bounded"))
     if any(each.by in run.byzantine and each.get("message") == "hierarchy_profile" for each in run.events("fault_injected")):
         bounds = {}
+    bounds = {job: each for job, each in bounds.items() if "auctioned" not in run.group(each.by)["stack"]}  # others do the work
     for job in first(run.events("job_submitted"), "job"):
         entry = {"job": job}
         if job in predicted:

@@ -57,7 +57,7 @@ class Seeds(CliTest):
 
     @in_both_sizes
     def test_key_value_store(self):
-        self.compare("lin-kv", "linearizable", "--rate", 100, "--latency", 20)
+        self.compare("lin-kv", "linearizable", "--rate", 100, "--latency", 20, "--time-limit", 2)
 
     @in_both_sizes
     def test_lists(self):

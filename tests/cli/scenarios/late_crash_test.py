@@ -14,7 +14,8 @@ NANOSECONDS = {"ns": 1, "us": 10**3, "ms": 10**6, "s": 10**9, "min": 60 * 10**9,
 
 
 def verdicts(report):
-    return [(check["name"], check["verdict"]) for check in report["checks"]]
+    """Leaves out a check that is promised only in a scenario without faults."""
+    return [(check["name"], check["verdict"]) for check in report["checks"] if check["name"] != "auction_epsilon"]
 
 
 class LateCrash(CliTest):
@@ -22,7 +23,8 @@ class LateCrash(CliTest):
         """Leaves out crashes of agents that the scenario has silenced already. Returns the report and the others."""
         changes = [word for crash in crashes for word in ("--set", crash)]
         result = self.conclave("run", scenario, "--json", "--no-trace", "--cause-runs=0", "--out", "out", *changes,
-                               "--set", "expect.warnings[+]=optional fault_after_work")
+                               "--set", "expect.warnings[+]=optional fault_after_work",
+                               "--set", "expect.warnings[+]=optional idle_behaviour")  # the agent may be down already
         if result.returncode == USAGE:
             accepted = [crash for crash in crashes if crash not in result.stderr]
             self.assertLess(len(accepted), len(crashes), result.stderr)
