@@ -15,8 +15,12 @@ CONSENSUS = PROJECT / "scenarios/consensus"
 PLANTED = {"transactions_hasty.yaml"}
 
 
-def checks_for_any_fault(file):
-    """These scenarios show that a replica catches up under load. A search would rightly find that it cannot in an idle group."""
+def changes_for_any_fault(file):
+    """Changes the few scenarios in which a search would rightly find a violation."""
+    if file.name == "study_review.yaml":  # without heartbeats, its members retransmit nothing
+        return ["--set=agents.member.hierarchy_member.heartbeat=10s"]
+
+    # These show that a replica catches up under load, which it cannot do in an idle group.
     if file.name not in ("pbft_catch_up.yaml", "simplex_state_transfer.yaml"):
         return []
     checks = yaml.safe_load(file.read_text())["checks"]
@@ -63,7 +67,7 @@ class Quiet(CliTest):
             for name in sample((name for name, verdict, *_ in records if verdict == "pass" and name not in PLANTED), 40):
                 with self.subTest(f"{folder.name}/{name}"):
                     result = self.conclave("explore", folder / name, "--method", "timed", "--schedules", schedules, *options,
-                                           *checks_for_any_fault(folder / name))
+                                           *changes_for_any_fault(folder / name))
                     if "a search at most 64" not in result.stderr and "has no `checks`" not in result.stderr:
                         self.expect(OK, result)
                         explored += 1
