@@ -40,6 +40,21 @@ Duration within(Duration busy, Time ends, Time until) {
   return std::max(busy - std::max(ends - until, Duration::zero()), Duration::zero());
 }
 
+inline UsageHistory::Busy busy_until(Duration busy, Time ends, Time until) {
+  return {seconds(within(busy, ends, until)), std::min(ends, until)};
+}
+
+/// The links of a host without a card are together busy for at most the `elapsed_s` seconds of the run.
+inline void add_own_link(UsageHistory::Busy& host, UsageHistory::Busy own, double elapsed_s) {
+  host = {std::min(host.total_s + own.total_s, std::max(own.total_s, elapsed_s)), std::max(host.last, own.last)};
+}
+
+/// A host's link is as busy as its card, or as the own link of an agent that a limit slows.
+void add_behind_card(UsageHistory::Busy& host, UsageHistory::Busy own, CardMeter::Busy card, Time until) {
+  const UsageHistory::Busy shared = busy_until(card.total, card.until, until);
+  host = {std::max({host.total_s, own.total_s, shared.total_s}), std::max({host.last, own.last, shared.last})};
+}
+
 __extension__ using WideNanoseconds = __int128;
 
 Duration mean(WideNanoseconds sum, std::uint64_t count) {
@@ -103,23 +118,23 @@ UsageHistory::Sample UsageSampler::busy_times(Time until, Executor& executor) {
   constexpr std::size_t kEach = UsageHistory::kHostResources;
   UsageHistory::Sample sample;
   sample.others.resize(hosts_.size() * kEach);
+  const double until_s = seconds(until);
   for (const Agent& agent : simulation_.agents) {
-    UsageHistory::Busy& handling = sample.others[agent.host * kEach + UsageHistory::kHandling];
+    UsageHistory::Busy* const of_host = &sample.others[agent.host * kEach];
+    UsageHistory::Busy& handling = of_host[UsageHistory::kHandling];
     handling = {handling.total_s + seconds(simulation_.agents.handling_time(agent, until)),
                 std::max(handling.last, std::min(agent.busy_until, until))};
 
-    // A host's link is as busy as its card, or as the own link of an agent that a limit slows.
-    const auto add_link = [&](std::size_t resource, AccessDirection direction, Duration busy, Time ends) {
-      const CardMeter::Busy card = simulation_.meters.cards.of(agent.host, direction);
-      UsageHistory::Busy& link = sample.others[agent.host * kEach + resource];
-      const double own_s = seconds(within(busy, ends, until));
-      link.total_s = simulation_.topology.routes.has_card(agent.host)
-                         ? std::max({link.total_s, own_s, seconds(within(card.total, card.until, until))})
-                         : std::min(link.total_s + own_s, std::max(own_s, seconds(until)));
-      link.last = std::max(link.last, std::min(std::max(ends, card.until), until));
-    };
-    add_link(UsageHistory::kSending, AccessDirection::up, agent.sending.busy, agent.uplink_free);
-    add_link(UsageHistory::kReceiving, AccessDirection::down, agent.receiving.busy, agent.downlink.free_at());
+    const UsageHistory::Busy sending = busy_until(agent.sending.busy, agent.uplink_free, until);
+    const UsageHistory::Busy receiving = busy_until(agent.receiving.busy, agent.downlink.free_at(), until);
+    if (simulation_.topology.routes.has_card(agent.host)) {
+      const CardMeter& cards = simulation_.meters.cards;
+      add_behind_card(of_host[UsageHistory::kSending], sending, cards.of(agent.host, AccessDirection::up), until);
+      add_behind_card(of_host[UsageHistory::kReceiving], receiving, cards.of(agent.host, AccessDirection::down), until);
+    } else {
+      add_own_link(of_host[UsageHistory::kSending], sending, until_s);
+      add_own_link(of_host[UsageHistory::kReceiving], receiving, until_s);
+    }
   }
   for (std::uint32_t host = 0; host < hosts_.size(); host++)
     sample.others[host * kEach + UsageHistory::kComputing] = simulation_.meters.host_meter.computing(host, until);
