@@ -12,6 +12,16 @@ namespace {
 /// The search for one segment examines at most so many expiries of each timer.
 constexpr std::ptrdiff_t kLongerExpiriesMax = 64;
 
+/// Calls `visit` with each step of the agent that a timer has caused and that sends, and with that timer's start.
+template <class Visit>
+void each_sending_expiry(StepGraph& graph, AgentId agent, const Visit& visit) {
+  const std::vector<LoggedStep>& steps = graph.log().agents[index(agent)].steps;
+  for (std::uint32_t i = 0; i < steps.size(); i++) {
+    if (steps[i].input != LoggedStep::Input::timer || !steps[i].sends) continue;
+    if (const LoggedStart* start = graph.origin({agent, i}).start) visit(StepId{agent, i}, *start);
+  }
+}
+
 }  // namespace
 
 TimeWindow LongerTimers::Expiry::overlap(const PathSegment& segment) const {
@@ -29,6 +39,9 @@ LongerTimers::LongerTimers(const Roster& roster, StepGraph& graph, TimerCatalog&
 
 const LongerTimers::Expiry* LongerTimers::find(const EndedUnit& unit, const PathSegment& segment,
                                                std::span<const AgentId> groups) {
+  // Most runs have no long timer that expires, and need not tell their heartbeats from other timers.
+  if (!longest_expiry_) longest_expiry_ = find_longest_expiry();
+  if (*longest_expiry_ <= length_to_exceed(segment)) return nullptr;
   if (!std::exchange(has_expiries_, true)) collect_expiries();
 
   // An owner that asks again for its result only polls, so its timer takes no time from the agents that serve it.
@@ -63,7 +76,7 @@ std::span<const LongerTimers::Expiry* const> LongerTimers::ranked_candidates(con
 
 void LongerTimers::add_candidates(const PathSegment& segment, Time until, std::vector<const Expiry*>& candidates) {
   const LoggedStart* own = graph_.origin(segment.step).start;
-  const Duration least = own ? 2 * length_as_poll(segment, *own) : Duration::zero();
+  const Duration least = length_to_exceed(segment);
 
   // Later work has no length of its own to compare with, so only a timer that ran throughout can replace it.
   const Time expired_from = own ? segment.from + Duration(1) : segment.until;
@@ -83,12 +96,23 @@ void LongerTimers::add_candidates(const PathSegment& segment, Time until, std::v
   std::erase_if(candidates, [&](const Expiry* each) { return std::ranges::count(unreached, each->step.agent) > 0; });
 }
 
-/// A retransmission that has backed off still only polls, so it counts with the value of its option.
-Duration LongerTimers::length_as_poll(const PathSegment& segment, const LoggedStart& start) const {
-  const Duration length = std::min(start.after, kLongestDuration);
-  if (segment.timer == kNoTimer) return length;
-  const KnownTimer& timer = timers_[segment.timer];
-  return timer.retransmits ? std::min(length, timer.value.value_or(length)) : length;
+Duration LongerTimers::length_to_exceed(const PathSegment& segment) {
+  const LoggedStart* own = graph_.origin(segment.step).start;
+  if (!own) return Duration::zero();
+
+  // A retransmission that has backed off still only polls, so it counts with the value of its option.
+  Duration length = std::min(own->after, kLongestDuration);
+  if (segment.timer != kNoTimer && timers_[segment.timer].retransmits)
+    length = std::min(length, timers_[segment.timer].value.value_or(length));
+  return 2 * length;
+}
+
+Duration LongerTimers::find_longest_expiry() {
+  Duration longest{};
+  for (std::uint32_t each = 0; each < graph_.log().agents.size(); each++)
+    each_sending_expiry(graph_, AgentId{each},
+                        [&](StepId, const LoggedStart& start) { longest = std::max(longest, start.after); });
+  return longest;
 }
 
 void LongerTimers::collect_expiries() {
@@ -106,16 +130,12 @@ void LongerTimers::collect_expiries() {
 }
 
 std::vector<LongerTimers::Expiry> LongerTimers::expiries_of(AgentId agent) {
-  const std::vector<LoggedStep>& steps = graph_.log().agents[index(agent)].steps;
+  const AgentId group = roster_.group_of(agent).agents.first;
   std::vector<Expiry> expiries;
-  for (std::uint32_t i = 0; i < steps.size(); i++) {
-    if (steps[i].input != LoggedStep::Input::timer || !steps[i].sends) continue;
-    const StepId id{agent, i};
-    const LoggedStart* start = graph_.origin(id).start;
-    const std::uint32_t timer = start ? timers_.role_of(agent, *start).timer : kNoTimer;
-    if (timer != kNoTimer)
-      expiries.push_back({steps[i].arrived, start->after, id, timer, roster_.group_of(agent).agents.first});
-  }
+  each_sending_expiry(graph_, agent, [&](StepId step, const LoggedStart& start) {
+    const std::uint32_t timer = timers_.role_of(agent, start).timer;
+    if (timer != kNoTimer) expiries.push_back({graph_[step].arrived, start.after, step, timer, group});
+  });
   return expiries;
 }
 

@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -55,7 +56,9 @@ class LongerTimers {
   std::span<const Expiry* const> ranked_candidates(const PathSegment& segment, Time until);
   /// Appends the timers that can take time from the segment, and that have expired by `until`.
   void add_candidates(const PathSegment& segment, Time until, std::vector<const Expiry*>& candidates);
-  Duration length_as_poll(const PathSegment& segment, const LoggedStart& start) const;
+  /// Only a timer above this length can take time from the segment.
+  Duration length_to_exceed(const PathSegment& segment);
+  Duration find_longest_expiry();
   void collect_expiries();
   std::vector<Expiry> expiries_of(AgentId agent);
   void remove_periodic(AgentId agent, std::vector<Expiry>& expiries);
@@ -66,6 +69,7 @@ class LongerTimers {
   FaultFinder& faults_;
   OpenPeriods open_;
   ServedPeriods served_;
+  std::optional<Duration> longest_expiry_;
   bool has_expiries_ = false;
   std::vector<Expiries> expiries_;  ///< The index is the timer.
   std::map<StepId, std::vector<const Expiry*>> of_whole_timers_;

@@ -53,7 +53,7 @@ TimerCatalog::Role TimerCatalog::role_of(AgentId agent, const LoggedStart& start
   const bool repeats = setter.input == LoggedStep::Input::timer && setter.key() == start.key;
   const std::uint32_t label = label_of(agent, start.key);
 
-  const auto [known, is_new] = roles_.try_emplace({agent, start.key.layer, start.key.name, label, repeats});
+  const auto [known, is_new] = roles_[index(agent)].try_emplace({start.key.name, start.key.layer, label, repeats});
   if (is_new) known->second = find_role(agent, start, label, repeats);
   return known->second;
 }

@@ -37,7 +37,7 @@ class TimerCatalog {
 
   /// Borrows all three. The estimate has the derived options.
   TimerCatalog(StepGraph& graph, const Roster& roster, const NetworkEstimate& estimate)
-      : graph_(graph), roster_(roster), estimate_(estimate) {}
+      : graph_(graph), roster_(roster), estimate_(estimate), roles_(roster.size()) {}
 
   /// Returns the role of a timer that this agent has set.
   Role role_of(AgentId agent, const LoggedStart& start);
@@ -56,8 +56,8 @@ class TimerCatalog {
   const NetworkEstimate& estimate_;
   std::vector<KnownTimer> timers_;
   std::map<std::pair<AgentId, std::string>, std::uint32_t> positions_;  ///< The key has a group's first agent.
-  /// The key has the agent, the layer, the name, the label, and whether the timer has set itself again.
-  std::map<std::tuple<AgentId, std::uint32_t, std::uint32_t, std::uint32_t, bool>, Role> roles_;
+  /// A map for each agent. Its key has the name, the layer, the label, and whether the timer has set itself again.
+  std::vector<std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t, bool>, Role>> roles_;
   std::map<AgentId, std::vector<LoggedLabel>> labels_;  ///< Each list is ordered by the ids of its keys.
 };
 
