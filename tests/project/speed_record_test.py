@@ -49,6 +49,9 @@ class Record(unittest.TestCase):
     def test_count_of_a_guard_is_recorded_as_its_next_reference(self):
         take_benchmark(self.rows, [measured("new", {"a": 3}) | {"instructions": 123456789.0}])
         self.assertEqual("123456789", json.dumps(self.rows["new"]["instructions"]))
+        for count, kept in (2e8, 123456789), (1e8, 100000000):
+            take_benchmark(self.rows, [measured("new", {"a": 3}) | {"instructions": count}])
+            self.assertEqual(kept, self.rows["new"]["instructions"])
 
     def test_row_with_a_missing_case_is_rejected(self):
         with self.assertRaisesRegex(RecordError, "has no case `without TCP`"):

@@ -47,7 +47,7 @@ A line of the benchmark's output can have one of two kinds of limit. Neither aff
 
 Guards do not depend on the machine's speed. They limit memory, compare two cases of one turn, or count the instructions of a
 short run with Valgrind. That count may exceed the recorded one by 5%. It holds for the record's compiler, and excludes the
-dynamic loader.
+dynamic loader. Recording only lowers it; to accept a higher count, delete the old one from the record.
 
 Comparing two programs
 

@@ -12,6 +12,7 @@ A row's `instructions` is the count with which its guard compares later runs.
 """
 
 import json
+import math
 import re
 from typing import Any
 
@@ -50,9 +51,10 @@ def take_benchmark(rows: Rows, measured: list[dict[str, Any]]) -> None:
         cases = {case["name"]: recorded_case(case, new["calibration_s"]) for case in new["cases"]}
         if missing := [name for name in rows.get(new["work"], {}).get("cases", ()) if name not in cases]:
             raise RecordError(f"`{new['work']}` has no case `{missing[0]}`, only {list(cases)}; ns-3's cases need libns3-dev")
+        guarded = rows.get(new["work"], {}).get("instructions", math.inf)
         rows[new["work"]] = {"release": current_release(), "runs": len(new["cases"][0]["all_s"]), "cases": cases}
         if "instructions" in new:
-            rows[new["work"]]["instructions"] = int(new["instructions"])
+            rows[new["work"]]["instructions"] = int(min(new["instructions"], guarded))
 
 
 def save(rows: Rows) -> None:
