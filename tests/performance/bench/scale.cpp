@@ -37,8 +37,6 @@ Measurement faulty_decision(unsigned threads) {
              "faults:\n"
              "  - { link: loss, probability: 1% }\n"
              "  - { link: jitter, mean: 500us }\n"
-             "heal_at: 300ms\n"
-             "stop_at: 750ms\n"  // At 800 ms, all replicas would ask each other what the loss has kept from them.
              "checks: [agreement, validity, integrity, progress]\n",
              {}, threads)
       .messages();
