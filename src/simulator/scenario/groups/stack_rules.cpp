@@ -65,7 +65,8 @@ void check_stack_order(const Value& entry, const Value& stack, Diagnostics& diag
     const std::string what =
         fmt::format("`{}` must come before `{}`, because only messages that arrive can be ordered", *inside, *outside);
     std::rotate(outside, inside, inside + 1);
-    std::ranges::stable_partition(order, [](const std::string& name) { return !ProtocolCatalog::has(name); });
+    std::stable_partition(order.begin(), order.end(),
+                          [](const std::string& name) { return !ProtocolCatalog::has(name); });
     return diagnostics.error(at, what, fmt::format("reliability outside, order inside: [{}]", join_text(order, ", ")));
   }
 

@@ -27,7 +27,8 @@ std::string starter_with_component(const std::string& component) {
 
   // The scenarios of other families may use the component too.
   if (const ComponentInfo* protocol = find_component(ProtocolKind::kName, component))
-    std::ranges::stable_partition(names, [&](const std::string& name) { return name == protocol->family; });
+    std::stable_partition(names.begin(), names.end(),
+                          [&](const std::string& name) { return name == protocol->family; });
 
   for (const std::string& name : names) {
     std::string text = starter_text(name);
