@@ -117,6 +117,24 @@ class Progress(SimplexTest):
         latency = self.complete(content)["consensus"]["request_latency_ns"]["max"]
         self.assertAlmostEqual(5 * DELTA + 3 * (150 * MS + DELTA) + 2 * DELTA, latency, delta=ROUNDING)
 
+    def test_a_replica_stores_a_snapshot_although_it_has_lost_its_only_finalization(self):
+        """The power fails after replica[3] has asked for a block. The answer refers the restarted replica to a snapshot."""
+        result = self.run_json(self.write("s.yaml", """
+agents:
+  - { group: replica, count: 4, stack: [simplex], simplex: { history: 3, timeout: 50ms }, disk: { sync: 2ms } }
+  - { group: client, stack: [consensus_client], workload: { requests: 20, every: 100ms } }
+faults:
+  - { behaviour: power_failure, agents: "replica[3]", at: 0s, until: 1s }
+  - { behaviour: power_failure, agents: "replica[3]", after: { kinds: [simplex_fetch] }, lasts: 1ms, keeps: 0 }
+  - link: loss
+    receivers: "replica[3]"
+    kinds: [simplex_certificates, simplex_proposal, simplex_finalize, simplex_finalization]
+    from: 1003ms
+    until: 1100ms
+"""))
+        self.assertEqual(20, result["work"]["requests"]["completed"])
+        self.assertIn("state_content", result["metrics"]["messages_by_kind"])
+
     def test_heavy_loss_while_f_replicas_are_down(self):
         for n, down in ((4, "replica[1]"), (10, "replica[1..3]")):
             with self.subTest(n):

@@ -22,9 +22,9 @@
 
 namespace conclave {
 
-/// Requires a disk and a snapshot.
+/// Requires a disk and a snapshot. A replica that got its snapshot from a peer may never have held a finalization.
 void Simplex::compact_log(const View& view, bool transferred, Outbox& out) const {
-  CONCLAVE_ASSERT(view.disk && finalization_);
+  CONCLAVE_ASSERT(view.disk);
   std::vector<RecordPtr> records{transfer_.stored_snapshot(transferred)};
   for (const SimplexBlockPtr& block : chain_.history())
     if (block->height > transfer_.snapshot_height()) records.push_back(block);
