@@ -201,6 +201,19 @@ checks: [tree, role_holder]
 """)
         self.assertEqual(18, self.run_json(scenario, "--no-trace")["work"]["job_tasks"]["completed"])
 
+    def test_electors_give_up_a_root_that_only_calls_elections(self):
+        """Its old heartbeats reach two restarted electors, which have already used terms far above those of its calls."""
+        scenario = self.write("stale.yaml", """
+agents:
+  - { group: member, count: 6, stack: [hierarchy_member] }
+  - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 6 } }, workload: { requests: 1 } }
+faults:
+  - { link: slow, by: 1900ms, senders: "member[0]", until: 400ms }
+  - { link: partition, kinds: [election_call], until: 2s }
+  - { behaviour: crash_recover, agents: "member[1..2]", state: lost, at: 1s, lasts: 2ms }
+""")
+        self.assertEqual(6, self.run_json(scenario, "--no-trace")["work"]["job_tasks"]["completed"])
+
 
 class Honest(CliTest):
     @in_both_sizes

@@ -86,8 +86,8 @@ class Succession {
 
   /// A root has been heard from: its lease is renewed here.
   void renew(Epoch epoch, Time now);
-  /// The elector that this one follows has sent a heartbeat that is not a root's. Returns true once so many have come
-  /// in a row that they cannot have been overtaken by its election.
+  /// The elector that this one follows has sent a heartbeat that is not a root's, or a call for a later term. Returns
+  /// true once so many have come in a row that they cannot have been overtaken by its election.
   bool doubt_root() { return ++denials_ >= kDenialsMost; }
   /// The elector starts. It keeps the promise that the first root assumes, or one that it has lost with its state.
   void promise_at_start(Time now);

@@ -151,6 +151,9 @@ void Elector::on_message(const View& view, const Message& message, Outbox& out) 
 /// Handles the messages that only another elector may send.
 void Elector::on_elector_message(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
+  if (const auto* call = message.body->as<ElectionCall>(); call && call->epoch.term > leadership_.root_epoch().term)
+    note_denial(view, from, out);
+
   if (const auto* copy = message.body->as<HierarchyConstitution>()) {
     reorganiser_.on_copy(view, from, *copy, nullptr, out);
   } else if (message.body->as<HierarchyCopyRequest>()) {
@@ -174,6 +177,12 @@ void Elector::on_amended_copy(const View& view, AgentId from, const HierarchyCon
 void Elector::on_root_suspected(const View& view, Outbox& out) {
   leadership_.forget_root();
   call_election(view, out);
+}
+
+/// `sender` has shown that it does not lead. A former root, or an elector that has falsely claimed to lead, is never
+/// silent, so the failure detector would not suspect it.
+void Elector::note_denial(const View& view, AgentId sender, Outbox& out) {
+  if (sender == leadership_.root() && succession_.doubt_root()) member_.suspect(view, sender, out);
 }
 
 void Elector::call_election(const View& view, Outbox& out) {
@@ -260,8 +269,7 @@ void Elector::on_elector_beat(const View& view, AgentId from, const HierarchyBea
 
   const bool as_root = from == leadership_.owner_of(beat.epoch) && beat.under == kNobody && beat.epoch.term > 0 &&
                        beat.epoch.term >= leadership_.root_epoch().term;
-  // An elector that has falsely claimed to lead is never silent, so the failure detector would not suspect it.
-  if (!as_root && from == leadership_.root() && succession_.doubt_root()) member_.suspect(view, from, out);
+  if (!as_root) note_denial(view, from, out);
   if (!as_root || beat.epoch < leadership_.root_epoch()) return;
 
   if (from != leadership_.root() || beat.epoch.term > leadership_.root_epoch().term)

@@ -126,6 +126,7 @@ class Elector {
 
   // elector.cpp
   void on_elector_message(const View& view, const Message& message, Outbox& out);
+  void note_denial(const View& view, AgentId sender, Outbox& out);
   void call_election(const View& view, Outbox& out);
   void take_over(const View& view, Epoch epoch, Outbox& out);
   void follow(const View& view, AgentId root, Epoch epoch, Outbox& out);
