@@ -35,6 +35,7 @@ GUESSES = (
     (PBFT + "stpo_at: 5s", ["did you mean `stop_at`?"], None),
     (PBFT + "faults: [{ link: jiter, mean: 1ms }]", ["did you mean `jitter`?"], None),
     (PBFT + "faults: [{ link: delay, by: 5ms }]", ["`slow`: adds the same delay"], None),
+    (PBFT + "faults: [{ behaviour: restart, agents: node, at: 1s }]", ["`crash_recover`: crashes and restarts"], None),
     (PBFT + "faults: [{ behaviour: crash, agents: 50%, at: 1s }]", ["`agents: node, count: 50%`"], None),
     (PBFT + "faults: [{ behaviour: crash, agents: node, share: 50%, at: 1s }]", ["`count: 50%`"], None),
     (PBFT + "faults: [{ behaviour: omit, agents: node, between: [node, client] }]", ["needs `link:`"], ["behaviour: omit"]),

@@ -23,7 +23,8 @@ inline bool is_family_name(std::string_view name) {
          });
 }
 
-/// Returns a line for each component of this kind whose summary has the word.
+/// Returns a line for each component of this kind whose summary has the word. Summaries use the third person,
+/// so `restarts` counts for `restart`.
 inline std::string components_described_by(std::string_view kind, std::string_view word) {
   constexpr std::size_t kWordLeast = 5;  // Shorter words are mostly articles and prepositions.
   const auto words_of = [](std::string_view text) {
@@ -32,10 +33,15 @@ inline std::string components_described_by(std::string_view kind, std::string_vi
     return words + ' ';
   };
 
+  if (word.size() < kWordLeast) return {};
+  const std::string plain = words_of(word), inflected = words_of(std::string(word) + 's');
+
   std::string lines;
-  for (const ComponentInfo& each : all_components())
-    if (each.kind == kind && word.size() >= kWordLeast && words_of(each.summary).find(words_of(word)) != lines.npos)
+  for (const ComponentInfo& each : all_components()) {
+    const std::string summary = words_of(each.summary);
+    if (each.kind == kind && (summary.find(plain) != summary.npos || summary.find(inflected) != summary.npos))
       lines += fmt::format("`{}`: {}\n", each.name, each.summary);
+  }
   return lines;
 }
 
