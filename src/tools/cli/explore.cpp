@@ -56,6 +56,7 @@ struct ExploreCommand : ExplorationOptions {
   bool reliable = false;
   bool lossy = false;
   bool json = false;
+  bool quiet = false;
 };
 
 Json fault_model_json(const Adversary& adversary) {
@@ -313,15 +314,20 @@ void print(const ExploreCommand& command, const ExplorationResult& result) {
   const bool as_written = result.found && !result.found->origin, searched = !result.tried_nothing;
   if (as_written) {
     fmt::print("the scenario fails as it is written, without a search\n");
-  } else {
+  } else if (!command.quiet) {
     print_search(result);
   }
-  for (const std::string& warning : result.warnings) fmt::print("{} warning: {}\n", style.red("!"), warning);
+
+  // The warnings are the failures of a strict search.
+  if (!command.quiet || command.strict)
+    for (const std::string& warning : result.warnings) fmt::print("{} warning: {}\n", style.red("!"), warning);
   if (result.found) return print_finding(*result.found, result.found->file);
 
-  for (const SeenAdvisory& seen : result.advisories.all) print_seen_advisory(seen, style);
-  for (const ExpectationResult& missed : result.missed_expectations)
-    fmt::print("{} expectation missed without a search: {}\n", style.red("!"), missed.detail());
+  if (!command.quiet) {
+    for (const SeenAdvisory& seen : result.advisories.all) print_seen_advisory(seen, style);
+    for (const ExpectationResult& missed : result.missed_expectations)
+      fmt::print("{} expectation missed without a search: {}\n", style.red("!"), missed.detail());
+  }
 
   const char* summary = searched ? "nothing found within these bounds" : "nothing was searched";
   if (interrupt_asked) return fmt::print("{} interrupted; {}\n", style.red("!"), summary);
@@ -479,6 +485,7 @@ void add_explore(const Command& app) {
   explore.flag("--regression", command->regression,
                "write a scenario that `conclave test` fails until the bug is fixed");
   explore.flag("--strict", command->strict, "fail on every warning of the search and of Python code");
+  explore.flag("-q,--quiet", command->quiet, "print only the failures and the last line");
   explore.flag("--json", command->json, "print one JSON object");
 
   explore.examples(R"(conclave explore scenarios/gallery/pbft.yaml --seconds 10      expect no violation

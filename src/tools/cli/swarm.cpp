@@ -37,6 +37,7 @@ constexpr std::uint64_t kFindingsShown = 20;
 struct SwarmCommand : SwarmOptions {
   std::string junit;
   bool json = false;
+  bool quiet = false;
   bool strict = false;
 };
 
@@ -97,7 +98,7 @@ class Swarm {
   void print_summary() const {
     std::uint64_t missed = 0, warned = 0;
     for (const auto& [file, counts] : counts_) {
-      fmt::print("{}", counts_text(counts, "", file));
+      if (!command_.quiet) fmt::print("{}", counts_text(counts, "", file));
       missed += counts.with_missed_expectations;
       warned += counts.with_warnings;
     }
@@ -191,6 +192,7 @@ void add_swarm(const Command& app) {
   swarm.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   swarm.option("--junit", command->junit, "also write the results to this file as JUnit XML").of("FILE");
   swarm.flag("--strict", command->strict, "fail on any warning that `expect` does not state");
+  swarm.flag("-q,--quiet", command->quiet, "print only the failures and the last line");
   swarm.flag("--json", command->json, "print one JSON object");
   swarm.examples(R"(conclave swarm scenarios/gallery/random_faults.yaml --seeds 1000  look for crashes and violations
 conclave shrink FILE --swarm --seed 17                            minimise the faults of a failing seed)");

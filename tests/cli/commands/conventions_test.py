@@ -44,6 +44,20 @@ class Conventions(CliTest):
             self.assertNotIn("✔", text)
         self.assertIn("either", self.error("run", "pbft.yaml", "-q", "-v"))
 
+    def test_searches_and_sweeps_can_be_quiet(self):
+        self.assertEqual("✔ nothing found within these bounds\n", self.said("explore", "pbft.yaml", "-q", "--schedules", "5"))
+
+        swarm = ["swarm", "scenarios/swarm/pbft.yaml", "--seeds", "5"]
+        *advisories, last = self.said(*swarm).splitlines(keepends=True)
+        self.assertTrue(advisories)
+        self.assertEqual(last, self.said(*swarm, "-q"))
+
+        self.write("halted.yaml", HALTED)
+        self.write("sweep.yaml", "scenario: halted.yaml\nrepetitions: 2\n")
+        text = self.said("sweep", "run", "sweep.yaml", "-q")
+        self.assertIn("2  with failed checks", text)
+        self.assertNotIn("database", text)
+
     def test_a_list_of_tests_runs_none(self):
         self.write("halted.yaml", HALTED)
         self.assertEqual("halted.yaml\npbft.yaml\n", self.said("test", "--list").replace("./", ""))

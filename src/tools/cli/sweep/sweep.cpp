@@ -171,7 +171,7 @@ void print_sweep_note(const std::string& text) {
   fmt::print(stderr, "conclave: note: {}\n", text);
 }
 
-void print_checks_and_warnings(const RunTally& tally, const SweepPlan& plan) {
+void print_failed_checks(const RunTally& tally, const SweepPlan& plan) {
   const auto print_each = [&plan](const VerdictTally::Counts& counts, std::string_view remark) {
     for (const auto& [name, count] : counts) {
       fmt::print("  {:>8}    {}{}, for example: {}\n", count.runs, name, remark, count.text);
@@ -190,6 +190,10 @@ void print_checks_and_warnings(const RunTally& tally, const SweepPlan& plan) {
     fmt::print("  {:>8}    for example: {}\n", count.runs, count.text);
     print_first_run(count, plan);
   }
+}
+
+void print_checks_and_warnings(const RunTally& tally, const SweepPlan& plan) {
+  print_failed_checks(tally, plan);
   print_frequent_topics("warnings", tally.with_warnings, tally.warnings, kSweepWarningsShown, &plan);
   print_frequent_topics("notes", tally.with_notes, tally.by_kind.notes, kSweepNotesShown, nullptr);
 }

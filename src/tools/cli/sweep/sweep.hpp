@@ -72,8 +72,9 @@ std::string sweep_answer_text(const Store& store, const SweepPlan& plan, const W
 void print_sweep_warning(const std::string& text);
 void print_sweep_note(const std::string& text);
 
-/// Prints the failed checks and the missed expectations, each with an example and the command that reproduces it, and
-/// the most frequent warnings and notes.
+/// Prints the failed checks and the missed expectations, each with an example and the command that reproduces it.
+void print_failed_checks(const RunTally& tally, const SweepPlan& plan);
+/// Also prints the most frequent warnings and notes.
 void print_checks_and_warnings(const RunTally& tally, const SweepPlan& plan);
 /// Prints how many points reached the stop rule's precision, and that of the least precise ones.
 void print_precision(const PrecisionTally& tally, const SweepPlan& plan);

@@ -29,6 +29,7 @@ struct SweepRunCommand {
   std::uint64_t confirm = 0;
   bool retry = false;
   bool force = false;
+  bool quiet = false;
   unsigned jobs = 1;
 };
 
@@ -46,7 +47,7 @@ std::string missing_metric_text(const std::string& name, std::string_view when, 
 
 class SweepConsole {
  public:
-  explicit SweepConsole(const SweepPlan& plan) : plan_(plan) {}
+  SweepConsole(const SweepPlan& plan, bool quiet) : plan_(plan), quiet_(quiet) {}
 
   SweepRunCallbacks callbacks() {
     return {.without_results = [this](const RunRecord& run) { show_failure(run); },
@@ -59,7 +60,10 @@ class SweepConsole {
                 [this](const SweepRunState& state) {
                   progress_.show([&] { return sweep_progress_text(state, progress_.seconds()); });
                 },
-            .note = print_sweep_note};
+            .note =
+                [this](const std::string& text) {
+                  if (!quiet_) print_sweep_note(text);
+                }};
   }
 
   /// Returns the exit code.
@@ -70,19 +74,22 @@ class SweepConsole {
                static_cast<double>(state.done) / seconds,
                state.tally.without_results > 0 ? fmt::format(", {} without results", state.tally.without_results) : "",
                state.known > 0 ? fmt::format("; {} reused", state.known) : "");
-    if (!options.shard && !state.interrupted)
-      fmt::print("{}", sweep_answer_text(Store(options.database, Store::Access::read), plan_, options.where));
-    print_plan_notes(plan_);
-    print_checks_and_warnings(state.tally, plan_);
-    print_precision(state.precision, plan_);
+
+    if (quiet_) {
+      print_failed_checks(state.tally, plan_);
+    } else {
+      print_results(state, options);
+    }
+
     if (state.interrupted) {
       if (state.interrupted_runs > 0)
         fmt::print("a signal ended {}, of which nothing is stored\n", counted(state.interrupted_runs, "run"));
       fmt::print("interrupted: run it again to go on\n");
       return kExitInterrupted;
     }
-    if (!state.journal.empty()) fmt::print("journal   {}\n", state.journal.string());
-    if (!options.shard) fmt::print("database  {}\n", options.database.string());
+
+    if (!quiet_ && !state.journal.empty()) fmt::print("journal   {}\n", state.journal.string());
+    if (!quiet_ && !options.shard) fmt::print("database  {}\n", options.database.string());
     if (state.tally.without_results > 0 && !options.retry) fmt::print("`--retry` repeats the runs without results\n");
     for (const auto& [name, hint] : state.missing_metrics)
       fmt::print(stderr, "conclave: error: {}\n", missing_metric_text(name, "", hint));
@@ -92,6 +99,14 @@ class SweepConsole {
   ~SweepConsole() { progress_.clear(); }
 
  private:
+  void print_results(const SweepRunState& state, const SweepRunOptions& options) const {
+    if (!options.shard && !state.interrupted)
+      fmt::print("{}", sweep_answer_text(Store(options.database, Store::Access::read), plan_, options.where));
+    print_plan_notes(plan_);
+    print_checks_and_warnings(state.tally, plan_);
+    print_precision(state.precision, plan_);
+  }
+
   void show_failure(const RunRecord& run) {
     progress_.clear();
     if (++failures_ <= kFailuresShown)
@@ -101,6 +116,7 @@ class SweepConsole {
   }
 
   const SweepPlan& plan_;
+  const bool quiet_;
   Progress progress_;
   std::size_t failures_ = 0;
 };
@@ -130,7 +146,7 @@ int execute(const SweepRunCommand& command) {
           fmt::format("--db: {} does not exist; a shard only reads it, and writes a journal", command.database));
   }
   hear_interrupts();
-  SweepConsole console(campaign->plan);
+  SweepConsole console(campaign->plan, command.quiet);
   return console.conclude(run_sweep(*campaign, options, console.callbacks()), options);
 }
 
@@ -156,6 +172,7 @@ void add_sweep_run(const Command& sweep) {
   run.option("--confirm", command->confirm, "the number of runs; required for more than 10,000");
   run.flag("--retry", command->retry, "repeat the runs that ended without results");
   run.flag("--force", command->force, "repeat all selected runs; the stored ones are kept but not shown");
+  run.flag("-q,--quiet", command->quiet, "print only the number of runs and the failures");
   const Option shard =
       run.option("--shard", command->shard,
                  "I/N: do the I-th of N parts and write a journal; auto: take I and N from the scheduler's job array");
