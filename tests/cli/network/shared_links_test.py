@@ -149,6 +149,12 @@ class Cases(SharedLinks):
         self.assertGreater(result["metrics"]["links"][0]["waited_ns"], 40 * 40 * 0.4e9 * copies[-1].ended_s)
         self.assertEqual(result["fingerprint"], self.simulate({**scenario, "executor": "exact"})[0]["fingerprint"])
 
+    def test_a_burst_of_packets_leaves_half_the_link_to_an_earlier_message(self):
+        """The message of 20 kB waits for the first 64 kB of packets, and then for as many bytes as its own."""
+        groups = [traffic("large", "20kB", hosts=["host-0"]), traffic("small", "1kB", hosts=["host-0"], options={"burst": 1000})]
+        arrivals = self.arrivals({"platform": SLOW_STAR, "agents": [*groups, traffic("b", hosts=["host-1"])]})
+        self.assertAlmostEqual(0.064 + 2 * 0.020, arrivals[0], delta=0.005)
+
     def test_a_transfer_obeys_tcp(self):
         owner = {"group": "owner", "stack": ["job_owner"], "workload": {"requests": 1},
                  "job_owner": {"job": {"tasks": 2, "layers": 2, "work": "100Mf", "bytes": "1MB"}}}

@@ -77,7 +77,7 @@ void TurnQueue::serve(std::uint64_t bytes) {
   turn.order = ++orders_;
   turns_.push(turn);
 
-  overtaken_bytes_ = 0;
+  overtaken_bytes_ -= std::min(overtaken_bytes_, bytes);
   take(flows_.at_slot(turn.flow), bytes);
 }
 

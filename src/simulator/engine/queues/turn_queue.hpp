@@ -2,7 +2,8 @@
 //
 // Flows take turns and get equal bytes (start-time fair queueing, Goyal, Vin and Cheng 1996). A higher priority goes
 // first. Packets of no flow wait in one lane, first in, first out. They overtake older items of flows by up to
-// kPieceBytesMax after each turn, and no newer item overtakes them.
+// kPieceBytesMax, and then by as many bytes as the turns take, so a long burst leaves half the link to those items. No
+// newer item overtakes a packet.
 #pragma once
 
 #include <array>
@@ -106,7 +107,7 @@ class TurnQueue {
   /// The number of each sender's flows in channel 0, if they are counted.
   std::unique_ptr<SlotMap<1, std::uint32_t>> senders_;
   std::array<std::uint64_t, kPriorities> served_{};  ///< The `start` of the latest turn at each priority.
-  std::uint64_t overtaken_bytes_ = 0;                ///< The bytes of the lane since the latest turn.
+  std::uint64_t overtaken_bytes_ = 0;                ///< The lane's lead over the turns.
   std::uint64_t orders_ = 0;
   std::uint64_t bytes_ = 0;
   bool is_lane_chosen_ = false;
