@@ -103,9 +103,10 @@ bool TaskFlow::pass_on_own_tasks(const View& view, Outbox& out) {
   return has_passed;
 }
 
-/// Stops this manager's execution of a task whose copy a subordinate has completed.
+/// Stops this manager's execution of a task that a subordinate has completed, as a copy or for an earlier manager.
 void TaskFlow::end_own_copy(const View& view, TaskName name, Outbox& out) {
-  if (copied_tasks_.erase(name) > 0) labour_.drop(view, name, out);
+  copied_tasks_.erase(name);
+  if (!labour_.idle()) labour_.drop(view, name, out);
 }
 
 void TaskFlow::on_charters_sent(const View& view, Outbox& out) {
