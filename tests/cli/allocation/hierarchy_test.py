@@ -214,6 +214,28 @@ faults:
 """)
         self.assertEqual(6, self.run_json(scenario, "--no-trace")["work"]["job_tasks"]["completed"])
 
+    def test_a_lone_root_drops_the_tasks_that_the_workers_of_its_predecessor_complete(self):
+        scenario = self.write("lone.yaml", """
+platform: { star: { latency: 20ms } }
+agents:
+  - { group: member, count: 5, stack: [hierarchy_member] }
+  - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 4, work: 2Gf } }, workload: { requests: 1 } }
+faults: [{ behaviour: crash_recover, agents: "member[0]", at: 1050ms, lasts: 5ms, state: lost }]
+""")
+        self.assertEqual(4, self.run_json(scenario, "--no-trace")["work"]["job_tasks"]["completed"])
+
+    def test_a_second_root_that_loses_its_state_may_return_to_the_first_tree(self):
+        scenario = self.write("second.yaml", """
+agents:
+  - { group: member, count: 3, stack: [hierarchy_member], hierarchy_member: { election: bully } }
+  - { group: owner, stack: [job_owner], workload: { requests: 2, every: 10s } }
+faults:
+  - { link: partition, agents: "member[1]", from: 300ms, until: 3s }
+  - { behaviour: crash_recover, state: lost, agents: "member[1]", at: 2s, until: 5s }
+""")
+        tree, = [check for check in self.run_json(scenario, "--no-trace")["checks"] if check["name"] == "tree"]
+        self.assertIn("3 members in one tree", tree["detail"])
+
 
 class Honest(CliTest):
     @in_both_sizes

@@ -250,7 +250,7 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
     const auto follows = [&](const auto& member) { return member.second.epoch.term == ready.epoch.term; };
     if (ready_since_ != kNever || ready.epoch < newest_ || std::ranges::none_of(places_, follows)) return;
     followed_since_ = std::min(followed_since_, event.time);
-    change_root(event, ready.epoch);
+    change_root(event, event.agent, ready.epoch);
   }
 
   Time in_place_since() const { return ready_since_ != kNever ? ready_since_ : followed_since_; }
@@ -409,18 +409,25 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
     if (known != places_.end() && joined.epoch < known->second.epoch)
       return fail(event, "takes a place of an epoch that is over");
     places_[event.agent] = {joined.epoch, joined.position, joined.manager, event};
-    if (joined.manager == kNobody && !(joined.epoch < newest_)) change_root(event, joined.epoch);
+    if (joined.manager == kNobody && !(joined.epoch < newest_)) change_root(event, event.agent, joined.epoch);
+    if (event.agent == root_ && joined.epoch.term < newest_.term) return_to_term(event, joined.epoch);
+  }
+
+  /// The newest root has lost its state, and has joined a tree whose root has never heard of it. That root leads again.
+  void return_to_term(const Event& event, Epoch epoch) {
+    for (const auto& [member, place] : places_)
+      if (place.manager == kNobody && place.epoch.term == epoch.term) return change_root(event, member, place.epoch);
   }
 
   /// A deposed root that has not heard of its successor never leaves its place, but it is outside the tree.
-  void change_root(const Event& event, Epoch epoch) {
+  void change_root(const Event& event, AgentId root, Epoch epoch) {
     const auto former = places_.find(root_);
-    if (root_ != event.agent && former != places_.end() && former->second.manager == kNobody)
+    if (root_ != root && former != places_.end() && former->second.manager == kNobody)
       outside_.try_emplace(root_, Outside{event});
 
-    if (root_ != event.agent) root_since_ = event.time;
+    if (root_ != root) root_since_ = event.time;
     newest_ = epoch;
-    root_ = event.agent;
+    root_ = root;
   }
 
   /// True if a cut has kept the member from the root since it needed a place, and has left it too little time. A
