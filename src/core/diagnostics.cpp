@@ -129,7 +129,7 @@ std::string nearest(std::string_view wanted, const std::vector<std::string>& nam
 }
 
 std::string suggestion(std::string_view wanted, const std::vector<std::string>& names) {
-  constexpr std::size_t kListed = 40, kPartLeast = 3;
+  constexpr std::size_t kListed = 64, kPartLeast = 3;
   if (const std::string near = nearest(wanted, names); !near.empty()) return fmt::format("did you mean `{}`?", near);
   if (names.empty()) return {};
   if (names.size() <= kListed) return fmt::format("expected one of: {}", join_text(names, ", "));

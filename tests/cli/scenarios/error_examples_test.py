@@ -18,6 +18,11 @@ agents:
   - { group: buyer, count: 2, stack: [bidder] }
   - { group: seller, stack: [auctioneer], workload: { requests: 3 } }
 """
+TEAM = """\
+agents:
+  - { group: member, count: 4, stack: [hierarchy_member], hierarchy_member: { OPTION } }
+  - { group: owner, stack: [job_owner], workload: { requests: 1 } }
+"""
 PEERS = "agents: [{ group: peer, count: 9, stack: [push, gossip_peer], push: { fanout: 3 } }]"
 
 # Each mistake, with what its hint says and what its example has. A hint with a replacement has no example.
@@ -40,6 +45,14 @@ GUESSES = (
     (PBFT + "faults: [{ behaviour: crash, agents: node, share: 50%, at: 1s }]", ["`count: 50%`"], None),
     (PBFT + "faults: [{ behaviour: omit, agents: node, between: [node, client] }]", ["needs `link:`"], ["behaviour: omit"]),
     (PBFT.replace("pbft", "raft").replace("stack: [consensus_client], ", ""), [], ["stack: [raft]"]),
+    (PBFT.replace("pbft", "paxos"), ["pbft, "], None),
+    (PBFT.replace("[pbft]", "[raft], raft: { leader: 0 }"), ["`first_leader: 0`"], None),
+    (PBFT.replace("[pbft]", "[raft], raft: { view_timeout: 1s }"), ["`election_timeout: 1s`"], None),
+    (PBFT.replace("[pbft]", "[raft], raft: { checkpoint: 10 }"), ["not of `raft`"], None),
+    (TEAM.replace("OPTION", "scheduler: fifo"), ["earliest_finish"], None),
+    (TEAM.replace("OPTION", "qqqq: 3"), ["span, "], []),
+    ("agents: [{ group: peer, count: 3, stack: [swim], swim: { interval: 1s }, workload: { requests: 1 } }]",
+     ["`probe_interval: 1s`"], None),
     (PEERS, ["`fanout` is an option of `forward_once`"], None),
     (AUCTION.replace("requests", "auctions"), ["`requests: 3`"], None),
     (AUCTION.replace("workload:", "auctioneer: { payment: second_price }, workload:"), ["`mechanism: second_price`"], None),
@@ -85,7 +98,7 @@ class ErrorExamples(CliTest):
 
     def test_no_example_has_a_protocol_or_a_group_of_another_family(self):
         guesses = [AUCTION + "qqqq: { count: 4 }", AUCTION.replace("stack: [bidder]", "qqqq: 1"),
-                   AUCTION.replace("[bidder]", "[qqqq]"), AUCTION.replace("count: 2", "count: 2, disk: { qqqq: 1 }"),
+                   AUCTION.replace("[bidder]", "[qqqq, bidder]"), AUCTION.replace("count: 2", "count: 2, disk: { qqqq: 1 }"),
                    AUCTION + "platform: { qqqq: 1 }", AUCTION + "faults: [{ link: partition, qqqq: 1 }]"]
         for file in self.files_of(guesses, "guess"):
             example, *_ = examples_in(self.errors(file))

@@ -96,11 +96,11 @@ TEST_CASE("a suggestion names the nearest, or all if they are few") {
   CHECK(suggestion("sed", {"seed", "title"}) == "did you mean `seed`?");
   CHECK(suggestion("xyz", {"seed", "title"}) == "expected one of: seed, title");
   CHECK(suggestion("xyz", {}).empty());
-  std::vector<std::string> many(40, "other");
+  std::vector<std::string> many(64, "other");
   many.emplace_back("gossip_peer");
-  CHECK(suggestion("gossip", many) == "expected one of 41 names, such as: gossip_peer");
-  CHECK(suggestion("sip", many) == "expected one of 41 names");
-  CHECK(suggestion("byzantine", many) == "expected one of 41 names");
+  CHECK(suggestion("gossip", many) == "expected one of 65 names, such as: gossip_peer");
+  CHECK(suggestion("sip", many) == "expected one of 65 names");
+  CHECK(suggestion("byzantine", many) == "expected one of 65 names");
 }
 
 }  // namespace conclave

@@ -24,8 +24,10 @@ constexpr std::pair<std::string_view, std::string_view> kKeySynonyms[] = {
     {"checks", "check checkers properties invariants assert"},
     {"count", "n size number replicas nodes agents fraction share"},
     {"duration", "for lasts length time"},
+    {"election_timeout", "view_timeout"},
     {"every", "interval period"},
     {"faults", "failures"},
+    {"first_leader", "leader primary"},
     {"from", "start begin time"},
     {"group", "name role"},
     {"host_speed", "speed speeds cpu flops"},
@@ -128,8 +130,8 @@ class KeyCorrector {
 
  private:
   // Each section that must be added raises a rank by 1, and so does each further guess at a fault's options.
-  static constexpr std::size_t kRenamed = 0, kLinkFault = 10, kMovedNear = 30, kSynonymNear = 40, kBehaviour = 50,
-                               kMovedFar = 70, kPartlyEqual = 80, kCheck = 90;
+  static constexpr std::size_t kRenamed = 0, kLinkFault = 10, kMovedNear = 30, kPartlyEqualHere = 35, kSynonymNear = 40,
+                               kBehaviour = 50, kMovedFar = 70, kPartlyEqual = 80, kCheck = 90;
 
   bool is_here(const KeyHome& home) const { return home.written == here_ && home.missing.empty(); }
   bool is_inside(std::string_view list) const { return here_.size() > 1 && document_.entries[here_[0]].key == list; }
@@ -229,6 +231,8 @@ class KeyCorrector {
         propose_key(home, key, is_near ? kMovedNear : kMovedFar);
       else if (likeness == KeyLikeness::synonym && is_free && is_here(home))
         propose_key(home, key, kRenamed);
+      else if (likeness == KeyLikeness::part && is_free && is_here(home) && !is_misspelt_)
+        propose_key(home, key, kPartlyEqualHere);
       else if (likeness != KeyLikeness::none && is_free && is_near && !is_misspelt_)
         propose_key(home, key, likeness == KeyLikeness::synonym ? kSynonymNear : kPartlyEqual);
     }

@@ -24,11 +24,11 @@ namespace {
 /// True if the user does not know a name or a form. An example does not help with a value that is merely wrong, and
 /// would distract from a hint that says what to write.
 bool needs_example(const Diagnostic& error) {
-  for (const char* replacement : {"replace `", "did you mean `", "write `"})
+  for (const char* replacement : {"replace `", "did you mean `", "write `", "` is an option of `"})
     if (error.hint.find(replacement) != std::string::npos) return false;
 
   const std::string& message = error.message;
-  if (message.starts_with("unknown choice ")) return false;
+  if (message.starts_with("unknown choice ") || message.starts_with("unknown protocol ")) return false;
   return message.starts_with("unknown ") || message.starts_with("missing key ") ||
          message.ends_with(" does not name agents") || message.ends_with(" a map of options");
 }
@@ -128,7 +128,7 @@ class ExampleChoice {
   /// Returns an empty text for an error outside the document, such as one in a table that it names.
   std::string example_for(const Diagnostic& error) {
     std::set<std::string> named = names_in_text(backticked_parts(error.message) + backticked_parts(error.hint));
-    bool is_innermost = true;
+    bool is_innermost = true, is_about_value = false;
 
     // The sections around the error are tried from the inside out, because not every one has an example.
     for (const KeyHome& home : homes_) {
@@ -136,13 +136,18 @@ class ExampleChoice {
       if (!home.missing.empty() || !holds_location(map, error.at)) continue;
 
       const Value::Entry* entry = entry_with_location(map, error.at);
-      if (std::exchange(is_innermost, false) && entry)
+      if (std::exchange(is_innermost, false) && entry) {
         named.merge(names_in_text(entry->key + ' ' + flow_text(entry->value)));
+        is_about_value = entry->at != error.at && entry->value.is_scalar();
+      }
 
       const bool is_fault = home.written.size() == 2 && document_.entries[home.written[0]].key == "faults";
       if (is_fault) return fault_example(map);
 
-      std::string example = most_alike(*home.table, named, names_in_text(home.written.empty() ? "" : flow_text(map)));
+      // Any example of a section shows its keys, but only one with the key concerned helps with a value.
+      const bool must_share_name = is_about_value || has_many_subjects(*home.table, top_level_);
+      const std::set<std::string> context = names_in_text(home.written.empty() ? "" : flow_text(map));
+      std::string example = most_alike(*home.table, named, context, must_share_name);
       if (!example.empty()) return example;
     }
     return {};
@@ -180,9 +185,7 @@ class ExampleChoice {
   /// Returns the first excerpt that has the most names of the error. Among equal ones, it prefers an example of the
   /// user's family and protocol, and then one that has the most names of the error and of the map around it.
   std::string most_alike(const ParamTable& table, const std::set<std::string>& named,
-                         const std::set<std::string>& context) const {
-    const std::ptrdiff_t shared_least = has_many_subjects(table, top_level_) ? 1 : 0;
-
+                         const std::set<std::string>& context, bool must_share_name) const {
     std::string best;
     std::array<std::ptrdiff_t, 5> most{-1};
     for (const Excerpt& excerpt : excerpts_of(table, top_level_)) {
@@ -190,7 +193,7 @@ class ExampleChoice {
       const std::array likeness{shared_names(named, own),
                                 shared_names(families_, families_in_use(excerpt.example->document)),
                                 shared_names(stacked_, own), shared_names(named, all), shared_names(context, all)};
-      if (likeness <= most || likeness.front() < shared_least || is_foreign(excerpt, own)) continue;
+      if (likeness <= most || (must_share_name && likeness.front() == 0) || is_foreign(excerpt, own)) continue;
       most = likeness;
       best = text_with_own_group(excerpt);
     }

@@ -33,7 +33,7 @@ constexpr RemovedKey kRemovedKeys[] = {
     {"derived_waits", "agents", "actual", "remove it; for a longer wait, state the check's `within`, or `stop_at`"},
     {"random_streams", "agents", "by_name", "remove it; the runs get other random numbers"},
     {"marked_work", "deltas", "true", "remove it, and state a `within` that suits your protocol's own work too"},
-    {"derive_limits", "adapt_batches", "true", "remove it, and state the limits that you want, such as `batch`"},
+    {"derive_limits", "adapt_batches", "true", "remove it, and state the limits that you want, such as `batch_bytes`"},
     {"follow_failover", "extend_retry", "true", "remove it, and state `retry`"},
     {"adaptive_window", "shortest_window", "true", "remove it, and set `close_early: false` or state `bid_window`"},
     {"exact_schedule", "congestion_control", "true", "remove it, and state `jitter` and `congestion_control`"},
