@@ -34,7 +34,7 @@ REMOVED = [
     ("derived_waits", "actual", "worst_case", "`within`"),
     ("random_streams", "by_name", "by_number", "other random numbers"),
     ("checks[0].progress.marked_work", "true", "false", "`within`"),
-    ("agents.board.pbft.derive_limits", "true", "false", "`batch`"),
+    ("agents.board.pbft.derive_limits", "true", "false", "`batch_bytes`"),
     ("agents.member.committed.consensus_client.follow_failover", "true", "false", "`retry`"),
     ("agents.member.auctioned.auctioneer.adaptive_window", "true", "false", "`close_early: false`"),
     ("agents.owner.exactly_once.exact_schedule", "true", "false", "`jitter`"),
