@@ -8,7 +8,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 7135a1cd0ea4f3c7edd1317acb852c6727503809
+  CONCLAVE_VERSION: b5c29dbf32928ee3dc0213117f78ac228d58c890
 jobs:
   test:
     runs-on: ubuntu-latest
