@@ -150,6 +150,7 @@ std::optional<ProposalList> ParamType<ProposalList>::read(const Value& value, Di
   if (!written) return std::nullopt;
 
   auto content = std::make_shared<ProposalList::Content>();
+  content->proposals.reserve(written->size());
   for (WrittenProposal& proposal : *written) {
     const Digest digest = digest_of_proposal(proposal);
     content->positions.emplace(digest, content->proposals.size());

@@ -144,6 +144,8 @@ OrderedJson ProposalResults::row(const Key& request, const AddSupport& support, 
   OrderedJson& detected = out["byzantine_detected"] = OrderedJson::array();
   for (const auto& [accused, offence] : fate.slot ? slot.accused : fate.proposers)
     detected.push_back({{"agent", roster_.name(accused)}, {"type", kOffenceNames[static_cast<std::size_t>(offence)]}});
+
+  out.get_ref<OrderedJson::object_t&>().shrink_to_fit();  // A long list would keep the spare room of every row.
   return out;
 }
 
