@@ -35,4 +35,11 @@ TEST_CASE("a listing of messages repeats received and missing ones in their orde
   for (std::size_t i = 0; i < units.size(); i++) CHECK((content(listed[i]) == content(units[i])));
 }
 
+TEST_CASE("a listing of messages is copied only if it is short and nearly all of it is completed") {
+  CHECK(MessageListing::is_worth_its_memory(MessageListing::kUnitsMax, 0));
+  CHECK_FALSE(MessageListing::is_worth_its_memory(MessageListing::kUnitsMax + 1, 0));
+  CHECK(MessageListing::is_worth_its_memory(1600, 100));
+  CHECK_FALSE(MessageListing::is_worth_its_memory(1600, 101));
+}
+
 }  // namespace conclave

@@ -13,8 +13,12 @@ namespace conclave {
 
 class MessageListing {
  public:
-  /// A longer listing is not worth its memory, which would exceed 24 MiB.
   static constexpr std::size_t kUnitsMax = 1 << 19;
+
+  /// A longer listing would take over 24 MiB, and an unfinished unit takes several times the room of a completed one.
+  static bool is_worth_its_memory(std::size_t units, std::size_t unfinished) {
+    return units <= kUnitsMax && unfinished <= units / 16;
+  }
 
   explicit MessageListing(std::size_t expected_units) { received_.reserve(expected_units); }
 

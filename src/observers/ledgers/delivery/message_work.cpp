@@ -83,23 +83,26 @@ void MessageWork::list_units(Time end, const WorkAccount::Visit& visit) const {
   }
   if (listings_.end != end) listings_ = {.end = end};
 
-  if (!listings_.kept && listings_.count >= kListingsBeforeCopy && listings_.units <= MessageListing::kUnitsMax) {
-    MessageListing& kept = listings_.kept.emplace(listings_.units);
+  const auto [units, unfinished] = listings_.size;
+  if (!listings_.kept && listings_.count >= kListingsBeforeCopy &&
+      MessageListing::is_worth_its_memory(units, unfinished)) {
+    MessageListing& kept = listings_.kept.emplace(units);
     list_from_book(end, [&](const WorkUnit& unit) { kept.add(unit); });
   }
   if (listings_.kept) return listings_.kept->each(visit);
 
-  listings_.units = list_from_book(end, visit);
+  listings_.size = list_from_book(end, visit);
   listings_.count++;
 }
 
 /// Another family reports its own work, and sends heartbeats until the run ends. So its missing messages count only if
 /// they are overdue and neither end was down.
-std::size_t MessageWork::list_from_book(Time end, const WorkAccount::Visit& visit) const {
+MessageWork::ListingSize MessageWork::list_from_book(Time end, const WorkAccount::Visit& visit) const {
   const Duration in_flight_for = std::max<Duration>(std::chrono::seconds(1), 2 * ledger_->longest_latency());
 
-  std::size_t copies = 0;
+  ListingSize size;
   const auto list_missing = [&](const MessageName& message, AgentId to, const Copy& copy) __attribute__((noinline)) {
+    size.unfinished++;
     if (is_lost_in_downtime(message, to, copy, end)) return;
     WorkUnit missing = resumed_unit_of(message, to, copy);
     missing.in_flight = carries_[index(message.author)] && !copy.given_up && copy.submitted + in_flight_for > end;
@@ -111,7 +114,7 @@ std::size_t MessageWork::list_from_book(Time end, const WorkAccount::Visit& visi
   MessageOffers::Waits waits(offers_);
   book().each([&](const MessageName& message, AgentId to, const Copy& copy) __attribute__((always_inline)) {
     if (copy.is_best_effort) return;
-    copies++;
+    size.units++;
     if (!copy.received) return list_missing(message, to, copy);
 
     received.owner = message.author;
@@ -124,14 +127,15 @@ std::size_t MessageWork::list_from_book(Time end, const WorkAccount::Visit& visi
     visit(received);
   });
 
-  if (all_submitted_at_ == end) return copies;
-  const std::size_t submitted = copies;
+  if (all_submitted_at_ == end) return size;
+  const std::size_t submitted = size.units;
   each_unsubmitted(end, [&](const WorkUnit& unit) {
-    copies++;
+    size.units++;
+    size.unfinished++;
     visit(unit);
   });
-  if (copies == submitted) all_submitted_at_ = end;
-  return copies;
+  if (size.units == submitted) all_submitted_at_ = end;
+  return size;
 }
 
 }  // namespace conclave

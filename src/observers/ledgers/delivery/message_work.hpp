@@ -41,19 +41,24 @@ class MessageWork final : public Observer {
   void each_unsubmitted(Time end, const WorkAccount::Visit& visit) const { offers_.each_unsubmitted(end, visit); }
 
  private:
+  /// Both numbers are at least those of the listed units.
+  struct ListingSize {
+    std::size_t units = 0;
+    std::size_t unfinished = 0;
+  };
+
   /// What is known of the listings for one end since the last event.
   struct Listings {
     Time end = kNever;
     std::uint32_t count = 0;
-    std::size_t units = 0;
+    ListingSize size{};
     std::optional<MessageListing> kept{};
   };
 
   bool is_lost_in_downtime(const MessageName& message, AgentId to, const Copy& copy, Time end) const;
   void list_lost(Time end, const WorkAccount::Visit& visit) const;
   void list_units(Time end, const WorkAccount::Visit& visit) const;
-  /// Returns the number of copies, which is at least that of the listed units.
-  std::size_t list_from_book(Time end, const WorkAccount::Visit& visit) const;
+  ListingSize list_from_book(Time end, const WorkAccount::Visit& visit) const;
 
   const Roster& roster_;
   WorkView<MessageLedger> ledger_;
