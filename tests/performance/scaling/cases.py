@@ -290,8 +290,12 @@ CASES["auction/bertsekas"] = Case(
 CASES["auction/cbba"] = Case(cbba, (50, 150))
 CASES["auction/cbba_stream"] = Case(cbba_stream, (16, 48))
 add_behaviours("auction", "auction/contract_net", "bidder", {
-    "below_specification": {}, "false_name": {}, "no_show": {}, "overclaim": {}, "shade_bids": {"factor": 1.5}, "shill": {},
-    "slow_roll": {}, "snipe": {}, "two_bids": {}, "withdraw_bids": {}})
+    "false_name": {}, "overclaim": {}, "shade_bids": {"factor": 1.5}, "shill": {}, "snipe": {}, "two_bids": {},
+    "withdraw_bids": {}})
+# These act only in a winner, and a tenth of the bidders often wins none of the eight auctions.
+for each in ("below_specification", "no_show", "slow_roll"):
+    add_fault(f"auction/{each}", "auction/contract_net",
+              lambda size, _, name=each: {"behaviour": name, "agents": f"bidder[0..{size // 2 - 1}]"})
 add_behaviours("auction", "auction/cbba", "robot", {"phantom_winner": {"tasks": 10, "winner": "robot[5]"}, "stale_stamp": {}})
 # A ring of one member changes nothing, so it has a further one at every size.
 add_fault("auction/ring", "auction/second_price",

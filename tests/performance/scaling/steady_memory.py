@@ -7,6 +7,9 @@ the first case that has it. Growth is given for each additional unit of work, or
 The log of steps from which a run divides its latencies grows until a limit, and is then dropped. That would hide any other
 growth, so the cases run without it, and one comparison checks its limit.
 
+The results copy their list of messages only up to a limit, and other tables are full only after a while. So a case that
+exceeds its need is measured again with longer runs, which are beyond that limit. Real growth is the same in those.
+
 The peaks are those of the allocated bytes, because resident memory varies by about 1 MiB between equal runs.
 
 Some growth is intended. Exact percentiles need the times of every unit of work, and a safety checker needs whatever a late event
@@ -23,6 +26,7 @@ from measure import CaseError, Cost, measure
 SHORT_RUN = 10  # times the shorter run of the case
 AUCTIONS_LEAST = 1100  # the results list 1,000 auctions with their bids
 LONG_RUN = 3  # times the short run
+COPIED_MESSAGES_MOST = 2**19  # MessageListing::kUnitsMax
 MEBIBYTES_LISTED = 1.0
 STEP_LOG_CASE = "consensus/pbft"
 STEP_LOG_MEBIBYTES_MOST = 200_000 * 110 / 2**20  # docs/reference/waits.md states these steps, of about 100 bytes each
@@ -88,6 +92,7 @@ class Growth:
     mebibytes: float
     units: int
     kind: str
+    messages: int  # of the shorter run
 
     @staticmethod
     def between(short: Cost, long: Cost) -> "Growth":
@@ -95,9 +100,10 @@ class Growth:
             raise CaseError("a steady run reaches the CPU limit")
         more = {kind: units - short.work.get(kind, 0) for kind, units in long.work.items()}
         kind = max(more, key=lambda each: more[each], default="events")
+        mebibytes, messages = long.mebibytes - short.mebibytes, short.work.get("messages", 0)
         if more.get(kind, 0) <= 0:
-            return Growth(long.mebibytes - short.mebibytes, max(long.events - short.events, 1), "events")
-        return Growth(long.mebibytes - short.mebibytes, more[kind], kind.replace("_", " "))
+            return Growth(mebibytes, max(long.events - short.events, 1), "events", messages)
+        return Growth(mebibytes, more[kind], kind.replace("_", " "), messages)
 
     @property
     def bytes_each(self) -> float:
@@ -111,15 +117,21 @@ def with_only(checks: list, scenario: dict) -> dict:
     return {**scenario, "promised_checks": False, "checks": checks}
 
 
-def growth_of(options: argparse.Namespace, name: str, case: cases.Case, checks: list) -> Growth:
+def growth_of(options: argparse.Namespace, name: str, case: cases.Case, checks: list, longer: int = 1) -> Growth:
     size, length = case.long or (case.sizes[0], 1)
     short = SHORT_RUN * length
     if name.startswith("auction/"):
         short = max(short, -(-AUCTIONS_LEAST // case.scenario(size, 1)["agents"][0]["workload"]["requests"]))
     # This part judges memory. Its CPU limit only stops a run that does not end, so it grows with the run's length.
-    return Growth.between(*(measure(options.program, with_only(checks, case.scenario(size, times * short)),
+    return Growth.between(*(measure(options.program, with_only(checks, case.scenario(size, longer * times * short)),
                                     3 * times * options.cpu_limit, allocated=True, flags=("--no-waits",))
                             for times in (1, LONG_RUN)))
+
+
+def lasting_growth(options: argparse.Namespace, name: str, case: cases.Case, first: Growth) -> Growth:
+    """The growth without checks in longer runs. `first` is that of the usual ones."""
+    beyond_copy = COPIED_MESSAGES_MOST // first.messages + 2 if first.messages else 0
+    return growth_of(options, name, case, [], max(LONG_RUN, beyond_copy))
 
 
 def step_log_excesses(options: argparse.Namespace, case: cases.Case) -> list[str]:
@@ -154,7 +166,9 @@ def survey(options: argparse.Namespace, selected: dict[str, cases.Case]) -> tupl
             continue
         try:
             bare = growths[name] = growth_of(options, name, case, [])
-            print(f"{name:34}{bare.text()}", flush=True)
+            if exceeds_need(name, bare):
+                growths[name] = lasting_growth(options, name, case, bare)
+            print(f"{name:34}{growths[name].text()}", flush=True)
             for check in case.scenario(case.sizes[0], 1)["checks"]:
                 checker = check if isinstance(check, str) else next(iter(check))
                 if checker not in growths:
