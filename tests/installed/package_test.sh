@@ -13,7 +13,7 @@ echo "== the program alone"
 inside "$root" '
   apt-get update -qq && apt-get install -y -qq --no-install-recommends /packages/conclave_*.deb >/dev/null
   mkdir -p /work && cd /work
-  conclave run scenarios/consensus/pbft_4.yaml | tail -n 4'
+  conclave run docs/examples/four_families.yaml --no-trace | tail -n 4'
 
 echo "== a scenario of each folder, and a protocol of somebody else, which includes every header that is made for it"
 inside "$root" '

@@ -32,4 +32,5 @@ echo "== pip install $1"
 /usr/bin/python3 -m venv --system-site-packages venv
 PATH=/usr/bin:/bin venv/bin/pip install --quiet --no-index --no-deps --no-build-isolation "$1"
 venv/bin/conclave test scenarios/pipeline | tail -n 1
+venv/bin/conclave run docs/examples/four_families.yaml --no-trace --quiet
 venv/bin/python -c 'import conclave; conclave.run("scenarios/python/attestations.yaml").assert_passed()'

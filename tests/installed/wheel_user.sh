@@ -17,6 +17,7 @@ for folder in "$packages"/conclave/_prefix/share/conclave/scenarios/*/; do
 done
 "$bin/conclave" test "${scenarios[@]}" | tail -n 1
 "$bin/conclave" run scenarios/consensus/pbft_4.yaml --no-trace --twice --set network.model=flow | tail -n 1
+"$bin/conclave" run docs/examples/four_families.yaml --no-trace --quiet
 
 echo "-- a protocol in Python, which imports a package of the environment"
 "$bin/conclave" new protocol ledger --python >/dev/null
