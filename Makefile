@@ -321,7 +321,7 @@ large-units:
 
 # Files that are new since the first release; moved and copied ones are not.
 RELEASED := fdddf99
-NEWEST_RELEASE := dea95180
+NEWEST_RELEASE := 99daace3
 NEW := /usr/bin/python3 tests/project/lint/new_files.py $(if $(CHANGED),--changed-since $(NEWEST_RELEASE)) $(RELEASED)
 lint: tools ## clang-format, clang-tidy, flake8 and mypy on files that are new since the first release (CHANGED=1: and changed since the newest)
 	@git cat-file -e '$(RELEASED)^{commit}' || { echo "lint: this clone does not go back to $(RELEASED), so new files cannot be identified: git fetch --unshallow"; exit 1; }
