@@ -234,10 +234,9 @@ void warn_about_nemeses(const MaelstromTest& test, const Scenario& scenario, Rep
 /// Such a test still runs, because its logs show what the nodes do on their own, such as an election.
 void fail_without_operations(const MaelstromTest& test, Report& report) {
   if (test.rate > 0 || !report.passed()) return;
-  report.verdicts.checks.push_back(
-      {std::string(kMistakeCheck),
-       {.holds = false, .detail = "with --rate 0 the clients start no operations", .judged = 0},
-       Vacuity::failed});
+  report.verdicts.checks.emplace_back(
+      std::string(kMistakeCheck),
+      Verdict{.holds = false, .detail = "with --rate 0 the clients start no operations", .judged = 0});
 }
 
 /// Tests of different programs have different default folders. Empty with `--out`.

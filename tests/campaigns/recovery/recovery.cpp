@@ -33,6 +33,7 @@
 #include "disk_faults.hpp"
 #include "simulator/engine/run.hpp"
 #include "simulator/run/judge/checker_set.hpp"
+#include "simulator/run/judge/shown_check.hpp"
 #include "simulator/scenario/load.hpp"
 #include "words/delivery/events.hpp"
 #include "words/delivery/policy_events.hpp"
@@ -243,7 +244,7 @@ class RecoveryTest {
     RunOptions options{.observers = {&seen}};
     checkers.subscribe(options);
     for (const CheckResult& check : checkers.conclude(rehearse(run_, variant, options)))
-      if (!check.verdict.holds) return fmt::format("{}: {}", check.name, check.verdict.detail);
+      if (!check.passes()) return fmt::format("{}: {}", check.name(), describe(check).detail);
     return {};
   }
 

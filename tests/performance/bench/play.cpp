@@ -9,6 +9,7 @@
 #include "simulator/engine/system/cores.hpp"
 #include "simulator/process/scratch.hpp"
 #include "simulator/run/judge/judged_run.hpp"
+#include "simulator/run/judge/shown_check.hpp"
 #include "simulator/run/waits/wait_demand.hpp"
 #include "simulator/scenario/load.hpp"
 #include "simulator/trace/format/trace_writer.hpp"
@@ -70,7 +71,7 @@ Played play(const std::string& yaml, const std::filesystem::path& trace, unsigne
   played.result = report.result;
   case_state().events = events_in(report.result.metrics.value());
   for (const CheckResult& check : report.verdicts.checks)
-    if (!check.verdict.holds) throw std::runtime_error(check.name + ": " + check.verdict.detail);
+    if (!check.passes()) throw std::runtime_error(check.name() + ": " + describe(check).detail);
   return played;
 }
 

@@ -59,7 +59,7 @@ class HandedEvents {
     CheckerSet checkers({&adapter, 1}, facts_);
     checkers.replay(events_);
     const CheckResult result = checkers.conclude({Time(std::chrono::seconds(1)), false}).front();
-    return result.violated() ? result.verdict.detail : "";
+    return result.violated() ? result.reported().detail : "";
   }
   /// Hands over the events since the last call.
   void hand_to(Checker& checker) {

@@ -235,7 +235,7 @@ void Lab::check(Arguments& arguments) {
       throw LabError(fmt::format("the lab records only what is emitted, which `{}` does not want", component.name));
     CheckerSet checkers(checks, facts);
     checkers.replay(world_.events());
-    const Verdict verdict = checkers.conclude({world_.now(), false}).front().verdict;
+    const Verdict verdict = checkers.conclude({world_.now(), false}).front().reported();
     world_.write(fmt::format("{} {}: {}", component.name, verdict.holds ? "holds" : "FAILS", verdict.detail));
   }
 }

@@ -130,7 +130,7 @@ Verdict Rehearsal::verdict(std::string_view checker, Time heal_at) const {
   const std::array checks{choose<CheckerCatalog>(parse_component(checker), facts)};
   CheckerSet checkers(checks, facts);
   checkers.replay(events_);
-  return checkers.conclude({.at = now_, .interrupted = false}).front().verdict;
+  return checkers.conclude({.at = now_, .interrupted = false}).front().reported();
 }
 
 void Rehearsal::send(AgentId from, AgentHost::Instance self, const Send& effect) {

@@ -195,25 +195,27 @@ class SuspectGroups {
  public:
   explicit SuspectGroups(const RunEvidence& evidence) : scenario_(evidence.run.scenario) {
     for (const CheckResult& check : evidence.verdicts.checks)
-      if (!check.verdict.holds) add_failed(check);
+      if (!check.passes()) add_failed(check);
     if (!evidence.verdicts.passed()) return;
 
-    const std::vector<std::string>& kinds = evidence.measurements.undone.incomplete_kinds;
+    const std::vector<WorkCount>& incomplete = evidence.measurements.undone.incomplete;
     for (const WorkLedger::Entry& entry : evidence.ledger.entries())
-      if (std::ranges::count(kinds, entry.name) > 0) add_incomplete(entry.account->owed(), evidence.ledger.end());
+      if (std::ranges::count(incomplete, entry.name, &WorkCount::kind) > 0)
+        add_incomplete(entry.account->owed(), evidence.ledger.end());
   }
 
   bool contains(std::size_t group) const { return groups_.contains(group); }
 
  private:
   void add_failed(const CheckResult& check) {
-    const ComponentInfo* checker = find_component(CheckerKind::kName, check.name);
+    const ComponentInfo* checker = find_component(CheckerKind::kName, check.name());
     const std::string_view family = checker ? checker->family : "any";
     const FamilyInstances instances = InstanceFinder(scenario_).of(family);
     std::set<std::size_t> members;
     for (const FamilyInstance& instance : instances.all) {
-      const auto own = std::ranges::find(check.instances, instance.name, &InstanceVerdict::instance);
-      const bool has_failed = own == check.instances.end() ? check.instances.empty() : own->state != CheckState::holds;
+      const auto own = std::ranges::find(check.instances(), instance.name, &InstanceVerdict::instance);
+      const bool has_failed =
+          own == check.instances().end() ? check.instances().empty() : own->state != CheckState::holds;
       members.insert(instance.groups.begin(), instance.groups.end());
       if (has_failed)
         for (const std::size_t group : instance.groups) add(group);
@@ -268,12 +270,12 @@ std::vector<std::string> name_broken_assumptions(const RunFacts& facts, const Ru
   const FinishedRun& run = evidence.run;
   const Verdicts& verdicts = evidence.verdicts;
   if (run.result.end.interrupted) return {};
-  const auto fails = [](const CheckResult& check) { return !check.verdict.holds; };
+  const auto fails = [](const CheckResult& check) { return !check.passes(); };
   const SuspectGroups suspects(evidence);
   const bool is_untested = std::ranges::any_of(
       verdicts.checks, [&](const CheckResult& check) { return fails(check) && check.state() == CheckState::vacuous; });
   const bool has_failed_liveness = std::ranges::any_of(verdicts.checks, [&](const CheckResult& check) {
-    return fails(check) && traits_of(CheckerKind::kName, check.name).checker.property == PropertyKind::liveness;
+    return fails(check) && traits_of(CheckerKind::kName, check.name()).checker.property == PropertyKind::liveness;
   });
   const bool lacks_progress = verdicts.passed() ? evidence.measurements.undone.is_overdue : has_failed_liveness;
 

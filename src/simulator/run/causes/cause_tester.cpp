@@ -89,8 +89,8 @@ CauseJson answer_cause_request(const CauseJson& request, const std::filesystem::
 CauseJson failed_checks_of(const Report& report) {
   CauseJson failed = CauseJson::array();
   for (std::size_t i = 0; i < report.scenario.checks.size(); i++)
-    if (const CheckResult& check = report.verdicts.checks[i]; !check.verdict.holds)
-      failed.push_back({{"name", check.name}, {"position", i}, {"state", check.state()}});
+    if (const CheckResult& check = report.verdicts.checks[i]; !check.passes())
+      failed.push_back({{"name", check.name()}, {"position", i}, {"state", check.state()}});
   return failed;
 }
 

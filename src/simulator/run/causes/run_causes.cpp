@@ -240,7 +240,7 @@ bool is_slow_pass(const RunEvidence& evidence, std::span<const ExpectedValue> mi
 std::set<PropertyKind> failed_properties(const Verdicts& verdicts) {
   std::set<PropertyKind> failed;
   for (const CheckResult& check : verdicts.checks)
-    if (const PropertyKind property = traits_of(CheckerKind::kName, check.name).checker.property; !check.verdict.holds)
+    if (const PropertyKind property = traits_of(CheckerKind::kName, check.name()).checker.property; !check.passes())
       failed.insert(check.violated() || property == PropertyKind::liveness ? property : PropertyKind::undeclared);
   return failed;
 }

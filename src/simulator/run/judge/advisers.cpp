@@ -66,11 +66,11 @@ void add_checker_advisories(const CheckerSet& checkers, std::span<const CheckRes
   for (std::size_t i = 0; i < results.size(); i++) {
     const CheckResult& check = results[i];
     Advisories own = advisories_of(checkers[i]);
-    if (!check.verdict.holds) own.warnings.clear();
+    if (!check.passes()) own.warnings.clear();
 
     const auto name_check = [&check](Advisory& advisory) {
-      advisory.text = fmt::format("`{}`: {}", check.name, advisory.text);
-      advisory.values.emplace_back("check", check.name);
+      advisory.text = fmt::format("`{}`: {}", check.name(), advisory.text);
+      advisory.values.emplace_back("check", check.name());
     };
     std::ranges::for_each(own.warnings, name_check);
     std::ranges::for_each(own.notes, name_check);

@@ -1,8 +1,7 @@
 #include "simulator/run/judge/checker_set.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <utility>
 
 #include "simulator/engine/run.hpp"
 #include "simulator/run/judge/instance_service.hpp"
@@ -29,69 +28,37 @@ std::unique_ptr<Checker> make_checker(const CheckerCatalog::Chosen& check, RunIn
   return check.make(contexts.add(facts, &contexts.add_demand()));
 }
 
-/// True for a liveness check that had work to examine, and saw none of it served. Nothing is owed for work that
-/// its owners have cancelled in a working system.
-bool saw_only_unserved_work(const CheckResult& check) {
-  const Traits& traits = traits_of(CheckerKind::kName, check.name);
-  return traits.checker.property == PropertyKind::liveness && !traits.instance.examines_faults &&
-         is_mostly_unjudged(check.verdict) && evidence_of(check.verdict) != Evidence::all_cancelled;
-}
+CheckTerms terms_of(const Scenario& scenario, std::size_t check) {
+  const std::string& name = scenario.checks[check].name;
+  const ComponentInfo& checker = *find_component(CheckerKind::kName, name);
+  const auto is_of_any_family = [](const GroupSection& group) {
+    return find_component(ProtocolKind::kName, group.protocol.name)->family == "any";
+  };
 
-bool has_any_evidence(const CheckResult& check) {
-  if (std::ranges::count(check.instances, CheckState::holds, &InstanceVerdict::state) > 0 &&
-      check.vacuity != Vacuity::none)
-    return true;
-  return check.vacuity == Vacuity::expected ||
-         (check.vacuity == Vacuity::none && (!check.verdict.cases || check.verdict.cases->held > 0));
+  const bool is_present = has_family(scenario, checker.family);
+  return {.is_promised = is_promised_check(scenario, check),
+          .is_expected = std::ranges::count(scenario.expected_to_pass, name) > 0,
+          .has_family = is_present,
+          .has_subject = is_present || std::ranges::any_of(scenario.groups, is_of_any_family),
+          .property = checker.traits.checker.property,
+          .examines_faults = checker.traits.instance.examines_faults};
 }
 
 /// A run does not pass on promised checks of which none had a case.
-void require_some_evidence(std::span<CheckResult> checks) {
-  if (std::ranges::any_of(checks,
-                          [](const CheckResult& check) { return !check.verdict.holds || has_any_evidence(check); }))
-    return;
+void add_lack_of_evidence(std::span<CheckResult> checks) {
+  const auto is_reason = [](const CheckResult& check) {
+    return is_reason_for_verdict(check.reported(), check.terms(), check.facts());
+  };
+  if (std::ranges::any_of(checks, is_reason)) return;
 
   for (CheckResult& check : checks) {
-    if (check.vacuity != Vacuity::no_case) continue;
-    check.vacuity = Vacuity::failed;
-    check.verdict.holds = false;
+    CheckFacts facts = check.facts();
+    facts.is_run_untested = true;
+    check = check.with(std::move(facts));
   }
-}
-
-/// Adds the prefix of a vacuous verdict, unless the checker has written it itself.
-void label_as_vacuous(Verdict& verdict) {
-  if (!verdict.detail.empty() && !verdict.detail.starts_with(kVacuousPrefix)) verdict.detail.insert(0, kVacuousPrefix);
-}
-
-void describe_service_stop(Verdict& verdict, Time stop_at) {
-  const CaseCounts cases = verdict.cases.value_or(CaseCounts());
-  const bool has_waited = std::ranges::count(verdict.values, kNothingCounted, &NamedValue::name) == 0;
-  if (has_waited && !verdict.detail.empty()) verdict.detail += "; " + service_stop_text(cases, stop_at);
-  verdict.values.emplace_back("since_ns", cases.unserved_since);
-  if (cases.decided_at > kStartOfRun) verdict.values.emplace_back("deadline_ns", cases.decided_at);
 }
 
 }  // namespace
-
-std::optional<Advisory> vacuity_warning(const CheckResult& check) {
-  if (check.vacuity == Vacuity::tolerated) {
-    const std::string reason =
-        evidence_of(check.verdict) == Evidence::service_stopped
-            ? "the system has stopped serving"
-            : fmt::format("{}; `conclave explain {}` says what a case is",
-                          is_mostly_unjudged(check.verdict) ? "each case was skipped or is undecided"
-                                                            : "no case could have failed",
-                          check.name);
-    return Advisory("untested_check", fmt::format("`{}` is untested, because {}", check.name, reason),
-                    {{"check", check.name}});
-  }
-
-  if (check.vacuity != Vacuity::family_absent) return std::nullopt;
-  const std::string_view family = find_component(CheckerKind::kName, check.name)->family;
-  return Advisory("family_absent",
-                  fmt::format("`{}` judged nothing: no agent runs a protocol of the {} family", check.name, family),
-                  {{"check", check.name}, {"family", family}});
-}
 
 bool has_family(const Scenario& scenario, std::string_view family) {
   const auto belongs = [family](std::string_view kind, const auto& component) {
@@ -142,78 +109,37 @@ void CheckerSet::replay(std::span<const Event> events) {
   }
 }
 
-std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end) {
-  return conclude(end, nullptr);
-}
-
 std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end, const InstanceService* service) {
   std::vector<CheckResult> results;
-  for (std::size_t i = 0; i < checkers_.size(); i++) {
-    const auto conclude_part = [&](Checker& checker, const Roster& part) {
-      Verdict verdict = checker.conclude(end);
-      return service && !end.interrupted ? service->with_stop(std::move(verdict), i, part, end.at) : verdict;
-    };
-    auto* split = dynamic_cast<SplitChecker*>(checkers_[i].get());
-    CheckResult& result = results.emplace_back(CheckResult{
-        names_[i], split ? split->combine(conclude_part) : conclude_part(*checkers_[i], instances_->roster())});
-    if (split) result.instances = split->verdicts();
-    apply_evidence(result, scenario_ && is_promised_check(*scenario_, i), end);
-  }
+  results.reserve(checkers_.size());
+  for (std::size_t i = 0; i < checkers_.size(); i++) results.push_back(conclude_check(i, end, service));
 
   if (scenario_ && !has_only_default_promises(*scenario_))
-    require_some_evidence(std::span(results).first(std::min(results.size(), written_check_count(*scenario_))));
+    add_lack_of_evidence(std::span(results).first(std::min(results.size(), written_check_count(*scenario_))));
   return results;
 }
 
-void CheckerSet::apply_evidence(CheckResult& result, bool is_promised, const RunEnd& end) const {
-  Verdict& verdict = result.verdict;
-  if (verdict.holds && verdict.judged.value_or(0) == 0 && has_no_subject(result.name)) {
-    verdict.judged = 0;
-    verdict.holds_without_cases = false;
-  }
-  verdict.cases = cases_of(verdict);
-  if (verdict.cases && end.interrupted) verdict.cases->unserved_since = kNever;
-
-  const Evidence evidence = evidence_of(verdict);
-  if (evidence == Evidence::sufficient || evidence == Evidence::counterexample) return;
-  if (!scenario_) {
-    result.vacuity = verdict.holds ? Vacuity::expected : Vacuity::failed;
-    return;
-  }
-
-  result.vacuity = vacuity_of(result.name);
-  const bool is_expected = result.vacuity == Vacuity::expected;
-  if (is_promised && !is_expected && evidence != Evidence::service_stopped) {
-    result.vacuity = saw_only_unserved_work(result) ? Vacuity::failed : Vacuity::no_case;
-  } else if (verdict.judged == 0) {
-    if (verdict.holds) label_as_vacuous(verdict);
-    if (!verdict.holds && !is_expected) result.vacuity = Vacuity::failed;  // the checker itself insists on a case
-  } else if (evidence == Evidence::service_stopped) {
-    result.vacuity = is_expected ? Vacuity::tolerated : Vacuity::failed;
-  } else if (!is_expected) {
-    result.vacuity = Vacuity::failed;
-  }
-
-  // No `stop_at` lengthens a run that an agent has ended.
-  const Time stop_at(scenario_->stop_at);
-  const bool was_ended = end.at < stop_at && !end.idle && !end.interrupted;
-  if (evidence == Evidence::service_stopped) describe_service_stop(verdict, was_ended ? kNever : stop_at);
-  verdict.judged = 0;
-  verdict.holds = result.vacuity != Vacuity::failed;
-}
-
-bool CheckerSet::has_no_subject(const std::string& name) const {
-  const auto of_any_family = [](const GroupSection& group) {
-    return find_component(ProtocolKind::kName, group.protocol.name)->family == "any";
+CheckResult CheckerSet::conclude_check(std::size_t check, const RunEnd& end, const InstanceService* service) {
+  const auto conclude_part = [&](Checker& checker, const Roster& part) {
+    PartResult result{checker.conclude(end)};
+    if (service && !end.interrupted && result.finding() < CheckFinding::service_stopped)
+      result.unserved = service->unserved_work(result.verdict, check, part, end.at);
+    return result;
   };
-  return scenario_ && vacuity_of(name) == Vacuity::family_absent &&
-         std::ranges::none_of(scenario_->groups, of_any_family);
-}
+  auto* split = dynamic_cast<SplitChecker*>(checkers_[check].get());
+  PartResult whole = split ? split->combine(conclude_part) : conclude_part(*checkers_[check], instances_->roster());
+  std::vector<InstanceVerdict> instances = split ? split->verdicts() : std::vector<InstanceVerdict>();
 
-Vacuity CheckerSet::vacuity_of(const std::string& name) const {
-  if (!has_family(*scenario_, find_component(CheckerKind::kName, name)->family)) return Vacuity::family_absent;
-  const std::vector<std::string>& expected = scenario_->expected_to_pass;
-  return std::find(expected.begin(), expected.end(), name) == expected.end() ? Vacuity::failed : Vacuity::expected;
+  CheckFacts facts{
+      .is_interrupted = end.interrupted,
+      .has_holding_instance = std::ranges::count(instances, CheckState::holds, &InstanceVerdict::state) > 0,
+      .unserved = std::move(whole.unserved),
+      .end = end.at};
+  if (scenario_ && (end.at >= Time(scenario_->stop_at) || end.idle || end.interrupted))
+    facts.stop_at = Time(scenario_->stop_at);
+
+  const CheckTerms terms = scenario_ ? terms_of(*scenario_, check) : CheckTerms();
+  return {names_[check], std::move(whole.verdict), terms, std::move(facts), std::move(instances)};
 }
 
 }  // namespace conclave

@@ -1,4 +1,4 @@
-// The checkers of one execution, and the rule for vacuous checks. Every driver that checks an execution uses it.
+// The checkers of one execution, and the terms and facts for their rulings. Every driver uses it.
 //
 // A user's checker can hold a shipped one, which is then no member of this set. The holder can select or translate the
 // records that it hands to a safety checker, and must hand it all kinds of its `interests` that it should know of. The
@@ -11,7 +11,6 @@
 #pragma once
 
 #include <memory>
-#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -19,8 +18,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "simulator/run/judge/evidence.hpp"
-#include "simulator/run/results/verdicts/run_verdict.hpp"
+#include "simulator/run/judge/check_result.hpp"
 
 namespace conclave {
 
@@ -28,41 +26,6 @@ class InstanceService;
 class RunInstances;
 struct RunOptions;
 struct Scenario;
-
-/// A check is vacuous if it has neither evidence nor a counterexample. It fails unless there is a reason for it.
-enum class Vacuity {
-  none,
-  failed,         ///< the verdict does not hold
-  expected,       ///< the scenario's `expect` names it as passing
-  family_absent,  ///< No agent runs a protocol of the checker's family, which gives a warning.
-  tolerated,      ///< `expect` names it as passing, but the service has stopped, which gives a warning
-  no_case,        ///< the check is only promised, so it needs no case
-};
-
-/// The verdict of a check for one instance of its family.
-struct InstanceVerdict {
-  std::string instance;
-  CheckState state = CheckState::holds;
-  std::optional<std::uint64_t> judged{};
-  std::string detail{};
-};
-
-struct CheckResult {
-  std::string name;
-  Verdict verdict;
-  Vacuity vacuity = Vacuity::none;
-  /// The instances to which it applies. It is empty unless the family has several.
-  std::vector<InstanceVerdict> instances{};
-
-  CheckState state() const {
-    if (verdict.holds) return CheckState::holds;
-    return evidence_of(verdict) == Evidence::counterexample ? CheckState::violated : CheckState::vacuous;
-  }
-  bool violated() const { return state() == CheckState::violated; }
-};
-
-/// The warning about a check that passes without evidence, unless the scenario expects that.
-std::optional<Advisory> vacuity_warning(const CheckResult& check);
 
 /// Whether an agent of the scenario runs a protocol or layer of the family. True for the family `any`.
 bool has_family(const Scenario& scenario, std::string_view family);
@@ -73,18 +36,17 @@ class CheckerSet {
   CheckerSet(const Scenario& scenario, const RunFacts& facts) : CheckerSet(scenario, facts, facts.roster) {}
   /// Creates them for a driver with an AgentScope, whose two rosters are `facts.roster` and `planned`.
   CheckerSet(const Scenario& scenario, const RunFacts& facts, const Roster& planned);
-  /// Checks without a scenario, for drivers that test single steps or the checkers themselves. A vacuous check counts
-  /// as expected.
+  /// Checks without a scenario, for drivers that test single steps or the checkers themselves. They read the verdicts
+  /// as reported.
   CheckerSet(std::span<const CheckerCatalog::Chosen> checks, const RunFacts& facts);
 
   /// Adds the checkers to the observers of a run, and connects the contexts of the checkers and outcomes to it.
   void subscribe(RunOptions& options) const;
   /// Shows recorded events to the checkers that are interested in them.
   void replay(std::span<const Event> events);
-  /// Returns the results in the order of the checks. Call it once.
-  std::vector<CheckResult> conclude(const RunEnd& end);
-  /// This overload is for a driver that has the accounts of the run's work. `service` may be null.
-  std::vector<CheckResult> conclude(const RunEnd& end, const InstanceService* service);
+  /// Returns the results in the order of the checks. A driver that has the accounts of the run's work passes `service`.
+  /// Call it once.
+  std::vector<CheckResult> conclude(const RunEnd& end, const InstanceService* service = nullptr);
   /// Returns the checker at this position among the checks.
   const Checker& operator[](std::size_t check) const { return *checkers_[check]; }
   /// The instances of the run's families, to which outcomes can be added before subscribe().
@@ -92,11 +54,7 @@ class CheckerSet {
 
  private:
   void add_observers(std::vector<Observer*>& observers) const;
-  /// Derives the state of a check from its counts.
-  void apply_evidence(CheckResult& result, bool is_promised, const RunEnd& end) const;
-  /// Whether no agent can have emitted an event for this checker, even if it does not count its cases.
-  bool has_no_subject(const std::string& name) const;
-  Vacuity vacuity_of(const std::string& name) const;
+  CheckResult conclude_check(std::size_t check, const RunEnd& end, const InstanceService* service);
 
   const Scenario* scenario_ = nullptr;
   std::shared_ptr<RunInstances> instances_;  ///< outlives the checkers, which borrow from it

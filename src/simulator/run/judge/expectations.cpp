@@ -12,6 +12,7 @@
 #include "core/text/json.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
+#include "simulator/run/judge/shown_check.hpp"
 #include "simulator/run/results/verdicts/shown_verdict.hpp"
 #include "simulator/scenario/expectations/stated_warnings.hpp"
 #include "simulator/scenario/python/python_files.hpp"
@@ -36,10 +37,10 @@ void judge_check(const ExpectedCheck& expected, const Report& report, std::vecto
   bool found = false, verdict_met = false, words_met = false;
   std::string last;
   for (const CheckResult& check : report.verdicts.checks) {  // a checker may be there several times
-    if (check.name != expected.name) continue;
+    if (check.name() != expected.name) continue;
     found = true;
-    last = fmt::format("{}: {}", check.verdict.holds ? "pass" : "fail", check.verdict.detail);
-    const bool met = check.verdict.holds == expected.holds;
+    last = fmt::format("{}: {}", check.passes() ? "pass" : "fail", describe(check).detail);
+    const bool met = check.passes() == expected.holds;
     if (expected.holds && !met) {  // each of them must pass
       verdict_met = false;
       break;
@@ -113,11 +114,11 @@ void judge_warnings(const std::vector<std::string>& kinds, const Report& report,
 void judge_exceptions(const Report& report, std::vector<std::string>& problems) {
   const Expect& expect = report.expect;
   for (const CheckResult& check : report.verdicts.checks) {
-    const std::string& name = check.name;
+    const std::string& name = check.name();
     const auto named = [&](const ExpectedCheck& each) { return each.name == name && !each.says.empty(); };
-    if (name == kExceptionCheck || check.verdict.kind != "exception" || std::ranges::any_of(expect.checks, named))
+    if (name == kExceptionCheck || check.reported().kind != "exception" || std::ranges::any_of(expect.checks, named))
       continue;
-    if (text_named(check.verdict.values, "exception") != "AssertionError" &&
+    if (text_named(check.reported().values, "exception") != "AssertionError" &&
         !expect.names_failure_of(std::string(kExceptionCheck)))
       problems.push_back(fmt::format("check {}: it raised an exception instead of giving a verdict", name));
   }

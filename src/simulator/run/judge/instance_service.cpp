@@ -8,7 +8,7 @@
 #include "core/faults/agent_excuses.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "observers/ledgers/service_stop.hpp"
-#include "simulator/run/judge/evidence.hpp"
+#include "simulator/run/judge/case_counts.hpp"
 #include "simulator/run/results/instance_outcomes.hpp"
 #include "simulator/run/results/work/work_summary.hpp"
 #include "simulator/scenario/workload/section.hpp"
@@ -63,8 +63,10 @@ bool lacks_random_arrivals(const OwedService& owed, const Scenario& scenario) {
          std::all_of(owners.begin(), owners.end(), [&](AgentId id) { return scenario.roster.truthful(id); });
 }
 
-void count_service_stop(const OwedService& owed, std::span<const FaultOnset> onsets, const WorkAccount& all,
-                        const Scenario& scenario, const Roster& roster, Time end, Verdict& verdict) {
+/// `held` is the number of the check's cases that have held.
+std::optional<UnservedWork> find_unserved_work(const OwedService& owed, std::span<const FaultOnset> onsets,
+                                               const WorkAccount& all, const Scenario& scenario, const Roster& roster,
+                                               Time end, std::uint64_t held) {
   const FaultTimeline& faults = all.faults();
   const AgentExcuses withholding(faults.roster(), Standing::withholding);
   const bool do_others_wait = lacks_copy_between_others(all, withholding, end);
@@ -78,7 +80,6 @@ void count_service_stop(const OwedService& owed, std::span<const FaultOnset> ons
     });
   });
   const WorkCount count = account.count(end);
-  CaseCounts cases = cases_of(verdict).value_or(CaseCounts());
 
   ServiceFacts facts{.servers_down_since = all_down_since(owed.servers, faults, end),
                      .fault_periods = fault_periods_of_service(owed, onsets, roster)};
@@ -89,23 +90,23 @@ void count_service_stop(const OwedService& owed, std::span<const FaultOnset> ons
     return faults.down(unit.owner, std::min(unit.ended, end)) &&
            !traits_of(ProtocolKind::kName, roster.group_of(unit.owner).protocol).instance.leads;
   };
-  if (owed.has_liveness && cases.held > count.completed) facts.partly_served = cases.held - count.completed;
+  if (owed.has_liveness && held > count.completed) facts.partly_served = held - count.completed;
 
   if (count.offered == 0 && all.kind().declared && all.count(end).offered == 0) {
     const std::string work = kind_in_words(all.kind().name);
-    verdict.detail = lacks_random_arrivals(owed, scenario)
-                         ? fmt::format(
-                               "no {} were offered, because the random arrivals of this seed have none; raise "
-                               "the workload's `rate` or its `duration`",
-                               work)
-                         : fmt::format("no {} were counted, and those of Byzantine agents never are", work);
-    verdict.values.emplace_back(kNothingCounted, count.offered);
-    cases.unserved_since = all.kind().declared->from;
-  } else if (const auto stop = count.completed < count.offered ? service_stop(account, end, facts) : std::nullopt) {
-    cases.unserved_since = stop->since;
-    if (stop->shed > 0) cases.decided_at = kStartOfRun;  // the open units may fail too, which decides nothing
+    const std::string reason =
+        lacks_random_arrivals(owed, scenario)
+            ? fmt::format(
+                  "no {} were offered, because the random arrivals of this seed have none; raise "
+                  "the workload's `rate` or its `duration`",
+                  work)
+            : fmt::format("no {} were counted, and those of Byzantine agents never are", work);
+    return UnservedWork{.since = all.kind().declared->from, .uncounted = reason};
   }
-  if (cases.unserved_since != kNever) verdict.cases = cases;
+
+  const auto stop = count.completed < count.offered ? service_stop(account, end, facts) : std::nullopt;
+  if (!stop) return std::nullopt;
+  return UnservedWork{.since = stop->since, .was_shed = stop->shed > 0};
 }
 
 /// True if a protocol without the trait `serves` has marked the requests of its workload as this kind.
@@ -123,24 +124,34 @@ bool is_undeclared_service(const WorkAccount& account, const Roster& roster, Tim
 
 }  // namespace
 
-Verdict InstanceService::with_stop(Verdict verdict, std::size_t check, const Roster& part, Time end) const {
+std::optional<UnservedWork> InstanceService::unserved_work(const Verdict& reported, std::size_t check,
+                                                           const Roster& part, Time end) const {
+  const std::uint64_t held = cases_of(reported).value_or(CaseCounts()).held;
   for (const OwedService& owed : owed_) {
-    if (owed.check != check || evidence_of(verdict) >= Evidence::service_stopped) continue;
+    if (owed.check != check) continue;
     if (std::ranges::count(part.groups(), part.whole().groups()[owed.owner].name, &Group::name) == 0) continue;
 
-    if (owed.kind.empty()) {
-      for (const WorkAccount* account : totals_)
-        if (is_undeclared_service(*account, part.whole(), end))
-          count_service_stop(owed, onsets_, *account, scenario_, part.whole(), end, verdict);
-      continue;
-    }
-
-    std::vector<const WorkAccount*> accounts = instances_.accounts(owed.family, owed.groups.front());
-    accounts.insert(accounts.end(), totals_.begin(), totals_.end());
-    const auto own = std::ranges::find_if(accounts, [&](const auto* each) { return each->kind().name == owed.kind; });
-    if (own != accounts.end()) count_service_stop(owed, onsets_, **own, scenario_, part.whole(), end, verdict);
+    for (const WorkAccount* account : accounts_of(owed, part.whole(), end))
+      if (auto found = find_unserved_work(owed, onsets_, *account, scenario_, part.whole(), end, held)) return found;
   }
-  return verdict;
+  return std::nullopt;
+}
+
+std::vector<const WorkAccount*> InstanceService::accounts_of(const OwedService& owed, const Roster& roster,
+                                                             Time end) const {
+  std::vector<const WorkAccount*> accounts;
+  if (owed.kind.empty()) {
+    // If several of these kinds have stopped, the last one is reported.
+    for (auto each = totals_.rbegin(); each != totals_.rend(); ++each)
+      if (is_undeclared_service(**each, roster, end)) accounts.push_back(*each);
+    return accounts;
+  }
+
+  accounts = instances_.accounts(owed.family, owed.groups.front());
+  accounts.insert(accounts.end(), totals_.begin(), totals_.end());
+  const auto own = std::ranges::find_if(accounts, [&](const auto* each) { return each->kind().name == owed.kind; });
+  if (own == accounts.end()) return {};
+  return {*own};
 }
 
 }  // namespace conclave

@@ -1,7 +1,7 @@
-// Applies service_stop() to the work that each instance owes, and adds a stop to the counts of the answering check.
+// Applies service_stop() to the work that each instance owes, and finds the stops for which a check answers.
 //
-// This covers work that was failed or excused, and a liveness checker applies the same rule to waiting work. Both
-// report in CaseCounts::unserved_since, before the state of the check is derived.
+// This covers work that was failed or excused, and a liveness checker applies the same rule to waiting work, which
+// it reports in CaseCounts::unserved_since. Both give the same finding.
 //
 // The messages to an agent that stays silent, such as a sequencer, are no service while other agents wait for theirs. A
 // fault counts from its first effect, whether a time or a protocol step starts it, so a partition that never drops a
@@ -12,18 +12,17 @@
 // are excused. They are not excused if the caller's last call had timed out.
 #pragma once
 
+#include <optional>
 #include <utility>
 #include <vector>
 
 #include "core/checker.hpp"
 #include "observers/ledgers/work_account.hpp"
 #include "simulator/run/judge/fault_coverage.hpp"
+#include "simulator/run/judge/ruling.hpp"
 #include "simulator/scenario/expectations/owed_service.hpp"
 
 namespace conclave {
-
-/// A verdict has this value, as 0, if its instance shows no service only because none of its work was counted.
-inline constexpr const char* kNothingCounted = "counted";
 
 class InstanceOutcomes;
 
@@ -38,11 +37,15 @@ class InstanceService {
         totals_(std::move(totals)),
         onsets_(std::move(onsets)) {}
 
-  /// Adds a stop of service to the verdict of the check at this position, for one part of the run. Call it before the
-  /// check's state is derived from the verdict.
-  Verdict with_stop(Verdict verdict, std::size_t check, const Roster& part, Time end) const;
+  /// Returns the stop of service in one part of the run for which the check at this position answers, if there is one.
+  /// `reported` is the verdict of that part's checker.
+  std::optional<UnservedWork> unserved_work(const Verdict& reported, std::size_t check, const Roster& part,
+                                            Time end) const;
 
  private:
+  /// Returns the account of the owed kind of work, or else those that a user's protocol has marked.
+  std::vector<const WorkAccount*> accounts_of(const OwedService& owed, const Roster& roster, Time end) const;
+
   const Scenario& scenario_;
   std::vector<OwedService> owed_;
   const InstanceOutcomes& instances_;

@@ -61,7 +61,7 @@ Report judge_into(PreparedRun& run, RunOptions options, ResultDetail& detail, co
   FinishedRun finished = observers.close(execute(run, options), detail, std::move(expect));
   Verdicts verdicts = observers.conclude_checks(finished);
   MeasuredWork measured = observers.measure(finished, verdicts, files);
-  withdraw_unjudged_passes(finished, measured.figures, verdicts);
+  add_open_work(finished, measured.figures.undone, verdicts.checks);
   RunExplanation explanation = observers.explain(finished, verdicts, measured);
 
   Report report{std::move(finished), std::move(verdicts), std::move(measured.figures), std::move(explanation)};

@@ -19,16 +19,12 @@
 #include <string_view>
 
 #include "core/estimate.hpp"
+#include "simulator/run/judge/ruling.hpp"
 #include "simulator/scenario/scenario.hpp"
 
 namespace conclave {
 
 struct RunTimes;
-
-struct ShortenedBound {
-  Duration allowed;
-  Duration needed;  ///< the bound of a run without `stop_at`
-};
 
 class LivenessBounds {
  public:

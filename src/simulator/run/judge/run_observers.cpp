@@ -18,6 +18,7 @@
 #include "simulator/run/judge/instance_service.hpp"
 #include "simulator/run/judge/liveness_bounds.hpp"
 #include "simulator/run/judge/plan_coverage.hpp"
+#include "simulator/run/judge/shown_check.hpp"
 #include "simulator/run/judge/undecided_checks.hpp"
 #include "simulator/run/results/usage/group_zones.hpp"
 #include "simulator/run/results/usage/measurement_period.hpp"
@@ -51,10 +52,11 @@ void name_applicable_checks(const Scenario& scenario, std::string_view listed, A
   warning.values.emplace_back("applicable", names);
 }
 
-void add_vacuity_warnings(const Scenario& scenario, std::span<const CheckResult> checks, Advisories& advisories) {
+void add_acceptance_warnings(const Scenario& scenario, std::span<const CheckResult> checks, Advisories& advisories) {
   for (const CheckResult& check : checks)
-    if (auto warning = vacuity_warning(check)) {
-      if (check.vacuity == Vacuity::family_absent) name_applicable_checks(scenario, check.name, *warning);
+    if (auto warning = acceptance_warning(check)) {
+      if (check.ruling().acceptance() == Acceptance::family_absent)
+        name_applicable_checks(scenario, check.name(), *warning);
       advisories.warnings.push_back(std::move(*warning));
     }
 }
@@ -166,14 +168,14 @@ Verdicts RunObservers::conclude_checks(const FinishedRun& finished) {
   const InstanceService service(scenario_, instances_, all_accounts(outcomes_, *user_work_),
                                 coverage_.onsets(finished.result));
   std::vector<CheckResult> checks = checkers_.conclude(end, &service);
-  withdraw_shortened_bounds(LivenessBounds(scenario_, run_.estimate()), finished, checks);
+  add_shortened_bounds(LivenessBounds(scenario_, run_.estimate()), finished, checks);
 
   Advisories advisories;
   RunFacts final_facts = facts_;
   if (!end.idle) final_facts.stop_at = std::min(facts_.stop_at, end.at);
   warning_sources_->advise(final_facts, advisories);
   promote_application_notes(faults_.timeline(), finished, advisories);
-  add_vacuity_warnings(scenario_, checks, advisories);
+  add_acceptance_warnings(scenario_, checks, advisories);
   add_checker_advisories(checkers_, checks, advisories);
   return {std::move(checks), std::move(advisories)};
 }

@@ -8,6 +8,7 @@
 
 #include "core/text/join_text.hpp"
 #include "simulator/run/judge/advisers.hpp"
+#include "simulator/run/judge/case_counts.hpp"
 
 namespace conclave {
 
@@ -16,21 +17,29 @@ namespace {
 /// A text names this many parts, and counts the others.
 constexpr std::size_t kPartsNamed = 4;
 
+/// Returns the text that explains a result. If no work was counted, the checker's own text says nothing.
+template <class Result>
+auto& explaining_text(Result& result) {
+  return result.unserved && !result.unserved->uncounted.empty() ? result.unserved->uncounted : result.verdict.detail;
+}
+
 struct PartVerdict {
   std::string name;
-  Verdict verdict;
+  PartResult result;
   bool required = false;  ///< If it is set and this part's verdict is vacuous, the whole check is vacuous.
 
-  Evidence evidence() const {
-    const Evidence own = evidence_of(verdict);
-    return own == Evidence::sufficient && !required && verdict.judged == 0 ? Evidence::nothing : own;
+  CheckFinding finding() const {
+    const CheckFinding own = result.finding();
+    return own == CheckFinding::sufficient && !required && result.verdict.judged == 0 ? CheckFinding::nothing : own;
   }
   CheckState state() const {
-    if (evidence() == Evidence::counterexample) return CheckState::violated;
-    return evidence() == Evidence::sufficient ? CheckState::holds : CheckState::vacuous;
+    if (finding() == CheckFinding::counterexample) return CheckState::violated;
+    return finding() == CheckFinding::sufficient ? CheckState::holds : CheckState::vacuous;
   }
   /// An optional part without cases leaves the verdict to the others.
-  bool matters() const { return required || state() != CheckState::vacuous || evidence() == Evidence::service_stopped; }
+  bool matters() const {
+    return required || state() != CheckState::vacuous || finding() == CheckFinding::service_stopped;
+  }
 };
 using PartVerdicts = std::vector<const PartVerdict*>;
 
@@ -41,62 +50,63 @@ std::string listed_parts(std::span<const std::string> names) {
 }
 
 std::string labelled_text(const PartVerdict& part) {
-  std::string_view text = part.verdict.detail;
+  std::string_view text = explaining_text(part.result);
   if (text.starts_with(kVacuousPrefix)) text.remove_prefix(kVacuousPrefix.size());
   return fmt::format("`{}`: {}", part.name, text);
 }
 
-/// The verdict of the first part, with the names of all.
-Verdict verdict_of_first(const PartVerdicts& parts) {
+/// The result of the first part, with the names of all.
+PartResult result_of_first(const PartVerdicts& parts) {
   std::vector<std::string> names;
   for (const PartVerdict* part : parts) names.push_back(part->name);
   const std::string others = names.size() > 1 ? "; likewise " + listed_parts(std::span(names).subspan(1)) : "";
 
-  Verdict verdict = parts.front()->verdict;
-  verdict.detail = labelled_text(*parts.front()) + others;
-  verdict.values.emplace_back("instances", std::move(names));
-  return verdict;
+  PartResult result = parts.front()->result;
+  explaining_text(result) = labelled_text(*parts.front()) + others;
+  result.verdict.values.emplace_back("instances", std::move(names));
+  return result;
 }
 
 /// A part whose verdict has a subject has something to show, such as whom it convicts, so it comes first.
 Verdict verdict_of_all(PartVerdicts parts) {
   std::stable_partition(parts.begin(), parts.end(),
-                        [](const PartVerdict* part) { return !part->verdict.subject.events.empty(); });
+                        [](const PartVerdict* part) { return !part->result.verdict.subject.events.empty(); });
 
   std::vector<std::string> texts;
   for (std::size_t i = 0; i < std::min(parts.size(), kPartsNamed); i++) texts.push_back(labelled_text(*parts[i]));
   if (parts.size() > kPartsNamed) texts.push_back(fmt::format("holds in {} more", parts.size() - kPartsNamed));
 
-  Verdict verdict = parts.front()->verdict;
+  Verdict verdict = parts.front()->result.verdict;
   verdict.detail = join_text(texts, " · ");
   if (verdict.subject.events.empty()) verdict.values.clear();
   return verdict;
 }
 
-/// Requires a part. Unless `named`, the verdict of the only part that matters stays as it is.
-Verdict combined_verdict(const std::vector<PartVerdict>& parts, bool named) {
-  Evidence worst = Evidence::sufficient;
+/// Requires a part. Unless `named`, the result of the only part that matters stays as it is.
+PartResult combined_result(const std::vector<PartVerdict>& parts, bool named) {
+  CheckFinding worst = CheckFinding::sufficient;
   std::optional<std::uint64_t> judged;
   CaseCounts cases;
   for (const PartVerdict& part : parts) {
-    if (part.matters()) worst = std::max(worst, part.evidence());
-    if (part.verdict.judged) judged = judged.value_or(0) + *part.verdict.judged;
-    add_cases(cases, cases_of(part.verdict).value_or(CaseCounts()));
+    const Verdict& verdict = part.result.verdict;
+    if (part.matters()) worst = std::max(worst, part.finding());
+    if (verdict.judged) judged = judged.value_or(0) + *verdict.judged;
+    add_cases(cases, cases_of(verdict).value_or(CaseCounts()));
   }
 
   PartVerdicts deciding;
   for (const PartVerdict& part : parts)
-    if (part.matters() && part.evidence() == worst) deciding.push_back(&part);
-  if (deciding.empty()) return std::ranges::min_element(parts, {}, &PartVerdict::evidence)->verdict;
+    if (part.matters() && part.finding() == worst) deciding.push_back(&part);
+  if (deciding.empty()) return std::ranges::min_element(parts, {}, &PartVerdict::finding)->result;
 
-  Verdict verdict = !named && deciding.size() == 1  ? deciding.front()->verdict
-                    : worst == Evidence::sufficient ? verdict_of_all(deciding)
-                                                    : verdict_of_first(deciding);
+  PartResult result = !named && deciding.size() == 1      ? deciding.front()->result
+                      : worst == CheckFinding::sufficient ? PartResult{verdict_of_all(deciding)}
+                                                          : result_of_first(deciding);
   if (judged && deciding.front()->state() != CheckState::vacuous) {
-    verdict.judged = judged;
-    verdict.cases = cases;
+    result.verdict.judged = judged;
+    result.verdict.cases = cases;
   }
-  return verdict;
+  return result;
 }
 
 }  // namespace
@@ -119,7 +129,7 @@ bool SplitChecker::applies_to(const FamilyInstance* instance) const {
   return instance && (instance->own_checks.contains(name_) || (!is_own_check_ && !instance->only_own_checks));
 }
 
-Verdict SplitChecker::combine(const std::function<Verdict(Checker&, const Roster& part)>& conclude_part) {
+PartResult SplitChecker::combine(const std::function<PartResult(Checker&, const Roster& part)>& conclude_part) {
   const bool several = instances_.has_several();
   const bool needs_faults = traits_of(CheckerKind::kName, name_).instance.examines_faults;
 
@@ -130,16 +140,17 @@ Verdict SplitChecker::combine(const std::function<Verdict(Checker&, const Roster
     for (; piece != pieces_.end() && (!several || piece->part->instance() == instance); ++piece)
       groups.push_back({piece->part->facts().roster.groups().front().name,
                         conclude_part(*piece->checker, piece->part->facts().roster)});
-    if (!several) return combined_verdict(groups, false);
+    if (!several) return combined_result(groups, false);
 
-    PartVerdict own{instance ? instance->name : "other groups", combined_verdict(groups, false), applies_to(instance)};
-    if (!own.required && own.state() == CheckState::holds && !own.verdict.judged) continue;
-    if (instance && own.matters()) verdicts_.push_back({own.name, own.state(), own.verdict.judged, own.verdict.detail});
+    PartVerdict own{instance ? instance->name : "other groups", combined_result(groups, false), applies_to(instance)};
+    if (!own.required && own.state() == CheckState::holds && !own.result.verdict.judged) continue;
+    if (instance && own.matters())
+      verdicts_.push_back({own.name, own.state(), own.result.verdict.judged, explaining_text(own.result)});
     own.required = own.required && !(needs_faults && own.state() == CheckState::vacuous);
     instances.push_back(std::move(own));
   }
-  return instances.empty() ? Verdict{.detail = "it applies to no instance", .judged = 0}
-                           : combined_verdict(instances, true);
+  return instances.empty() ? PartResult{{.detail = "it applies to no instance", .judged = 0}}
+                           : combined_result(instances, true);
 }
 
 Advisories SplitChecker::advisories() const {

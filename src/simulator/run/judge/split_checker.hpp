@@ -10,16 +10,25 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "simulator/run/judge/checker_set.hpp"
+#include "simulator/run/judge/check_result.hpp"
 #include "simulator/run/judge/run_instances.hpp"
 
 namespace conclave {
+
+/// The verdict for one part of a run, or for several together, with the stop of their service.
+struct PartResult {
+  Verdict verdict;
+  std::optional<UnservedWork> unserved{};
+
+  CheckFinding finding() const { return finding_in(verdict, {}, {.unserved = unserved}); }
+};
 
 class SplitChecker final : public Checker {
  public:
@@ -31,10 +40,10 @@ class SplitChecker final : public Checker {
   EventKinds interests() const override { return {}; }
   void observe(const Event&) override {}
   Verdict conclude(const RunEnd& end) override {
-    return combine([&end](Checker& checker, const Roster&) { return checker.conclude(end); });
+    return combine([&end](Checker& checker, const Roster&) { return PartResult{checker.conclude(end)}; }).verdict;
   }
-  /// Combines the verdicts that this function gives for the checkers of the parts.
-  Verdict combine(const std::function<Verdict(Checker&, const Roster& part)>& conclude_part);
+  /// Combines the results that this function gives for the checkers of the parts.
+  PartResult combine(const std::function<PartResult(Checker&, const Roster& part)>& conclude_part);
   Advisories advisories() const override;
   /// The verdict of each instance, which is valid after conclude(). It is empty if the family has one instance.
   const std::vector<InstanceVerdict>& verdicts() const { return verdicts_; }

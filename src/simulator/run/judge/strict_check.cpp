@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "core/text/wording.hpp"
-#include "observers/ledgers/starved_owner.hpp"
 #include "simulator/run/results/report.hpp"
 #include "simulator/scenario/expectations/expect_advice.hpp"
 #include "simulator/scenario/expectations/failing_warnings.hpp"
@@ -22,7 +21,7 @@ std::string warning_count_text(std::uint64_t count) {
 }
 
 bool is_undecided_for_open_work(const CheckResult& check) {
-  return std::ranges::count(check.verdict.values, kUnjudgedWork, &NamedValue::name) > 0;
+  return check.ruling().finding() == CheckFinding::work_open;
 }
 
 /// Gives the line of `expect` that accepts the run.
@@ -42,16 +41,17 @@ Advisory unstated_warnings_note(const Report& report, std::string_view reason) {
   std::vector<std::string> undecided;
   for (const CheckResult& check : report.verdicts.checks)
     if (is_undecided_for_open_work(check) && !contains(runs.front(), "incomplete_work"))
-      undecided.push_back(check.name);
+      undecided.push_back(check.name());
   if (!undecided.empty()) advice.set_checks({}, undecided);
 
   return {kUnstatedWarnings, fmt::format("{}; {}", reason, advice.text()), {{"warnings", entries}}};
 }
 
-Verdict failure_on_warnings(const std::vector<Advisory>& warnings) {
+/// Warnings that only say that the run has tested too little are no case, so they give no counterexample.
+Verdict failure_on_warnings(const std::vector<Advisory>& warnings, bool is_case = true) {
   return {.holds = false,
           .detail = fmt::format("{}: {}", warning_count_text(warnings.size()), warnings.front().text),
-          .judged = 1,
+          .judged = is_case ? 1U : 0U,
           .kind = "warnings",
           .values = {{"warnings", warnings.size()}, {"first", warnings.front().kind}}};
 }
@@ -72,12 +72,7 @@ std::optional<CheckResult> mistake_result(std::vector<Advisory> unstated, const 
   if (worst == WarningEffect::none || (worst == WarningEffect::untested && !report.passed())) return std::nullopt;
 
   std::erase_if(unstated, [worst](const Advisory& warning) { return effect_of_warning(warning) != worst; });
-  CheckResult result{std::string(kMistakeCheck), failure_on_warnings(unstated)};
-  if (worst == WarningEffect::untested) {
-    result.vacuity = Vacuity::failed;
-    result.verdict.judged = 0;
-  }
-  return result;
+  return CheckResult(std::string(kMistakeCheck), failure_on_warnings(unstated, worst != WarningEffect::untested));
 }
 
 }  // namespace
@@ -100,7 +95,7 @@ void add_warning_check(Report& report) {
   }
 
   const auto is_acceptable = [](const CheckResult& check) {
-    return check.verdict.holds || is_warning_check(check.name) || is_undecided_for_open_work(check);
+    return check.passes() || is_warning_check(check.name()) || is_undecided_for_open_work(check);
   };
   if (report.passed() || !std::ranges::all_of(checks, is_acceptable)) return;
 

@@ -1,4 +1,4 @@
-// Makes a liveness check untested if the end of the run, and not the system, has decided its verdict.
+// Finds the liveness checks whose verdict the end of the run has decided, and not the system. rule_on() judges them.
 #pragma once
 
 #include "simulator/run/results/phases/finished_run.hpp"
@@ -9,11 +9,10 @@ namespace conclave {
 
 class LivenessBounds;
 
-/// Withdraws the violations of a derived bound that would be longer with a later `stop_at`.
-void withdraw_shortened_bounds(const LivenessBounds& bounds, const FinishedRun& run, std::vector<CheckResult>& checks);
+/// Adds the fact `shortened` to each violation of a derived bound that would be longer with a later `stop_at`.
+void add_shortened_bounds(const LivenessBounds& bounds, const FinishedRun& run, std::vector<CheckResult>& checks);
 
-/// Withdraws the passes of checks that have left most work of a kind, or of one agent, undecided. `expect` can accept
-/// that.
-void withdraw_unjudged_passes(const FinishedRun& run, const Measurements& measurements, Verdicts& verdicts);
+/// Adds the fact `open` to each check that has left most work of a kind, or of one agent, undecided.
+void add_open_work(const FinishedRun& run, const UndoneWork& undone, std::vector<CheckResult>& checks);
 
 }  // namespace conclave

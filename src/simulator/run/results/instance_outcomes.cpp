@@ -67,14 +67,14 @@ class InstanceResults {
 /// If the scenario lists a checker several times, its worst verdict stays.
 void add_instance_checks(const CheckResult& check, InstanceResults& results,
                          std::map<std::pair<std::string, std::string>, CheckState>& worst) {
-  for (const InstanceVerdict& verdict : check.instances) {
-    const auto [known, fresh] = worst.try_emplace({verdict.instance, check.name}, verdict.state);
+  for (const InstanceVerdict& verdict : check.instances()) {
+    const auto [known, fresh] = worst.try_emplace({verdict.instance, check.name()}, verdict.state);
     if (!fresh && verdict.state <= known->second) continue;
     known->second = verdict.state;
 
     nlohmann::ordered_json value{{"state", name_of(verdict.state)}, {"detail", verdict.detail}};
     if (verdict.judged) value["judged"] = *verdict.judged;
-    results[verdict.instance].value["checks"][check.name] = std::move(value);
+    results[verdict.instance].value["checks"][check.name()] = std::move(value);
   }
 }
 
@@ -174,8 +174,8 @@ std::vector<const Outcome*> InstanceOutcomes::outcomes(bool of_failed, const std
   CONCLAVE_ASSERT(assessed.size() == entries_.size());
   std::set<std::string> failed;
   for (const CheckResult& check : verdicts.checks)
-    for (const InstanceVerdict& verdict : check.instances)
-      if (!check.verdict.holds && verdict.state != CheckState::holds) failed.insert(verdict.instance);
+    for (const InstanceVerdict& verdict : check.instances())
+      if (!check.passes() && verdict.state != CheckState::holds) failed.insert(verdict.instance);
   for (const WorkAssessment& work : assessed)
     if (!work.incomplete.empty()) failed.insert(work.instance);
 

@@ -12,6 +12,7 @@
 #include "simulator/run/causes/cause_summary.hpp"
 #include "simulator/run/judge/agent_scope.hpp"
 #include "simulator/run/judge/expectations.hpp"
+#include "simulator/run/judge/shown_check.hpp"
 #include "simulator/run/results/figure_values.hpp"
 #include "simulator/run/results/files/movement_file.hpp"
 #include "simulator/run/results/files/stored_scenario.hpp"
@@ -40,27 +41,20 @@ Json value_of(const Subject& subject, const Roster& roster) {
   return out;
 }
 
-std::string verdict_kind(const CheckResult& check) {
-  if (!check.verdict.kind.empty()) return check.verdict.kind;
-  if (check.vacuity != Vacuity::none) return "vacuous";
-  return check.verdict.holds ? "holds" : "violation";
-}
-
 Json value_of(const CheckResult& check, const Roster& roster) {
-  const Verdict& verdict = check.verdict;
-  Json out{{"name", check.name}, {"verdict", verdict.holds ? "pass" : "fail"}, {"detail", verdict.detail}};
-  if (verdict.judged) out["judged"] = *verdict.judged;
-  if (const std::optional<CaseCounts> cases = cases_of(verdict))
-    out["cases"] = {{"held", cases->held},
-                    {"violated", cases->violated},
-                    {"excused", cases->excused},
-                    {"undecided", cases->undecided}};
-  if (!verdict.holds) out["subject"] = value_of(verdict.subject, roster);
+  const ShownCheck shown = describe(check);
+  Json out{{"name", check.name()}, {"verdict", check.passes() ? "pass" : "fail"}, {"detail", shown.detail}};
+  if (shown.judged) out["judged"] = *shown.judged;
+  if (shown.cases)
+    out["cases"] = {{"held", shown.cases->held},
+                    {"violated", shown.cases->violated},
+                    {"excused", shown.cases->excused},
+                    {"undecided", shown.cases->undecided}};
+  if (!check.passes()) out["subject"] = value_of(shown.subject, roster);
 
-  const bool passes_untested = check.vacuity == Vacuity::tolerated || check.vacuity == Vacuity::no_case;
-  out["state"] = name_of(passes_untested ? CheckState::vacuous : check.state());
-  out["kind"] = verdict_kind(check);
-  out["values"] = named_values_json(verdict.values);
+  out["state"] = name_of(check.ruling().stored_state());
+  out["kind"] = shown.kind;
+  out["values"] = named_values_json(shown.values);
   return out;
 }
 
@@ -186,10 +180,9 @@ std::string Report::verdict() const {
 }
 
 CheckVerdict verdict_of(const CheckResult& check) {
-  const Verdict& verdict = check.verdict;
-  const Things& things = verdict.subject.things;
-  return {check.name,          verdict.detail,         check.state(),
-          verdict_kind(check), verdict.subject.agents, {things.begin(), things.end()}};
+  const ShownCheck shown = describe(check);
+  const Things& things = shown.subject.things;
+  return {check.name(), shown.detail, check.state(), shown.kind, shown.subject.agents, {things.begin(), things.end()}};
 }
 
 RunVerdict verdict_of(const Report& report) {

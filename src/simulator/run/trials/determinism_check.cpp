@@ -84,11 +84,11 @@ void check_determinism(Report& report, const std::string& second, std::istream* 
 
 void print_determinism(const Report& report, bool quiet) {
   for (const CheckResult& check : report.verdicts.checks) {
-    if (check.name != kDeterministicCheck || check.verdict.holds) continue;
+    if (check.name() != kDeterministicCheck || check.passes()) continue;
     fmt::print(stderr,
                "error: {}: the run is not deterministic\n"
                "      = `{} diff` of the scenario with itself shows the first event that differs, if there is one\n",
-               check.verdict.detail, program_name());
+               check.reported().detail, program_name());
     return;
   }
   if (!quiet) fmt::print("       a second run had the same fingerprint\n");

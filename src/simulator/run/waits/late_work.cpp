@@ -44,7 +44,7 @@ void add_missed_deadlines(const RunFacts& facts, const RunEvidence& evidence, co
                           LatencyBounds& bounds) {
   for (std::size_t i = 0; i < evidence.run.scenario.checks.size(); i++) {
     const CheckResult& check = evidence.verdicts.checks[i];
-    const Verdict& verdict = check.verdict;
+    const Verdict& verdict = check.reported();
     if (!check.violated()) continue;
     const std::string_view work = text_named(verdict.values, "work");
     if (work.empty() && verdict.kind != kLateWork && verdict.kind != kUnfinishedWork) continue;

@@ -19,6 +19,8 @@
 #include "core/units.hpp"
 #include "simulator/run/causes/cause_summary.hpp"
 #include "simulator/run/causes/run_causes.hpp"
+#include "simulator/run/judge/case_counts.hpp"
+#include "simulator/run/judge/shown_check.hpp"
 #include "simulator/run/judge/strict_check.hpp"
 #include "simulator/run/results/usage/resource_names.hpp"
 #include "simulator/run/results/usage/tcp_summary.hpp"
@@ -318,7 +320,7 @@ class RunSummary {
         full_(full),
         abridgement_(abridgement) {
     for (const CheckResult& check : report.verdicts.checks)
-      if (has_own_line(check)) width_ = std::max(width_, check.name.size());
+      if (has_own_line(check)) width_ = std::max(width_, check.name().size());
     for (const WorkCount& work : report.measurements.work) width_ = std::max(width_, work.kind.size());
   }
 
@@ -347,12 +349,18 @@ class RunSummary {
     return abridgement_ >= Abridgement::further_causes && report_.all_warnings().empty() ? 1 : kCausesShown;
   }
 
+  static bool passes_as_promise(const CheckResult& check) {
+    return check.ruling().acceptance() == Acceptance::only_promised;
+  }
+
+  static bool has_few_cases(const CheckResult& check) {
+    return is_mostly_unjudged(cases_of(check.reported()).value_or(CaseCounts()));
+  }
+
   /// A check that passes can still have something to say: that it examined little or nothing, or whom it convicts.
   bool has_own_line(const CheckResult& check) const {
-    const Verdict& verdict = check.verdict;
-    if (check.vacuity == Vacuity::no_case) return false;
-    return full_ || !verdict.holds || check.vacuity != Vacuity::none || !verdict.subject.events.empty() ||
-           is_mostly_unjudged(verdict);
+    if (passes_as_promise(check)) return false;
+    return full_ || !check.ruling().is_proven() || !check.reported().subject.events.empty() || has_few_cases(check);
   }
 
   std::string heading() const {
@@ -399,36 +407,36 @@ class RunSummary {
   /// An exception in a checker fails two checks with one text, and `strict` quotes a warning that has its own line.
   std::string without_repetition(const CheckVerdict& listed, std::size_t position) const {
     if (is_warning_check(listed.name) && listed.state != CheckState::holds) {
-      const std::string reference = strict_reference(report_.verdicts.checks[position].verdict);
+      const std::string reference = strict_reference(report_.verdicts.checks[position].reported());
       if (!reference.empty()) return listed.state == CheckState::vacuous ? "untested: " + reference : reference;
     }
 
     if (listed.state != CheckState::violated) return listed.shown();
     for (const CheckResult& earlier : std::span(report_.verdicts.checks).first(position))
-      if (earlier.verdict.detail == listed.detail) return fmt::format("the same as `{}`", earlier.name);
+      if (describe(earlier).detail == listed.detail) return fmt::format("the same as `{}`", earlier.name());
     return listed.shown();
   }
 
   std::string deadline_remark(const CheckResult& check, std::size_t position) const {
-    if (!check.verdict.holds || check.vacuity != Vacuity::none || position >= scenario_.checks.size()) return {};
+    if (!check.ruling().is_proven() || position >= scenario_.checks.size()) return {};
     const CheckerCatalog::Chosen& chosen = scenario_.checks[position];
     const bool is_derived = chosen.options.find("within") && !(chosen.written && is_given(*chosen.written, "within"));
     return is_derived ? " · the deadline is derived, not measured" : "";
   }
 
   std::string check_lines(const CheckResult& check, std::size_t position) const {
-    const Verdict& verdict = check.verdict;
-    const bool untested = check.vacuity != Vacuity::none, has_tick = verdict.holds && !untested;
+    const bool untested = check.ruling().is_untested(), has_tick = check.ruling().is_proven();
     const std::string mark = has_tick ? style_.green("✔") : style_.red(untested ? "?" : "✘");
     CheckVerdict listed = verdict_of(check);
     if (untested) listed.state = CheckState::vacuous;
-    const std::string cases = check.violated() ? "" : unjudged_cases_text(verdict);
+    const std::string cases = check.violated() ? "" : unjudged_cases_text(describe(check).cases.value_or(CaseCounts()));
     std::string out = lines_.wrapped(
-        fmt::format("  {} {:<{}}  ", mark, check.name, width_), width_ + 6,
+        fmt::format("  {} {:<{}}  ", mark, check.name(), width_), width_ + 6,
         without_repetition(listed, position) + deadline_remark(check, position) + (cases.empty() ? "" : " · " + cases),
         has_tick ? LineBreaks::between_items : LineBreaks::between_words);
     const bool is_of_scenario = position < scenario_.checks.size();
-    const std::string required = verdict.holds || !is_of_scenario ? "" : requirement_text(scenario_.resolved, position);
+    const std::string required =
+        check.passes() || !is_of_scenario ? "" : requirement_text(scenario_.resolved, position);
     if (required.empty()) return out;
     return out + lines_.prose(std::string(width_ + 6, ' ') + "required: ", required);
   }
@@ -452,9 +460,9 @@ class RunSummary {
     std::vector<std::string> names;
     std::size_t count = 0;
     for (const CheckResult& check : report_.verdicts.checks) {
-      if (has_own_line(check) || check.vacuity == Vacuity::no_case) continue;
+      if (has_own_line(check) || passes_as_promise(check)) continue;
       count++;
-      if (std::ranges::find(names, check.name) == names.end()) names.push_back(check.name);
+      if (std::ranges::find(names, check.name()) == names.end()) names.push_back(check.name());
     }
     if (count == 0) return {};
     const std::string label = counted(count, "check passes", "checks pass") + ": ";
@@ -471,9 +479,9 @@ class RunSummary {
   std::string checks_without_case() const {
     std::string out;
     for (const CheckResult& check : report_.verdicts.checks) {
-      if (check.vacuity != Vacuity::no_case) continue;
-      if (full_ || is_mostly_unjudged(check.verdict) || !could_not_apply(check.name, scenario_.resolved))
-        out += lines_.prose("  - untested: ", fmt::format("{}: {}", check.name, verdict_of(check).text()));
+      if (!passes_as_promise(check)) continue;
+      if (full_ || has_few_cases(check) || !could_not_apply(check.name(), scenario_.resolved))
+        out += lines_.prose("  - untested: ", fmt::format("{}: {}", check.name(), verdict_of(check).text()));
     }
     return out;
   }

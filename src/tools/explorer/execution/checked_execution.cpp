@@ -128,7 +128,7 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
   if (end.interrupted) judgement.cut_at = end.at;
   judgement.events = polls * kEventsPerPoll;
   end.interrupted = end.interrupted || ends_early_;
-  std::vector<CheckResult> results = checkers.conclude(end);
+  const std::vector<CheckResult> results = checkers.conclude(end);
 
   if (sources) {
     Advisories advisories;
@@ -139,15 +139,14 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
   }
 
   for (std::uint32_t i = 0; i < results.size(); i++) {
-    // Faults can leave a history on which a checker cannot decide. That counts as vacuous, not as a violation.
-    const bool undecided = results[i].verdict.kind == "undecided" && failure_is_final(timed_, i);
-    if (undecided || results[i].state() == CheckState::vacuous || results[i].vacuity == Vacuity::family_absent)
-      judgement.vacuous.push_back(i);
+    CheckFacts known = results[i].facts();
+    known.is_in_search = true;
+    const Ruling ruling = rule_on(results[i].reported(), results[i].terms(), known);
+    if (ruling.is_untested_in_search()) judgement.vacuous.push_back(i);
 
     // An exception in a user's module takes precedence, because it causes the other failures.
-    if (!undecided && results[i].violated() &&
-        (wanted ? i == *wanted : !judgement.failure || results[i].name == kExceptionCheck))
-      judgement.failure = Failure{i, std::move(results[i].verdict), state_changes_of(checkers[i])};
+    if (ruling.is_violated() && (wanted ? i == *wanted : !judgement.failure || results[i].name() == kExceptionCheck))
+      judgement.failure = Failure{i, results[i].reported(), state_changes_of(checkers[i])};
   }
   return judgement;
 }

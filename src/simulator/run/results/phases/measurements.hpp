@@ -28,11 +28,11 @@ struct InstanceResult {
 };
 
 struct UndoneWork {
-  std::vector<std::string> incomplete_kinds{};  ///< Some work of each of these kinds has failed or is overdue.
+  std::vector<WorkCount> incomplete{};  ///< Some work of each of these kinds has failed or is overdue.
   bool is_overdue = false;
   bool is_saturated = false;  ///< The backlog of some work kept growing.
 
-  bool is_incomplete() const { return !incomplete_kinds.empty(); }
+  bool is_incomplete() const { return !incomplete.empty(); }
 };
 
 struct ExecutorUse {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/advisory.hpp"
-#include "simulator/run/judge/checker_set.hpp"
+#include "simulator/run/judge/check_result.hpp"
 
 namespace conclave {
 
@@ -13,9 +13,7 @@ struct Verdicts {
   std::vector<CheckResult> checks{};
   Advisories advisories{};
 
-  bool passed() const {
-    return std::ranges::all_of(checks, [](const CheckResult& check) { return check.verdict.holds; });
-  }
+  bool passed() const { return std::ranges::all_of(checks, &CheckResult::passes); }
 };
 
 }  // namespace conclave

@@ -178,7 +178,10 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
   found.timing = ledger.timing_value();
   const auto require_done = [&](const WorkCount& work, const WorkCount& owed, const std::optional<ServiceStop>& stop) {
     const bool is_overdue = stop || ledger.has_overdue(owed);
-    if (owed.failed > 0 || is_overdue) found.incomplete.push_back(incomplete_warning(work, stop));
+    if (owed.failed > 0 || is_overdue) {
+      found.incomplete_counts.push_back(work);
+      found.incomplete.push_back(incomplete_warning(work, stop));
+    }
     found.has_overdue = found.has_overdue || is_overdue;
   };
 
@@ -215,6 +218,11 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
 
 void add_instance_findings(std::span<const WorkAssessment> instances, WorkAssessment& totals) {
   totals.has_overdue = totals.has_overdue || std::ranges::any_of(instances, &WorkAssessment::has_overdue);
+  for (const WorkAssessment& instance : instances)
+    for (const WorkCount& work : instance.incomplete_counts)
+      if (std::ranges::count(totals.incomplete_counts, work.kind, &WorkCount::kind) == 0)
+        totals.incomplete_counts.push_back(work);
+
   for (const SharedFinding& finding : shared_findings(instances, &WorkAssessment::incomplete)) {
     const auto total = advisory_about(finding.kind, totals.incomplete);
     if (total == totals.incomplete.end()) {

@@ -20,7 +20,8 @@ struct WorkAssessment {
   nlohmann::ordered_json timing;  ///< the object `work_timing` of the results
   /// Each list has at most one advisory for each kind of work, which its value `work` names.
   std::vector<Advisory> incomplete, saturated;
-  bool has_overdue = false;  ///< some work waited for longer than in a sound run
+  std::vector<WorkCount> incomplete_counts;  ///< Each advisory of `incomplete` is made from one of these.
+  bool has_overdue = false;                  ///< some work waited for longer than in a sound run
 };
 
 /// `find_busiest` is called only for saturated work.

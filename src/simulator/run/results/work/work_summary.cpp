@@ -34,8 +34,8 @@ bool is_examined(const Advisory& note, const Verdicts& verdicts) {
   const auto named = std::ranges::find(note.values, "checks", &NamedValue::name);
   const auto* names = named == note.values.end() ? nullptr : std::get_if<std::vector<std::string>>(&named->content);
   const auto examines = [names](const CheckResult& check) {
-    const PropertyKind property = traits_of(CheckerKind::kName, check.name).checker.property;
-    return (names && std::ranges::count(*names, check.name) > 0) ||
+    const PropertyKind property = traits_of(CheckerKind::kName, check.name()).checker.property;
+    return (names && std::ranges::count(*names, check.name()) > 0) ||
            (check.violated() && property != PropertyKind::liveness);
   };
   return std::ranges::any_of(verdicts.checks, examines);
@@ -67,10 +67,8 @@ UndoneWork summarise_work(const WorkAssessment& work, const FinishedRun& run, co
   warn_of_empty_period(run.scenario, over_time, advisories);
 
   advisories.warnings.insert(advisories.warnings.end(), work.incomplete.begin(), work.incomplete.end());
-  UndoneWork undone{.is_overdue = work.has_overdue, .is_saturated = !work.saturated.empty()};
-  for (const Advisory& warning : work.incomplete)
-    undone.incomplete_kinds.emplace_back(text_named(warning.values, "work"));
-  return undone;
+  return {
+      .incomplete = work.incomplete_counts, .is_overdue = work.has_overdue, .is_saturated = !work.saturated.empty()};
 }
 
 nlohmann::ordered_json work_value(std::span<const WorkCount> work) {
