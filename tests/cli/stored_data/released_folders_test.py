@@ -42,7 +42,7 @@ class ReleasedFolders(CliTest):
 class Scenarios(CliTest):
     def test_the_scenario_of_every_stored_folder_runs(self):
         files = sorted(RELEASES.glob("released*/*/scenario.yaml"))
-        self.assertGreaterEqual(len(files), 19)
+        self.assertGreaterEqual(len(files), 22)
         for file in files:
             with self.subTest(file=str(file.relative_to(RELEASES))):
                 work = self.run_json(file, "--no-trace", "--out", "out")["work"]

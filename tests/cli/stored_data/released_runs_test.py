@@ -103,5 +103,16 @@ class RunsOf85ef53e0(RunsOfEb8a0b53):
     commit, version = "85ef53e0", "0.13.0"
 
 
+class RunsOf99daace3(RunsOfEb8a0b53):
+    """Also written by `conclave run NAME.yaml --no-trace --out NAME`, for `stalled` and `families`."""
+    commit, version = "99daace3", "0.15.0"
+
+    def test_folders_without_a_trace_open(self):
+        for folder, kinds in ("stalled", 1), ("families", 4):
+            self.assertEqual(kinds, self.expect(OK, self.conclave("waits", folder)).stdout.count("with a path"))
+        self.expect(OK, self.conclave("report", "stalled", "-o", "stalled.html"))
+        self.assertTrue((self.folder / "stalled.html").exists())
+
+
 if __name__ == "__main__":
     unittest.main()

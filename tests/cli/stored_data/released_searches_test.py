@@ -18,7 +18,7 @@ class ReleasedSearches(CliTest):
     def releases(self):
         """Yields a copy of each folder that has a state."""
         states = sorted(RELEASES.glob("released_*/search.state"))
-        self.assertGreaterEqual(len(states), 14)
+        self.assertGreaterEqual(len(states), 15)
         return (shutil.copytree(state.parent, self.folder / state.parent.name) for state in states)
 
     def search(self, code, folder, *options):

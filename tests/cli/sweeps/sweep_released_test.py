@@ -214,5 +214,30 @@ class HalfDoneByDea95180(HalfDoneByD728c291):
                          [(row["agents.replica.raft.derive_limits"], row["value"]) for row in rows])
 
 
+class HalfDoneBy99daace3(Sweeps):
+    """The database of `loss` has the second repetition, and its journal the first. The CSV files are the exports of both.
+
+    The database of `latency` has the histograms from which a percentile is pooled.
+    """
+
+    def setUp(self):
+        super().setUp()
+        shutil.copytree(pathlib.Path(__file__).parent / "released_sweeps_99daace3", self.folder, dirs_exist_ok=True)
+
+    def test_runs_and_settings_are_merged_whole(self):
+        self.assertFalse(self.status("loss.yaml")["complete"])
+        self.expect(OK, self.conclave("sweep", "merge", "results/loss.sqlite", "loss.shard-1-of-2.journal"))
+        for source in ("loss.yaml", "results/loss.sqlite"):
+            self.assertEqual((self.folder / "exported.csv").read_text(), self.export(source))
+            self.assertEqual((self.folder / "settings.csv").read_text(), self.export(source, "--settings"))
+
+    def test_percentiles_are_pooled_from_its_histograms(self):
+        before = (self.folder / "results/latency.sqlite").read_bytes()
+        status = self.expect(OK, self.conclave("sweep", "status", "latency.yaml")).stdout
+        self.assertRegex(status, r"40.00 ± 0 +80.00 ± 0")
+        self.assertIn("a latency percentile is that of the units of all seeds together", status)
+        self.assertEqual(before, (self.folder / "results/latency.sqlite").read_bytes())
+
+
 if __name__ == "__main__":
     unittest.main()
