@@ -1,7 +1,7 @@
 // Roles that follow the work (`switch_roles`). A change needs no message and no new epoch:
 //
 // - The root assigns roles as usual, and also *permits* each worker the others that it is able to hold.
-// - A manager may give a task to any worker that is permitted its role, but prefers the holders (team_roles.cpp).
+// - A manager may give a task to any worker that is permitted its role, but prefers the holders (WorkerChoice).
 // - A worker changes its role when it starts a task of another one, and never gives up a role in which it is working.
 //
 // Sets of roles are bits, by the kind of their tasks.

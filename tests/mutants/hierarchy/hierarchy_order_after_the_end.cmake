@@ -5,7 +5,7 @@ replace([[  if (view.peers.contains(from) ||]]
     HierarchyDelegate order;
     order.name = {job->job, 0};
     order.task = job->tasks[0];
-    tasks_.root_team().enqueue(share(std::move(order)));
+    tasks_.root_team().tasks().enqueue(share(std::move(order)));
   }
   if (view.peers.contains(from) ||]])
 set(scenario tests/mutants/hierarchy/hierarchy_late_offer.yaml)

@@ -4,6 +4,7 @@
 #include <doctest/doctest.h>
 
 #include "protocols/hierarchy/heft.hpp"
+#include "protocols/hierarchy/team/speculation.hpp"
 #include "protocols/hierarchy/team/team.hpp"
 
 namespace conclave {
@@ -23,7 +24,7 @@ class Desk {
           {.position = i, .holder = agent(i), .parent = 0, .skills = 1, .speed = speeds[i - 1] * 1'000'000});
     act([&](const View& view, Outbox&) {
       team_.reset(view, nodes, {});
-      for (std::uint32_t i = 1; i <= speeds.size(); i++) team_.note_joined(view, agent(i), 1, {});
+      for (std::uint32_t i = 1; i <= speeds.size(); i++) team_.tasks().note_joined(view, agent(i), 1, {});
     });
   }
 
@@ -37,7 +38,7 @@ class Desk {
     order.task.flops = order.task.actual_flops = mflops * 1'000'000;
     order.task.after = std::move(after);
     order.task.takes = std::move(takes);
-    team_.enqueue(share(std::move(order)));
+    team_.tasks().enqueue(share(std::move(order)));
   }
 
   using Given = std::map<std::uint32_t, std::uint32_t>;  ///< worker by task
@@ -45,7 +46,7 @@ class Desk {
     return act([&](const View& view, Outbox& out) { team_.dispatch(view, {}, out); });
   }
   Given dispatch_again() {
-    return act([&](const View& view, Outbox& out) { team_.dispatch_again(view, {}, out); });
+    return act([&](const View& view, Outbox& out) { start_speculative_copies(team_, view, {}, out); });
   }
   /// False if another has done it.
   bool finish(std::uint32_t task, std::uint32_t worker, Duration elapsed) {
@@ -55,11 +56,13 @@ class Desk {
     result.completed = true;
     result.worker = agent(worker);
     result.elapsed = elapsed;
-    act([&](const View& view, Outbox& out) { news = team_.settle(view, agent(worker), result, out); });
+    act([&](const View& view, Outbox& out) { news = team_.tasks().settle(view, agent(worker), result, out); });
     return news;
   }
   /// True if that is news.
-  bool note_finished(std::uint32_t task, std::uint32_t worker) { return team_.note_finished(agent(worker), {1, task}); }
+  bool note_finished(std::uint32_t task, std::uint32_t worker) {
+    return team_.tasks().note_finished(agent(worker), {1, task});
+  }
   const std::vector<std::uint32_t>& recalled() const { return recalled_; }
   std::uint64_t bytes() const { return bytes_; }  ///< of data with the last orders
 

@@ -34,7 +34,7 @@ TEST_CASE("worker pool: a worker is ready after its start-up, and expires only w
   CHECK_FALSE(pool.is_on(agent(1)));
 }
 
-TEST_CASE("batch index: a worker is listed by its latest standing, and as changed until the changes are taken") {
+TEST_CASE("batch index: a worker is listed by its latest standing") {
   using Workers = std::set<AgentId>;
   BatchIndex workers;
   workers.file(agent(1), {.has_room = true, .is_on = false, .accepts_tasks = false});
@@ -48,10 +48,6 @@ TEST_CASE("batch index: a worker is listed by its latest standing, and as change
   CHECK(workers.open().empty());
   CHECK(workers.off_with_room().empty());
   CHECK((workers.on_with_room() == Workers{agent(1)}));
-
-  workers.note_change(agent(3));
-  CHECK((workers.take_changed() == Workers{agent(3)}));
-  CHECK(workers.changed().empty());
 }
 
 }  // namespace conclave

@@ -62,7 +62,7 @@ Workforce::Choice SimulatedManager::soonest(Time now, Workforce::Work work, cons
   }
 }
 
-/// Prefers a branch with an idle core to a team without one, as Team::or_idle() does.
+/// Prefers a branch with an idle core to a team without one, as WorkerChoice::or_idle() does.
 Workforce::Choice SimulatedManager::or_idle(const Workforce::Work& work, const Arrivals& arrivals,
                                             const Workforce::Choice& best) const {
   const auto is_idle = [&](std::uint32_t branch) {

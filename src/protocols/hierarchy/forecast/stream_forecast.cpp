@@ -275,7 +275,7 @@ class DispatchSimulation {
   std::size_t workers_with_room_ = 0;
   std::vector<Task> tasks_;
   /// The tasks that are assigned at the start. Running tasks come first.
-  std::map<std::pair<double, std::uint32_t>, Team::Progress> given_;
+  std::map<std::pair<double, std::uint32_t>, AssignmentProgress> given_;
   std::set<Rank> ready_;
   /// The assigned tasks, keyed by the arrival of their results at the root.
   std::multimap<Time, std::uint32_t> results_;

@@ -21,7 +21,7 @@
 #include "protocols/hierarchy/root/ledger.hpp"
 #include "protocols/hierarchy/root/prediction.hpp"
 #include "protocols/hierarchy/root/timetable.hpp"
-#include "protocols/hierarchy/team/team.hpp"
+#include "protocols/hierarchy/team/task_progress.hpp"
 
 namespace conclave {
 
@@ -29,7 +29,7 @@ namespace conclave {
 struct StreamState {
   const JobTable& jobs;
   const Timetable& timetable;
-  const std::map<TaskName, Team::Progress>& progress;
+  const std::map<TaskName, AssignmentProgress>& progress;
   /// The organisation, with the speeds of its workers.
   const std::vector<OrgNode>& nodes;
   const PredictionFacts& facts;

@@ -3,7 +3,7 @@
 // its own windows, a review avoids the author, and a further attempt returns to the author.
 //
 // The simulation leaves out speculative copies, the tasks that managers reclaim, and traffic on links between sites.
-// Its windows are simpler than those of Team::has_room(): tasks of lower priorities count against them too, and with a
+// Its windows are simpler than those of Subordinates: tasks of lower priorities count against them too, and with a
 // window of 1, a task of several cores needs only one of them to be free.
 #pragma once
 

@@ -13,12 +13,13 @@
 #include "protocols/hierarchy/member/member.hpp"
 #include "protocols/hierarchy/member/timer_names.hpp"
 #include "protocols/hierarchy/root/elector.hpp"
+#include "protocols/hierarchy/team/task_progress.hpp"
 
 namespace conclave {
 
 /// Makes the failure detector watch the current manager and subordinates and, at an elector, the root.
 void HierarchyMember::neighbours_changed(const View& view, Outbox& out) {
-  const std::vector<AgentId> reports = team().reports();
+  const std::vector<AgentId> reports = team().subordinates().agents();
   supervision_.set_reports(reports);
   std::set<AgentId> wanted(reports.begin(), reports.end());
   if (place_.manager() != kNobody) wanted.insert(place_.manager());
@@ -35,7 +36,7 @@ void HierarchyMember::set_beat(const View& view, Outbox& out) {
 }
 
 void HierarchyMember::beat(const View& view, Outbox& out) {
-  const Duration lag = pulse_.lag(view.now, [&](AgentId report) { return team().has(report); });
+  const Duration lag = pulse_.lag(view.now, [&](AgentId report) { return team().subordinates().has(report); });
   if (!rooted() || !place_.ready() || options_.overload.count() == 0) {
     pulse_.relieved();
   } else if (pulse_.overloaded(lag, options_.overload) && elector_->on_overload(view, lag, out)) {
@@ -43,7 +44,7 @@ void HierarchyMember::beat(const View& view, Outbox& out) {
   }
 
   if (elector_) elector_->review_roles(view, out);
-  const std::vector<AgentId> reports = team().reports();
+  const std::vector<AgentId> reports = team().subordinates().agents();
   if (!options_.pace || !heartbeats_.queued(view.now)) {
     heartbeats_.on_send(view);
     send_beats(view, lag, out);
@@ -71,7 +72,7 @@ HierarchyBeat HierarchyMember::heartbeat(const View& view, bool to_manager) cons
 
 void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
   heartbeats_.note_lag(lag);
-  std::vector<AgentId> to = team().reports();
+  std::vector<AgentId> to = team().subordinates().agents();
   const auto add = [&](AgentId agent) {
     if (const auto at = std::ranges::lower_bound(to, agent); at == to.end() || *at != agent) to.insert(at, agent);
   };
@@ -87,14 +88,14 @@ void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
 void HierarchyMember::on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
   contact_.on_heartbeat(view.now, from);
   if (elector_ && leadership_.is_elector(from)) elector_->on_elector_beat(view, from, beat, out);
-  if (!team().has(from)) return on_stray(view, from, beat, out);
+  if (!team().subordinates().has(from)) return on_stray(view, from, beat, out);
   on_report_beat(view, from, beat, out);
 }
 
 void HierarchyMember::on_report_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
   // A new root with an outdated copy of the organisation has restored an older appointment, which this subordinate
   // rejects. Once released, it registers again, and the root renews the appointments above it.
-  if (beat.under == view.self && !team().joined(from) && charter_epoch() < beat.epoch) {
+  if (beat.under == view.self && !team().subordinates().joined(from) && charter_epoch() < beat.epoch) {
     HierarchyReleased released;
     released.epoch = beat.epoch;
     return out.send(from, share(std::move(released)));
@@ -123,8 +124,8 @@ void HierarchyMember::suspect(const View& view, AgentId agent, Outbox& out) {
   oversight_.suspect(agent);
   const Time silent_since = true_time_at(view, view.now - oversight_.patience(agent));
   out.emit(Suspected{.suspect = agent, .silence = true_time(view) - silent_since});
-  if (team().has(agent)) lose_report(view, agent, LossReason::silent, out);
-  if (team().has(agent) && awaits_nobody()) in_place(view, out);
+  if (team().subordinates().has(agent)) lose_report(view, agent, LossReason::silent, out);
+  if (team().subordinates().has(agent) && awaits_nobody()) in_place(view, out);
   if (agent == place_.manager()) out.set_timer({.name = MemberTimer::kOrphan}, options_.join_within);
   if (elector_ && agent == leadership_.root() && !leadership_.leads()) elector_->on_root_suspected(view, out);
 }
@@ -135,7 +136,7 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
   std::vector<TaskName> running;
   // A worker that had already missed a heartbeat when an order left was not lost to that task.
   if (options_.worker_loss_limit && reason == LossReason::silent)
-    running = team().running_tasks(report, oversight_.last_heard(report) + oversight_.beat());
+    running = running_tasks(team(), report, oversight_.last_heard(report) + oversight_.beat());
 
   tasks_.exclude(report);
   const Supervision::Response response = supervision_.lost(view.now, report, rooted());
@@ -179,7 +180,7 @@ void HierarchyMember::tell_loss(const View& view, AgentId gone, LossReason reaso
 }
 
 void HierarchyMember::on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out) {
-  if (!team().has(from)) return;
+  if (!team().subordinates().has(from)) return;
   if (loss.reason == LossReason::restarted) return on_loss_by_restart(view, from, loss, out);
   if (loss.reason != LossReason::silent) tasks_.excuse_silence(from);  // it has found the cause of its silence
   if (rooted()) return elector_->on_loss(view, loss, out);

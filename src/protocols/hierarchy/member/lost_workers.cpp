@@ -17,6 +17,7 @@
 
 #include "protocols/hierarchy/member/member.hpp"
 #include "protocols/hierarchy/root/elector.hpp"
+#include "protocols/hierarchy/team/task_progress.hpp"
 
 namespace conclave {
 
@@ -81,11 +82,13 @@ void HierarchyMember::on_restarted_member(const View& view, AgentId member, Time
 
 void HierarchyMember::on_restart(const View& view, AgentId from, const HierarchyRestart& notice, Outbox& out) {
   const AgentId worker = notice.worker;
-  if (!counts_lost_workers() || from != leadership_.owner_of(place_.epoch()) || !team().has(worker)) return;
+  if (!counts_lost_workers() || from != leadership_.owner_of(place_.epoch()) || !team().subordinates().has(worker))
+    return;
 
   // A worker that had already missed a heartbeat when an order left was not lost to that task.
-  const Time given_by = std::min(notice.restarted, team().last_heartbeat(worker) + oversight_.beat());
-  const LostTasks running{incident_of_restart(notice.restarted), team().running_tasks(worker, given_by)};
+  const Time given_by =
+      std::min(notice.restarted, team().subordinates().at(worker).history.running.heard() + oversight_.beat());
+  const LostTasks running{incident_of_restart(notice.restarted), running_tasks(team(), worker, given_by)};
   if (running.names.empty()) return;
 
   tasks_.exclude(worker);
@@ -96,7 +99,8 @@ void HierarchyMember::on_restart(const View& view, AgentId from, const Hierarchy
 
 /// The worker may have another manager by the time that this reaches the root.
 void HierarchyMember::on_loss_by_restart(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out) {
-  const bool was_suspected = loss.gone == from && !team().joined(from);  // so this outage has been counted
+  const bool was_suspected =
+      loss.gone == from && !team().subordinates().joined(from);  // so this outage has been counted
   if (!loss.running || was_suspected) return;
   if (place_.manager() != kNobody) out.send(place_.manager(), share(HierarchyLoss(loss)));
   if (!rooted()) return;

@@ -176,7 +176,8 @@ void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
 
 void HierarchyMember::hear(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
-  if (!team().empty()) out.spend(lead_delay(profile_.abilities[kLead], options_.lead_needs, options_.message_cost));
+  if (!team().subordinates().empty())
+    out.spend(lead_delay(profile_.abilities[kLead], options_.lead_needs, options_.message_cost));
 
   // A manager of an earlier term that has lost its memory keeps asking the electors for a place. That must not keep one
   // of them below it, because the new root may have no place for either.

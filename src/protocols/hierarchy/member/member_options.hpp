@@ -128,7 +128,7 @@ std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group)
 /// The name of the scheduler that is written, or of the default for the structure.
 std::string_view scheduler_name(const MemberOptions& options);
 bool backfills(const MemberOptions& options);
-/// True if all tasks wait at the root until a worker can start them (team/team_batch.cpp).
+/// True if all tasks wait at the root until a worker can start them (team/batch_dispatcher.hpp).
 bool has_batch_queue(const MemberOptions& options);
 /// True if the root must not change the shape of the organisation, even for an overloaded manager.
 bool has_fixed_shape(const MemberOptions& options);

@@ -158,7 +158,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   const std::set<AgentId> kept = unchanged_since(before);
   tasks_.on_new_place(view,
                       {.kept = kept, .peers = std::move(peers), .new_manager = new_manager, .new_root = new_root});
-  const auto has_left = [&](AgentId report) { return !team().has(report); };
+  const auto has_left = [&](AgentId report) { return !team().subordinates().has(report); };
   chartered_.erase_if(has_left);
   lost_tasks_.erase_if(has_left);
 
@@ -176,7 +176,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
 }
 
 bool HierarchyMember::awaits_nobody() const {
-  return team().all_joined([&](AgentId report) { return oversight_.suspects(report); });
+  return team().subordinates().all_joined([&](AgentId report) { return oversight_.suspects(report); });
 }
 
 /// The subordinates that need no new charter: their branch is unchanged and, for team leaders, so are their peers.
@@ -190,7 +190,7 @@ std::set<AgentId> HierarchyMember::unchanged_since(const std::vector<std::vector
   for (const auto& branch : place_.branches()) {
     const AgentId report = branch[0].holder;
     const auto known = old.find(report);
-    if (known == old.end() || !team().joined(report) || !same_branch(*known->second, branch)) continue;
+    if (known == old.end() || !team().subordinates().joined(report) || !same_branch(*known->second, branch)) continue;
     if (same_peers || !leads_team(branch)) kept.insert(report);
   }
   return kept;
@@ -215,7 +215,7 @@ void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>&
 }
 
 void HierarchyMember::on_joined(const View& view, AgentId from, const HierarchyJoined& joined, Outbox& out) {
-  if (!team().has(from)) return;
+  if (!team().subordinates().has(from)) return;
   if (joined.epoch < charter_epoch()) return out.emit(leadership_.refusal(from, joined.epoch, HierarchyJoined::kName));
   tasks_.on_joined(view, from, joined, out);
   if (!place_.ready() && awaits_nobody()) in_place(view, out);
@@ -232,7 +232,7 @@ void HierarchyMember::in_place(const View& view, Outbox& out) {
 
   HierarchyJoined joined;
   joined.epoch = place_.epoch();
-  joined.members = team().members();
+  joined.members = team().subordinates().members();
   joined.held = tasks_.held();
   out.send(place_.manager(), share(std::move(joined)));
   tasks_.assign_tasks(view, out);

@@ -16,7 +16,7 @@ void HierarchyMember::on_silence(const View& view, AgentId agent, Outbox& out) {
     tasks_.note_contact_gap(view.now);
 
   if (!oversight_.watches(agent) || !oversight_.wait_longer(view, agent, out)) return suspect(view, agent, out);
-  if (team().joined(agent) || (elector_ && agent == leadership_.root())) probe(view, agent, out);
+  if (team().subordinates().joined(agent) || (elector_ && agent == leadership_.root())) probe(view, agent, out);
 }
 
 void HierarchyMember::probe(const View& view, AgentId agent, Outbox& out) {

@@ -48,10 +48,10 @@ Duration HierarchyMember::loan_retry() const {
 /// Repeats the charters of subordinates that have been silent since. The others send heartbeats, which retransmit_to()
 /// answers.
 void HierarchyMember::retransmit_charters(const View& view, Outbox& out) {
-  if (team().all_joined()) return;
+  if (team().subordinates().all_joined()) return;
   for (const std::vector<OrgNode>& branch : place_.branches()) {
     const AgentId report = branch[0].holder;
-    if (team().joined(report) || !oversight_.watches(report) || oversight_.suspects(report)) continue;
+    if (team().subordinates().joined(report) || !oversight_.watches(report) || oversight_.suspects(report)) continue;
     const Time sent = chartered_[report];
     const bool overdue = view.now - sent >= options_.answer_within + send_queue_.recent_delay();
     if (overdue && oversight_.last_heard(report) <= sent && view.unacknowledged_bytes(report) <= kBulkBytes)
@@ -64,7 +64,7 @@ void HierarchyMember::retransmit_to(const View& view, AgentId report, const Hier
   const Time sent =
       clocks_.perfect() ? beat.sent : heartbeats_.clock_of(report).earliest_arrival(beat.sent, view.now) - transit_;
 
-  if (!team().joined(report) && !send_queue_.congested(view)) {
+  if (!team().subordinates().joined(report) && !send_queue_.congested(view)) {
     if (view.unacknowledged_bytes(report) > kBulkBytes) chartered_[report] = view.now;  // TCP is still sending it
     // On a slow network, many heartbeats cross the charter on its way.
     const bool crossed = sent + oversight_.beat() / 4 < chartered_[report] + queued + transit_;

@@ -1,5 +1,5 @@
 // Tasks that are late or lost. An overdue task is assigned again, and a subordinate that repeatedly keeps tasks too
-// long is accused; slow machines, long tasks and large results are no offence (team/team_deadlines.cpp). Lost orders,
+// long is accused; slow machines, long tasks and large results are no offence (team/deadline_checks.hpp). Lost orders,
 // loans and results are sent again, at the times that retransmission.cpp chooses.
 
 #include <algorithm>
@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "protocols/hierarchy/member/detail/task_flow.hpp"
+#include "protocols/hierarchy/team/deadline_checks.hpp"
 
 namespace conclave {
 
@@ -18,8 +19,8 @@ constexpr std::string_view kKeptTooLong = "tasks kept too long";
 }  // namespace
 
 void TaskFlow::note_held(const View& view, AgentId subordinate, const std::vector<TaskName>& names) {
-  team_.note_held(subordinate, names);
-  if (options_.task_timeout > Duration()) team_.note_backlog(view, subordinate, names);
+  team_.subordinates().note_held(subordinate, names, team_.tasks().in_charge());
+  if (options_.task_timeout > Duration()) note_backlog(team_, view.now, subordinate, names);
 }
 
 /// The timeout is multiplied by the number of levels in the subordinate's branch.
@@ -31,13 +32,13 @@ void TaskFlow::check_deadlines(const View& view, Duration loan_retry, Outbox& ou
   const std::vector<MemberPlace::BranchHead> heads = place_.heads();
   for (const auto [report, levels] : heads) {
     const Duration most = repeated(options_.task_timeout, levels);
-    if (const std::optional<TaskName> name = team_.check_silence(view, report, most, levels)) {
+    if (const std::optional<TaskName> name = check_silence(team_, view.now, report, most, levels)) {
       member_.accuse(view, {report, kKeptTooLong, *name, LossReason::slow}, out);
       continue;
     }
 
-    team_.take_overdue(view, report, most);
-    for (const TaskName name : team_.take_offences(view, report, most, levels, place_.epoch(), out)) {
+    requeue_overdue(team_, view, report, most);
+    for (const TaskName name : recall_offences(team_, view.now, report, most, levels, place_.epoch(), out)) {
       if (!strikes_.add(report)) continue;
       member_.accuse(view, {report, kKeptTooLong, name, LossReason::slow}, out);
       break;
@@ -53,9 +54,9 @@ void TaskFlow::take_back_loans(const View& view, Duration loan_retry, Outbox& ou
   // A lost loan or result must have had time for its retransmission.
   const Duration least = std::max(2 * options_.task_timeout, 3 * loan_retry);
   const auto allowed = [&](const HierarchyDelegate& order, std::uint64_t speed) {
-    return team_.loan_allowance(order, speed, least);
+    return loan_allowance(team_, order, speed, least);
   };
-  const auto could_start = [&](const HierarchyDelegate& order) { return team_.has_idle_core_for(order); };
+  const auto could_start = [&](const HierarchyDelegate& order) { return team_.rebalancer().has_idle_core_for(order); };
 
   for (const auto& [peer, orders] :
        exchange_.take_overdue({options_.heartbeat, view.now + options_.probation, allowed, could_start})) {
@@ -63,7 +64,7 @@ void TaskFlow::take_back_loans(const View& view, Duration loan_retry, Outbox& ou
     recall.epoch = place_.epoch();
     for (const OrderPtr& order : orders) {
       recall.names.push_back(order->name);
-      team_.enqueue(order);
+      team_.tasks().enqueue(order);
     }
     out.send(peer, share(std::move(recall)));
   }
@@ -71,7 +72,7 @@ void TaskFlow::take_back_loans(const View& view, Duration loan_retry, Outbox& ou
 
 void TaskFlow::retransmit_orders(const View& view, AgentId subordinate, const std::vector<TaskName>& names, Time before,
                                  Outbox& out) {
-  team_.replace_lost(view, subordinate, names, before, place_.epoch(), out);
+  team_.tasks().replace_lost(view, subordinate, names, before, place_.epoch(), out);
 }
 
 void TaskFlow::retransmit_loans_and_results(const View& view, Duration loan_retry, Outbox& out) {

@@ -48,8 +48,8 @@ std::uint64_t slowest_contractor(const Deployment& deployment) {
   return slowest;
 }
 
-Team::Rules team_rules(const MemberOptions& options, const Profile& profile, Scheduler& scheduler, AgentRange electors,
-                       const Deployment& deployment) {
+TeamRules team_rules(const MemberOptions& options, const Profile& profile, Scheduler& scheduler, AgentRange electors,
+                     const Deployment& deployment) {
   // A manager's estimates leave out auctions, so it would queue sold tasks at near workers to save a far shorter route.
   // A member's declared speed says nothing about a sold task either, so there is none to correct.
   const bool works_itself = !sells_work(deployment.estimate, deployment.group);
@@ -97,7 +97,7 @@ TaskFlow::TaskFlow(const Context& context, Scheduler& scheduler, const Deploymen
 TaskFlow::~TaskFlow() = default;
 
 std::vector<TaskName> TaskFlow::held() const {
-  std::vector<TaskName> all = team_.held();
+  std::vector<TaskName> all = team_.tasks().held();
   for (const std::vector<TaskName>& more : {labour_.held(), exchange_.all_lent()})
     all.insert(all.end(), more.begin(), more.end());
   outgoing_.append_reports(all);
@@ -115,13 +115,13 @@ void TaskFlow::restart(const View& view, Outbox& out) {
 }
 
 void TaskFlow::on_pool_timer(const View& view, TimerKey key, Outbox& out) {
-  team_.on_pool_timer(view, key, place_.epoch(), out);
+  if (BatchDispatcher* batch = team_.batch_dispatcher()) batch->on_pool_timer({view.now, place_.epoch(), out}, key);
   assign_tasks(view, out);
 }
 
 void TaskFlow::on_work(const View& view, const WorkFinished& work, Outbox& out) {
   switch (work.key.name) {
-    case kOrderSent: return team_.arrived(view, work, place_.epoch(), out);
+    case kOrderSent: return team_.tasks().on_transfer_end(view, work, place_.epoch(), out);
     case kLoanSent: return exchange_.arrived(work.key.id, work.completed);
     case kResultSent:
     case kDataSent: return outgoing_.finish(work.key.id);
@@ -156,16 +156,16 @@ void TaskFlow::on_order(const View& view, AgentId from, const OrderPtr& order, O
   }
 
   const OrderPtr received = peer ? order : with_delegation_context(order);
-  if (team_.empty()) return execute(view, received, out);
-  team_.enqueue(received);
+  if (team_.subordinates().empty()) return execute(view, received, out);
+  team_.tasks().enqueue(received);
   assign_tasks(view, out);
 }
 
 void TaskFlow::execute(const View& view, const OrderPtr& order, Outbox& out) {
   if (const ResultPtr done = labour_.done(order->name)) return report_result(view, done, out);
-  if (is_root() && has_kind(refused_kinds_, order->task.kind)) return team_.enqueue(order);
-  if (!team_.manager_fits(view.self, *order)) {
-    if (is_root()) return team_.enqueue(order);
+  if (is_root() && has_kind(refused_kinds_, order->task.kind)) return team_.tasks().enqueue(order);
+  if (!team_.rules().manager_fits(view.self, *order)) {
+    if (is_root()) return team_.tasks().enqueue(order);
     return return_untried(view, {order}, out);
   }
 
@@ -180,10 +180,10 @@ void TaskFlow::execute(const View& view, const OrderPtr& order, Outbox& out) {
 
 void TaskFlow::assign_tasks(const View& view, Outbox& out) {
   if (is_root() && place_.new_term()) return;
-  if (!team_.empty()) take_own_tasks(view, out);
+  if (!team_.subordinates().empty()) take_own_tasks(view, out);
   dispatch(view, out);
   if (pass_on_own_tasks(view, out)) dispatch(view, out);
-  if (team_.has_queue()) exchange_.announce_spare(place_.epoch(), out);
+  if (!team_.tasks().queue().empty()) exchange_.announce_spare(place_.epoch(), out);
 }
 
 void TaskFlow::dispatch(const View& view, Outbox& out) {
@@ -193,14 +193,14 @@ void TaskFlow::dispatch(const View& view, Outbox& out) {
 /// Keeps the tasks that this manager or its subordinates began earlier from being assigned again. The root also
 /// executes the tasks for which no other member is qualified.
 void TaskFlow::take_own_tasks(const View& view, Outbox& out) {
-  team_.adopt_inherited(view);
+  team_.tasks().adopt_inherited(view);
   const std::vector<TaskName> own = labour_.held();
   for (const TaskName name : own)
-    if (!copied_tasks_.contains(name)) team_.withdraw(name);
+    if (!copied_tasks_.contains(name)) team_.tasks().withdraw(name);
 
   const std::size_t window = own_window();
   if (!is_root() || member_.kinds_left_to_root() == 0 || own.size() >= window) return;
-  for (const OrderPtr& order : team_.take_kinds(member_.kinds_left_to_root(), window - own.size()))
+  for (const OrderPtr& order : team_.tasks().take_kinds(member_.kinds_left_to_root(), window - own.size()))
     execute(view, order, out);
 }
 
@@ -215,18 +215,18 @@ void TaskFlow::on_recall(const View& view, AgentId from, const HierarchyRecall& 
 
   std::map<AgentId, std::vector<TaskName>> lent;
   for (const TaskName name : names) {
-    team_.recall(view, name, out, place_.epoch());
+    team_.tasks().recall(view, name, out, place_.epoch());
     for (const AgentId peer : exchange_.forget(name)) lent[peer].push_back(name);
   }
   for (auto& [peer, own] : lent)
     out.send(peer, share(HierarchyRecall{.epoch = place_.epoch(), .names = std::move(own)}));
 
-  if (team_.has_queue()) assign_tasks(view, out);
+  if (!team_.tasks().queue().empty()) assign_tasks(view, out);
 }
 
 /// A lost recall is sent again, because heartbeats still list the closed job's tasks.
 void TaskFlow::recall_job(const View& view, std::uint64_t job, Outbox& out) {
-  root_team().recall_job(view, job, leadership_.known(), out);
+  root_team().tasks().recall_job(view, job, leadership_.known(), out);
   std::vector<TaskName> own = labour_.held();
   std::erase_if(own, [&](TaskName name) { return name.job != job; });
   labour_.drop(view, own, out);
@@ -235,16 +235,16 @@ void TaskFlow::recall_job(const View& view, std::uint64_t job, Outbox& out) {
 // Results.
 
 void TaskFlow::on_result(const View& view, AgentId from, const ResultPtr& result, Outbox& out) {
-  team_.note_answer(from);
+  team_.subordinates().note_answer(from);
   if (result->called_off) return on_effort(view, from, result, out);
   if (!result->completed && !result->tried && on_returned(view, from, result->name, out))
     return assign_tasks(view, out);
 
   const bool lent = exchange_.settle(from, result->name);
-  if ((!team_.has(from) && !lent) || !verify_result(view, from, *result, out)) return;
-  const bool news = team_.settle(view, from, *result, out);
+  if ((!team_.subordinates().has(from) && !lent) || !verify_result(view, from, *result, out)) return;
+  const bool news = team_.tasks().settle(view, from, *result, out);
   exchange_.busy();
-  if (result->completed) team_.withdraw(result->name);
+  if (result->completed) team_.tasks().withdraw(result->name);
   if (result->completed) end_own_copy(view, result->name, out);
 
   if (news) report_result(view, result, out);
@@ -254,14 +254,14 @@ void TaskFlow::on_result(const View& view, AgentId from, const ResultPtr& result
 
 /// Forwards the notice that a task has finished, so that the managers above do not start a speculative copy.
 void TaskFlow::on_finished(AgentId from, const HierarchyFinished& finished, Outbox& out) {
-  if (team_.note_finished(from, finished.name) && place_.manager() != kNobody)
+  if (team_.tasks().note_finished(from, finished.name) && place_.manager() != kNobody)
     out.send(place_.manager(), share(HierarchyFinished(finished)));
 }
 
 /// Forwards the effort spent on a recalled task to the root. A worker whose copies never finish first may be less able
 /// than it claims, and the root has no results from which to see that.
 void TaskFlow::on_effort(const View& view, AgentId from, const ResultPtr& effort, Outbox& out) {
-  if (!team_.has(from) || !view.crypto.verify(*effort, effort->worker)) return;
+  if (!team_.subordinates().has(from) || !view.crypto.verify(*effort, effort->worker)) return;
   if (is_root()) return member_.note_effort_at_root(view, *effort, out);
   if (place_.manager() != kNobody) out.send(place_.manager(), effort);
 }
@@ -276,18 +276,19 @@ bool TaskFlow::verify_result(const View& view, AgentId from, const HierarchyResu
   }
 
   if (result.value == true_value(result.name)) return true;
-  member_.accuse(view, {team_.has(result.worker) || is_root() ? result.worker : from, "false result", result.name},
-                 out);
+  const AgentId accused = team_.subordinates().has(result.worker) || is_root() ? result.worker : from;
+  member_.accuse(view, {accused, "false result", result.name}, out);
   return false;
 }
 
 /// Reports the result of a task that this member executed itself. Does nothing if `result` is null.
 void TaskFlow::report_own_result(const View& view, const ResultPtr& result, Outbox& out) {
   if (!result) return;
-  if (result->completed) team_.withdraw(result->name);  // the member may have become a manager since the task began
+  TeamTasks& tasks = team_.tasks();
+  if (result->completed) tasks.withdraw(result->name);  // the member may have become a manager since the task began
   if (copied_tasks_.erase(result->name) > 0) {
-    if (!result->completed && std::ranges::binary_search(team_.held(), result->name)) return;  // the copy goes on
-    team_.recall(view, result->name, out, place_.epoch());
+    if (!result->completed && std::ranges::binary_search(tasks.held(), result->name)) return;  // the copy goes on
+    tasks.recall(view, result->name, out, place_.epoch());
   }
   report_result(view, result, out);
 }

@@ -11,7 +11,7 @@ namespace conclave {
 void HierarchyMember::accuse(const View& view, const MemberAccusation& accusation, Outbox& out) {
   const auto& [accused, offence, task, reason] = accusation;
   out.emit(MemberAccused{.accused = accused, .offence = std::string(offence), .job = task.job, .task = task.task});
-  if (team().has(accused)) {
+  if (team().subordinates().has(accused)) {
     tasks_.clear_strikes(accused);
     lose_report(view, accused, reason, out);
   } else if (rooted()) {

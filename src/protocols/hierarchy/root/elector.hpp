@@ -150,7 +150,7 @@ class Elector {
   void on_false_alarm(const View& view, AgentId from, const HierarchyFalseAlarm& alarm, Outbox& out);
   void call_roll(const View& view, Outbox& out);
   ManagerAudit::WorkCounts work_counts() const {
-    return {office_.done(), tasks_.team().queued(), office_.done_since()};
+    return {office_.done(), tasks_.team().tasks().queued(), office_.done_since()};
   }
 
   const MemberOptions& options_;

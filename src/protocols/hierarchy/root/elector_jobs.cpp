@@ -78,7 +78,7 @@ void Elector::resume_jobs(const View& view, Outbox& out) {
   Team& team = tasks_.root_team();
   office_.begin_jobs(view, leadership_.known(), place_.nodes(), team, out);
   for (const auto& [name, done] : tasks_.own_results()) {
-    team.withdraw(name);
+    team.tasks().withdraw(name);
     office_.settle(view, leadership_.known(), *done, team, out);
   }
   close_jobs(view, out);
@@ -108,7 +108,7 @@ void Elector::recall_obsolete_tasks(AgentId subordinate, Outbox& out) {
   const auto obsolete = [&](TaskName name) {
     return office_.closed(name.job) || (at_once && office_.needs_no_worker(name));
   };
-  tasks_.root_team().recall_obsolete(subordinate, obsolete, leadership_.known(), out);
+  tasks_.root_team().subordinates().recall_obsolete(subordinate, obsolete, leadership_.known(), out);
 }
 
 /// A worker lacks inputs that other workers hold (data_messages.hpp).
@@ -137,7 +137,7 @@ bool Elector::close_jobs(const View& view, Outbox& out) {
     if (office_.is_abandoned(*report)) tasks_.recall_job(view, report->job, out);
     office_.note_closed(report);
     reorganiser_.on_job_closed();
-    tasks_.root_team().forget(view, report->job);
+    tasks_.root_team().tasks().forget(view, report->job);
 
     HierarchyClosed closed;
     closed.epoch = leadership_.known();

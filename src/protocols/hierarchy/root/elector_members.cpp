@@ -29,8 +29,9 @@ void Elector::on_profile(const View& view, AgentId from, const HierarchyProfile&
   reorganiser_.register_member(from, std::move(believed), out);
 
   // Tasks wait at a lone root for a holder of their role. The last absent member may have shown that none will come.
-  if (is_root() && tasks_.team().empty())
-    tasks_.return_untried(view, tasks_.root_team().take_kinds(office_.failing_kinds(view.peers.count), SIZE_MAX), out);
+  if (is_root() && tasks_.team().subordinates().empty())
+    tasks_.return_untried(
+        view, tasks_.root_team().tasks().take_kinds(office_.failing_kinds(view.peers.count), SIZE_MAX), out);
 }
 
 void Elector::on_retry_period(const View& view, Outbox& out) {

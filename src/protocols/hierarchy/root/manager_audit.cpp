@@ -4,6 +4,7 @@
 
 #include "core/assert.hpp"
 #include "protocols/hierarchy/member/fairness.hpp"
+#include "protocols/hierarchy/team/deadline_checks.hpp"
 
 namespace conclave {
 
@@ -35,7 +36,7 @@ void ManagerAudit::query_idle_workers(const View& view, TaskName last, const Wor
   confirmed_idle_.clear();
   queried_after_ = last;
   for (const FavourSuspicion& each : favour_suspicions(place_.nodes(), counts.done, counts.queued))
-    if (!team_.has_overtaken_transfer(view.now, each.worker))
+    if (!has_overtaken_transfer(team_, view.now, each.worker))
       out.multicast(each.idle,
                     share(HierarchyIdleQuery{
                         .epoch = leadership_.known(), .manager = each.manager, .period = view.now - counts.since}));

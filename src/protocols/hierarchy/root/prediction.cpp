@@ -87,7 +87,7 @@ class Forecast {
       if (queue.follows[task] != kNoTask) followers_[queue.follows[task]] = task, missing_[task]++;
   }
 
-  /// Lets workers prefer the tasks of their present roles, as Team::give_in_role() does.
+  /// Lets workers prefer the tasks of their present roles, as WindowDispatcher::give_in_role() does.
   void keep_roles(const std::vector<OrgNode>& nodes, StatedOrder stated_order) {
     roles_.emplace(nodes, nullptr);
     stated_order_ = stated_order;

@@ -291,9 +291,9 @@ void Reorganiser::on_job_cancelled(const View& view, Outbox& out) {
 
 void Reorganiser::on_tree_ready(const View& view, Outbox& out) {
   CONCLAVE_ASSERT(is_root() && place_.ready());
-  if (team_.members() == place_.nodes().size())
+  if (team_.subordinates().members() == place_.nodes().size())
     for (const OrgNode& node : place_.nodes()) staffing_.note_placed(node.holder);
-  out.emit(StructureReady{.epoch = leadership_.known(), .members = team_.members()});
+  out.emit(StructureReady{.epoch = leadership_.known(), .members = team_.subordinates().members()});
 
   const bool has_arrivals = staffing_.has_newcomers() || !staffing_.waiting().empty();
   if (staffing_.has_removals() || (has_arrivals && leadership_.known().revision > 1))
@@ -385,7 +385,7 @@ void Reorganiser::enact(const View& view, std::vector<OrgNode> nodes, Outbox& ou
   CONCLAVE_ASSERT(leadership_.leads());
   if (office_.can_refill(view.self, nodes)) {
     nodes = office_.found(view, leadership_.known(), out);
-    if (!team_.held().empty()) staffing_.note_review(true);
+    if (!team_.tasks().held().empty()) staffing_.note_review(true);
     staffing_.clear_waiting();
   }
 

@@ -14,6 +14,7 @@
 #include "protocols/hierarchy/root/role_balance.hpp"
 #include "protocols/hierarchy/root/role_rules.hpp"
 #include "protocols/hierarchy/root/timetable.hpp"
+#include "protocols/hierarchy/team/task_progress.hpp"
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/policy_events.hpp"
 #include "words/hierarchy/task_events.hpp"
@@ -156,7 +157,7 @@ void RootOffice::note_open_jobs(const View& view, Epoch epoch, AgentId owner, co
   for (const Offer* offer : jobs_.waiting()) {
     const std::uint64_t job = offer->job->job;
     if (!owner_check_->ended(job)) continue;
-    team.forget(view, job);
+    team.tasks().forget(view, job);
     jobs_.drop(job);
   }
 }
@@ -392,16 +393,18 @@ void RootOffice::begin_jobs(const View& view, Epoch epoch, const std::vector<Org
 void RootOffice::begin_job(const View& view, Epoch epoch, const Offer& offer, const std::vector<OrgNode>& nodes,
                            Team& team, Outbox& out) {
   const std::uint64_t id = offer.job->job;
-  const TaskProgress progress = team.progress(view.now);
+  const TaskProgress progress = progress_of(team, view.now);
   forecaster_->note_progress(progress);
   JobSchedule plan = open_ledger(view, offer, nodes, progress);
   TaskLedger& ledger = *jobs_.ledger(id);
   if (jobs_.mark_analysed(id)) out.emit(analyse(id, offer.job->tasks));
-  out.emit(schedule(epoch, ledger, nodes, progress, team.start_up_waits(view.now), std::move(plan)));
+  std::map<AgentId, Duration> start_up;
+  if (const BatchDispatcher* batch = team.batch_dispatcher()) start_up = batch->start_up_waits(view.now);
+  out.emit(schedule(epoch, ledger, nodes, progress, std::move(start_up), std::move(plan)));
   out.emit(JobStarted{.epoch = epoch, .job = id});
   release(view, epoch, ledger, team, out);
   for (const auto& [task, result] : jobs_.take_early_results(id)) {
-    team.withdraw(result.name);
+    team.tasks().withdraw(result.name);
     settle(view, epoch, result, team, out);
   }
 }
@@ -444,10 +447,10 @@ void RootOffice::count_lost_worker(const View& view, Epoch epoch, std::pair<Agen
     if (count == WorkerLosses::Count::known_loss) continue;
     out.emit(TaskLostWorker{.job = name.job, .task = name.task, .worker = loss.worker});
     if (count == WorkerLosses::Count::below_limit) {
-      team.keep_from_electors(name);
+      team.tasks().keep_from_electors(name);
       continue;
     }
-    team.recall(view, name, out, epoch);
+    team.tasks().recall(view, name, out, epoch);
     say_settled(epoch, ledger, ledger.settle(name.task, false, 0, kWorkerLossLimitReached), out);
     release(view, epoch, ledger, team, out);
   }
@@ -460,18 +463,19 @@ void RootOffice::enqueue(const View& view, Epoch epoch, const TaskLedger& ledger
   OrderPtr order = order_of(epoch, ledger, task);
   const TaskDetails& details = details_of(ledger.job().tasks[task]);
   const std::uint32_t kind = order->task.kind;
-  if (details.constrained() && !team.has_worker_for(*order) && rules_.fallback_of(kind) != Fallback::report) {
+  if (details.constrained() && !team.estimates().has_worker_for(*order) &&
+      rules_.fallback_of(kind) != Fallback::report) {
     HierarchyDelegate anybody = *order;
     anybody.kind = OrderKind::by_anyone;
-    if (team.has_worker_for(anybody)) order = share(std::move(anybody));
+    if (team.estimates().has_worker_for(anybody)) order = share(std::move(anybody));
   }
   const auto root_can = [&] {
-    return team.manager_fits(view.self, *order) &&
-           (team.empty() || !has_kind(kinds_refused_by_root(profiles_.at(view.self), rules_), kind));
+    return team.rules().manager_fits(view.self, *order) &&
+           (team.subordinates().empty() || !has_kind(kinds_refused_by_root(profiles_.at(view.self), rules_), kind));
   };
-  if (details.constrained() && !team.has_worker_for(*order) && !root_can())
+  if (details.constrained() && !team.estimates().has_worker_for(*order) && !root_can())
     out.emit(TaskUnplaceable{.job = order->name.job, .task = task, .cores = details.cores, .memory = details.memory});
-  team.enqueue(order);
+  team.tasks().enqueue(order);
 }
 
 OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32_t task) const {

@@ -17,14 +17,14 @@ void RootOffice::locate(const View& view, Epoch epoch, AgentId worker, const Hie
   if (!ledger) return;
   const bool is_parked = results_.locate(*ledger, profiles_, worker, wanted, out);
   if (!is_parked) return;
-  team.recall(view, wanted.name, out, epoch);
+  team.tasks().recall(view, wanted.name, out, epoch);
   resume_parked(epoch, *ledger, team, out);
 }
 
 void RootOffice::resume_parked(Epoch epoch, const TaskLedger& ledger, Team& team, Outbox& out) {
   for (const ResultDirectory::Resumed& resumed : results_.resume(ledger, profiles_)) {
     if (resumed.repeats) out.emit(ResultLost{.job = ledger.job().job, .task = resumed.task});
-    team.enqueue(order_of(epoch, ledger, resumed.task));
+    team.tasks().enqueue(order_of(epoch, ledger, resumed.task));
   }
 }
 
@@ -44,7 +44,7 @@ void RootOffice::note_holder(Epoch epoch, const TaskLedger& ledger, const Hierar
                              Outbox& out) {
   if (result.name.task >= ledger.job().tasks.size()) return;
   if (!result.completed) {
-    if (results_.is_repeated(result.name)) team.enqueue(order_of(epoch, ledger, result.name.task));
+    if (results_.is_repeated(result.name)) team.tasks().enqueue(order_of(epoch, ledger, result.name.task));
     return;
   }
   results_.note_result(result.name, result.worker);

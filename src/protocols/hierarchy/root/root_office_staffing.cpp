@@ -28,6 +28,7 @@
 #include "protocols/hierarchy/root/role_rules.hpp"
 #include "protocols/hierarchy/root/root_office.hpp"
 #include "protocols/hierarchy/root/timetable.hpp"
+#include "protocols/hierarchy/team/task_progress.hpp"
 #include "words/hierarchy/policy_events.hpp"
 
 namespace conclave {
@@ -165,7 +166,7 @@ class StaffForecast final : public Staff::Forecast {
     const auto time_until = [&](Time due) { return due == kNever ? Duration() : due - true_time(view) - margin; };
     time_left_ = time_until(deadline_of(*last));
 
-    const JobTable::TaskProgress progress = team.progress(view.now);
+    const JobTable::TaskProgress progress = progress_of(team, view.now);
     for (const auto& job : context.jobs.open()) {
       const JobTable::Entry& offer = job.second;
       context.jobs.append_remaining(offer, progress, work_.tasks);

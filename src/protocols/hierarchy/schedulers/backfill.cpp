@@ -1,5 +1,5 @@
 // EASY backfilling (Lifka 1995). It needs the free cores and memory of every worker at each decision, which no hook of
-// a scheduler has, so the root's team implements it (team/team_batch.cpp).
+// a scheduler has, so the root's team implements it (team/batch_dispatcher.hpp).
 
 #include "words/hierarchy/scheduler.hpp"
 

@@ -96,7 +96,7 @@ class TaskFlow {
   void on_place_left();
   void on_joined(const View& view, AgentId subordinate, const HierarchyJoined& joined, Outbox& out);
   /// A subordinate has failed or is accused. It gets no tasks until it joins again.
-  void exclude(AgentId subordinate) { team_.exclude(subordinate); }
+  void exclude(AgentId subordinate) { team_.subordinates().exclude(subordinate); }
   /// Takes back all tasks of a subordinate, and returns their names. They wait until resume() is called.
   std::vector<TaskName> suspend(const View& view, AgentId subordinate, std::uint64_t incident);
   void resume(const View& view, std::uint64_t incident, Outbox& out);
@@ -118,7 +118,7 @@ class TaskFlow {
   /// The list for a heartbeat. There is none while the manager can tell which tasks run.
   const std::optional<std::vector<TaskName>>& listed_running() const { return listed_running_; }
   void note_running(Time now, AgentId subordinate, const HierarchyBeat& beat) {
-    team_.note_running(now, subordinate, beat);
+    team_.subordinates().note_running(now, subordinate, beat);
   }
 
   // Late and lost tasks (task_deadlines.cpp). `loan_retry` is the time after which a loan is sent again.
@@ -126,7 +126,7 @@ class TaskFlow {
   /// A subordinate's heartbeat lists these tasks.
   void note_held(const View& view, AgentId subordinate, const std::vector<TaskName>& names);
   /// A subordinate has reported an offence in its branch, which explains why it has returned no results.
-  void excuse_silence(AgentId subordinate) { team_.note_answer(subordinate); }
+  void excuse_silence(AgentId subordinate) { team_.subordinates().note_answer(subordinate); }
   /// Call at each heartbeat. Takes back overdue tasks, and accuses a subordinate that repeatedly keeps tasks too long.
   void check_deadlines(const View& view, Duration loan_retry, Outbox& out);
   /// A subordinate has been accused, so its overdue tasks are counted from zero again.

@@ -17,13 +17,13 @@
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/root/detail/job_demands.hpp"
 #include "protocols/hierarchy/root/ledger.hpp"
-#include "protocols/hierarchy/team/team.hpp"
+#include "protocols/hierarchy/team/task_progress.hpp"
 
 namespace conclave {
 
 class JobTable {
  public:
-  using TaskProgress = std::map<TaskName, Team::Progress>;
+  using TaskProgress = std::map<TaskName, AssignmentProgress>;
   struct Entry {
     AgentId owner = kNobody;
     HierarchyJobPtr job;

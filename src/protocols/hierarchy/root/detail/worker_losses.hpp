@@ -1,6 +1,6 @@
 // Counts the workers that were lost while they ran each task, for `worker_loss_limit`. A task that crashes its workers
 // would otherwise be assigned again until none is left. This type owns the limit and the losses of the open jobs'
-// tasks. A manager decides which tasks were running (Team::running_tasks), and RootOffice fails a task that reaches the
+// tasks. A manager decides which tasks were running (task_progress.hpp), and RootOffice fails a task that reaches the
 // limit.
 #pragma once
 

@@ -1,9 +1,8 @@
-// Which workers of a batch system have a free core, and which have changed since the last pass of dispatching. A pass
-// looks only at these, so its cost does not grow with the workers that are busy, or off and not needed.
+// Which workers of a batch system have a free core. A pass of dispatching looks only at these and at the workers that
+// have changed, so its cost does not grow with the workers that are busy, or off and not needed.
 #pragma once
 
 #include <set>
-#include <utility>
 
 #include "core/ids.hpp"
 
@@ -17,11 +16,6 @@ class BatchIndex {
     bool is_on = false;
     bool accepts_tasks = false;
   };
-
-  /// The worker's tasks, its load or its state may have changed.
-  void note_change(AgentId worker) { changed_.insert(worker); }
-  const std::set<AgentId>& changed() const { return changed_; }
-  std::set<AgentId> take_changed() { return std::exchange(changed_, {}); }
 
   /// Replaces the worker's entries in the sets below.
   void file(AgentId worker, Standing standing) {
@@ -43,7 +37,6 @@ class BatchIndex {
     }
   }
 
-  std::set<AgentId> changed_;
   std::set<AgentId> open_;
   std::set<AgentId> on_with_room_;
   std::set<AgentId> off_with_room_;

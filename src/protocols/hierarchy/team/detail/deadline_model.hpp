@@ -2,7 +2,7 @@
 // learned about the true size of tasks: by how much they exceed their estimates, how long the longest one takes, which
 // overdue tasks are still of unknown size, how many bytes share the links, and when model calls were last open.
 //
-// It only computes times. Team compares them with its assignments and acts (team_deadlines.cpp).
+// It only computes times. The functions of deadline_checks.hpp compare them with the assignments and act.
 #pragma once
 
 #include <algorithm>

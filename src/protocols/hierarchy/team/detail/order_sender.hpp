@@ -5,7 +5,7 @@
 // far as one subordinate's link fills the manager's: if they shared it, all would be late. An order also waits for an
 // input that travels with another order, and for the order that it follows.
 //
-// The assignments belong to Team. The sender changes their `order`, `since`, `unsent`, `finished` and `transfer`.
+// Subordinates owns the assignments. The sender changes their `order`, `since`, `unsent`, `finished` and `transfer`.
 #pragma once
 
 #include <cstdint>

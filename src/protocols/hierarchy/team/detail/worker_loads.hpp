@@ -1,5 +1,5 @@
-// The tasks that a manager expects each worker to have, and from them the time at which the worker is free. Team and
-// its model in forecasts, SimulatedManager, share this account, so that both see the same workers as late or idle.
+// The tasks that a manager expects each worker to have, and from them the time at which the worker is free. A manager
+// and its model in forecasts, SimulatedManager, share this account, so that both see the same workers as late or idle.
 #pragma once
 
 #include <cstddef>

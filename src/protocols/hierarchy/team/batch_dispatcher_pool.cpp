@@ -14,86 +14,89 @@
 #include <set>
 #include <vector>
 
-#include "protocols/hierarchy/team/team.hpp"
+#include "protocols/hierarchy/team/batch_dispatcher.hpp"
 
 namespace conclave {
 
-void Team::forget_pool() {
+void BatchDispatcher::forget_pool() {
   if (rules_.elastic) pool_.emplace(*rules_.elastic);
   has_taken_over_pool_ = false;
-  note_change_of_all();
+  clear_indices();
 }
 
-void Team::on_pool_timer(const View& view, TimerKey key, Epoch epoch, Outbox& out) {
+void BatchDispatcher::on_pool_timer(const WorkerPool::Step& step, TimerKey key) {
   if (!pool_) return;
-  pool_->on_timer({view.now, epoch, out}, key);
-  if (has(agent(key.id))) note_change(agent(key.id));
+  pool_->on_timer(step, key);
+  if (subordinates_.has(agent(key.id))) subordinates_.note_pool_change(agent(key.id));
 }
 
-std::map<AgentId, Duration> Team::start_up_waits(Time now) const {
+void BatchDispatcher::restart(const WorkerPool::Step& step) const {
+  if (pool_) pool_->restart(step);
+}
+
+std::map<AgentId, Duration> BatchDispatcher::start_up_waits(Time now) const {
   std::map<AgentId, Duration> waits;
   if (!pool_) return waits;
 
   std::uint32_t rank = 0;
-  for (const auto& [worker, report] : reports_) {
+  for (const auto& [worker, subordinate] : subordinates_.all()) {
     const bool is_kept = rank++ < pool_->least() && !has_taken_over_pool_;
     waits[worker] = is_kept ? Duration() : pool_->wait_for(worker, now);
   }
   return waits;
 }
 
-bool Team::has_tasks(const Report& worker) {
-  return worker.given.size() > 0 || !worker.overdue.empty() || !worker.inherited.empty();
+/// Returns true for the first `least` workers.
+bool BatchDispatcher::is_permanent(AgentId worker) const {
+  return subordinates_.all().find(worker) - subordinates_.all().begin() < std::int64_t{pool_->least()};
 }
 
-/// True for the first `least` workers.
-bool Team::is_permanent(AgentId worker) const {
-  return reports_.find(worker) - reports_.begin() < std::int64_t{pool_->least()};
-}
+void BatchDispatcher::update_pool(const WorkerPool::Step& step) {
+  if (!pool_) return;
 
-/// Brings the pool in line with the organisation, and lets only its ready workers accept tasks.
-void Team::update_pool(const WorkerPool::Step& step) {
   // Workers leave only with a new organisation, in which all count as changed.
-  if (batch_index_.changed().size() == reports_.size())
-    pool_->remove_if(step, [&](AgentId worker) { return !has(worker); });
+  if (subordinates_.changed().size() == subordinates_.all().size())
+    pool_->remove_if(step, [&](AgentId worker) { return !subordinates_.has(worker); });
 
-  for (const AgentId worker : batch_index_.changed()) {
-    Report& report = reports_.at(worker);
+  for (const AgentId worker : subordinates_.changed()) {
     // A worker that brings tasks is running already. So are the permanent ones when a root begins.
+    const Subordinate& subordinate = subordinates_.at(worker);
     const bool is_kept = is_permanent(worker) && !has_taken_over_pool_;
-    if (!pool_->has(worker) && (report.joined || is_kept)) pool_->add(step, worker, is_kept || has_tasks(report));
+    if (!pool_->has(worker) && (subordinate.history.joined || is_kept))
+      pool_->add(step, worker, is_kept || subordinate.has_tasks());
 
-    if (report.is_off && pool_->is_ready(worker)) workforce_.unmark(index(worker));
-    report.is_off = !pool_->is_ready(worker);
+    subordinates_.set_off(worker, !pool_->is_ready(worker));
   }
-  has_taken_over_pool_ = has_taken_over_pool_ || !reports_.empty();
+  has_taken_over_pool_ = has_taken_over_pool_ || !subordinates_.empty();
 }
 
 /// Starts workers for the waiting tasks. Returns all workers into which such a task has been packed.
-std::set<AgentId> Team::start_workers(const WorkerPool::Step& step) {
+std::set<AgentId> BatchDispatcher::start_workers(const WorkerPool::Step& step) {
   struct Bin {
-    const Report* worker;
+    const Subordinate* worker;
     WorkerResources free;
   };
 
   // The workers that are on come first, so that one is started only if none of them has room. A bin is made only when
   // the packing reaches it.
-  const std::set<AgentId>&on = batch_index_.on_with_room(), &off = batch_index_.off_with_room();
+  const std::set<AgentId>& on = batch_index_.on_with_room();
+  const std::set<AgentId>& off = batch_index_.off_with_room();
   const std::size_t all_bins = on.size() + off.size();
-  auto next_on = on.begin(), next_off = off.begin();
+  auto next_on = on.begin();
+  auto next_off = off.begin();
   std::vector<Bin> bins;
   const auto fits = [&](std::size_t bin, const HierarchyDelegate& order) {
     if (bin == bins.size()) {
-      const Report& report = reports_.at(next_on != on.end() ? *next_on++ : *next_off++);
-      bins.push_back({&report, free_resources(report)});
+      const Subordinate& worker = subordinates_.at(next_on != on.end() ? *next_on++ : *next_off++);
+      bins.push_back({&worker, worker.free_resources()});
     }
-    return bins[bin].free.covers(needs_of(order)) && is_eligible(*bins[bin].worker, order);
+    return bins[bin].free.covers(resources_for(order)) && is_eligible(*bins[bin].worker, order);
   };
 
   std::set<AgentId> needed;
   // The bins before this one have no room for a task of the class, or may not have it.
   std::map<TaskQueue::PlacementClass, std::size_t> first_bins;
-  TaskQueue::Pass pass(queue_);
+  TaskQueue::Pass pass = tasks_.begin_pass();
   while (all_bins > 0 && pass.has_task()) {
     const HierarchyDelegate& order = *pass.order();
     if (!pass.examine(false)) continue;
@@ -106,11 +109,11 @@ std::set<AgentId> Team::start_workers(const WorkerPool::Step& step) {
 
     if (bin < all_bins) {
       const AgentId worker = bins[bin].worker->agent;
-      bins[bin].free = bins[bin].free.less(needs_of(order));
+      bins[bin].free = bins[bin].free.less(resources_for(order));
       needed.insert(worker);
       if (!pool_->is_on(worker)) {
         pool_->start(step, worker);
-        note_change(worker);
+        subordinates_.note_pool_change(worker);
       }
     }
     pass.leave();
@@ -119,10 +122,10 @@ std::set<AgentId> Team::start_workers(const WorkerPool::Step& step) {
   return needed;
 }
 
-void Team::resize_pool(const WorkerPool::Step& step) {
-  const std::set<AgentId> changed = batch_index_.take_changed();
+void BatchDispatcher::resize_pool(const WorkerPool::Step& step) {
+  const std::set<AgentId> changed = subordinates_.take_changed();
   for (const AgentId worker : changed) {
-    if (!is_permanent(worker) || !reports_.at(worker).joined || pool_->is_on(worker)) continue;
+    if (!is_permanent(worker) || !subordinates_.at(worker).history.joined || pool_->is_on(worker)) continue;
     pool_->start(step, worker);
     file_worker(worker);
   }
@@ -134,15 +137,14 @@ void Team::resize_pool(const WorkerPool::Step& step) {
 
   for (const AgentId worker : changed) {
     if (!pool_->is_ready(worker)) continue;
-    Report& report = reports_.at(worker);
-    pool_->note_idle(step, worker, !is_permanent(worker) && !has_tasks(report));
+    pool_->note_idle(step, worker, !is_permanent(worker) && !subordinates_.at(worker).has_tasks());
     if (!pool_->has_expired(worker)) continue;
 
     // A worker that a waiting task needs would only be started again at once. The next pass looks at it again.
-    note_change(worker);
+    subordinates_.note_pool_change(worker);
     if (needed.contains(worker)) continue;
     pool_->stop(step, worker);
-    report.is_off = true;
+    subordinates_.set_off(worker, true);
   }
 }
 
