@@ -72,6 +72,16 @@ std::uint64_t harmonic_millionths(std::uint32_t n) {
   return static_cast<std::uint64_t>(sum * 1e6);
 }
 
+/// The span that is best by the formula if it need not be whole, for a latency of so many message costs.
+double ideal_span(double latency_by_cost) {
+  double low = 2, high = 1e9;  // s (ln s - 1) rises from below 0
+  for (int i = 0; i < 200; i++) {
+    const double middle = (low + high) / 2;
+    (middle * (natural_log(middle) - 1) < latency_by_cost ? low : high) = middle;
+  }
+  return low;
+}
+
 }  // namespace
 
 TEST_CASE("hierarchy known: random assignment costs the sum of 1/k² where greedy costs the harmonic number") {

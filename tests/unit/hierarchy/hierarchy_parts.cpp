@@ -23,6 +23,13 @@ std::vector<OrgNode> two_teams() {
   return nodes;
 }
 
+/// Returns the lowest manager that is suspected, or kNobody.
+AgentId favouring_manager(const std::vector<OrgNode>& nodes, const std::map<AgentId, std::uint32_t>& done,
+                          const std::map<AgentId, std::uint32_t>& queued) {
+  const std::vector<FavourSuspicion> all = favour_suspicions(nodes, done, queued);
+  return all.empty() ? kNobody : all.front().manager;
+}
+
 }  // namespace
 
 TEST_CASE("hierarchy parts: a manager favours if one report has done much and two have done nothing") {

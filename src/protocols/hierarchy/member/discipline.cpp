@@ -15,10 +15,6 @@ constexpr std::uint64_t kFailedPlacementsMost = 3;
 
 }  // namespace
 
-bool Discipline::strike(AgentId report) {
-  return strikes_.add(report);
-}
-
 bool Discipline::blames_others(AgentId manager, std::size_t reports) {
   const std::size_t complaints = ++complaints_[manager];
   if (complaints == 1 || complaints * 2 <= reports) return false;

@@ -1,6 +1,6 @@
-// Decides which members to dismiss, and when they may return. Each manager counts how often a subordinate keeps a task
-// too long. The root also checks the managers' complaints. A manager that calls most of its subordinates slow is taken
-// to have delayed the tasks itself, and one that repeatedly suspects live members is raising false alarms.
+// Decides which members to dismiss, and when they may return. The root also checks the managers' complaints. A manager
+// that calls most of its subordinates slow is taken to have delayed the tasks itself, and one that repeatedly suspects
+// live members is raising false alarms.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,6 @@
 
 #include "core/ids.hpp"
 #include "core/time.hpp"
-#include "protocols/hierarchy/member/detail/strike_count.hpp"
 
 namespace conclave {
 
@@ -25,11 +24,6 @@ class Discipline {
     Duration probation{};
   };
   explicit Discipline(const Rules& rules) : rules_(rules) {}
-
-  /// Records that a subordinate has kept a task too long. Returns true if it has reached the limit.
-  bool strike(AgentId report);
-  /// Resets the count of a subordinate that has been accused.
-  void settle(AgentId report) { strikes_.clear(report); }
 
   /// Counts a manager's complaint about a slow subordinate. Returns true, and resets the count, once the complaints
   /// exceed half of its `reports` subordinates. The first complaint is always believed.
@@ -69,7 +63,6 @@ class Discipline {
     std::uint64_t count = 0;
   };
   const Rules rules_;
-  StrikeCount strikes_;
   std::map<AgentId, FailedPlacements> failed_placements_;
   std::set<AgentId> demoted_;
   /// For each witness, the manager that was accused of false alarms after its testimony.

@@ -53,12 +53,6 @@ std::optional<FavourSuspicion> unfair(AgentId manager, const std::vector<Branch>
 
 }  // namespace
 
-AgentId favouring_manager(const std::vector<OrgNode>& nodes, const std::map<AgentId, std::uint32_t>& done,
-                          const std::map<AgentId, std::uint32_t>& queued) {
-  const std::vector<FavourSuspicion> all = favour_suspicions(nodes, done, queued);
-  return all.empty() ? kNobody : all.front().manager;
-}
-
 std::vector<FavourSuspicion> favour_suspicions(const std::vector<OrgNode>& nodes,
                                                const std::map<AgentId, std::uint32_t>& done,
                                                const std::map<AgentId, std::uint32_t>& queued) {

@@ -19,14 +19,10 @@ struct FavourSuspicion {
   std::size_t idle_least = 0;   ///< of those, how many must really have had no work
 };
 
-/// Lowest managers first. The arguments are those of favouring_manager().
+/// Returns the suspicions against managers below the root, the lowest first. `done` counts the tasks of each worker
+/// since it has its place, and `queued` those of them that waited for an earlier one.
 std::vector<FavourSuspicion> favour_suspicions(const std::vector<OrgNode>& nodes,
                                                const std::map<AgentId, std::uint32_t>& done,
                                                const std::map<AgentId, std::uint32_t>& queued);
-
-/// The lowest manager that favours, below the root; kNobody if all are fair. `done` counts the tasks of each worker
-/// since it has its place, `queued` those of them that waited for one before.
-AgentId favouring_manager(const std::vector<OrgNode>& nodes, const std::map<AgentId, std::uint32_t>& done,
-                          const std::map<AgentId, std::uint32_t>& queued);
 
 }  // namespace conclave

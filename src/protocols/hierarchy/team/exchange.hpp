@@ -56,7 +56,6 @@ class Exchange {
   void note_loan() { promised_ -= promised_ > 0 ? 1 : 0; }
   /// This leader had nothing for the peer. If `others_wait`, it would not help to tell the peer of those at once.
   void note_refused(AgentId peer, bool others_wait) { (others_wait ? unsuited_ : refused_).insert(peer); }
-  bool has_refused() const { return !refused_.empty(); }
   /// Tasks wait here: it tells the peers that it had nothing for.
   void announce_spare(Epoch epoch, Outbox& out);
   /// At each heartbeat. It gives up lost answers and loans, and tells peers of the tasks that wait here.
