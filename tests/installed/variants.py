@@ -11,7 +11,7 @@ GUIDE = (pathlib.Path(__file__).resolve().parents[2] / "docs/cpp.md").read_text(
 COMMANDS, SWEEP = re.findall(r"(?s)```(?:sh|yaml)\n(.*?)```", GUIDE)[:2]
 # Announcements carry the name of their mechanism, so only a name of the same length gives the same times.
 UNCHANGED = {"mint": "consensus/tendermint", "queued": "delivery/ordered/fifo.cpp",
-             "second_offer": "auction/mechanisms/second_price.cpp", "dive": "membership"}
+             "second_offer": "auction/mechanisms/second_price.cpp", "dive": "membership", "shove": "gossip/push.cpp"}
 LANE = "return label_of(body).conversation;"
 ASSERTION = "CONCLAVE_ASSERT(label_of(body).conversation == 0);"
 # Without optimisation, and as one unit for each copy, a build takes a fraction of the time.
@@ -72,6 +72,7 @@ def compare(test, program, project):
     for original, copy, scenario in COMPARED:
         with test.subTest(scenario):
             test.assertEqual(results(scenario, original), results(scenario, copy))
+    test.assertIn("derived from the scenario; otherwise 100ms", output("explain", "shove.round"))
     test.assertIn(("agreement", "fail"), [check[:2] for check in results(TWO_FACED, "hasty", code=1)["checks"]])
     test.assertIn("certificates", output("test", "scenarios/hasty/tendermint.yaml", "--jobs=1", code=1))
     (project / "s.yaml").write_text("agents: [{ group: peer, count: 2, stack: [queued, traffic], "

@@ -48,7 +48,8 @@ class Auctioned final : public Companion {
               .add("backoff", &Options::backoff,
                    "mean delay of a sale after two failed sales in a row, doubled with each further failure, up to 32 "
                    "times. A task that busy bidders declined is offered again up to 8 times, first after 1/16 of this "
-                   "delay. 0s: neither. By default at least twice `answer_within`");
+                   "delay. 0s: neither. By default at least twice `answer_within`")
+              .derived();
       return table;
     }
   };

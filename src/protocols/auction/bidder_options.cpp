@@ -92,11 +92,13 @@ const ParamTable& BidderOptions::params() {
           .add("margin", &BidderOptions::margin,
                "time added to each promise for messages. By default at least twice the one-way delay, including "
                "queueing behind another auction and consensus on the award")
+          .derived()
           .add("thinking", &BidderOptions::thinking, "maximum of the random delay before each bid")
           .may_differ()
           .add("patience", &BidderOptions::patience,
                "time for which it reserves capacity after accepting an award. By default at least twice the round "
                "trip, including the same delays as `margin`")
+          .derived()
           .add("strategy", &BidderOptions::strategy,
                "the rule that chooses its prices: a name from `conclave list strategy`, or `{ NAME: { OPTIONS } }`");
   return table;

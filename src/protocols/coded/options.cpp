@@ -71,11 +71,13 @@ const ParamTable& CodedOptions::params() {
       Params<Options>()
           .add("threshold", &Options::threshold,
                "smallest broadcast that is coded; 16KiB if not given, but `gossip_peer` has all its messages coded")
+          .derived()
           .add("relays", &Options::relays,
                "each member relays one fragment, or the relay of each fragment is sampled by stake")
           .add("needed", &Options::needed,
                "k, the fragments that restore a slice; if not given, f + 1, or half of `fragments` with `by_stake`",
                {.least = 1})
+          .derived()
           .add("fragments", &Options::fragments, "m, the fragments of a slice",
                {.least = 1, .most = kSliceFragmentsMax})
           .only_if("relays is by_stake")
@@ -91,6 +93,7 @@ const ParamTable& CodedOptions::params() {
           .add("repair_after", &Options::repair_after,
                "time without a useful fragment before the first request, beyond the time to transmit the fragments",
                {.least = Duration(1)})
+          .derived()
           .only_if("repair is true")
           .add("repair_attempts", &Options::repair_attempts, "requests for one broadcast; each doubles the wait",
                {.least = 1, .most = 64})

@@ -42,7 +42,8 @@ class Polling final : public RoundLayer {
                   : "rounds in which a peer offers each message; if not given, 2 (ln n + 10), and more under load")
               .add("until", &Options::until,
                    "when idle peers stop polling; by default when the last message of `gossip_peer` has spread, and "
-                   "never around other protocols");
+                   "never around other protocols")
+              .derived();
       return table;
     }
   };

@@ -66,14 +66,19 @@ const ParamTable& GossipSubOptions::params() {
   static const auto table =
       dissemination_params<Self>()
           .add("d", &Self::d, "target number of mesh peers (D)", {.most = kMeshDegreeMax})
+          .derived()
           .add("d_low", &Self::d_low, "graft up to `d` if the mesh is smaller. If not set, at most 2/3 of `d`",
                {.most = kMeshDegreeMax})
+          .derived()
           .add("d_high", &Self::d_high, "prune down to `d` if the mesh is larger. If not set, at least 3/2 of `d`",
                {.most = 2 * kMeshDegreeMax})
+          .derived()
           .add("d_out", &Self::d_out,
                "minimum number of mesh peers that this peer dialled. If not set, below `d_low` and at most half of `d`",
                {.most = kMeshDegreeMax / 2})
+          .derived()
           .add("d_lazy", &Self::d_lazy, "minimum number of peers that get each IHAVE. If not set, `d`, and at least 1")
+          .derived()
           .only_if("mcache_gossip exceeds 0")
           .add("gossip_factor", &Self::gossip_factor, "share of the peers outside the mesh that get each IHAVE")
           .only_if("mcache_gossip exceeds 0")
@@ -81,10 +86,13 @@ const ParamTable& GossipSubOptions::params() {
                "interval of mesh maintenance and IHAVE. If not set, at least the estimated time to serve an IWANT "
                "behind `d` other copies",
                {.least = std::chrono::milliseconds(1)})
+          .derived()
           .add("mcache_len", &Self::mcache_len, "heartbeats for which a message is served",
                {.least = 1, .most = kCacheHeartbeatsMax})
+          .derived()
           .add("mcache_gossip", &Self::mcache_gossip, "heartbeats for which a message is advertised; 0 disables IHAVE",
                {.most = kCacheHeartbeatsMax})
+          .derived()
           .add("prune_backoff", &Self::prune_backoff, "time for which a pruned link is not grafted again")
           .add("flood_publish", &Self::flood_publish, "the origin sends to all its neighbours, not only to its mesh")
           .add("flood_bandwidth", &Self::flood_bandwidth,
@@ -105,6 +113,7 @@ const ParamTable& GossipSubOptions::params() {
               "iwant_timeout", &Self::iwant_timeout,
               "time after which other advertisers are asked. If not set, at least the estimated time to serve an IWANT",
               {.least = std::chrono::milliseconds(1)})
+          .derived()
           .only_if("mcache_gossip exceeds 0")
           .add("validation_delay", &Self::validation_delay,
                "time from the first receipt of a message until it is delivered and forwarded")
@@ -112,11 +121,13 @@ const ParamTable& GossipSubOptions::params() {
                "maximum number of messages in validation; copies of further ones are dropped. If not set, 1024 with "
                "`transport: tcp`, and otherwise unlimited",
                {.least = 1})
+          .derived()
           .only_if("validation_delay is not 0s")
           .add("outbound_queue", &Self::outbound_queue,
                "maximum number of copies that wait for one peer behind a stream buffer of 256 KiB; further ones are "
                "dropped. If not set, 32 with `transport: tcp`, and otherwise unlimited",
                {.least = 1})
+          .derived()
           .add("outbound_timeout", &Self::outbound_timeout,
                "a copy is dropped if it would wait longer than this before it starts to leave; never if not set")
           .add("publish_delay", &Self::publish_delay,
@@ -127,7 +138,8 @@ const ParamTable& GossipSubOptions::params() {
           .add("keep_alive_timeout", &Self::keep_alive_timeout,
                "time after which a peer that answers no probe leaves the mesh. If not set, at least 3 heartbeats and "
                "3 times the estimated time to serve an IWANT",
-               {.least = std::chrono::milliseconds(1)});
+               {.least = std::chrono::milliseconds(1)})
+          .derived();
   return table;
 }
 

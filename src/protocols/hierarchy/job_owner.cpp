@@ -67,6 +67,7 @@ class JobOwner final : public Protocol {
                    "interval at which an unfinished job is offered again. By default at least four times the time to "
                    "send it to all electors",
                    {.least = std::chrono::nanoseconds(1)})
+              .derived()
               .add("pace", &Options::pace, "`retry` counts from when the offer has left the link; false allows storms")
               .add("job", &Options::job, "the job that each request submits")
               .add("weight", &Options::weight,

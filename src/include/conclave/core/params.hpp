@@ -49,6 +49,13 @@ struct ParamKind {
   void (*derive)(void* value, std::string_view name, Derivation&) = nullptr;
 };
 
+/// Where the value of an option comes from if a scenario does not state it.
+enum class DefaultSource : std::uint8_t {
+  declared,             ///< The option has its declared default.
+  derived_or_declared,  ///< A run can replace the declared default, from the platform, the load or other options.
+  derived,              ///< Every run replaces the declared default, so the help does not show it.
+};
+
 class ParamTable {
  public:
   ParamTable();
@@ -69,6 +76,7 @@ class ParamTable {
     bool (*applies)(const SettingScope&) = nullptr;  ///< decides instead of `condition`, which is then only a text
     std::string same_as{};  ///< the key under which resolved options have this value, if that is another one
     bool may_differ = false;  ///< `per_agent` may give single agents of a group another value
+    DefaultSource default_source = DefaultSource::declared;
 
     void read(const Value& value, void* options, Diagnostics& diagnostics) const;
     /// A null value when absent.
@@ -172,6 +180,7 @@ class Params : public ParamTable {
     put(name, meaning, ParamSwitch<kOn, kOff>::get(), &defaults(), &(defaults().*member));
     params_.back().same_as = params_[params_.size() - 2].name;
     params_.back().may_differ = params_[params_.size() - 2].may_differ;
+    params_.back().default_source = params_[params_.size() - 2].default_source;
     return *this;
   }
   /// The option that was added last has an effect only under this condition, such as "commits is macs". A scenario that
@@ -184,6 +193,17 @@ class Params : public ParamTable {
   /// components still see the group's value. A user's component without any such mark allows all its options.
   Params& may_differ() {
     params_.back().may_differ = true;
+    return *this;
+  }
+  /// A run can replace the default of the option that was added last, as a `derive` hook does (core/derivation.hpp).
+  /// The help and the schema then say so.
+  Params& derived() {
+    params_.back().default_source = DefaultSource::derived_or_declared;
+    return *this;
+  }
+  /// Like derived(), for an option whose declared default no run uses.
+  Params& always_derived() {
+    params_.back().default_source = DefaultSource::derived;
     return *this;
   }
 

@@ -71,11 +71,14 @@ class ReplicaCatchUp final : public Checker, public EndDemand {
   struct Options {
     Duration within = std::chrono::seconds(5);
     static const ParamTable& params() {
-      static const auto table = Params<Options>().add(
-          "within", &Options::within,
-          "time for which a replica may lack a decided slot when the run ends; it restarts at `heal_at` and after the "
-          "replica's downtime or silence, and does not apply if the run has no message or timer left",
-          {.least = Duration(1)});
+      static const auto table =
+          Params<Options>()
+              .add("within", &Options::within,
+                   "time for which a replica may lack a decided slot when the run ends; it restarts at `heal_at` and "
+                   "after the "
+                   "replica's downtime or silence, and does not apply if the run has no message or timer left",
+                   {.least = Duration(1)})
+              .derived();
       return table;
     }
   };

@@ -37,12 +37,15 @@ class Deadlock final : public Checker {
   struct Options {
     std::optional<Duration> quiet;
     static const ParamTable& params() {
-      static const auto table = Params<Options>().add(
-          "quiet", &Options::quiet,
-          "longest allowed time without activity of any replica while requests are open, apart from backoff. If not "
-          "set, 10 s or twice the protocol's view or election timeout, whichever is longer. A derived bound "
-          "also allows for the planned faults",
-          {.least = std::chrono::nanoseconds(1)});
+      static const auto table =
+          Params<Options>()
+              .add("quiet", &Options::quiet,
+                   "longest allowed time without activity of any replica while requests are open, apart from backoff. "
+                   "If not "
+                   "set, 10 s or twice the protocol's view or election timeout, whichever is longer. A derived bound "
+                   "also allows for the planned faults",
+                   {.least = std::chrono::nanoseconds(1)})
+              .derived();
       return table;
     }
   };

@@ -59,6 +59,7 @@ class Progress final : public Checker, public EndDemand {
               .add("within", &Options::within,
                    "time in which a request must complete, including its wait in a client that is no closed loop",
                    {.least = std::chrono::nanoseconds(1)})
+              .derived()
               .only_if("deltas is 0")
               .add("delta", &Options::delta,
                    "Δ: upper bound on message delay after `heal_at` (GST), which is also checked")

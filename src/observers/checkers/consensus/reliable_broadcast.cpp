@@ -44,6 +44,7 @@ class ReliableBroadcast final : public Checker, public EndDemand {
       static const auto table = Params<Options>()
                                     .add("within", &Options::within, "time from the offer in which all must deliver",
                                          {.least = std::chrono::nanoseconds(1)})
+                                    .derived()
                                     .add(kAfterOlderWorkOption, &Options::after_older_work, kAfterOlderWorkMeaning);
       return table;
     }

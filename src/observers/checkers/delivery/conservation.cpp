@@ -44,6 +44,7 @@ class Conservation final : public DeliveryChecker {
                    "time in which a message must be received or given up; it restarts at "
                    "`heal_at` and after downtime of the sender or receiver",
                    {.least = Duration(1)})
+              .derived()
               .add("complete", &Options::complete,
                    "also require that no message submitted from `heal_at` on is given up or held "
                    "for ever, unless its sender or receiver stays down or loses its state")

@@ -44,6 +44,7 @@ class SenderBelief final : public DeliveryChecker, public EndDemand {
               .add("within", &Options::within,
                    "time by which an ordering or durable layer may delay a delivery after its confirmation; a derived "
                    "bound replaces the default")
+              .derived()
               .only_if("a stack has a layer that can hold messages back, or if `faulty` is `true`", may_delay_delivery);
       return table;
     }

@@ -72,6 +72,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
           Params<Options>()
               .add("within", &Options::within, "time in which a message must arrive, from its offer to the origin",
                    {.least = Duration(1)})
+              .derived()
               .add("share", &Options::share, "share of the live honest receivers that each message must reach")
               .add("catch_up", &Options::catch_up,
                    "also check messages published before `heal_at`; their bound starts at `heal_at`")

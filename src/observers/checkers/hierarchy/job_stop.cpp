@@ -47,8 +47,10 @@ class JobStop final : public Checker {
   struct Options {
     Duration within = std::chrono::seconds(10);
     static const ParamTable& params() {
-      static const auto table = Params<Options>().add(
-          "within", &Options::within, "time after the stop of a job in which all executions of its tasks must end");
+      static const auto table = Params<Options>()
+                                    .add("within", &Options::within,
+                                         "time after the stop of a job in which all executions of its tasks must end")
+                                    .derived();
       return table;
     }
   };

@@ -49,6 +49,7 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
           Params<Options>()
               .add("orphaned", &Options::orphaned, "longest time without a live manager",
                    {.least = std::chrono::nanoseconds(1)})
+              .derived()
               .add("outside", &Options::outside,
                    "longest time that a live member may stay outside the tree. By default `orphaned` plus the "
                    "members' `calm`, `join_within` and 20 heartbeats",

@@ -18,10 +18,12 @@ class FailureDetection final : public MembershipChecker, public EndDemand {
   struct Options {
     std::optional<Duration> within;
     static const ParamTable& params() {
-      static const auto table = Params<Options>().add(
-          "within", &Options::within,
-          "from a crash, the observer's restart or `heal_at` until the observer lists the member as "
-          "dead; derived from SWIM's options and the size of the group if not given");
+      static const auto table =
+          Params<Options>()
+              .add("within", &Options::within,
+                   "from a crash, the observer's restart or `heal_at` until the observer lists the member as "
+                   "dead; derived from SWIM's options and the size of the group if not given")
+              .derived();
       return table;
     }
   };

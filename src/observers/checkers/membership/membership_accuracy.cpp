@@ -36,7 +36,8 @@ class MembershipAccuracy final : public MembershipChecker {
               .add("mode", &Options::mode, "`strict` also fails as soon as a member that was not down is declared dead")
               .add("within", &Options::within,
                    "how long a live member may stay listed as dead; derived from SWIM's options and the size of the "
-                   "group if not given");
+                   "group if not given")
+              .derived();
       return table;
     }
   };

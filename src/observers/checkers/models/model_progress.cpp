@@ -32,6 +32,7 @@ class ModelProgress final : public Checker {
                    "time from its offer in which a request must complete or fail; it restarts at `heal_at` and after "
                    "downtime of the client",
                    {.least = Duration(1)})
+              .derived()
               .add("complete", &Options::complete, "also require that no request offered from `heal_at` on fails")
               .add(kAfterOlderWorkOption, &Options::after_older_work, kAfterOlderWorkMeaning);
       return table;

@@ -103,6 +103,7 @@ const ParamTable& CbbaOptions::params() {
                "time between two tables. By default at least twice the time to send a table to all neighbours or "
                "to process theirs, and at least a quarter of the one-way delay",
                {.least = Duration(1)})
+          .derived()
           .add("pace", &Options::pace,
                "delay a table until the previous one has left the link; false lets tables pile up")
           .add("quiet", &Options::quiet,
@@ -117,11 +118,13 @@ const ParamTable& CbbaOptions::params() {
           .add("heartbeat", &Options::heartbeat,
                "time between two tables while tasks are unfinished and nothing changes. By default at least 10 rounds",
                {.least = Duration(1)})
+          .derived()
           .only_if("reallocate is true or workload is given")
           .add("silence", &Options::silence,
                "time without news of an agent after which the others proceed without it. By default at least 24 "
                "heartbeats and 6 crossings of the graph",
                {.least = Duration(1)})
+          .derived()
           .only_if("reallocate is true or workload is given");
   return table;
 }

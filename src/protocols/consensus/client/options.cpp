@@ -84,16 +84,19 @@ const ParamTable& ClientOptions::params() {
                "`nearest` or `spread`. If not set, a part of the replicas' leader timeout up to 1s, but at least 1.5 "
                "times the estimated latency of a request at the offered load, and more for a backlog of many clients",
                {.least = std::chrono::nanoseconds(1)})
+          .derived()
           .may_differ()
           .add("extend_retry", &Options::extend_retry,
                "postpone a retry while earlier requests of this client complete and no later one has, which "
                "shows a backlog and not a loss. By default true under an open loop, unless `retry` is set")
+          .derived()
           .may_differ()
           .add("outstanding", &Options::outstanding,
                "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
                "If not set, 1; but each request is sent at once if the workload has `rate`, `arrivals`, "
                "`phase`, `burst`, `profile`, `replay` or `every`",
                {.least = 1, .most = kSessionsMax})
+          .derived()
           .add("closed_loop", &Options::closed_loop,
                "whether a request counts as offered only when the client issues it, so that its wait for a free "
                "session is not part of its latency or of `progress`. By default true if the workload's `every` is "

@@ -23,9 +23,11 @@ const ParamTable& HotStuffOptions::params() {
                "time in which a view must produce a certificate; grows by `backoff` with each failed view. The default "
                "follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = kLeast})
+          .derived()
           .may_differ()
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`", {.least = kLeast})
+          .derived()
           .may_differ()
           .add("resend", &Options::resend,
                "time in a view after which a replica repeats its vote and asks for the next proposal. If not set, half "
@@ -42,13 +44,16 @@ const ParamTable& HotStuffOptions::params() {
                "rank of the first leader; the others follow in turn. By default 0")
           .only_if("leaders is not given")
           .add("batch", &Options::batch, "maximum number of requests in a block", {.least = 1})
+          .derived()
           .add("batch_bytes", &Options::batch_bytes,
                "maximum size of the requests in a block with `proposals: full`; a larger request is proposed alone. "
                "The default follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
+          .derived()
           .may_differ()
           .only_if("proposals is full and batch exceeds 1")
           .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
+          .derived()
           .may_differ()
           .only_if("proposals is full and batch exceeds 1")
           .add("certificates", &Options::certificates,

@@ -69,6 +69,7 @@ const ParamTable& MysticetiOptions::params() {
                "wait for the leaders' blocks and their votes, once a round has a quorum. If not set, at least twice "
                "the estimated time of a round, plus a round trip",
                {.least = kLeast})
+          .derived()
           .may_differ()
           .add("round_delay", &Options::round_delay,
                "minimum time between two blocks of a validator, unless it has fallen behind")
@@ -78,11 +79,13 @@ const ParamTable& MysticetiOptions::params() {
                "set, at least the time that a broadcast occupies a link, plus a quarter of the largest latency. "
                "Above 50% load, a quarter of the payload counts",
                {.least = kLeast})
+          .derived()
           .may_differ()
           .add("resend", &Options::resend,
                "time without a new block of its own after which a validator with open requests asks its peers for "
                "blocks. If not set, at least twice the estimated time of a round",
                {.least = kLeast})
+          .derived()
           .may_differ()
           .add("leaders_per_round", &Options::leaders_per_round,
                "number of leader slots in each round. By default 2, or 1 in a group of one", {.least = 1})
@@ -90,19 +93,23 @@ const ParamTable& MysticetiOptions::params() {
                "rank of the first leader of round 1; the others follow in turn. By default 1")
           .add("batch", &Options::batch,
                "maximum number of requests in a block; the validator's own transactions count as one", {.least = 1})
+          .derived()
           .add("batch_bytes", &Options::batch_bytes,
                "maximum size of the requests and transactions in a block; a larger one is proposed alone. If not set, "
                "the size that a validator can send to all others in a quarter of `timeout` or half of `resend`, "
                "whichever is less; under an open loop, in one round at that load and at least 125ms",
                {.least = ByteCount{1}})
+          .derived()
           .may_differ()
           .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
+          .derived()
           .may_differ()
           .add("gc_depth", &Options::gc_depth,
                "number of rounds that a committed leader orders, its own included. An older block is never ordered, "
                "and its author proposes its requests again. If not set, at least twice the rounds that the closest "
                "quorum can make while the most distant validator takes part in one",
                {.least = 3})
+          .derived()
           .add("history", &Options::history,
                "number of decided slots whose blocks are kept for validators that have fallen behind; one that lacks "
                "more gets a snapshot of the state"));

@@ -22,14 +22,17 @@ const ParamTable& Pbft::Options::params() {
           .add("first_leader", &Options::first_leader,
                "rank of the primary of view 0; the others follow in turn. By default 0")
           .add("batch", &Options::batch, "maximum number of requests in a slot", {.least = 1})
+          .derived()
           .may_differ()
           .add("batch_bytes", &Options::batch_bytes,
                "maximum size of the requests in a slot; a larger request is proposed alone. The default follows the "
                "network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
+          .derived()
           .may_differ()
           .only_if("batch exceeds 1")
           .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
+          .derived()
           .may_differ()
           .only_if("batch exceeds 1")
           .add("batch_delay", &Options::batch_delay, "time that the primary waits for a batch to fill")
@@ -38,6 +41,7 @@ const ParamTable& Pbft::Options::params() {
           .add("pipeline", &Options::pipeline,
                "maximum number of proposed slots that are not yet executed; further requests form batches",
                {.least = 1})
+          .derived()
           .may_differ()
           .add("checkpoint", &Options::checkpoint, "number of slots between two checkpoints", {.least = 1})
           .add("window", &Options::window, "number of slots above the last stable checkpoint that may be in use",
@@ -47,16 +51,19 @@ const ParamTable& Pbft::Options::params() {
                "`backoff` with each failed view, up to 6 times, and shrinks by it with each executed slot. The default "
                "follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = kLeast})
+          .derived()
           .may_differ()
           .add("extend_view_timeout", &Options::extend_view_timeout,
                "during a view change, wait at least twice the time that its messages need, as estimated from their "
                "size. Also keep waiting while the primary works off a backlog and serves no session twice. By default "
                "true unless `view_timeout` is set")
+          .derived()
           .may_differ()
           .add("resend", &Options::resend,
                "time without progress after which a replica asks for the messages that it lacks. If not set, at least "
                "1.5 times the estimated time to order a batch",
                {.least = kLeast})
+          .derived()
           .may_differ()
           .add("certificates", &Options::certificates,
                "form of a prepared certificate or checkpoint proof: a list with one signature per voter, or one "

@@ -33,38 +33,47 @@ Params<Raft::Options> raft_limit_params() {
            "the network and the load, and the run's `scenario.yaml` records it. A derived timeout also raises "
            "`election_spread` to its own length, but a given one does so only with `tick`",
            {.least = kLeast})
+      .derived()
       .may_differ()
       .add("election_spread", &Options::election_spread,
            "maximum random time added to each election timeout. The default follows the network and the load, and the "
            "run's `scenario.yaml` records it")
+      .derived()
       .may_differ()
       .add("first_election_timeout", &Options::first_election_timeout,
            "replaces `election_timeout`, and limits `election_spread`, at the start of the run. If not set and an open "
            "loop or slow start has raised these, their values without load",
            {.least = kLeast})
+      .derived()
       .may_differ()
       .add("heartbeat", &Options::heartbeat,
            "time between two heartbeats of the leader. If not set, long enough that heartbeats take at most 10% of "
            "the leader's link and processor, and shorter than `election_timeout`",
            {.least = kLeast})
+      .derived()
       .may_differ()
       .add("entries_per_append", &Options::entries_per_append, "maximum number of log entries in one message",
            {.least = 1})
+      .derived()
       .may_differ()
       .add("batch_bytes", &Options::batch_bytes,
            "maximum size of the entries in one message; a larger entry is sent alone. If not set, the size that the "
            "leader can send to all followers in a quarter of `election_timeout` minus `heartbeat`",
            {.least = ByteCount{1}})
+      .derived()
       .may_differ()
       .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
+      .derived()
       .may_differ()
       .add("entries_in_flight", &Options::entries_in_flight,
            "maximum number of unacknowledged log entries per follower", {.least = 1})
+      .derived()
       .may_differ()
       .add("appends_in_flight", &Options::appends_in_flight,
            "maximum number of unacknowledged messages with entries per follower; further entries form batches. If not "
            "set, it is derived",
            {.least = 1})
+      .derived()
       .may_differ()
       .add("history", &Options::history,
            "number of executed log entries kept for followers that have fallen behind; one that lacks more gets a "

@@ -27,6 +27,7 @@ const ParamTable& TendermintOptions::params() {
                "timeout of each phase in round 0. The default follows the network and the load, and the run's "
                "`scenario.yaml` records it",
                {.least = kLeast})
+          .derived()
           .may_differ()
           .add("timeout_propose", &Options::timeout_propose,
                "wait for the proposal in round 0; CometBFT uses 3s. By default `timeout`", {.least = kLeast})
@@ -39,6 +40,7 @@ const ParamTable& TendermintOptions::params() {
                "wait after a quorum of precommits without a decision, in round 0; CometBFT uses 1s. By default "
                "`timeout`, without the time for a full batch if `timeout` is derived for an open loop",
                {.least = kLeast})
+          .derived()
           .may_differ()
           .add("timeout_commit", &Options::timeout_commit,
                "pause after a decision before a replica proposes or starts the timeout of the next height; CometBFT "
@@ -47,15 +49,18 @@ const ParamTable& TendermintOptions::params() {
           .add("timeout_step", &Options::timeout_step,
                "increase of the timeout with each round; CometBFT uses 500ms. If not set, at least the estimated time "
                "of a phase")
+          .derived()
           .may_differ()
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`, and `timeout` plus `timeout_step`",
                {.least = kLeast})
+          .derived()
           .may_differ()
           .add("gossip", &Options::gossip,
                "time without a decision after which a replica asks 4 peers for the messages that it lacks. If not set, "
                "at least 1.5 times the estimated time of a height",
                {.least = kLeast})
+          .derived()
           .may_differ()
           .add("leaders", &Options::leaders,
                "ranks of the proposers of rounds 0, 1 and so on of each height, repeated cyclically. By default the "
@@ -64,13 +69,16 @@ const ParamTable& TendermintOptions::params() {
                "rank of the first proposer; the others follow in turn. By default 1, because heights count from 1")
           .only_if("leaders is not given")
           .add("batch", &Options::batch, "maximum number of requests in a value", {.least = 1})
+          .derived()
           .add("batch_bytes", &Options::batch_bytes,
                "maximum size of the requests in a value; a larger request is proposed alone. CometBFT uses 21MiB. The "
                "default follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
+          .derived()
           .may_differ()
           .only_if("batch exceeds 1")
           .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
+          .derived()
           .may_differ()
           .only_if("batch exceeds 1")
           .add("history", &Options::history,

@@ -124,16 +124,19 @@ const ParamTable& CausalOptions::params() {
                "wait before an undelivered notice of a given-up message is repeated, or a sender is asked about a "
                "missing message; questions back off. If not given, it is raised to two round trips",
                {.least = Duration(1)})
+          .derived()
           .add("algorithm", &CausalOptions::algorithm,
                "matrix: headers count the unicasts of every pair, and messages leave at once; acknowledged: headers "
                "are bounded, and a message leaves when the unicasts of others that precede it are acknowledged; "
                "hybrid: headers list the unacknowledged unicasts while they have room, and messages wait only for the "
                "rest. If not given: matrix for up to 32 agents with this layer, hybrid for up to 127, otherwise "
                "acknowledged")
+          .derived()
           .add("patience", &CausalOptions::patience,
                "the longest wait for an acknowledgement; a unicast that takes longer is named in headers until it is "
                "delivered. If not given, it is raised to 8 round trips",
                {.least = Duration(1)})
+          .derived()
           .only_if("the algorithm is `acknowledged` or `hybrid`", uses_acknowledgements)
           .add("dependencies", &CausalOptions::dependencies,
                "maximum number of the sender's unacknowledged unicasts that a header lists. If there are more, a "

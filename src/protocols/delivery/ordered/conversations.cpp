@@ -86,8 +86,10 @@ class Conversations final : public Layer, public RefusalReader, public LaneKeepe
               .add("again", &Options::again,
                    "the option `again` of `causal` and `dag`. If not given, it is raised to two round trips",
                    {.least = Duration(1)})
+              .derived()
               .add("algorithm", &Options::algorithm,
-                   "the option `algorithm` of `causal`, with the same default; its `patience` is 4 times `again`");
+                   "the option `algorithm` of `causal`, with the same default; its `patience` is 4 times `again`")
+              .derived();
       return table;
     }
   };

@@ -68,6 +68,7 @@ class Dag final : public Layer {
                                          "wait before an undelivered notice of a given-up message is repeated. If not "
                                          "given, it is raised to two round trips",
                                          {.least = Duration(1)})
+                                    .derived()
                                     .add("after_dead_letter", &Options::after_dead_letter, kAfterDeadLetterMeaning);
       return table;
     }

@@ -51,15 +51,18 @@ const ParamTable& AtomicBroadcast::Options::params() {
                "twice this. A member requests missing bundles after half of it, under TCP plus two retransmission "
                "timeouts. The default follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = Duration(1)})
+          .derived()
           .add("heartbeat", &Options::heartbeat,
                "interval of the leader's heartbeats, which also announce what is committed, and of the members' "
                "progress reports. The default follows the network and the load, and the run's `scenario.yaml` records "
                "it",
                {.least = Duration(1)})
+          .derived()
           .add("retry", &Options::retry,
                "wait before an author repeats its request for a place in the order; it doubles twice. If not given, it "
                "is raised to twice a derived `election_timeout`",
                {.least = Duration(1)})
+          .derived()
           .add("history", &Options::history,
                "delivered bundles that a member keeps for others that have missed them; a member that is further "
                "behind skips the older ones, and their authors report them as given up",

@@ -124,7 +124,8 @@ class Sequencer final : public Layer {
               .add("again", &Options::again,
                    "wait before an undelivered notice of a given-up message is repeated, and longest wait of a "
                    "sequencer without state for the members' answers. If not given, it is raised to two round trips",
-                   {.least = Duration(1)});
+                   {.least = Duration(1)})
+              .derived();
       return table;
     }
   };

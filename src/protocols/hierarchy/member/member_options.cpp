@@ -20,6 +20,7 @@ void add_plan(Params<MemberOptions>& table) {
       .add("structure", &O::structure,
            "shape of the organisation; by default `given` with a `chart`, and `flat` with `elastic` or `scheduler: "
            "backfill`")
+      .derived()
       .add("chart", &O::chart,
            "the teams of `structure: given`, which must form one tree of all members below member 0")
       .add("span", &O::span, "subordinates per manager; 0 chooses the best for `latency` and `message_cost`",
@@ -45,10 +46,12 @@ void add_plan(Params<MemberOptions>& table) {
       .add("all_cores", &O::all_cores,
            "a worker runs one task on each core of its host, instead of one at a time. By default false only if the "
            "hosts are shared so that no agent has two cores, and no task needs several")
+      .derived()
       .add("memory", &O::memory, "memory that each member has for the tasks that it runs at once; unlimited by default")
       .add("speculate", &O::speculate,
            "give a late task to a second worker as well; false by default with a `caller` or a `worker_loss_limit`, "
            "with `elastic` or `scheduler: backfill`, and inside the layer `auctioned`")
+      .derived()
       .add("speculate_after", &O::speculate_after,
            "copy a task only once it is this late. By default there is no such wait, unless the derived `lease` "
            "allows for a queue of results at the root")
@@ -78,6 +81,7 @@ void add_plan(Params<MemberOptions>& table) {
            "tasks that a subordinate is given at once, per core of the workers in its branch. By default enough to "
            "cover the round trip to the root, and at least 2; 1 with `elastic` or `scheduler: backfill`",
            {.least = 1, .most = kWindowMax})
+      .derived()
       .add("retries", &O::retries, "times that the root retries a task before it reports the task as failed");
 }
 
@@ -91,19 +95,23 @@ void add_estimates(Params<MemberOptions>& table) {
       .add("machine", &O::machine, "the host that an agent declares; by default its host on the platform")
       .add("latency", &O::latency,
            "one-way latency that the root plans with. By default at least the mean latency between members")
+      .derived()
       .add("message_cost", &O::message_cost,
            "cost of one message that the root plans with. It also sets the real delay of a manager below "
            "`lead_needs`. By default raised to the real handling or transmission time if one message to every member "
            "takes more than 25ms")
+      .derived()
       .add("bandwidth", &O::bandwidth, "bandwidth that a manager plans with; by default that of its own link",
            {.least = Bandwidth{1}})
       .add("register_for", &O::register_for,
            "time for which the root collects profiles before it designs. By default at least twice the time for all "
            "profiles to arrive; a given `latency` replaces twice the network's latency")
+      .derived()
       .add("join_within", &O::join_within,
            "time that a manager waits for its subordinates to join, and a member for a new manager. The default grows "
            "with the network's latency and the size of the hierarchy, and the run's `scenario.yaml` records it",
-           {.least = kMoment});
+           {.least = kMoment})
+      .derived();
 }
 
 void add_care(Params<MemberOptions>& table) {
@@ -112,6 +120,7 @@ void add_care(Params<MemberOptions>& table) {
       .add("heartbeat", &O::heartbeat,
            "interval of heartbeats; 0s disables failure detection and retransmission. The default grows with the "
            "network's latency and the size of the hierarchy, and the run's `scenario.yaml` records it")
+      .derived()
       .add("detector", &O::detector, "failure detector: a fixed timeout, or phi accrual")
       .only_if("heartbeat is not 0s")
       .add("timeout", &O::timeout,
@@ -119,6 +128,7 @@ void add_care(Params<MemberOptions>& table) {
            "and the size of the hierarchy, and the run's `scenario.yaml` records it. If it is given, the default of "
            "`heartbeat` grows to at most a quarter of it, and `lease` follows that",
            {.least = kMoment})
+      .derived()
       .may_differ()
       .only_if("heartbeat is not 0s")
       .add("phi", &O::phi, "the detector `phi` suspects a member whose silence has a probability below 10^-phi",
@@ -126,16 +136,19 @@ void add_care(Params<MemberOptions>& table) {
       .only_if("detector is phi and heartbeat is not 0s")
       .add("electors", &O::electors, "number of the group's first agents that may become root",
            {.least = 1, .most = 64})
+      .derived()
       .add("election", &O::election, "election algorithm; only `lease` is safe during a partition")
       .add("ring", &O::ring, "order of the electors for `election: ring`: by rank, or random")
       .only_if("election is ring")
       .add("answer_within", &O::answer_within,
            "timeout for the answer to a message of an election or to a charter. By default at least two round trips",
            {.least = kMoment})
+      .derived()
       .add("lease", &O::lease,
            "a root steps down if no majority of electors has confirmed it for this long. The default grows with the "
            "network's latency and the size of the hierarchy, and the run's `scenario.yaml` records it",
            {.least = kMoment})
+      .derived()
       .only_if("election is lease")
       .add("pace", &O::pace,
            "hold back retransmissions, heartbeats and reorganisations while the member's link is congested; false "
@@ -167,6 +180,7 @@ void add_care(Params<MemberOptions>& table) {
       .add("task_timeout", &O::task_timeout,
            "time that a subordinate may keep a task, per level of its branch, or three times its expected work if "
            "that is more. The second violation that no wrong estimate explains dismisses it. 0s: no limit")
+      .derived()
       .add("probation", &O::probation, "time for which a dismissed member gets no place");
 }
 

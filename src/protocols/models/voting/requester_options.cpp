@@ -61,6 +61,7 @@ const ParamTable& RequesterOptions::params() {
                "time after which the votes that have arrived are counted. If not set: none without `voters`, else 10 "
                "times the mean duration of a voter's conversation, and at least 10 minutes",
                {.least = std::chrono::nanoseconds(1)})
+          .derived()
           .add("caller", &Options::caller, "the provider and the model, retries and the requester's budget")
           .only_if("voters is not given")
           .add("calls", &Options::calls, "the conversation that gives one answer")

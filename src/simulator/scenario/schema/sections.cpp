@@ -102,6 +102,7 @@ const ParamTable& RegionsSection::params() {
           .add("round_trips", &RegionsPlatform::round_trips,
                "symmetric matrix of round-trip times; the diagonal is the time within a region")
           .add("hosts", &RegionsPlatform::hosts, "hosts per region; by default one for each of its agents", kSomeHosts)
+          .always_derived()
           .only_if("sizes is not given")
           .add("sizes", &RegionsPlatform::sizes, "hosts of each region, in the order of the names; replaces `hosts`")
           .add("bandwidth", &RegionsPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)

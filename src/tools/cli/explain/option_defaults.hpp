@@ -12,7 +12,6 @@ struct OptionDefault {
   bool is_derived = false;  ///< a run can choose another value, from the platform, the load or other options
 };
 
-/// Requires that the components of Python files are declared before the first call.
 OptionDefault shown_default(const ParamTable::Param& param);
 
 /// Returns a text such as `default 100`, `derived` or `derived from the scenario; otherwise 2s`. It is empty if there

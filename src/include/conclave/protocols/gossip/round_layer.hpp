@@ -27,7 +27,9 @@ Params<Options> round_params(const char* rounds_meaning) {
   return dissemination_params<Options>()
       .add("round", &Options::round, "length of a round; by default at least twice the time of one exchange",
            {.least = std::chrono::microseconds(1)})
+      .derived()
       .add("rounds", &Options::rounds, rounds_meaning, {.least = 1})
+      .derived()
       .may_differ()
       .add("buffer", &Options::buffer, "messages that a peer spreads at the same time; the oldest is evicted",
            {.least = 1});

@@ -77,38 +77,53 @@ Params<Options> swim_params() {
       .add("profile", &Options::profile,
            "source of the options that are not set: memberlist's LAN or WAN configuration, or the SWIM paper; "
            "`automatic` takes `lan` if the platform is fast enough, and otherwise `wan` with timers that fit")
+      .derived()
       .add("probe_interval", &Options::probe_interval, "the protocol period, in which a member probes one other",
            {.least = 2 * kShortest})
+      .derived()
       .may_differ()
       .add("probe_timeout", &Options::probe_timeout, "wait for a direct ack before probing indirectly",
            {.least = kShortest})
+      .derived()
       .may_differ()
       .add("indirect_probes", &Options::indirect_probes, "members that are asked to ping the target")
+      .derived()
       .add("fallback_ping", &Options::fallback_ping, "ping the target once more, beside the indirect probes")
+      .derived()
       .add("stagger", &Options::stagger, "begin each member's periods at a random phase")
       .add("suspicion_multiplier", &Options::suspicion_multiplier,
            "the shortest suspicion lasts this many periods times max(1, log10 n)", {.least = 1, .most = 1000})
+      .derived()
       .only_if("suspicion_timeout is not given or suspicion_max_multiplier exceeds 1")
       .add("suspicion_timeout", &Options::suspicion_timeout, "the shortest suspicion, in place of that formula")
+      .derived()
       .add("suspicion_max_multiplier", &Options::suspicion_max_multiplier,
            "an unconfirmed suspicion lasts this many times longer; 1 turns confirmations off",
            {.least = 1, .most = 1000})
+      .derived()
       .add("health_max_multiplier", &Options::health_max_multiplier,
            "a member in poor local health waits up to this many periods for an ack; 1 turns this and nacks off",
            {.least = 1, .most = 1000})
+      .derived()
       .add("retransmit_multiplier", &Options::retransmit_multiplier,
            "a member sends each update this many times ceil(log10(n + 1))", {.least = 1, .most = 1000})
       .only_if("transmissions is not given")
       .add("transmissions", &Options::transmissions, "how often a member sends each update, in place of that formula")
+      .derived()
       .add("gossip_fanout", &Options::gossip_fanout, "receivers of each gossip round; 0 turns gossip rounds off")
+      .derived()
       .add("gossip_interval", &Options::gossip_interval, "time between gossip rounds", {.least = kShortest})
+      .derived()
       .only_if("there are gossip rounds", has_gossip_rounds)
       .add("gossip_to_dead", &Options::gossip_to_dead, "how long a dead member still receives gossip")
+      .derived()
       .only_if("there are gossip rounds", has_gossip_rounds)
       .add("exchange_interval", &Options::exchange_interval,
            "time between full exchanges (push/pull), scaled up beyond 32 members; 0s turns them off")
+      .derived()
       .add("reconnect_interval", &Options::reconnect_interval,
            "time between attempts at a full exchange with a dead member; 0s turns them off")
+      .derived()
       .add("packet_size", &Options::packet_size, "limits the updates in one message, except in a full exchange",
            {.least = ByteCount{64}, .most = ByteCount{65'536}})
       .add("entry_size", &Options::entry_size, "size on the wire of one update, or of one member in a full exchange",

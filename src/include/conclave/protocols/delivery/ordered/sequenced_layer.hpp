@@ -73,6 +73,7 @@ Params<Options> sequenced_params() {
            "minimum wait for a repair before the NAK is repeated; it doubles with each NAK, up to 32 times, and grows "
            "with the measured repair time. If not given: twice `patience`, or 1.25 round trips if that is longer",
            {.least = Duration(1)})
+      .derived()
       .only_if("naks is not 0")
       .add("naks", &Options::naks,
            "unanswered NAKs after which a receiver skips a gap; unlimited if not given; 0: send no NAKs and wait")
@@ -82,6 +83,7 @@ Params<Options> sequenced_params() {
            "messages that a sender keeps per receiver and conversation or key, to answer NAKs. If not given, it is "
            "raised to the workload's requests within `patience` plus 16 round trips",
            {.least = 1, .most = 1u << 20})
+      .derived()
       .add("after_dead_letter", &Options::after_dead_letter, kAfterDeadLetterMeaning);
 }
 

@@ -70,6 +70,7 @@ Params<Options> retry_schedule_params() {
       .add("timer", &Options::timer,
            "fixed: always start from `timeout`; adaptive: measure round trips (RFC 6298) and use `timeout` until the "
            "first measurement. If not given: fixed if `timeout` is given, otherwise adaptive")
+      .derived()
       .may_differ()
       .add("timeout", &Options::timeout,
            "wait for an acknowledgement before the first retransmission. The default follows the network and the load, "
@@ -77,11 +78,13 @@ Params<Options> retry_schedule_params() {
            "`factor`, `cap`, `jitter`, `attempts` or `deadline` it states a schedule, which no default alters: jitter, "
            "congestion control and fast retransmission are then off unless they are given",
            {.least = Duration(1)})
+      .derived()
       .may_differ()
       .add("least", &Options::least,
            "minimum of the adaptive timer. If neither this nor `timer` is given, it is raised to 200 ms, or to twice "
            "the round trip behind 4 workload messages if that is longer",
            {.least = Duration(1)})
+      .derived()
       .may_differ()
       .only_if("the timer is adaptive", has_adaptive_timer)
       .add("factor", &Options::factor, "backoff: each further wait is longer by this factor", {.least = Factor::of(1)})
@@ -90,14 +93,17 @@ Params<Options> retry_schedule_params() {
            "maximum wait, before jitter. If not given, it is raised to a given `timeout` or `least`, or to 4 times a "
            "derived `timeout`",
            {.least = Duration(1)})
+      .derived()
       .may_differ()
       .add("jitter", &Options::jitter,
            "random part of a wait; it shortens the waits of a fixed timer, but never undercuts a measured timeout")
+      .derived()
       .may_differ()
       .add("attempts", &Options::attempts,
            "a message is given up after this many unacknowledged attempts; timeouts while it is suspended behind a "
            "probe count as attempts until the receiver answers",
            {.least = 1, .most = 1'000'000'000})
+      .derived()
       .may_differ();
 }
 
@@ -114,6 +120,7 @@ Params<Options> reliable_params() {
            "true: timers start when a message has left the link, `window_bytes` applies, and a silent receiver gets "
            "only "
            "probes; false: every message is retransmitted on its own timer, which can cause a retry storm")
+      .derived()
       .may_differ()
       .template add_switch<true, false>("pace", &Options::congestion_control, "the same as `congestion_control`")
       .add("window", &Options::window, "maximum number of messages in flight to one receiver; further ones wait",
@@ -122,6 +129,7 @@ Params<Options> reliable_params() {
            "further messages to a receiver wait while this many bytes are in flight to it. If not given, it is raised "
            "to twice the bandwidth-delay product plus 4 workload messages",
            {.least = ByteCount{1}})
+      .derived()
       .only_if("congestion_control is true")
       .add("buffer", &Options::buffer,
            "maximum number of unacknowledged messages for one receiver; further ones are given up",
