@@ -23,13 +23,14 @@ class ForwardOnce final : public Dissemination {
                                          "peers to which each message is sent; if not given, ln n + 10, times the "
                                          "agent's degree over the smallest",
                                          {.least = 1})
+                                    .derived_for_each_agent(default_fanout)
                                     .may_differ();
       return table;
     }
   };
   ForwardOnce(const Options& options, const Deployment& deployment)
       : Dissemination(options, deployment),
-        fanout_(options.fanout ? *options.fanout : GossipSizing(deployment).contacts_from(peers().size())) {}
+        fanout_(options.fanout ? *options.fanout : default_fanout(options, deployment)) {}
 
   static RelayProfile relay_profile(const Value& options, const Deployment& deployment) {
     const GossipSizing sizing(deployment);
@@ -49,6 +50,10 @@ class ForwardOnce final : public Dissemination {
   }
 
  private:
+  static std::uint32_t default_fanout(const Options&, const Deployment& deployment) {
+    return gossip_contacts(deployment);
+  }
+
   const std::uint32_t fanout_;
 };
 

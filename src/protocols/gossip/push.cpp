@@ -15,12 +15,13 @@ class Push final : public RoundLayer {
     static const ParamTable& params() {
       static const auto table = round_params<Options>(
           "rounds in which a peer pushes each message; if not given, ln n + 10, times the agent's degree over the "
-          "smallest");
+          "smallest",
+          default_rounds);
       return table;
     }
   };
   Push(const Options& options, const Deployment& deployment) : RoundLayer(options, deployment) {
-    set_rounds(options.rounds ? *options.rounds : GossipSizing(deployment).contacts_from(peers().size()));
+    set_rounds(options.rounds ? *options.rounds : default_rounds(options, deployment));
   }
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
@@ -42,6 +43,10 @@ class Push final : public RoundLayer {
   }
 
  private:
+  static std::uint32_t default_rounds(const Options&, const Deployment& deployment) {
+    return gossip_contacts(deployment);
+  }
+
   static Duration exchange(const Deployment& deployment) {
     return gossip_hop(deployment).message(gossip_envelope_estimate(deployment));
   }

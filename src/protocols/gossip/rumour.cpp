@@ -51,20 +51,21 @@ class Rumour final : public RoundLayer {
     std::optional<std::uint32_t> k;
     static const ParamTable& params() {
       static const auto table =
-          round_params<Options>("rounds after which a peer stops in any case; if not given, 8 times k or its default")
+          round_params<Options>("rounds after which a peer stops in any case; if not given, 8 times k or its default",
+                                default_rounds)
               .add("stop", &Options::stop, "stop after k contacts that count, or with probability 1/k after each")
               .add("feedback", &Options::feedback,
                    "only contacts count whose receiver already had the message; otherwise all do (blind)")
               .add("k", &Options::k, "persistence; if not given, ln n + 10, times the agent's degree over the smallest",
-                   {.least = 1, .most = 1'000'000});
+                   {.least = 1, .most = 1'000'000})
+              .derived_for_each_agent(default_persistence);
       return table;
     }
   };
   Rumour(const Options& options, const Deployment& deployment)
       : RoundLayer(options, deployment), stop_(options.stop), feedback_(options.feedback) {
-    const std::uint32_t contacts = GossipSizing(deployment).contacts_from(peers().size());
-    k_ = options.k.value_or(contacts);
-    set_rounds(options.rounds.value_or(kRoundsPerContact * std::max(k_, contacts)));
+    k_ = options.k ? *options.k : default_persistence(options, deployment);
+    set_rounds(options.rounds ? *options.rounds : default_rounds(options, deployment));
   }
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
@@ -124,6 +125,14 @@ class Rumour final : public RoundLayer {
   }
 
  private:
+  static std::uint32_t default_persistence(const Options&, const Deployment& deployment) {
+    return gossip_contacts(deployment);
+  }
+
+  static std::uint32_t default_rounds(const Options& options, const Deployment& deployment) {
+    return kRoundsPerContact * std::max(options.k.value_or(0), default_persistence(options, deployment));
+  }
+
   static Duration exchange(const Deployment& deployment) {
     return gossip_hop(deployment).round_trip(gossip_envelope_estimate(deployment));
   }

@@ -60,6 +60,10 @@ std::uint32_t GossipSizing::usual_rounds() const {
   return std::max({log2_rounded_up(members) + logarithm, along_paths, 1u}) + logarithm;
 }
 
+std::uint32_t gossip_contacts(const Deployment& deployment) {
+  return GossipSizing(deployment).contacts_from(GossipPeers(deployment).size());
+}
+
 PathEstimate gossip_hop(const Deployment& deployment) {
   const GossipPeers peers(deployment);
   const AgentRange first = peers.groups().front(), last = peers.groups().back();

@@ -18,6 +18,7 @@
 
 #include <concepts>
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <optional>
 #include <string>
@@ -33,6 +34,7 @@ namespace conclave {
 class Derivation;
 class ParamTable;
 class SettingScope;
+struct Deployment;
 
 /// What is known of a type of parameter; made from its ParamType.
 struct ParamKind {
@@ -77,6 +79,9 @@ class ParamTable {
     std::string same_as{};  ///< the key under which resolved options have this value, if that is another one
     bool may_differ = false;  ///< `per_agent` may give single agents of a group another value
     DefaultSource default_source = DefaultSource::declared;
+    /// Returns the default of the agent `deployment.self`, given the resolved options of its component. It is empty
+    /// unless each agent computes its own default.
+    std::function<std::uint32_t(const Value& options, const Deployment& deployment)> default_of_agent{};
 
     void read(const Value& value, void* options, Diagnostics& diagnostics) const;
     /// A null value when absent.
@@ -205,6 +210,17 @@ class Params : public ParamTable {
   Params& always_derived() {
     params_.back().default_source = DefaultSource::derived;
     return *this;
+  }
+  /// Each agent computes its own default for the option that was added last, a count, so a scenario cannot record it.
+  /// Pass the function that the component's constructor calls. A sweep lists the values, but does not hold them.
+  Params& derived_for_each_agent(std::uint32_t (*default_of)(const Options&, const Deployment&)) {
+    params_.back().default_of_agent = [default_of](const Value& resolved, const Deployment& deployment) {
+      Options options = defaults();
+      Diagnostics reported_at_load;
+      Options::params().read(resolved, &options, reported_at_load);
+      return default_of(options, deployment);
+    };
+    return always_derived();
   }
 
  private:

@@ -6,20 +6,17 @@
 #include <tuple>
 
 #include "core/assert.hpp"
-#include "core/options/agent_defaults.hpp"
 #include "core/options/quantity.hpp"
 #include "core/text/join_text.hpp"
 #include "tools/sweep/settings/held_options.hpp"
+#include "tools/sweep/settings/setting_option.hpp"
 #include "tools/sweep/statistics/point_groups.hpp"
 
 namespace conclave {
 
 bool may_hold_setting(std::string_view path) {
-  const std::size_t dot = path.rfind('.');
-  const std::string_view section = path.substr(0, dot), component = section.substr(section.rfind('.') + 1),
-                         option = path.substr(dot + 1);
-  const auto is_meant = [&](const AgentDefault& each) { return each.layer == component && each.option == option; };
-  return may_hold(component, option) && std::ranges::none_of(agent_defaults(), is_meant);
+  const auto [component, option] = component_and_option(path);
+  return may_hold(component, option) && !option_derived_for_each_agent(component, option);
 }
 
 void HoldAdvice::add(std::size_t point, const PointSettings& settings) {

@@ -7,13 +7,14 @@
 #include <set>
 #include <utility>
 
-#include "core/options/agent_defaults.hpp"
+#include "core/component.hpp"
 #include "core/text/json.hpp"
 #include "simulator/engine/platform/placement.hpp"
 #include "simulator/engine/prepared_run.hpp"
 #include "simulator/scenario/schema/sections.hpp"
 #include "tools/sweep/campaign.hpp"
 #include "tools/sweep/sensitivity/settings.hpp"
+#include "tools/sweep/settings/setting_option.hpp"
 
 namespace conclave {
 
@@ -42,19 +43,22 @@ std::vector<PointSetting> listed_at_point(const Campaign& campaign, std::size_t 
 /// Gives the unset options of a group the defaults that its agents compute, as a range if those differ.
 void add_agent_defaults(const Roster& roster, const Group& group, const PreparedRun& run,
                         std::vector<PointSetting>& settings) {
-  for (const AgentDefault& each : agent_defaults()) {
-    const std::string path = fmt::format("agents.{}.{}.{}", group.name, each.layer, each.option);
-    const auto setting = std::ranges::find(settings, path, &PointSetting::path);
-    if (setting == settings.end() || !setting->value.empty()) continue;
+  for (PointSetting& setting : settings) {
+    const auto [component, option] = component_and_option(setting.path);
+    const ParamTable::Param* param = option_derived_for_each_agent(component, option);
+    if (!param || !setting.value.empty()) continue;
+    if (setting.path != fmt::format("agents.{}.{}.{}", group.name, component, option)) continue;
 
-    const Value& options = *run.estimate().options(group.name, each.layer);
+    const Value& options = *run.estimate().options(group.name, component);
     std::set<std::uint32_t> values;
-    for (const AgentId agent : group.agents)
-      values.insert(each.value(options, {.roster = roster, .group = group, .self = agent, .estimate = run.estimate()}));
+    for (const AgentId agent : group.agents) {
+      const Deployment deployment{.roster = roster, .group = group, .self = agent, .estimate = run.estimate()};
+      values.insert(param->default_of_agent(options, deployment));
+    }
 
-    setting->value = std::to_string(*values.begin());
-    if (values.size() > 1) setting->value += fmt::format("..{}", *values.rbegin());
-    setting->origin = kDerivedOrigin;
+    setting.value = std::to_string(*values.begin());
+    if (values.size() > 1) setting.value += fmt::format("..{}", *values.rbegin());
+    setting.origin = kDerivedOrigin;
   }
 }
 

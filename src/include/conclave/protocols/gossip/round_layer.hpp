@@ -21,18 +21,22 @@ struct RoundOptions : DisseminationOptions {
   std::uint32_t buffer = 10'000;
 };
 
-/// `rounds_meaning` describes the option `rounds` and its default.
+/// `rounds_meaning` describes the option `rounds` and its default. Give `rounds_of_agent` if each agent computes that
+/// default for itself.
 template <class Options>
-Params<Options> round_params(const char* rounds_meaning) {
-  return dissemination_params<Options>()
+Params<Options> round_params(const char* rounds_meaning,
+                             std::uint32_t (*rounds_of_agent)(const Options&, const Deployment&) = nullptr) {
+  Params<Options> table = dissemination_params<Options>();
+  table
       .add("round", &Options::round, "length of a round; by default at least twice the time of one exchange",
            {.least = std::chrono::microseconds(1)})
-      .derived()
-      .add("rounds", &Options::rounds, rounds_meaning, {.least = 1})
-      .derived()
-      .may_differ()
-      .add("buffer", &Options::buffer, "messages that a peer spreads at the same time; the oldest is evicted",
-           {.least = 1});
+      .derived();
+
+  table.add("rounds", &Options::rounds, rounds_meaning, {.least = 1}).derived().may_differ();
+  if (rounds_of_agent) table.derived_for_each_agent(rounds_of_agent);
+
+  return table.add("buffer", &Options::buffer, "messages that a peer spreads at the same time; the oldest is evicted",
+                   {.least = 1});
 }
 
 /// Raises the default length of a round, or warns about a given one, for an exchange that takes this long.

@@ -29,6 +29,9 @@ struct GossipSizing {
   std::uint32_t diameter = 1;
 };
 
+/// The contacts that the agent `deployment.self` must make, given the number of its peers.
+std::uint32_t gossip_contacts(const Deployment& deployment);
+
 /// One hop between any two members.
 PathEstimate gossip_hop(const Deployment& deployment);
 
