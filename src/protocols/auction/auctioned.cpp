@@ -16,6 +16,7 @@
 #include <algorithm>
 #include <map>
 #include <utility>
+#include <vector>
 
 #include "core/backoff.hpp"
 #include "core/clock.hpp"
@@ -24,6 +25,7 @@
 #include "core/distribution.hpp"
 #include "core/hosting/work_control.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/auction/auctioneer.hpp"
 #include "protocols/auction/work_withdrawn.hpp"
 #include "words/auction/events.hpp"
@@ -71,6 +73,12 @@ class Auctioned final : public Companion {
     Diagnostics none;  // the auctioneer has read it already
     const auto answer = ParamType<Duration>::read(*options.auctioneer.chosen.options.find("answer_within"), none);
     derivation.at_least("backoff", options.backoff, 2 * answer.value_or(Duration()));
+  }
+
+  static std::vector<TimerName> timer_names() {
+    std::vector<TimerName> names = Auctioneer::timer_names();
+    names.push_back({kBackoffTimer, "backoff"});
+    return names;
   }
 
  protected:
@@ -191,7 +199,8 @@ const bool registered =
     declare_promises("auctioned",
                      {.checks = "auction_holders, auction_progress, auction_bids, auction_awards, auction_payments, "
                                 "auction_trust if byzantine is true",
-                      .timers = "backoff, auctioneer.bid_window, auctioneer.call_again"});
+                      .timers = "backoff, auctioneer.bid_window, auctioneer.call_again"}) &&
+    declare_timers("auctioned", Auctioned::timer_names());
 
 }  // namespace
 }  // namespace conclave

@@ -30,6 +30,7 @@
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/coded/buffer.hpp"
 #include "protocols/coded/options.hpp"
 #include "words/coded/events.hpp"
@@ -386,7 +387,8 @@ const bool registered =
                     .stack = {.role = StackRole::dissemination, .opaque = true},
                     .idle_when_silent = true,
                     .known_peers = true}}) &&
-    declare_promises("coded", {.checks = "coded_consistency", .timers = "repair_after"});
+    declare_promises("coded", {.checks = "coded_consistency", .timers = "repair_after"}) &&
+    declare_timers("coded", {{0, "repair_after"}});
 
 }  // namespace
 }  // namespace conclave

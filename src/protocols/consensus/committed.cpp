@@ -21,6 +21,7 @@
 #include "core/companion.hpp"
 #include "core/promises.hpp"
 #include "core/stake.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "protocols/consensus/fixed_members.hpp"
 #include "protocols/consensus/resilience.hpp"
@@ -213,7 +214,8 @@ const bool registered =
                     .idle_when_silent = true,
                     .instance = {.joins = "nothing", .own_checks = "commitment"},
                     .known_peers = true}}) &&
-    declare_promises("committed", {.checks = "commitment, progress", .timers = "consensus_client.retry"});
+    declare_promises("committed", {.checks = "commitment, progress", .timers = "consensus_client.retry"}) &&
+    declare_timers("committed", {{0, "consensus_client.retry"}});
 
 }  // namespace
 }  // namespace conclave

@@ -30,6 +30,7 @@
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "core/work/unpaced_workload.hpp"
 #include "protocols/consensus/client/settings.hpp"
 #include "protocols/consensus/client_messages.hpp"
@@ -291,7 +292,8 @@ const bool registered =
                                                       .known_peers = true,
                                                       .finite_work = true}}) &&
     declare_promises("consensus_client", {.checks = "progress, external_validity if accept_refusals is given, "
-                                                    "justified_refusal if accept_refusals is true"});
+                                                    "justified_refusal if accept_refusals is true"}) &&
+    declare_timers(kConsensusClientName, {{0, "retry"}});
 
 }  // namespace
 }  // namespace conclave

@@ -19,6 +19,7 @@
 #include "core/clock.hpp"
 #include "core/distribution.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/delivery/label.hpp"
 #include "words/delivery/events.hpp"
 #include "words/delivery/messages.hpp"
@@ -140,6 +141,8 @@ class Traffic final : public Protocol {
           if (state && message.from == view.self) on_state(*state, out);
         });
   }
+
+  static std::vector<TimerName> timer_names() { return {{kWrite, "poisson"}, {kAsk, "asks"}}; }
 
  private:
   enum Timer : std::uint32_t { kWrite, kAsk };
@@ -310,7 +313,8 @@ const bool registered =
                     .known_peers = true,
                     .finite_work = true,
                     .delivery = {.retransmissions = Retransmissions::none}}}) &&
-    declare_promises("traffic", {.checks = "delivery_integrity", .timers = "poisson, asks"});
+    declare_promises("traffic", {.checks = "delivery_integrity", .timers = "poisson, asks"}) &&
+    declare_timers("traffic", Traffic::timer_names());
 
 }  // namespace
 }  // namespace conclave

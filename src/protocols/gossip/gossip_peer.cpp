@@ -9,6 +9,7 @@
 #include "core/catalog.hpp"
 #include "core/overlay.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "words/gossip/messages.hpp"
 #include "words/gossip/publishing_plan.hpp"
 
@@ -100,7 +101,8 @@ const bool registered =
                     .finite_work = true}}) &&
     // The derived numbers of contacts reach all peers. A smaller number reaches only a share.
     declare_promises("gossip_peer", {.checks = "coverage if forward_once.fanout is not given and rumour.k is not given",
-                                     .creates_work_until = time_of_last_publication});
+                                     .creates_work_until = time_of_last_publication}) &&
+    declare_timers("gossip_peer", {{0, "next_message"}});
 
 }  // namespace
 }  // namespace conclave

@@ -16,6 +16,7 @@
 
 #include "core/dispatch_to.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/gossip/open_requests.hpp"
 #include "protocols/gossip/round_layer.hpp"
 #include "protocols/gossip/sizing.hpp"
@@ -193,7 +194,8 @@ const bool registered =
                     .idle_when_silent = true,
                     .known_peers = true,
                     .assumptions = kPullAssumptions}}) &&
-    declare_promises("push_pull", {.timers = "round, until"});
+    declare_promises("push_pull", {.timers = "round, until"}) && declare_timers("pull", RoundLayer::timer_names()) &&
+    declare_timers("push_pull", RoundLayer::timer_names());
 
 }  // namespace
 }  // namespace conclave

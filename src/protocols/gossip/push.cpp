@@ -3,6 +3,7 @@
 // In a group without an overlay, all n members have a message after log2 n + ln n + O(1) rounds.
 
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/gossip/round_layer.hpp"
 #include "protocols/gossip/sizing.hpp"
 
@@ -73,7 +74,7 @@ const bool registered =
                     .idle_when_silent = true,
                     .known_peers = true,
                     .assumptions = kPushAssumptions}}) &&
-    declare_promises("push", {.timers = "round"});
+    declare_promises("push", {.timers = "round"}) && declare_timers("push", RoundLayer::timer_names());
 
 }  // namespace
 }  // namespace conclave

@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/gossip/round_layer.hpp"
 #include "protocols/gossip/sizing.hpp"
 
@@ -174,7 +175,7 @@ const bool registered =
                     .stack = {.role = StackRole::dissemination},
                     .idle_when_silent = true,
                     .known_peers = true}}) &&
-    declare_promises("rumour", {.timers = "round"});
+    declare_promises("rumour", {.timers = "round"}) && declare_timers("rumour", RoundLayer::timer_names());
 
 }  // namespace
 }  // namespace conclave

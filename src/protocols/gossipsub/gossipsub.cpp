@@ -34,6 +34,7 @@
 #include "core/dispatch_to.hpp"
 #include "core/promises.hpp"
 #include "core/reporting.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/gossipsub/mesh.hpp"
 #include "protocols/gossipsub/message_cache.hpp"
 #include "protocols/gossipsub/messages.hpp"
@@ -59,6 +60,11 @@ class GossipSub final : public Dissemination {
   }
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_gossipsub(options, deployment, derivation);
+  }
+
+  static std::vector<TimerName> timer_names() {
+    return {
+        {kHeartbeat, "heartbeat"}, {kDelay, "validation_delay"}, {kIWantTimeout, "iwant_timeout"}, {kLinkIdle, "link"}};
   }
 
  protected:
@@ -400,7 +406,8 @@ const bool registered =
                     .stack = {.role = StackRole::dissemination},
                     .idle_when_silent = true,
                     .known_peers = true}}) &&
-    declare_promises("gossipsub", {.timers = "heartbeat, iwant_timeout, keep_alive"});
+    declare_promises("gossipsub", {.timers = "heartbeat, iwant_timeout, keep_alive"}) &&
+    declare_timers("gossipsub", GossipSub::timer_names());
 
 }  // namespace
 }  // namespace conclave

@@ -24,15 +24,16 @@
 #include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "core/work/offered_tokens.hpp"
 #include "protocols/hierarchy/election_messages.hpp"
 #include "protocols/hierarchy/job_advice.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
-#include "protocols/hierarchy/offer_turns.hpp"
 #include "protocols/hierarchy/job_checks.hpp"
 #include "protocols/hierarchy/job_replay.hpp"
 #include "protocols/hierarchy/job_script.hpp"
 #include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/offer_turns.hpp"
 #include "protocols/hierarchy/owner_messages.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/budget_keeper.hpp"
@@ -181,6 +182,8 @@ class JobOwner final : public Protocol {
         });
     while (const std::optional<std::uint64_t> id = turns_.next_turn()) offer(*id, out);
   }
+
+  static std::vector<TimerName> timer_names() { return {{kOffer, "retry"}, {kStop, "deadline"}}; }
 
  private:
   enum Timer : std::uint32_t { kOffer, kStop };
@@ -367,7 +370,9 @@ const bool registered =
                                                .instance = {.joins = "members"},
                                                .known_peers = true,
                                                .finite_work = true}}) &&
-    declare_promises("job_owner", {.checks = "completion, job_finality, job_stop, task_precedence", .timers = "retry"});
+    declare_promises("job_owner",
+                     {.checks = "completion, job_finality, job_stop, task_precedence", .timers = "retry"}) &&
+    declare_timers("job_owner", JobOwner::timer_names());
 
 }  // namespace
 }  // namespace conclave

@@ -11,8 +11,10 @@
 #include <algorithm>
 #include <optional>
 #include <set>
+#include <vector>
 
 #include "core/catalog.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/maelstrom/topology.hpp"
 #include "protocols/maelstrom/workload.hpp"
 #include "words/maelstrom/events.hpp"
@@ -122,6 +124,8 @@ class MaelstromClient final : public Protocol {
             on_reply(view, reply->body, out);
         });
   }
+
+  static std::vector<TimerName> timer_names() { return {{kNext, "next_operation"}, {kTimeout, "timeout"}}; }
 
  private:
   enum Timer : std::uint32_t { kNext, kTimeout };
@@ -346,18 +350,20 @@ class MaelstromClient final : public Protocol {
   Time end_;                            ///< the end of the period in which operations start
 };
 
-const bool registered = ProtocolCatalog::add<MaelstromClient>(
-    {.name = "maelstrom_client",
-     .family = "maelstrom",
-     .summary = "runs a Maelstrom workload against programs and records the result of each operation",
-     .uses_host = true,
-     .traits = {.reads = "nothing",
-                .client = true,
-                .true_time = true,
-                .serves = "operations",
-                .idle_when_silent = true,
-                .known_peers = true,
-                .finite_work = true}});
+const bool registered =
+    ProtocolCatalog::add<MaelstromClient>(
+        {.name = "maelstrom_client",
+         .family = "maelstrom",
+         .summary = "runs a Maelstrom workload against programs and records the result of each operation",
+         .uses_host = true,
+         .traits = {.reads = "nothing",
+                    .client = true,
+                    .true_time = true,
+                    .serves = "operations",
+                    .idle_when_silent = true,
+                    .known_peers = true,
+                    .finite_work = true}}) &&
+    declare_timers("maelstrom_client", MaelstromClient::timer_names());
 
 }  // namespace
 }  // namespace conclave

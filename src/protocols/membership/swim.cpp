@@ -31,6 +31,7 @@
 #include <utility>
 
 #include "core/clock.hpp"
+#include "core/timer_names.hpp"
 #include "words/membership/events.hpp"
 
 namespace conclave {
@@ -410,16 +411,20 @@ constexpr Assumption kSwimAssumptions[] = {
     {.condition = Assumed::connected_group, .reason = "it cannot tell a partition from a crash"},
     {.condition = Assumed::honest_members}};
 
-const bool registered = ProtocolCatalog::add<Swim>(
-    {.name = "swim",
-     .family = "membership",
-     .summary = "SWIM failure detection and group membership, with memberlist's defaults",
-     .about = "Each member probes one other member per period, directly and then through others. A member that does "
-              "not answer is suspected, and is declared dead unless it refutes the suspicion in time. Changes spread "
-              "by gossip and by periodic full exchanges. Lifeguard is included. The members are the agents of the "
-              "group. `swim_layer` runs the same protocol beside another one.",
-     .example = "- { group: member, count: 50, stack: [swim], swim: { profile: wan } }",
-     .traits = {.reads = "nothing", .idle_when_silent = false, .known_peers = true, .assumptions = kSwimAssumptions}});
+const bool registered =
+    ProtocolCatalog::add<Swim>(
+        {.name = "swim",
+         .family = "membership",
+         .summary = "SWIM failure detection and group membership, with memberlist's defaults",
+         .about =
+             "Each member probes one other member per period, directly and then through others. A member that does "
+             "not answer is suspected, and is declared dead unless it refutes the suspicion in time. Changes spread "
+             "by gossip and by periodic full exchanges. Lifeguard is included. The members are the agents of the "
+             "group. `swim_layer` runs the same protocol beside another one.",
+         .example = "- { group: member, count: 50, stack: [swim], swim: { profile: wan } }",
+         .traits =
+             {.reads = "nothing", .idle_when_silent = false, .known_peers = true, .assumptions = kSwimAssumptions}}) &&
+    declare_timers("swim", Swim::timer_names());
 
 }  // namespace
 

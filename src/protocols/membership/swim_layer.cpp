@@ -2,6 +2,7 @@
 // protocol inside of each change of the list with a MembershipNotice.
 
 #include "core/companion.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/membership/swim.hpp"
 #include "words/membership/events.hpp"
 
@@ -58,16 +59,20 @@ constexpr Assumption kSwimLayerAssumptions[] = {
     {.condition = Assumed::connected_group, .reason = "it cannot tell a partition from a crash"},
     {.condition = Assumed::honest_members}};
 
-const bool registered = LayerCatalog::add<SwimLayer>(
-    {.name = "swim_layer",
-     .family = "membership",
-     .summary = "runs SWIM beside a protocol, and tells it of membership changes",
-     .about = "The layer runs `swim` among the agents of its group and passes all other messages through. When a "
-              "member becomes suspect, dead or alive again, the next element of the stack receives a "
-              "`membership_notice` with the fields `member` and `state`, as a message from the agent itself.",
-     .example = "- { group: replica, count: 5, stack: [swim_layer, raft] }",
-     .traits = {
-         .reads = "nothing", .idle_when_silent = false, .known_peers = true, .assumptions = kSwimLayerAssumptions}});
+const bool registered =
+    LayerCatalog::add<SwimLayer>(
+        {.name = "swim_layer",
+         .family = "membership",
+         .summary = "runs SWIM beside a protocol, and tells it of membership changes",
+         .about = "The layer runs `swim` among the agents of its group and passes all other messages through. When a "
+                  "member becomes suspect, dead or alive again, the next element of the stack receives a "
+                  "`membership_notice` with the fields `member` and `state`, as a message from the agent itself.",
+         .example = "- { group: replica, count: 5, stack: [swim_layer, raft] }",
+         .traits = {.reads = "nothing",
+                    .idle_when_silent = false,
+                    .known_peers = true,
+                    .assumptions = kSwimLayerAssumptions}}) &&
+    declare_timers("swim_layer", Swim::timer_names());
 
 }  // namespace
 }  // namespace conclave

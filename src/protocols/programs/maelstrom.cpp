@@ -18,11 +18,13 @@
 #include <optional>
 #include <set>
 #include <utility>
+#include <vector>
 
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
 #include "core/estimates/protocol_growth.hpp"
 #include "core/text/json.hpp"
+#include "core/timer_names.hpp"
 #include "core/user_error.hpp"
 #include "protocols/programs/envelope.hpp"
 #include "protocols/programs/launch_hint.hpp"
@@ -186,6 +188,10 @@ class MaelstromNode final : public Protocol {
     }
 
     if (program_) run_until_idle(view, out);
+  }
+
+  static std::vector<TimerName> timer_names() {
+    return {{kWakes, "program_sleep"}, {kLaunch, "launch"}, {kHold, "hold"}};
   }
 
  private:
@@ -427,14 +433,16 @@ class MaelstromNode final : public Protocol {
   std::set<std::string> refused_;
 };
 
-const bool registered = ProtocolCatalog::add<MaelstromNode>(
-    {.name = "maelstrom",
-     .family = "maelstrom",
-     .summary = "runs an external program that speaks Maelstrom's JSON protocol on standard input and output",
-     .uses_host = true,
-     .traits = {.reads = "wall_clock, overlay if maelstrom_client.topology is overlay",
-                .external = true,
-                .idle_when_silent = false}});
+const bool registered =
+    ProtocolCatalog::add<MaelstromNode>(
+        {.name = "maelstrom",
+         .family = "maelstrom",
+         .summary = "runs an external program that speaks Maelstrom's JSON protocol on standard input and output",
+         .uses_host = true,
+         .traits = {.reads = "wall_clock, overlay if maelstrom_client.topology is overlay",
+                    .external = true,
+                    .idle_when_silent = false}}) &&
+    declare_timers("maelstrom", MaelstromNode::timer_names());
 
 }  // namespace
 }  // namespace conclave

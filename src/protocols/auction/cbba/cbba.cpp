@@ -24,8 +24,10 @@
 
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/auction/cbba/agents.hpp"
 #include "protocols/auction/cbba/places.hpp"
+#include "protocols/auction/cbba/work.hpp"
 
 namespace conclave {
 namespace {
@@ -84,7 +86,9 @@ const bool registered =
                                            .assumptions = kCbbaAssumptions}}) &&
     declare_promises("cbba", {.checks = "auction_holders, cbba_bundles",
                               .timers = "round, heartbeat",
-                              .creates_work_until = time_of_listed_tasks});
+                              .creates_work_until = time_of_listed_tasks}) &&
+    declare_timers("cbba",
+                   {{CbbaTimer::kRound, "round"}, {CbbaTimer::kArrival, "journey"}, {CbbaTimer::kLinkFree, "link"}});
 
 }  // namespace
 }  // namespace conclave

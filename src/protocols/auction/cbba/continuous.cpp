@@ -66,7 +66,7 @@ class ContinuousCbba final : public Protocol {
           if (const auto* board = message.body->as<BundleBoard>()) on_board(view, message.from, *board, out);
         },
         [&](const TimerFired& timer) {
-          if (timer.key.name == kRound) {
+          if (timer.key.name == CbbaTimer::kRound) {
             run_round(view, out);
           } else {
             work_.on_arrival(view, out);
@@ -86,7 +86,6 @@ class ContinuousCbba final : public Protocol {
   }
 
  private:
-  static constexpr std::uint32_t kRound = 0;
   /// Tasks may arrive so often that the bids are never quiet. Then a winner claims after this many quiet periods.
   static constexpr std::uint64_t kQuietPeriodsMax = 4;
   /// The number of boards that a suspected neighbour gets in each `silence`.
@@ -139,7 +138,7 @@ class ContinuousCbba final : public Protocol {
   void schedule(const View& view, Time at, Outbox& out) {
     if (at >= next_round_) return;
     next_round_ = at;
-    out.set_timer({.name = kRound}, at - view.now);
+    out.set_timer({.name = CbbaTimer::kRound}, at - view.now);
   }
   void send_soon(const View& view, Outbox& out) { schedule(view, std::max(view.now, last_round_ + rules_.round), out); }
   void note_change(const View& view, Outbox& out) {

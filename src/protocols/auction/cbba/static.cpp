@@ -49,7 +49,7 @@ class StaticCbba final : public Protocol {
           if (message.body->as<BundleQuery>()) on_query(message.from, out);
         },
         [&](const TimerFired& timer) {
-          if (timer.key.name == BundleWork::kArrival) {
+          if (timer.key.name == CbbaTimer::kArrival) {
             work_.on_arrival(view, out);
           } else {
             end_round(view, timer.key.name, out);
@@ -66,7 +66,6 @@ class StaticCbba final : public Protocol {
   }
 
  private:
-  enum Timer : std::uint32_t { kRound, kLinkFree = BundleWork::kArrival + 1 };
   /// The longest interval between the tables of an agent that waits for a quorum, in rounds.
   static constexpr std::int64_t kWaitingRoundsMost = 64;
   /// The number of queries that a returning agent sends while a table travels, if that takes many rounds.
@@ -87,12 +86,12 @@ class StaticCbba final : public Protocol {
 
   /// With `pace`, a round lasts at least until its table has left.
   void end_round(const View& view, std::uint32_t timer, Outbox& out) {
-    if (timer == kRound) {
+    if (timer == CbbaTimer::kRound) {
       notice_pause(view);
       const Duration overrun = options_.pace ? view.backlog() : Duration();
       quiet_.set_overrun(overrun);
       round_ends_ = view.now + overrun;
-      if (overrun > Duration()) return out.set_timer({.name = kLinkFree}, overrun);
+      if (overrun > Duration()) return out.set_timer({.name = CbbaTimer::kLinkFree}, overrun);
     }
     next_round(view, out);
   }
@@ -135,7 +134,7 @@ class StaticCbba final : public Protocol {
 
   void start_round(const View& view, Duration length, Outbox& out) {
     round_ends_ = view.now + length;
-    out.set_timer({.name = kRound}, length);
+    out.set_timer({.name = CbbaTimer::kRound}, length);
   }
 
   // Returning after an absence.
@@ -188,7 +187,7 @@ class StaticCbba final : public Protocol {
   }
   void rejoin(const View& view, Outbox& out) {
     reset_quiet(view);
-    out.cancel_timer({.name = kLinkFree});
+    out.cancel_timer({.name = CbbaTimer::kLinkFree});
     start_round(view, options_.round, out);
   }
 

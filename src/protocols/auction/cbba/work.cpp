@@ -21,7 +21,7 @@ void BundleWork::drop(const View& view, std::uint64_t task, std::string_view rea
   const auto item = std::ranges::find(items_, task, &Item::task);
   if (item == items_.begin() && std::exchange(under_way_, false)) {
     if (std::exchange(computing_, false)) out.cancel_work({.id = left_});
-    out.cancel_timer({.name = kArrival, .id = left_++});
+    out.cancel_timer({.name = CbbaTimer::kArrival, .id = left_++});
     if (moves(view)) request_move(view, {.to = position_of(view)}, out);
   }
 
@@ -35,7 +35,7 @@ void BundleWork::proceed(const View& view, Outbox& out) {
     under_way_ = true;
     travel_left_ = Duration::max();
     if (const std::optional<Duration> travel = items_.front().travel)
-      out.set_timer({.name = kArrival, .id = left_}, moves(view) ? set_out(view, *travel, out) : *travel);
+      out.set_timer({.name = CbbaTimer::kArrival, .id = left_}, moves(view) ? set_out(view, *travel, out) : *travel);
     else
       work(view, out);
   }
@@ -63,7 +63,7 @@ void BundleWork::on_arrival(const View& view, Outbox& out) {
     off_plan_ = true;
     const Duration left = set_out(view, {}, out);
     if (left > kRounding && left < std::exchange(travel_left_, left))
-      return out.set_timer({.name = kArrival, .id = left_}, left);
+      return out.set_timer({.name = CbbaTimer::kArrival, .id = left_}, left);
   }
 
   if (under_way_) work(view, out);

@@ -13,11 +13,17 @@
 
 namespace conclave {
 
+/// The names in the keys of a CBBA agent's timers.
+struct CbbaTimer {
+  enum : std::uint32_t {
+    kRound,     ///< The next round begins.
+    kArrival,   ///< A journey ends. The agent must pass this timer to BundleWork::on_arrival().
+    kLinkFree,  ///< The link has sent the tables of the last round.
+  };
+};
+
 class BundleWork {
  public:
-  /// The name of the timer that the agent must pass to on_arrival().
-  static constexpr std::uint32_t kArrival = 1;
-
   struct Item {
     std::uint64_t task = 0;
     std::uint64_t operations = 0;

@@ -51,6 +51,7 @@
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
 #include "core/quorum.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/consensus/admission.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/hotstuff/replica.hpp"
@@ -417,7 +418,13 @@ const bool registered =
     declare_promises(
         "hotstuff",
         {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, accountability",
-         .failed_views = time_of_failed_views});
+         .failed_views = time_of_failed_views}) &&
+    declare_timers("hotstuff", {{HotStuff::kViewTimer, "timeout"},
+                                {HotStuff::kFetchTimer, "fetch"},
+                                {HotStuff::kAwaitTimer, "awaited_block"},
+                                {HotStuff::kResendTimer, "resend"},
+                                {HotStuff::kTransferTimer, "state_transfer"},
+                                {HotStuff::kReconnectionTimer, "reconnection"}});
 const bool leads = declare_weighted_leader_order(
     "hotstuff", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {
       const auto options = resolved_options<HotStuffOptions>(written);

@@ -41,6 +41,7 @@
 #include "core/dispatch_to.hpp"
 #include "core/promises.hpp"
 #include "core/reporting.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/consensus/admission.hpp"
 #include "protocols/consensus/batch.hpp"
 #include "protocols/consensus/client_load.hpp"
@@ -406,7 +407,13 @@ const bool registered =
     add_phrases({{"leader_skipped", "does not wait for {@leader}, the absent leader of view {view}"},
                  {"dag_block_made", "makes block {digest} of round {round} with {requests} requests"},
                  {"dag_equivocation_seen", "has two blocks of {@author} for round {round}"},
-                 {"dag_leader_decided", "outputs slot {sequence} of {@leader} (round {round}, {blocks} blocks)"}});
+                 {"dag_leader_decided", "outputs slot {sequence} of {@leader} (round {round}, {blocks} blocks)"}}) &&
+    declare_timers("mysticeti", {{Mysticeti::kLeader, "timeout"},
+                                 {Mysticeti::kRoundDelay, "round_delay"},
+                                 {Mysticeti::kFetch, "fetch_delay"},
+                                 {Mysticeti::kRetry, "resend"},
+                                 {Mysticeti::kTransfer, "state_transfer"},
+                                 {Mysticeti::kReconnection, "reconnection"}});
 
 }  // namespace
 }  // namespace conclave

@@ -46,9 +46,11 @@
 #include "core/leader_order.hpp"
 #include "core/promises.hpp"
 #include "core/quorum.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/pbft/replica.hpp"
+#include "protocols/consensus/pbft/timers.hpp"
 #include "protocols/consensus/resilience.hpp"
 
 namespace conclave {
@@ -257,7 +259,16 @@ const bool registered =
         "pbft",
         {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, accountability",
          .leader_change = Pbft::longest_view_change,
-         .failed_views = time_of_view_changes});
+         .failed_views = time_of_view_changes}) &&
+    declare_timers("pbft", {{kPbftViewTimer, "view_timeout"},
+                            {kPbftResendTimer, "resend"},
+                            {kPbftBatchTimer, "batch_delay"},
+                            {kPbftLinkTimer, "link"},
+                            {kPbftAssemblyTimer, "new_view_assembly"},
+                            {kPbftCatchUpTimer, "catch_up"},
+                            {kPbftTransferTimer, "state_transfer"},
+                            {kPbftRestartTimer, "restart_query"},
+                            {kPbftReconnectionTimer, "reconnection"}});
 const bool leads =
     declare_leader_order("pbft", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       const std::uint32_t first = resolved_options<Pbft::Options>(written).first_leader.value_or(0);

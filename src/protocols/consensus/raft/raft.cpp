@@ -50,6 +50,7 @@
 #include "core/assert.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/raft/replica.hpp"
 #include "words/consensus/reconfiguration.hpp"
@@ -205,7 +206,8 @@ const bool registered =
                                            .known_peers = true}}) &&
     declare_promises("raft", {.checks = "agreement, validity, integrity, total_order, certificates, belief, "
                                         "durability, configuration if members is given or changes is given",
-                              .timers = "election_spread"});
+                              .timers = "election_spread"}) &&
+    declare_timers("raft", Raft::timer_names());
 
 }  // namespace
 }  // namespace conclave

@@ -15,6 +15,7 @@
 #include "core/member_plan.hpp"
 #include "core/options/drift.hpp"
 #include "core/quorum.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/raft/detail/read_index.hpp"
 #include "protocols/consensus/raft/detail/term.hpp"
@@ -91,6 +92,13 @@ class Raft final : public Protocol {
                     Diagnostics& diagnostics);
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
+
+  static std::vector<TimerName> timer_names() {
+    return {{kElection.name, "election_timeout"},
+            {kHeartbeat.name, "heartbeat"},
+            {kPeriodicSync.name, "fsync_interval"},
+            {kChangeDue.name, "member_change"}};
+  }
 
  private:
   using Role = RaftTerm::Role;

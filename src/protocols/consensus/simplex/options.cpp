@@ -9,6 +9,7 @@
 
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/consensus/capped_timeout.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
@@ -163,7 +164,13 @@ const bool registered =
                                               .known_peers = true}}) &&
     declare_promises("simplex", {.checks = "agreement, validity, integrity, total_order, certificates, belief, "
                                            "durability, accountability, nullification",
-                                 .failed_views = time_of_nullified_views});
+                                 .failed_views = time_of_nullified_views}) &&
+    declare_timers("simplex", {{Simplex::kViewTimer, "timeout"},
+                               {Simplex::kResendTimer, "resend"},
+                               {Simplex::kFetchTimer, "fetch"},
+                               {Simplex::kTransferTimer, "state_transfer"},
+                               {Simplex::kParentTimer, "awaited_parent"},
+                               {Simplex::kReconnectionTimer, "reconnection"}});
 const bool simplex_leader_order = declare_weighted_leader_order(
     "simplex", [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<SimplexOrder>(resolved_options<SimplexOptions>(written), group);

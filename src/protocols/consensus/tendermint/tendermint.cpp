@@ -49,6 +49,7 @@
 #include "core/groups/execution.hpp"
 #include "core/promises.hpp"
 #include "core/quorum.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/consensus/admission.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -336,7 +337,15 @@ const bool registered =
                      {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, "
                                 "accountability, configuration if members is given or changes is given",
                       .timers = "timeout_propose, timeout_prevote, timeout_precommit, timeout_commit",
-                      .failed_views = time_of_failed_rounds});
+                      .failed_views = time_of_failed_rounds}) &&
+    declare_timers("tendermint", {{Tendermint::kPropose, "timeout_propose", "timeout"},
+                                  {Tendermint::kPrevote, "timeout_prevote", "timeout"},
+                                  {Tendermint::kPrecommit, "timeout_precommit", "timeout"},
+                                  {Tendermint::kAsk, "gossip"},
+                                  {Tendermint::kTransfer, "state_transfer"},
+                                  {Tendermint::kCommitPause, "timeout_commit"},
+                                  {Tendermint::kChange, "member_change"},
+                                  {Tendermint::kReconnection, "reconnection"}});
 const bool leads = declare_weighted_leader_order(
     "tendermint", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {
       if (replicas.plan) return nullptr;  // the order depends on the heights of the changes

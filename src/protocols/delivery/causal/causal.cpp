@@ -36,6 +36,7 @@
 
 #include "core/clock.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/delivery/causal/causal_layer.hpp"
 #include "protocols/delivery/label.hpp"
 
@@ -258,7 +259,8 @@ const bool registered =
                     .known_peers = true,
                     .assumptions = kCausalAssumptions}}) &&
     declare_rule_support("causal", {.causal = true}) &&
-    declare_promises("causal", {.checks = "causal_order if stack is traffic|witness", .timers = "again, patience"});
+    declare_promises("causal", {.checks = "causal_order if stack is traffic|witness", .timers = "again, patience"}) &&
+    declare_timers("causal", CausalLayer::timer_names());
 
 }  // namespace
 }  // namespace conclave

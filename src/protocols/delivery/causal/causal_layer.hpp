@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/delivery/causal/causal_messages.hpp"
 #include "protocols/delivery/causal/causal_options.hpp"
 #include "protocols/delivery/causal/causal_unicasts.hpp"
@@ -27,6 +28,10 @@ class CausalLayer final : public Layer {
   CausalLayer(const Options& options, const Deployment& deployment);
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     options.derive(deployment, derivation);
+  }
+
+  static std::vector<TimerName> timer_names() {
+    return {{kDeclare, "again"}, {kAsk, "again"}, {kPatience, "patience"}};
   }
 
  protected:

@@ -15,6 +15,7 @@
 
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/delivery/causal/causal_options.hpp"
 #include "protocols/delivery/declarations.hpp"
 #include "protocols/delivery/detail/inner_order.hpp"
@@ -313,7 +314,8 @@ const bool registered =
                    "traffic|witness, dependency_order if orders is dependencies and stack is traffic|witness or "
                    "messages.order is partial and stack is traffic|witness or messages.after is given and stack is "
                    "traffic|witness",
-         .timers = "again"});
+         .timers = "again"}) &&
+    declare_timers("conversations", {{kOtherTimers, "repair"}});
 
 }  // namespace
 }  // namespace conclave

@@ -24,6 +24,7 @@
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/declarations.hpp"
 #include "protocols/delivery/dedup_window.hpp"
@@ -444,7 +445,8 @@ const bool registered =
                     .delivery = {.resumes = ResumedOrder::by_dependencies},
                     .assumptions = kDagAssumptions}}) &&
     declare_rule_support("dag", {.partial = true}) &&
-    declare_promises("dag", {.checks = "dependency_order if stack is traffic|witness", .timers = "again"});
+    declare_promises("dag", {.checks = "dependency_order if stack is traffic|witness", .timers = "again"}) &&
+    declare_timers("dag", {{0, "again"}});
 
 }  // namespace
 }  // namespace conclave

@@ -9,6 +9,7 @@
 // predecessors with probability 1 - (1 - e^-r) / r, r = l / m.
 
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/delivery/ordered/sequenced_layer.hpp"
 
 namespace conclave {
@@ -46,7 +47,8 @@ const bool registered =
                     .known_peers = true,
                     .delivery = {.resumes = ResumedOrder::by_sender}}}) &&
     declare_rule_support("fifo", {.strict = true, .by_conversation = true}) &&
-    declare_promises("fifo", {.checks = "fifo_order if stack is traffic|witness", .timers = "patience, retry"});
+    declare_promises("fifo", {.checks = "fifo_order if stack is traffic|witness", .timers = "patience, retry"}) &&
+    declare_timers("fifo", SequencedLayer::timer_names());
 
 }  // namespace
 }  // namespace conclave

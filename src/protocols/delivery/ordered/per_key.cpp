@@ -3,6 +3,7 @@
 // lost holds up only its own key.
 
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/delivery/ordered/sequenced_layer.hpp"
 
 namespace conclave {
@@ -44,7 +45,8 @@ const bool registered =
                     .known_peers = true,
                     .delivery = {.resumes = ResumedOrder::by_key}}}) &&
     declare_rule_support("per_key", {.strict = true, .by_conversation = true}) &&
-    declare_promises("per_key", {.checks = "key_order if stack is traffic|witness", .timers = "patience, retry"});
+    declare_promises("per_key", {.checks = "key_order if stack is traffic|witness", .timers = "patience, retry"}) &&
+    declare_timers("per_key", SequencedLayer::timer_names());
 
 }  // namespace
 }  // namespace conclave

@@ -7,6 +7,7 @@
 
 #include "core/messages/rule_support.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/delivery/reliable/reliable_layer.hpp"
 
 namespace conclave {
@@ -40,7 +41,8 @@ const bool registered =
     declare_promises("at_least_once",
                      {.checks = "conservation if stack is traffic|witness, bounded_buffers if stack is "
                                 "traffic|witness, sender_belief if confirm is true and stack is traffic|witness",
-                      .timers = "timeout, cap"});
+                      .timers = "timeout, cap"}) &&
+    declare_timers("at_least_once", ReliableLayer::timer_names());
 
 }  // namespace
 }  // namespace conclave

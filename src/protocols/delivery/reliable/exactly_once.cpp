@@ -15,6 +15,7 @@
 
 #include "core/messages/rule_support.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/delivery/reliable/reliable_layer.hpp"
 
 namespace conclave {
@@ -58,7 +59,8 @@ const bool registered =
         {.checks =
              "no_duplication if stack is traffic|witness, conservation if stack is traffic|witness, bounded_buffers if "
              "stack is traffic|witness, sender_belief if confirm is true and stack is traffic|witness",
-         .timers = "timeout, cap"});
+         .timers = "timeout, cap"}) &&
+    declare_timers("exactly_once", ReliableLayer::timer_names());
 
 }  // namespace
 }  // namespace conclave

@@ -40,6 +40,7 @@
 #include "core/estimates/layer_holds.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/reports.hpp"
@@ -333,7 +334,8 @@ const bool registered =
                     .assumptions = kAtomicBroadcastAssumptions}}) &&
     declare_rule_support("atomic_broadcast", {}) &&
     declare_promises("atomic_broadcast",
-                     {.checks = "common_order if stack is traffic|witness", .timers = "election_timeout, retry"});
+                     {.checks = "common_order if stack is traffic|witness", .timers = "election_timeout, retry"}) &&
+    declare_timers("atomic_broadcast", AtomicBroadcast::timer_names());
 
 }  // namespace
 }  // namespace conclave::atomic

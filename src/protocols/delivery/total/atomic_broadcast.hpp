@@ -11,6 +11,7 @@
 
 #include "core/catalog.hpp"
 #include "core/derivation.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "protocols/delivery/departures.hpp"
 #include "protocols/delivery/detail/inner_order.hpp"
@@ -34,6 +35,11 @@ class AtomicBroadcast final : public Layer {
   AtomicBroadcast(const Options& options, const Deployment& deployment);
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics);
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
+
+  static std::vector<TimerName> timer_names() {
+    return {{kRetry, "retry"},   {kReport, "heartbeat"},       {kBlocked, "blocked_sender"}, {kCatchUp, "catch_up"},
+            {kRejoin, "rejoin"}, {kNextBundle, "next_bundle"}, {kOtherTimers, "consensus"}};
+  }
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override;

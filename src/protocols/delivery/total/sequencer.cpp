@@ -35,6 +35,7 @@
 #include "core/clock.hpp"
 #include "core/estimates/layer_holds.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/declarations.hpp"
 #include "protocols/delivery/detail/inner_order.hpp"
@@ -578,7 +579,8 @@ const bool registered =
                     .known_peers = true,
                     .assumptions = kSequencerAssumptions}}) &&
     declare_rule_support("sequencer", {}) &&
-    declare_promises("sequencer", {.checks = "common_order if stack is traffic|witness", .timers = "again"});
+    declare_promises("sequencer", {.checks = "common_order if stack is traffic|witness", .timers = "again"}) &&
+    declare_timers("sequencer", {{kOtherTimers, "again"}});
 
 }  // namespace
 }  // namespace conclave

@@ -42,9 +42,11 @@
 #include "core/groups/group_stack.hpp"
 #include "core/hosting/work_control.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/idle_messages.hpp"
+#include "protocols/hierarchy/member/succession.hpp"
 #include "protocols/hierarchy/member/timer_names.hpp"
 #include "protocols/hierarchy/root/elector.hpp"
 #include "protocols/hierarchy/timers.hpp"
@@ -248,7 +250,20 @@ const bool registered =
                                                       .known_peers = true,
                                                       .assumptions = kHierarchyMemberAssumptions}}) &&
     declare_promises("hierarchy_member", {.checks = "tree, role_holder, capacity, assignment_certificate, supervision",
-                                          .timers = "register_for, join_within, timeout, lease, task_timeout"});
+                                          .timers = "register_for, join_within, timeout, lease, task_timeout"}) &&
+    declare_timers("hierarchy_member", {{MemberTimer::kRegister, "register_for"},
+                                        {MemberTimer::kJoin, "join_within"},
+                                        {MemberTimer::kBeat, "heartbeat"},
+                                        {MemberTimer::kSilence, "timeout"},
+                                        {MemberTimer::kOrphan, "join_within"},
+                                        {MemberTimer::kLease, "lease"},
+                                        {MemberTimer::kBackoff, "backoff"},
+                                        {MemberTimer::kElection + std::uint32_t{Succession::kAnswer}, "answer_within"},
+                                        {MemberTimer::kElection + std::uint32_t{Succession::kRetry}, "election_retry"},
+                                        {MemberTimer::kRemoval, "removal"},
+                                        {MemberTimer::kRootSearch, "root_search"},
+                                        {MemberTimer::kStartUp, "elastic.start_up"},
+                                        {MemberTimer::kKeepAlive, "elastic.keep_alive"}});
 
 }  // namespace
 }  // namespace conclave

@@ -9,6 +9,7 @@
 
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/longest_conversation.hpp"
 #include "protocols/models/caller/model_caller.hpp"
@@ -203,7 +204,8 @@ const bool registered =
                     .finite_work = true}}) &&
     declare_promises("model_client", {.checks = "model_progress",
                                       .timers = "caller.timeout, caller.backoff_cap, caller.retry_after_cap",
-                                      .longest_bound = longest_conversation});
+                                      .longest_bound = longest_conversation}) &&
+    declare_timers(kModelClient, {{kOtherTimers, "caller"}});
 
 }  // namespace
 }  // namespace conclave

@@ -16,6 +16,7 @@
 #include "core/catalog.hpp"
 #include "core/hash.hpp"
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/models/provider/prompt_cache.hpp"
 #include "protocols/models/provider/rate_limiter.hpp"
 #include "words/models/conversation.hpp"
@@ -81,6 +82,8 @@ class ModelProvider final : public Protocol {
             on_cancel(message.from, cancel->id, out);
         });
   }
+
+  static std::vector<TimerName> timer_names() { return {{0, "generation"}, {kChunkTimer, "generation"}}; }
 
  private:
   static constexpr std::uint32_t kChunkTimer = 1;
@@ -383,7 +386,8 @@ const bool registered =
          .example = "model_provider: { models: [{ name: large, first_token: 400ms, per_token: 20ms }], limits: { "
                     "requests: 60 } }",
          .traits = {.reads = "nothing", .idle_when_silent = true, .known_peers = true}}) &&
-    declare_promises("model_provider", {.checks = "model_accounting, model_limits, model_budgets"});
+    declare_promises("model_provider", {.checks = "model_accounting, model_limits, model_budgets"}) &&
+    declare_timers(kModelProvider, ModelProvider::timer_names());
 
 }  // namespace
 }  // namespace conclave

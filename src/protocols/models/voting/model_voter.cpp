@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/promises.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "protocols/models/caller/workload_calls.hpp"
@@ -129,7 +130,8 @@ const bool registered =
          .example = "- { group: voter, count: 5, stack: [model_voter], model_voter: { calls: { input_tokens: 2000, "
                     "output_tokens: 300 } } }",
          .traits = {.reads = "crypto if consensus_client is given", .idle_when_silent = true, .known_peers = true}}) &&
-    declare_promises("model_voter", {.timers = "caller.timeout, caller.backoff_cap, caller.retry_after_cap"});
+    declare_promises("model_voter", {.timers = "caller.timeout, caller.backoff_cap, caller.retry_after_cap"}) &&
+    declare_timers("model_voter", {{kOtherTimers, "caller"}});
 
 }  // namespace
 }  // namespace conclave

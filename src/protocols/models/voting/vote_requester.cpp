@@ -12,6 +12,7 @@
 #include "core/groups/group_stack.hpp"
 #include "core/promises.hpp"
 #include "core/stake.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/consensus/fixed_members.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "protocols/models/caller/longest_conversation.hpp"
@@ -246,7 +247,8 @@ const bool registered =
     declare_promises("vote_requester",
                      {.checks = "result_support",
                       .timers = "deadline, caller.timeout, caller.backoff_cap, caller.retry_after_cap",
-                      .longest_bound = longest_conversation});
+                      .longest_bound = longest_conversation}) &&
+    declare_timers("vote_requester", {{kOtherTimers, "deadline"}});
 
 }  // namespace
 }  // namespace conclave

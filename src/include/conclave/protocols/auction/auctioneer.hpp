@@ -13,6 +13,7 @@
 #include "core/containers/prefetch.hpp"
 #include "core/derivation.hpp"
 #include "core/offers.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/auction/assessment/testimony.hpp"
 #include "protocols/auction/auction_options.hpp"
 #include "protocols/auction/detail/auction_retries.hpp"
@@ -51,6 +52,11 @@ class Auctioneer final : public Protocol, public Prefetchable {
   void step(const View& view, const Input& input, Outbox& out) override;
   std::size_t hot_bytes() const override { return kCacheLineBytes; }
   bool prefetch(int level, const ComingInput& input) const override;
+
+  static std::vector<TimerName> timer_names() {
+    return {{kDeadline, "bid_window"}, {kRound, "round"},     {kAnswer, "answer_within"}, {kResult, "result_deadline"},
+            {kData, "data_within"},    {kCall, "call_again"}, {kOverdue, "overdue_bids"}};
+  }
 
  private:
   enum Timer : std::uint32_t { kDeadline, kRound, kAnswer, kResult, kData, kCall, kOverdue };

@@ -8,9 +8,11 @@
 #include <map>
 #include <optional>
 #include <tuple>
+#include <vector>
 
 #include "core/derivation.hpp"
 #include "core/estimates/relay_estimate.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/gossip/dissemination.hpp"
 
 namespace conclave {
@@ -49,6 +51,9 @@ RelayProfile round_relay_profile(const RoundOptions& options, const Deployment& 
                                  std::uint32_t copies, std::uint32_t directions = 1);
 
 class RoundLayer : public Dissemination {
+ public:
+  static std::vector<TimerName> timer_names() { return {{0, "round"}}; }
+
  protected:
   /// A message that the agent is spreading.
   struct Active {

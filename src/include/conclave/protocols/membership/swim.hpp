@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/membership/keyed_permutation.hpp"
 #include "protocols/membership/member_list.hpp"
 #include "protocols/membership/update_queue.hpp"
@@ -26,6 +27,13 @@ class Swim final : public Protocol {
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
 
   void step(const View& view, const Input& input, Outbox& out) override;
+
+  static std::vector<TimerName> timer_names() {
+    return {{kPeriod, "probe_interval"},        {kDirectAck, "probe_timeout"},
+            {kRelay, "probe_timeout"},          {kSuspicion, "suspicion_timeout"},
+            {kGossip, "gossip_interval"},       {kExchange, "exchange_interval"},
+            {kReconnect, "reconnect_interval"}, {kJoin, "join"}};
+  }
 
  private:
   enum Timer : std::uint32_t { kPeriod, kDirectAck, kRelay, kSuspicion, kGossip, kExchange, kReconnect, kJoin };

@@ -37,6 +37,7 @@
 #include "core/catalog.hpp"
 #include "core/containers/prefetch.hpp"
 #include "core/derivation.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/declarations.hpp"
 #include "protocols/delivery/departures.hpp"
@@ -95,6 +96,8 @@ class SequencedLayer : public Layer, public Prefetchable, public RefusalReader, 
   std::size_t hot_bytes() const final;
   bool prefetch(int level, const ComingInput& input) const final;
   void list_crowded(std::vector<AgentId>& receivers) const final;
+
+  static std::vector<TimerName> timer_names() { return {{kOtherTimers, "patience", {}, "retry"}}; }
 
  protected:
   SequencedLayer(std::string_view buffer, const SequencedOptions& options)

@@ -48,6 +48,7 @@
 #include "core/backoff.hpp"
 #include "core/catalog.hpp"
 #include "core/containers/prefetch.hpp"
+#include "core/timer_names.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/dedup_window.hpp"
 #include "protocols/delivery/departures.hpp"
@@ -82,6 +83,10 @@ class ReliableLayer : public Layer, public Prefetchable {
   }
   std::size_t hot_bytes() const final;
   bool prefetch(int level, const ComingInput& input) const final;
+
+  static std::vector<TimerName> timer_names() {
+    return {{kRetry, "timeout"}, {kNotify, "notice"}, {kAnswer, "delayed_ack"}};
+  }
 
  protected:
   enum class Repeats { delivered, suppressed };
