@@ -24,14 +24,6 @@ struct Choices<RuleDelivery> {
                                                                          {RuleDelivery::best_effort, "best_effort"}};
 };
 
-template <>
-struct Choices<MessageOrder> {
-  static constexpr std::pair<MessageOrder, std::string_view> kNames[] = {{MessageOrder::strict, "strict"},
-                                                                         {MessageOrder::causal, "causal"},
-                                                                         {MessageOrder::partial, "partial"},
-                                                                         {MessageOrder::none, "none"}};
-};
-
 /// Each message is compared with the rules in turn, and its label has 16 bits for the rule's position.
 inline constexpr std::size_t kMessageRulesMax = 1000;
 

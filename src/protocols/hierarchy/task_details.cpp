@@ -5,23 +5,11 @@
 namespace conclave {
 
 std::string_view text_of(AttemptEnd end) {
-  switch (end) {
-    case AttemptEnd::succeeded: return "succeeded";
-    case AttemptEnd::rejected: return "rejected";
-    case AttemptEnd::limit: return "limit";
-    case AttemptEnd::budget: return "budget";
-    default: return "failed";
-  }
+  return enumerator_name(end, "failed");
 }
 
 std::string_view text_of(TaskOrigin origin) {
-  switch (origin) {
-    case TaskOrigin::written: return "written";
-    case TaskOrigin::review: return "review";
-    case TaskOrigin::failed: return "failed";
-    case TaskOrigin::rejected: return "rejected";
-    default: return "created";
-  }
+  return enumerator_name(origin, "created");
 }
 
 std::optional<Duration> TaskDetails::time_on(AgentId worker) const {

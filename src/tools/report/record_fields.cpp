@@ -4,8 +4,6 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
-#include <span>
-#include <sstream>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -18,9 +16,9 @@ namespace conclave {
 
 namespace {
 
-/// The unit or the enumeration of integer fields. It applies to each of the fields, at any depth, in each of the
-/// records.
-struct FieldLegend {
+/// The unit of integer fields. It applies to each of the fields, at any depth, in each of the records. Without any
+/// records, it applies to the elements of a list in any record.
+struct FieldUnit {
   std::string_view records, fields, text;
 };
 
@@ -32,16 +30,11 @@ constexpr std::string_view kJobRecords =
     "ability_observed assignment_certified hierarchy_amendment hierarchy_charter hierarchy_constitution "
     "hierarchy_delegate hierarchy_job hierarchy_profile hierarchy_result hierarchy_steal performance_predicted "
     "profile_declared role_assigned task_analysed task_unplaceable";
-constexpr std::string_view kQuorumRecords =
-    "certified hotstuff_certificate hotstuff_timeout_certificate prepared simplex_finalization simplex_notarization "
-    "simplex_nullification stable_checkpoint tendermint_decision tendermint_fetch tendermint_status "
-    "tendermint_stored_decision";
-constexpr std::string_view kCriteriaRecords = "auction_opened call_for_bids";
 constexpr std::string_view kSetOfRanks = "a set: bit r of word w is the agent of rank 64 w + r in its group";
 constexpr std::string_view kPicos = "money, in units of 10^-12", kMoney = "money, in millionths";
 constexpr std::string_view kMillionths = "in millionths", kThousandths = "in thousandths";
 
-constexpr FieldLegend kFieldUnits[] = {
+constexpr FieldUnit kFieldUnits[] = {
     {kMarketRecords, "amount cost cost_least cost_most costs epsilon payment price prices reserve way_cost", kMoney},
     {kMarketRecords, "performance performance_delivered performance_promised", "operations per second"},
     {kMarketRecords,
@@ -61,48 +54,26 @@ constexpr FieldLegend kFieldUnits[] = {
     {kJobRecords, "memory takes", "bytes"},
     {kJobRecords, "skills", "a set: bit k is the kind of task k"},
     {kJobRecords, "job_budget", kPicos},
-    {kQuorumRecords, "voters", kSetOfRanks},
+    {"", "voters", kSetOfRanks},
     {"coded_request", "held", "a set: bit r of word w is the fragment at position 64 w + r"},
     {"budget_claim budget_held call_closed conversation_began model_call", "budget caller_budget cost limit total",
      kPicos},
 };
 
-/// Each text has the names of an `enum class`, from 0. tests/cli/results/record_fields_test.py compares them.
-constexpr FieldLegend kFieldEnumerations[] = {
-    {"accused", "offence",
-     "invalid_signature inconsistent_attestation equivocation replay bad_view bad_sequence invalid_proposal "
-     "invalid_certificate"},
-    {"tendermint_fetch tendermint_status tendermint_vote", "phase", "prevote precommit"},
-    {"labelled_message", "order", "of_stack strict causal partial none best_effort"},
-    {"contract_ended", "end", "fulfilled declined unanswered failed late below_specification called_off"},
-    {kCriteriaRecords, "of", "cost quality performance reliability innovation completion custom"},
-    {kCriteriaRecords, "better", "lower higher"},
-    {kCriteriaRecords, "curve", "linear root"},
-    {kCriteriaRecords, "missing", "refused worst"},
-    {"hierarchy_loss", "reason", "silent slow lied restarted"},
-    {"hierarchy_delegate", "kind", "by_role by_anyone by_manager"},
-    {kJobRecords, "end", "succeeded failed rejected limit budget"},
-    {kJobRecords, "origin", "written created review failed rejected"},
-    {"conversation_envelope", "order", "strict causal per_key dependencies none"},
-    {"delivery_transaction", "set", "submitted received dead numbered passed discarded generations released"},
-    {"swim_ack swim_exchange swim_fallback_ack swim_fallback_ping swim_gossip swim_nack swim_ping swim_ping_request",
-     "state", "alive suspect dead"},
-    {"model_chunk model_refusal model_reply", "kind reason",
-     "replied requests input_tokens output_tokens concurrency error too_large spending_limit invalid unknown_key "
-     "budget timeout cancelled tokens"},
-};
-
-std::vector<std::string> enumerator_names(std::string_view text) {
-  std::vector<std::string> names;
-  std::istringstream words{std::string(text)};
-  for (std::string name; words >> name;) names.push_back(name);
-  return names;
+std::string numbered_names(const codec::EnumeratorNames& names) {
+  std::vector<std::string> items;
+  for (const auto& [number, name] : names) items.push_back(fmt::format("{} {}", number, name));
+  return join_text(items, ", ");
 }
 
-std::string numbered_names(std::string_view names) {
-  std::vector<std::string> items;
-  for (const std::string& name : enumerator_names(names)) items.push_back(fmt::format("{} {}", items.size(), name));
-  return join_text(items, ", ");
+/// The page finds a name by its position in this list. Returns null unless the numbers are 0, 1, 2 and so on.
+nlohmann::ordered_json listed_names(const codec::EnumeratorNames& names) {
+  nlohmann::ordered_json list = nlohmann::ordered_json::array();
+  for (const auto& [number, name] : names) {
+    if (std::cmp_not_equal(number, list.size())) return nullptr;
+    list.push_back(std::string(name));
+  }
+  return list;
 }
 
 /// Walks over a blank record, and gives each list, map and optional field one element to see its type.
@@ -159,24 +130,21 @@ class FieldLister final : public EveryPartVisitor {
     return json.starts_with('{');
   }
 
-  /// The text of the first legend that applies to the current field; empty if none does.
-  std::string_view legend_in(std::span<const FieldLegend> legends) const {
+  /// The first unit that applies to the current field; empty if none does.
+  std::string_view field_unit() const {
     const auto lists = [](std::string_view words, std::string_view word) {
       return fmt::format(" {} ", words).find(fmt::format(" {} ", word)) != std::string::npos;
     };
-    for (const FieldLegend& row : legends)
-      if (lists(row.records, record_) && lists(row.fields, at_.name)) return row.text;
+    for (const FieldUnit& row : kFieldUnits) {
+      const bool is_in_scope = row.records.empty() ? at_.path.ends_with("[]") : lists(row.records, record_);
+      if (is_in_scope && lists(row.fields, at_.name)) return row.text;
+    }
     return {};
   }
 
-  std::string_view enumeration_of(const codec::FieldShape& shape) const {
-    return shape.size == 1 ? legend_in(kFieldEnumerations) : std::string_view();
-  }
-
   std::string integer_text(const codec::FieldShape& shape) const {
-    if (const std::string_view names = enumeration_of(shape); !names.empty())
-      return "enumeration: " + numbered_names(names);
-    if (const std::string_view unit = legend_in(kFieldUnits); !unit.empty()) return fmt::format("integer; {}", unit);
+    if (shape.enumerators) return "enumeration: " + numbered_names(shape.enumerators());
+    if (const std::string_view unit = field_unit(); !unit.empty()) return fmt::format("integer; {}", unit);
     return shape.size == 1 ? "8-bit integer" : shape.kind == Kind::signed_integer ? "signed integer" : "integer";
   }
 
@@ -204,9 +172,9 @@ class FieldLister final : public EveryPartVisitor {
     if (shape.kind == Kind::duration) return "duration";
     if (shape.kind == Kind::time) return "time";
     if (shape.kind != Kind::unsigned_integer && shape.kind != Kind::signed_integer) return nullptr;
-    if (const std::string_view names = enumeration_of(shape); !names.empty()) return enumerator_names(names);
+    if (shape.enumerators) return listed_names(shape.enumerators());
 
-    const std::string_view unit = legend_in(kFieldUnits);
+    const std::string_view unit = field_unit();
     if (unit == kMoney) return "money";
     if (unit == kPicos) return "picos";
     if (unit == kMillionths) return "millionths";

@@ -1,26 +1,19 @@
 #include "words/models/messages.hpp"
 
-#include <algorithm>
-#include <array>
+#include <iterator>
 
 namespace conclave {
-namespace {
 
-constexpr std::array<std::string_view, kCallResults> kCallResultNames{
-    "replied",        "requests", "input_tokens", "output_tokens", "concurrency", "error",     "too_large",
-    "spending_limit", "invalid",  "unknown_key",  "budget",        "timeout",     "cancelled", "tokens"};
-
-}  // namespace
+static_assert(std::size(Choices<CallResult>::kNames) == kCallResults);
 
 std::string_view name(CallResult result) {
-  const auto position = static_cast<std::size_t>(result);
-  return kCallResultNames[position < kCallResults ? position : static_cast<std::size_t>(CallResult::invalid)];
+  return enumerator_name(result, "invalid");
 }
 
 CallResult call_result_named(std::string_view text) {
-  const auto* found = std::ranges::find(kCallResultNames, text);
-  return found == kCallResultNames.end() ? CallResult::invalid
-                                         : static_cast<CallResult>(found - kCallResultNames.begin());
+  for (const auto& [result, known] : Choices<CallResult>::kNames)
+    if (known == text) return result;
+  return CallResult::invalid;
 }
 
 }  // namespace conclave

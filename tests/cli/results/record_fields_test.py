@@ -6,7 +6,6 @@ import re
 import unittest
 
 from sizes import only_in_full
-from source_tree import files_in
 from support import OK, PROJECT, CliTest
 
 SALE = """\
@@ -61,14 +60,10 @@ class RecordFields(CliTest):
     @only_in_full
     def test_every_enumeration_and_amount_has_its_legend(self):
         """Amounts are the only signed integers, and enumerations have 8 bits."""
-        source = "".join(file.read_text() for file in files_in("words", "protocols", "core/messages"))
-        declared = [re.findall(r"\w+", body)
-                    for body in re.findall(r"enum class [^{;]*\{(.*?)\}", re.sub("//.*", "", source), re.S)]
         unexplained = []
         for kind in re.findall(r"\w+", self.conclave("explain", "record_kinds").stdout.split("\n", 1)[1]):
             for path, text in self.fields(kind).items():
-                is_outdated = text.startswith("enumeration") and re.findall(r"\d+ (\w+)", text) not in declared
-                if is_outdated or text.startswith(("signed", "8-bit")):
+                if text.startswith(("signed", "8-bit")):
                     unexplained.append(f"{kind}.{path}")
         self.assertEqual(["collusion.face"], unexplained)  # a plain number
 

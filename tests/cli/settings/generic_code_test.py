@@ -29,7 +29,7 @@ OTHER_MEANINGS = {
     "checkers/delivery/key_order.cpp per_key": "a choice of the option `orders`",
     "checkers/delivery_scope.hpp causal": "a choice of the option `orders`",
     "checkers/delivery_scope.hpp per_key": "a choice of the option `orders`",
-    "core/messages/message_rule.hpp causal": "a choice of the key `order`",
+    "core/messages/rule_support.hpp causal": "a choice of the key `order`",
     "checkers/delivery/no_duplication.cpp duplicate": "a word of a sentence",
     "checkers/gossip/coverage.cpp truthful": "a word of a sentence",
     "checkers/maelstrom/logs.cpp duplicate": "the kind of a verdict",

@@ -18,6 +18,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/choices.hpp"
 #include "core/digest.hpp"
 #include "core/ids.hpp"
 #include "core/record.hpp"
@@ -176,6 +177,9 @@ enum class FieldKind : std::uint8_t {
   custom,
 };
 
+/// The names of an enumeration's values, by their numbers.
+using EnumeratorNames = std::map<std::int64_t, std::string_view>;
+
 /// Access to a field whose C++ type is not known. Functions that do not apply to its kind are null.
 struct FieldShape {
   FieldKind kind;
@@ -190,6 +194,8 @@ struct FieldShape {
   RecordPtr (*get_record)(const void* field) = nullptr;
   /// Returns false if the field cannot hold a record of that kind.
   bool (*set_record)(void* field, const RecordPtr&) = nullptr;
+  /// It is null unless the field is an enumeration with Choices (core/choices.hpp).
+  EnumeratorNames (*enumerators)() = nullptr;
 };
 
 /// What is known of a type of field.
@@ -476,7 +482,17 @@ constexpr FieldKind simple_kind() {
 
 template <class T>
 struct ShapeOf {
-  static constexpr FieldShape get() { return {simple_kind<T>(), sizeof(T)}; }
+  static EnumeratorNames enumerators() {
+    EnumeratorNames names;
+    each_enumerator<T>(
+        [&names](T value, std::string_view name) { names.emplace(static_cast<std::int64_t>(value), name); });
+    return names;
+  }
+  static constexpr FieldShape get() {
+    FieldShape shape{simple_kind<T>(), sizeof(T)};
+    if constexpr (std::is_enum_v<T> && requires { Choices<T>::kNames; }) shape.enumerators = &enumerators;
+    return shape;
+  }
 };
 template <Struct T>
 struct ShapeOf<T> {

@@ -9,10 +9,9 @@
 #include <string_view>
 #include <utility>
 
-namespace conclave {
+#include "core/choices.hpp"
 
-template <class E>
-struct Choices;  // params.hpp defines it
+namespace conclave {
 
 enum class MessageRole : std::uint8_t {
   none,

@@ -25,6 +25,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/choices.hpp"
 #include "core/diagnostics.hpp"
 #include "core/units.hpp"
 #include "core/value.hpp"
@@ -133,10 +134,6 @@ struct Limits {
   std::optional<T> least{};
   std::optional<T> most{};
 };
-
-/// Names of the values of an enumeration: specialise as `static constexpr std::pair<E, std::string_view> kNames[]`.
-template <class E>
-struct Choices;
 
 template <class T>
 concept Section = requires {

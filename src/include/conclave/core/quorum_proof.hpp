@@ -8,12 +8,10 @@
 #include <utility>
 #include <vector>
 
+#include "core/choices.hpp"
 #include "core/signature.hpp"
 
 namespace conclave {
-
-template <class E>
-struct Choices;  // of params.hpp
 
 /// How the signatures of a quorum travel.
 enum class ProofForm {

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/choices.hpp"
 #include "core/containers/memo.hpp"
 #include "core/digest.hpp"
 #include "core/hash.hpp"
@@ -76,6 +77,12 @@ struct TendermintProposal : RecordOf<TendermintProposal> {
 using TendermintProposalPtr = std::shared_ptr<const TendermintProposal>;
 
 enum class TendermintPhase : std::uint8_t { prevote, precommit };
+template <>
+struct Choices<TendermintPhase> {
+  static constexpr std::pair<TendermintPhase, std::string_view> kNames[] = {{TendermintPhase::prevote, "prevote"},
+                                                                            {TendermintPhase::precommit, "precommit"}};
+};
+
 constexpr std::string_view name(TendermintPhase phase) {
   return phase == TendermintPhase::prevote ? "prevote" : "precommit";
 }

@@ -13,6 +13,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "core/choices.hpp"
+
 namespace conclave {
 
 class NetworkEstimate;
@@ -26,6 +28,15 @@ enum class MessageOrder : std::uint8_t {
   partial,
   none,         ///< the message skips the ordering layers
   best_effort,  ///< the message skips the ordering, reliable and deduplicating layers
+};
+template <>
+struct Choices<MessageOrder> {
+  static constexpr std::pair<MessageOrder, std::string_view> kNames[] = {{MessageOrder::strict, "strict"},
+                                                                         {MessageOrder::causal, "causal"},
+                                                                         {MessageOrder::partial, "partial"},
+                                                                         {MessageOrder::none, "none"}};
+  static constexpr std::pair<MessageOrder, std::string_view> kNamesWithoutOption[] = {
+      {MessageOrder::of_stack, "of_stack"}, {MessageOrder::best_effort, "best_effort"}};
 };
 
 constexpr bool is_unordered(MessageOrder order) {

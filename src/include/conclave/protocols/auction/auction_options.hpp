@@ -16,30 +16,6 @@
 
 namespace conclave {
 
-template <>
-struct Choices<Measure> {
-  static constexpr std::pair<Measure, std::string_view> kNames[] = {{Measure::cost, "cost"},
-                                                                    {Measure::quality, "quality"},
-                                                                    {Measure::performance, "performance"},
-                                                                    {Measure::reliability, "reliability"},
-                                                                    {Measure::innovation, "innovation"},
-                                                                    {Measure::completion, "completion"}};
-};
-template <>
-struct Choices<Better> {
-  static constexpr std::pair<Better, std::string_view> kNames[] = {{Better::lower, "lower"},
-                                                                   {Better::higher, "higher"}};
-};
-template <>
-struct Choices<Missing> {
-  static constexpr std::pair<Missing, std::string_view> kNames[] = {{Missing::refused, "refused"},
-                                                                    {Missing::worst, "worst"}};
-};
-template <>
-struct Choices<Curve> {
-  static constexpr std::pair<Curve, std::string_view> kNames[] = {{Curve::linear, "linear"}, {Curve::root, "root"}};
-};
-
 /// Whether an auctioneer keeps one record of each bidder, or one for each bidder and name of a task.
 enum class RecordScope : std::uint8_t { per_bidder, per_task };
 template <>

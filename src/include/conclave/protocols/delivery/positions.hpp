@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/choices.hpp"
 #include "core/outbox.hpp"
 
 namespace conclave {
@@ -22,6 +23,13 @@ enum class StoredSet : std::uint8_t {
   discarded,  ///< the numbers that the peer has given up, and whose dependants must not be delivered
   generations,  ///< the generations of lanes that the ordering layer has ended
   released,     ///< the generations of lanes that the peer has released
+};
+template <>
+struct Choices<StoredSet> {
+  static constexpr std::pair<StoredSet, std::string_view> kNames[] = {
+      {StoredSet::submitted, "submitted"},     {StoredSet::received, "received"}, {StoredSet::dead, "dead"},
+      {StoredSet::numbered, "numbered"},       {StoredSet::passed, "passed"},     {StoredSet::discarded, "discarded"},
+      {StoredSet::generations, "generations"}, {StoredSet::released, "released"}};
 };
 
 /// The numbers from `first` to `below` - 1 belong to a set. A later epoch of the peer replaces the whole set.

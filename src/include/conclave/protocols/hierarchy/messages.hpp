@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/choices.hpp"
 #include "core/codec.hpp"
 #include "core/record.hpp"
 #include "protocols/hierarchy/bulk.hpp"
@@ -226,6 +227,13 @@ struct HierarchyBeat : RecordOf<HierarchyBeat> {
 
 /// A worker that has `restarted` keeps its place, so such a loss only counts against its tasks.
 enum class LossReason : std::uint8_t { silent, slow, lied, restarted };
+template <>
+struct Choices<LossReason> {
+  static constexpr std::pair<LossReason, std::string_view> kNames[] = {{LossReason::silent, "silent"},
+                                                                       {LossReason::slow, "slow"},
+                                                                       {LossReason::lied, "lied"},
+                                                                       {LossReason::restarted, "restarted"}};
+};
 
 /// The tasks that a worker was running when its manager lost it.
 struct LostTasks {
@@ -386,6 +394,11 @@ struct HierarchyRecall : RecordOf<HierarchyRecall> {
 
 /// Who may do a task: one who holds its role, or, as a fallback where nobody does, any worker, or the lowest manager.
 enum class OrderKind : std::uint8_t { by_role, by_anyone, by_manager };
+template <>
+struct Choices<OrderKind> {
+  static constexpr std::pair<OrderKind, std::string_view> kNames[] = {
+      {OrderKind::by_role, "by_role"}, {OrderKind::by_anyone, "by_anyone"}, {OrderKind::by_manager, "by_manager"}};
+};
 
 /// A task's position in the root's schedule of all open jobs.
 struct OrderPosition {

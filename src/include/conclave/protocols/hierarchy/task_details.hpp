@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/choices.hpp"
 #include "core/ids.hpp"
 #include "core/optional_part.hpp"
 #include "core/time.hpp"
@@ -28,7 +29,24 @@ struct WorkerTime {
 };
 
 enum class AttemptEnd : std::uint8_t { succeeded, failed, rejected, limit, budget };
+template <>
+struct Choices<AttemptEnd> {
+  static constexpr std::pair<AttemptEnd, std::string_view> kNames[] = {{AttemptEnd::succeeded, "succeeded"},
+                                                                       {AttemptEnd::failed, "failed"},
+                                                                       {AttemptEnd::rejected, "rejected"},
+                                                                       {AttemptEnd::limit, "limit"},
+                                                                       {AttemptEnd::budget, "budget"}};
+};
+
 enum class TaskOrigin : std::uint8_t { written, created, review, failed, rejected };
+template <>
+struct Choices<TaskOrigin> {
+  static constexpr std::pair<TaskOrigin, std::string_view> kNames[] = {{TaskOrigin::written, "written"},
+                                                                       {TaskOrigin::created, "created"},
+                                                                       {TaskOrigin::review, "review"},
+                                                                       {TaskOrigin::failed, "failed"},
+                                                                       {TaskOrigin::rejected, "rejected"}};
+};
 
 std::string_view text_of(AttemptEnd end);
 std::string_view text_of(TaskOrigin origin);

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/choices.hpp"
 #include "core/ids.hpp"
 #include "core/record.hpp"
 #include "core/time.hpp"
@@ -243,6 +244,18 @@ enum class ContractEnd : std::uint8_t {
   below_specification,
   called_off
 };
+template <>
+struct Choices<ContractEnd> {
+  static constexpr std::pair<ContractEnd, std::string_view> kNames[] = {
+      {ContractEnd::fulfilled, "fulfilled"},
+      {ContractEnd::declined, "declined"},
+      {ContractEnd::unanswered, "unanswered"},
+      {ContractEnd::failed, "failed"},
+      {ContractEnd::late, "late"},
+      {ContractEnd::below_specification, "below_specification"},
+      {ContractEnd::called_off, "called_off"}};
+};
+
 inline constexpr std::string_view kContractEndNames[] = {
     "fulfilled", "declined", "unanswered", "failed", "late", "below specification", "called off"};
 constexpr std::string_view name(ContractEnd end) {

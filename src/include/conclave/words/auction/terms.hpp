@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/choices.hpp"
 #include "core/ids.hpp"
 #include "core/optional_part.hpp"
 #include "core/time.hpp"
@@ -40,17 +41,42 @@ constexpr Millionths scaled(Millionths a, Millionths b, Millionths c) {
 /// corrects the last two by experience. Reliability and innovation come from the auctioneer's history. Completion is
 /// the promised duration in seconds, including the bidder's queue. Custom measures are components (bid_measure.hpp).
 enum class Measure : std::uint8_t { cost, quality, performance, reliability, innovation, completion, custom };
-inline constexpr std::string_view kMeasureNames[] = {"cost",       "quality",    "performance", "reliability",
-                                                     "innovation", "completion", "custom"};
+template <>
+struct Choices<Measure> {
+  static constexpr std::pair<Measure, std::string_view> kNames[] = {{Measure::cost, "cost"},
+                                                                    {Measure::quality, "quality"},
+                                                                    {Measure::performance, "performance"},
+                                                                    {Measure::reliability, "reliability"},
+                                                                    {Measure::innovation, "innovation"},
+                                                                    {Measure::completion, "completion"}};
+  static constexpr std::pair<Measure, std::string_view> kNamesWithoutOption[] = {{Measure::custom, "custom"}};
+};
+
 constexpr std::string_view name(Measure measure) {
-  return kMeasureNames[static_cast<std::size_t>(measure)];
+  return enumerator_name(measure);
 }
 
 enum class Better : std::uint8_t { lower, higher };
+template <>
+struct Choices<Better> {
+  static constexpr std::pair<Better, std::string_view> kNames[] = {{Better::lower, "lower"},
+                                                                   {Better::higher, "higher"}};
+};
+
 /// How to treat a bid that omits a measure: reject it, or assume the worst bound.
 enum class Missing : std::uint8_t { refused, worst };
+template <>
+struct Choices<Missing> {
+  static constexpr std::pair<Missing, std::string_view> kNames[] = {{Missing::refused, "refused"},
+                                                                    {Missing::worst, "worst"}};
+};
+
 /// How worth grows with a measure, for quasi-linear scores: in proportion, or with its square root.
 enum class Curve : std::uint8_t { linear, root };
+template <>
+struct Choices<Curve> {
+  static constexpr std::pair<Curve, std::string_view> kNames[] = {{Curve::linear, "linear"}, {Curve::root, "root"}};
+};
 
 /// One column of the criteria matrix.
 struct Criterion {

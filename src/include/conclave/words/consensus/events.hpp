@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/choices.hpp"
 #include "core/digest.hpp"
 #include "core/ids.hpp"
 #include "core/record.hpp"
@@ -147,6 +148,19 @@ enum class Offence : std::uint8_t {
   invalid_proposal,          ///< a proposal that violates the validity predicate (DataContext)
   invalid_certificate,       ///< a certificate that does not verify
 };
+template <>
+struct Choices<Offence> {
+  static constexpr std::pair<Offence, std::string_view> kNames[] = {
+      {Offence::invalid_signature, "invalid_signature"},
+      {Offence::inconsistent_attestation, "inconsistent_attestation"},
+      {Offence::equivocation, "equivocation"},
+      {Offence::replay, "replay"},
+      {Offence::bad_view, "bad_view"},
+      {Offence::bad_sequence, "bad_sequence"},
+      {Offence::invalid_proposal, "invalid_proposal"},
+      {Offence::invalid_certificate, "invalid_certificate"}};
+};
+
 inline constexpr std::string_view kOffenceNames[] = {
     "invalid signature", "inconsistent attestation", "equivocation",       "replay", "bad view",
     "bad sequence",      "invalid proposal",         "invalid certificate"};

@@ -8,12 +8,18 @@
 #include <utility>
 #include <vector>
 
+#include "core/choices.hpp"
 #include "core/ids.hpp"
 #include "core/record.hpp"
 
 namespace conclave {
 
 enum class MemberState : std::uint8_t { alive, suspect, dead };
+template <>
+struct Choices<MemberState> {
+  static constexpr std::pair<MemberState, std::string_view> kNames[] = {
+      {MemberState::alive, "alive"}, {MemberState::suspect, "suspect"}, {MemberState::dead, "dead"}};
+};
 
 /// A claim about one incarnation of a member.
 struct MemberUpdate {

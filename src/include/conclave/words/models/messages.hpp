@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/choices.hpp"
 #include "core/optional_part.hpp"
 #include "core/record.hpp"
 #include "words/models/answer_events.hpp"
@@ -73,6 +74,24 @@ enum class CallResult : std::uint8_t {
   cancelled,  ///< the protocol has cancelled it
   tokens,     ///< the limit on input and output tokens together
 };
+template <>
+struct Choices<CallResult> {
+  static constexpr std::pair<CallResult, std::string_view> kNames[] = {{CallResult::replied, "replied"},
+                                                                       {CallResult::requests, "requests"},
+                                                                       {CallResult::input_tokens, "input_tokens"},
+                                                                       {CallResult::output_tokens, "output_tokens"},
+                                                                       {CallResult::concurrency, "concurrency"},
+                                                                       {CallResult::error, "error"},
+                                                                       {CallResult::too_large, "too_large"},
+                                                                       {CallResult::spending_limit, "spending_limit"},
+                                                                       {CallResult::invalid, "invalid"},
+                                                                       {CallResult::unknown_key, "unknown_key"},
+                                                                       {CallResult::budget, "budget"},
+                                                                       {CallResult::timeout, "timeout"},
+                                                                       {CallResult::cancelled, "cancelled"},
+                                                                       {CallResult::tokens, "tokens"}};
+};
+
 inline constexpr std::size_t kCallResults = 14;
 /// The enumerator's name; `invalid` for a value that is none.
 std::string_view name(CallResult result);
