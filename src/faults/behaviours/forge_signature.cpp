@@ -2,6 +2,7 @@
 // instead, and its signature claims to be the victim's. It has no key but its own, so that is what the signature was
 // made with: whoever verifies must find out. A proposal that travels in another message is forged there.
 
+#include "core/faults/attacked_roles.hpp"
 #include "core/faults/message_parts.hpp"
 #include "core/faults/window_bound_behaviour.hpp"
 
@@ -68,15 +69,37 @@ class ForgeSignature final : public WindowBoundBehaviour {
   }
 };
 
-const bool registered = BehaviourCatalog::add<ForgeSignature>(
-    {.name = "forge_signature",
-     .family = "any",
-     .summary = "claims to be another agent, with an invalid signature",
-     .about = "Wherever one of its messages names the sender, the agent names another agent, chosen at random for "
-              "each message, and signs with its own key. The network still reports the true sender. This finds "
-              "missing verification, and code that trusts the name inside a message.",
-     .example = "- { behaviour: forge_signature, agents: \"replica[3]\", kinds: [prepare, commit] }",
-     .traits = {.idle_when_silent = true}});
+class NameFinder final : public FieldEditor {
+ public:
+  explicit NameFinder(AgentId wanted) : wanted_(wanted) {}
+
+  void agent(std::string_view, AgentId& value) override { has_found_ = has_found_ || value == wanted_; }
+  void own_signature(std::string_view name, Signature& value) override { agent(name, value.signer); }
+  bool enters(const Record&) override { return !has_found_; }
+  bool has_found() const { return has_found_; }
+
+ private:
+  const AgentId wanted_;
+  bool has_found_ = false;
+};
+
+bool names_its_sender(const Record& message, AgentId sender, const Value&) {
+  NameFinder finder(sender);
+  static_cast<void>(message.type->edit(message, finder));
+  return finder.has_found();
+}
+
+const bool registered =
+    BehaviourCatalog::add<ForgeSignature>(
+        {.name = "forge_signature",
+         .family = "any",
+         .summary = "claims to be another agent, with an invalid signature",
+         .about = "Wherever one of its messages names the sender, the agent names another agent, chosen at random for "
+                  "each message, and signs with its own key. The network still reports the true sender. This finds "
+                  "missing verification, and code that trusts the name inside a message.",
+         .example = "- { behaviour: forge_signature, agents: \"replica[3]\", kinds: [prepare, commit] }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("forge_signature", {"a message that names its sender", names_its_sender});
 
 }  // namespace
 }  // namespace conclave

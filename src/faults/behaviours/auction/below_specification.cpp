@@ -3,6 +3,7 @@
 
 #include "core/faults/window_bound_behaviour.hpp"
 #include "core/units.hpp"
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
@@ -36,14 +37,16 @@ class BelowSpecification final : public WindowBoundBehaviour {
   const Millionths factor_;
 };
 
-const bool registered = BehaviourCatalog::add<BelowSpecification>(
-    {.name = "below_specification",
-     .family = "auction",
-     .summary = "delivers less quality than it promised",
-     .about = "Results have `factor` times the promised quality. They must not be paid for, and the auctioneer "
-              "discounts later promises of this bidder.",
-     .example = "- { behaviour: below_specification, agents: \"bidder[3]\", factor: 0.5 }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<BelowSpecification>(
+        {.name = "below_specification",
+         .family = "auction",
+         .summary = "delivers less quality than it promised",
+         .about = "Results have `factor` times the promised quality. They must not be paid for, and the auctioneer "
+                  "discounts later promises of this bidder.",
+         .example = "- { behaviour: below_specification, agents: \"bidder[3]\", factor: 0.5 }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("below_specification", kAttackedBidder);
 
 }  // namespace
 }  // namespace conclave

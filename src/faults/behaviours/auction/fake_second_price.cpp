@@ -5,6 +5,7 @@
 #include <span>
 #include <vector>
 
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 #include "words/auction/events.hpp"
 
@@ -93,15 +94,18 @@ class FakeSecondPrice final : public Behaviour {
   std::vector<Effect> step_;  ///< the protocol's effects in the current step
 };
 
-const bool registered = BehaviourCatalog::add<FakeSecondPrice>(
-    {.name = "fake_second_price",
-     .family = "auction",
-     .summary = "an auctioneer that pays the winner's price instead of the second price",
-     .about =
-         "Awards and payments state the winner's own price. Bids are sealed, so no bidder sees the difference. This is "
-         "why bidders shade their bids if they do not trust the auctioneer. The checker auction_trust detects it.",
-     .example = "- { behaviour: fake_second_price, agents: auctioneer }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<FakeSecondPrice>(
+        {.name = "fake_second_price",
+         .family = "auction",
+         .summary = "an auctioneer that pays the winner's price instead of the second price",
+         .about =
+             "Awards and payments state the winner's own price. Bids are sealed, so no bidder sees the difference. "
+             "This is "
+             "why bidders shade their bids if they do not trust the auctioneer. The checker auction_trust detects it.",
+         .example = "- { behaviour: fake_second_price, agents: auctioneer }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("fake_second_price", kAttackedAuctioneer);
 
 }  // namespace
 }  // namespace conclave

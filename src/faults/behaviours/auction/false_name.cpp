@@ -3,6 +3,7 @@
 
 #include "core/faults/window_bound_behaviour.hpp"
 #include "core/units.hpp"
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
@@ -37,15 +38,18 @@ class FalseName final : public WindowBoundBehaviour {
   const Millionths price_;
 };
 
-const bool registered = BehaviourCatalog::add<FalseName>(
-    {.name = "false_name",
-     .family = "auction",
-     .summary = "also forges a bid in another bidder's name",
-     .about = "Before each of its own bids it sends one in the name of a random other bidder. It has only its own key, "
-              "so the signature does not match. A false-name bid of the literature comes from one of a bidder's "
-              "several valid identities instead; for those, see `ring` and `whitewash`.",
-     .example = "- { behaviour: false_name, agents: \"bidder[3]\", price: 1 }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<FalseName>(
+        {.name = "false_name",
+         .family = "auction",
+         .summary = "also forges a bid in another bidder's name",
+         .about =
+             "Before each of its own bids it sends one in the name of a random other bidder. It has only its own key, "
+             "so the signature does not match. A false-name bid of the literature comes from one of a bidder's "
+             "several valid identities instead; for those, see `ring` and `whitewash`.",
+         .example = "- { behaviour: false_name, agents: \"bidder[3]\", price: 1 }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("false_name", kAttackedBidder);
 
 }  // namespace
 }  // namespace conclave

@@ -2,6 +2,7 @@
 // then does nothing. Both must be noticed in bounded time and the task awarded to the next.
 
 #include "core/faults/window_bound_behaviour.hpp"
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
@@ -41,14 +42,17 @@ class NoShow final : public WindowBoundBehaviour {
   const Stage stage_;
 };
 
-const bool registered = BehaviourCatalog::add<NoShow>(
-    {.name = "no_show",
-     .family = "auction",
-     .summary = "wins, and then does not answer or does not start",
-     .about = "The bidder ignores awards, or the start of contracts that it has accepted. The auctioneer must detect "
-              "this, lower its estimate of the bidder and award the task again.",
-     .example = "- { behaviour: no_show, agents: \"bidder[3]\", stage: award, probability: 50% }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<NoShow>(
+        {.name = "no_show",
+         .family = "auction",
+         .summary = "wins, and then does not answer or does not start",
+         .about =
+             "The bidder ignores awards, or the start of contracts that it has accepted. The auctioneer must detect "
+             "this, lower its estimate of the bidder and award the task again.",
+         .example = "- { behaviour: no_show, agents: \"bidder[3]\", stage: award, probability: 50% }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("no_show", kAttackedBidder);
 
 }  // namespace
 }  // namespace conclave

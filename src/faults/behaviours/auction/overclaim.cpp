@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/units.hpp"
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
@@ -54,14 +55,16 @@ class Overclaim final : public ChangeBids {
   const std::vector<AgentId> towards_;
 };
 
-const bool registered = BehaviourCatalog::add<Overclaim>(
-    {.name = "overclaim",
-     .family = "auction",
-     .summary = "promises more quality and performance than it delivers",
-     .about = "Bids promise `quality` and a multiple of the real performance, but results are unchanged. The "
-              "auctioneer's predictor must learn to discount the promises: see capability_assessed in the trace.",
-     .example = "- { behaviour: overclaim, agents: \"bidder[3]\", quality: 1 }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<Overclaim>(
+        {.name = "overclaim",
+         .family = "auction",
+         .summary = "promises more quality and performance than it delivers",
+         .about = "Bids promise `quality` and a multiple of the real performance, but results are unchanged. The "
+                  "auctioneer's predictor must learn to discount the promises: see capability_assessed in the trace.",
+         .example = "- { behaviour: overclaim, agents: \"bidder[3]\", quality: 1 }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("overclaim", kAttackedBidder);
 
 }  // namespace
 }  // namespace conclave

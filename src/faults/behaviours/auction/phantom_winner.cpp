@@ -2,6 +2,7 @@
 // heard so just now. The others believe that those tasks are taken. Nothing in CBBA is signed but by its sender, so
 // nobody can tell.
 
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 #include "words/auction/bundle_stream.hpp"
 
@@ -56,15 +57,18 @@ class PhantomWinner final : public Behaviour {
   const std::uint32_t tasks_;
 };
 
-const bool registered = BehaviourCatalog::add<PhantomWinner>(
-    {.name = "phantom_winner",
-     .family = "auction",
-     .summary = "in CBBA, relays a huge bid that another agent never made",
-     .about = "Its tables state that `winner` has the highest bid for the first `tasks` tasks. Agents that hear "
-              "`winner` directly correct that, so in a complete graph the tasks are usually done. In a sparse graph, "
-              "such as `neighbours: ring`, the agents may disagree or leave a task undone.",
-     .example = "- { behaviour: phantom_winner, agents: \"bidder[3]\", winner: \"bidder[0]\" }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<PhantomWinner>(
+        {.name = "phantom_winner",
+         .family = "auction",
+         .summary = "in CBBA, relays a huge bid that another agent never made",
+         .about =
+             "Its tables state that `winner` has the highest bid for the first `tasks` tasks. Agents that hear "
+             "`winner` directly correct that, so in a complete graph the tasks are usually done. In a sparse graph, "
+             "such as `neighbours: ring`, the agents may disagree or leave a task undone.",
+         .example = "- { behaviour: phantom_winner, agents: \"bidder[3]\", winner: \"bidder[0]\" }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("phantom_winner", kAttackedCbbaAgent);
 
 }  // namespace
 }  // namespace conclave

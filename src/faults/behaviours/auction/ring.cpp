@@ -12,6 +12,7 @@
 #include <set>
 #include <utility>
 
+#include "core/faults/attacked_roles.hpp"
 #include "core/units.hpp"
 #include "faults/behaviours/auction/accomplices.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
@@ -186,18 +187,31 @@ class Ring final : public Behaviour {
   std::uint64_t pact_count_ = 0;
 };
 
-const bool registered = BehaviourCatalog::add<Ring>(
-    {.name = "ring",
-     .family = "auction",
-     .summary = "a bidding ring: the best member bids and the others abstain",
-     .about = "For each task, the member with the best bid that meets the call's limits bids. It keeps its price under "
-              "a truthful mechanism such as `second_price`, and otherwise asks for at least `share` of the reserve. A "
-              "ring that cannot raise the price of a score auction bids as if alone. If bidding has several rounds, "
-              "all members ask for `share`, which has no default for a lot. "
-              "No auction rule prevents a cartel. Only outsiders and the reserve limit its profit. Compare the "
-              "payments in the outcome with and without the ring.",
-     .example = "- { behaviour: ring, agents: \"bidder[2..3]\" }",
-     .traits = {.idle_when_silent = true}});
+/// If bidding has several rounds, a ring changes no price unless it has a `share` or acts on every bid.
+bool is_bid_for_ring(const Record& message, AgentId, const Value& options) {
+  const auto* bid = message.as<Bid>();
+  const Value* share = options.find("share");
+  return bid && (bid->round == 0 || (share && share->is_scalar()));
+}
+
+constexpr AttackedRole kAttackedRingMember{
+    "bids that a ring changes; with several rounds of bidding, give it a `share`", is_bid_for_ring};
+
+const bool registered =
+    BehaviourCatalog::add<Ring>(
+        {.name = "ring",
+         .family = "auction",
+         .summary = "a bidding ring: the best member bids and the others abstain",
+         .about =
+             "For each task, the member with the best bid that meets the call's limits bids. It keeps its price under "
+             "a truthful mechanism such as `second_price`, and otherwise asks for at least `share` of the reserve. A "
+             "ring that cannot raise the price of a score auction bids as if alone. If bidding has several rounds, "
+             "all members ask for `share`, which has no default for a lot. "
+             "No auction rule prevents a cartel. Only outsiders and the reserve limit its profit. Compare the "
+             "payments in the outcome with and without the ring.",
+         .example = "- { behaviour: ring, agents: \"bidder[2..3]\" }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("ring", kAttackedRingMember);
 
 }  // namespace
 }  // namespace conclave

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/faults/window_bound_behaviour.hpp"
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
@@ -40,14 +41,17 @@ class SelectiveDeadline final : public WindowBoundBehaviour {
   const std::vector<AgentId> victims_;
 };
 
-const bool registered = BehaviourCatalog::add<SelectiveDeadline>(
-    {.name = "selective_deadline",
-     .family = "auction",
-     .summary = "an auctioneer that treats the bids of some bidders as late",
-     .about = "Bids of the `victims` are dropped as if they had missed the deadline. The checker auction_trust sees "
-              "their arrival times. The gap to the optimum in the outcome shows the cost.",
-     .example = "- { behaviour: selective_deadline, agents: auctioneer, victims: [\"bidder[0]\"] }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<SelectiveDeadline>(
+        {.name = "selective_deadline",
+         .family = "auction",
+         .summary = "an auctioneer that treats the bids of some bidders as late",
+         .about =
+             "Bids of the `victims` are dropped as if they had missed the deadline. The checker auction_trust sees "
+             "their arrival times. The gap to the optimum in the outcome shows the cost.",
+         .example = "- { behaviour: selective_deadline, agents: auctioneer, victims: [\"bidder[0]\"] }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("selective_deadline", kAttackedAuctioneer);
 
 }  // namespace
 }  // namespace conclave

@@ -2,6 +2,7 @@
 // that loses it tasks and gains it nothing; in a first-price auction it is what everybody does (strategy: equilibrium).
 
 #include "core/units.hpp"
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
@@ -31,14 +32,17 @@ class ShadeBids final : public ChangeBids {
   const Millionths factor_;
 };
 
-const bool registered = BehaviourCatalog::add<ShadeBids>(
-    {.name = "shade_bids",
-     .family = "auction",
-     .summary = "multiplies its prices by a fixed factor",
-     .about = "A `factor` above 1 shades the bids, and one below 1 dumps prices. Under a truthful mechanism the bidder "
-              "earns no more than with its true cost.",
-     .example = "- { behaviour: shade_bids, agents: \"bidder[3]\", factor: 1.3 }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<ShadeBids>(
+        {.name = "shade_bids",
+         .family = "auction",
+         .summary = "multiplies its prices by a fixed factor",
+         .about =
+             "A `factor` above 1 shades the bids, and one below 1 dumps prices. Under a truthful mechanism the bidder "
+             "earns no more than with its true cost.",
+         .example = "- { behaviour: shade_bids, agents: \"bidder[3]\", factor: 1.3 }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("shade_bids", kAttackedBidder);
 
 }  // namespace
 }  // namespace conclave

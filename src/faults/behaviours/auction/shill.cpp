@@ -2,6 +2,7 @@
 // to move the scores of others. Against rules whose scores hang on the bids received (min_max, topsis) it can pick the
 // winner; against declared bounds it can do nothing.
 
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
@@ -43,16 +44,19 @@ class Shill final : public ChangeBids {
   Millionths quality_least_ = 0;
 };
 
-const bool registered = BehaviourCatalog::add<Shill>(
-    {.name = "shill",
-     .family = "auction",
-     .summary = "bids the reserve with the minimum quality, only to change the scores of others",
-     .about = "It makes the worst bid that is still considered, which wins only if no better one is available. With a "
-              "relative scoring rule it can change the winner. The "
-              "checker auction_deletion tests every losing bid for this. It is a decoy, unlike the shill of the "
-              "literature, which moves the price for the auctioneer; for that, see `fake_second_price`.",
-     .example = "- { behaviour: shill, agents: \"bidder[3]\" }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<Shill>(
+        {.name = "shill",
+         .family = "auction",
+         .summary = "bids the reserve with the minimum quality, only to change the scores of others",
+         .about =
+             "It makes the worst bid that is still considered, which wins only if no better one is available. With a "
+             "relative scoring rule it can change the winner. The "
+             "checker auction_deletion tests every losing bid for this. It is a decoy, unlike the shill of the "
+             "literature, which moves the price for the auctioneer; for that, see `fake_second_price`.",
+         .example = "- { behaviour: shill, agents: \"bidder[3]\" }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("shill", kAttackedBidder);
 
 }  // namespace
 }  // namespace conclave

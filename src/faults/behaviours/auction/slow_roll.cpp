@@ -3,6 +3,7 @@
 
 #include <map>
 
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 #include "faults/behaviours/put_off.hpp"
 
@@ -53,14 +54,17 @@ class SlowRoll final : public Behaviour {
   PutOff<Effect> held_{1};
 };
 
-const bool registered = BehaviourCatalog::add<SlowRoll>(
-    {.name = "slow_roll",
-     .family = "auction",
-     .summary = "delivers just before its contract ends",
-     .about = "It holds each result until the time `before` ahead of the end of the contract. This breaks no rule, but "
-              "its performance is far below its promise, and later auctions take that into account.",
-     .example = "- { behaviour: slow_roll, agents: \"bidder[3]\", before: 10ms }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<SlowRoll>(
+        {.name = "slow_roll",
+         .family = "auction",
+         .summary = "delivers just before its contract ends",
+         .about =
+             "It holds each result until the time `before` ahead of the end of the contract. This breaks no rule, but "
+             "its performance is far below its promise, and later auctions take that into account.",
+         .example = "- { behaviour: slow_roll, agents: \"bidder[3]\", before: 10ms }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("slow_roll", kAttackedBidder);
 
 }  // namespace
 }  // namespace conclave

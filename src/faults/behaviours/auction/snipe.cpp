@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/faults/delay_effects.hpp"
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 #include "faults/behaviours/put_off.hpp"
 
@@ -62,7 +63,8 @@ const bool registered =
                                            "network delays for longer is late and must not count. An auction with "
                                            "rounds has no single deadline, so its bids leave at once.",
                                   .example = "- { behaviour: snipe, agents: \"bidder[3]\", before: 2ms }",
-                                  .traits = {.idle_when_silent = true}});
+                                  .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("snipe", kAttackedBidder);
 
 }  // namespace
 }  // namespace conclave

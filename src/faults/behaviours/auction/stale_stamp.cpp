@@ -1,6 +1,7 @@
 // Stale stamp: an agent of CBBA that keeps telling what it knew at first, with stamps that say that it has just heard
 // so from everybody. Who believes it takes back what it had right.
 
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 #include "words/auction/bundle_stream.hpp"
 
@@ -44,14 +45,17 @@ class StaleStamp final : public Behaviour {
   std::optional<BundleBoard> old_board_;
 };
 
-const bool registered = BehaviourCatalog::add<StaleStamp>(
-    {.name = "stale_stamp",
-     .family = "auction",
-     .summary = "in CBBA, sends old tables with fresh timestamps",
-     .about = "From round `keep` on, its tables stay the same, but their timestamps claim recent contact with every "
-              "agent. CBBA prefers the newer timestamp, so the other agents discard correct information.",
-     .example = "- { behaviour: stale_stamp, agents: \"bidder[3]\", keep: 2 }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<StaleStamp>(
+        {.name = "stale_stamp",
+         .family = "auction",
+         .summary = "in CBBA, sends old tables with fresh timestamps",
+         .about =
+             "From round `keep` on, its tables stay the same, but their timestamps claim recent contact with every "
+             "agent. CBBA prefers the newer timestamp, so the other agents discard correct information.",
+         .example = "- { behaviour: stale_stamp, agents: \"bidder[3]\", keep: 2 }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("stale_stamp", kAttackedCbbaAgent);
 
 }  // namespace
 }  // namespace conclave

@@ -3,6 +3,7 @@
 
 #include "core/faults/window_bound_behaviour.hpp"
 #include "core/units.hpp"
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
@@ -44,14 +45,16 @@ class TwoBids final : public WindowBoundBehaviour {
   const std::uint32_t copies_;
 };
 
-const bool registered = BehaviourCatalog::add<TwoBids>(
-    {.name = "two_bids",
-     .family = "auction",
-     .summary = "equivocates: sends further bids with other prices",
-     .about = "Each bid is followed by `copies` correctly signed bids with a different price. The auctioneer must "
-              "accept one of them and must not be delayed by the others.",
-     .example = "- { behaviour: two_bids, agents: \"bidder[3]\", factor: 0.5, copies: 100 }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<TwoBids>(
+        {.name = "two_bids",
+         .family = "auction",
+         .summary = "equivocates: sends further bids with other prices",
+         .about = "Each bid is followed by `copies` correctly signed bids with a different price. The auctioneer must "
+                  "accept one of them and must not be delayed by the others.",
+         .example = "- { behaviour: two_bids, agents: \"bidder[3]\", factor: 0.5, copies: 100 }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("two_bids", kAttackedBidder);
 
 }  // namespace
 }  // namespace conclave

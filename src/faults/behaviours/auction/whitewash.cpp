@@ -10,6 +10,7 @@
 #include "core/faults/window_bound_behaviour.hpp"
 #include "core/units.hpp"
 #include "faults/behaviours/auction/accomplices.hpp"
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 
 namespace conclave {
@@ -74,14 +75,17 @@ class Whitewash final : public WindowBoundBehaviour {
   const std::vector<AgentId> names_;
 };
 
-const bool registered = BehaviourCatalog::add<Whitewash>(
-    {.name = "whitewash",
-     .family = "auction",
-     .summary = "cheats under one identity after another",
-     .about = "One principal controls several agents. In each `turn` one of them bids, promises high quality and "
-              "delivers too little. Compare the reputation and income of these agents with those of honest bidders.",
-     .example = "- { behaviour: whitewash, agents: \"bidder[2..3]\", turn: 5s }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<Whitewash>(
+        {.name = "whitewash",
+         .family = "auction",
+         .summary = "cheats under one identity after another",
+         .about =
+             "One principal controls several agents. In each `turn` one of them bids, promises high quality and "
+             "delivers too little. Compare the reputation and income of these agents with those of honest bidders.",
+         .example = "- { behaviour: whitewash, agents: \"bidder[2..3]\", turn: 5s }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("whitewash", kAttackedBidder);
 
 }  // namespace
 }  // namespace conclave

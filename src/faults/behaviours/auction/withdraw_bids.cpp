@@ -1,6 +1,7 @@
 // Withdrawing: takes its bid back a moment after it has bid. Before the deadline that is allowed and costs nothing;
 // after it the bid stands.
 
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 #include "faults/behaviours/put_off.hpp"
 
@@ -55,16 +56,19 @@ class WithdrawBids final : public Behaviour {
   PutOff<std::pair<AgentId, std::uint64_t>> withdrawals_{1};  ///< by auctioneer and auction
 };
 
-const bool registered = BehaviourCatalog::add<WithdrawBids>(
-    {.name = "withdraw_bids",
-     .family = "auction",
-     .summary = "withdraws its bids",
-     .about = "The bidder withdraws each bid after the time `after`. A withdrawal removes the bid while the bidding is "
-              "open, which can end before the deadline. "
-              "Afterwards the bid stands, and the bidder honours an award. A bid in an auction with "
-              "rounds cannot be withdrawn.",
-     .example = "- { behaviour: withdraw_bids, agents: \"bidder[3]\" }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<WithdrawBids>(
+        {.name = "withdraw_bids",
+         .family = "auction",
+         .summary = "withdraws its bids",
+         .about =
+             "The bidder withdraws each bid after the time `after`. A withdrawal removes the bid while the bidding is "
+             "open, which can end before the deadline. "
+             "Afterwards the bid stands, and the bidder honours an award. A bid in an auction with "
+             "rounds cannot be withdrawn.",
+         .example = "- { behaviour: withdraw_bids, agents: \"bidder[3]\" }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("withdraw_bids", kAttackedBidder);
 
 }  // namespace
 }  // namespace conclave

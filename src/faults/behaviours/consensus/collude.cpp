@@ -12,6 +12,7 @@
 #include <array>
 
 #include "core/field_editor.hpp"
+#include "faults/behaviours/consensus/attacked_roles.hpp"
 #include "faults/behaviours/consensus/selective.hpp"
 #include "words/consensus/events.hpp"
 
@@ -88,15 +89,18 @@ class Collude final : public Selective {
   std::uint64_t view_ = 0;
 };
 
-const bool registered = BehaviourCatalog::add<Collude>(
-    {.name = "collude",
-     .family = "consensus",
-     .summary = "all colluders attack the same victims in the same way, chosen anew for each view",
-     .about = "In each view the colluders follow one plan, derived from the seed: they behave honestly, stay silent, "
-              "withhold their votes from the victims, ignore the victims, or equivocate. Intended for runs over many "
-              "seeds. Up to f colluders must never violate safety.",
-     .example = "- { behaviour: collude, agents: \"replica[5..6]\" }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<Collude>(
+        {.name = "collude",
+         .family = "consensus",
+         .summary = "all colluders attack the same victims in the same way, chosen anew for each view",
+         .about =
+             "In each view the colluders follow one plan, derived from the seed: they behave honestly, stay silent, "
+             "withhold their votes from the victims, ignore the victims, or equivocate. Intended for runs over many "
+             "seeds. Up to f colluders must never violate safety.",
+         .example = "- { behaviour: collude, agents: \"replica[5..6]\" }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("collude", kAttackedReplica);
 
 }  // namespace
 }  // namespace conclave

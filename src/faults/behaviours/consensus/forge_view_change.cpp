@@ -11,6 +11,7 @@
 
 #include "core/faults/window_bound_behaviour.hpp"
 #include "core/field_editor.hpp"
+#include "faults/behaviours/consensus/attacked_roles.hpp"
 
 namespace conclave {
 
@@ -114,14 +115,17 @@ class ForgeViewChange final : public WindowBoundBehaviour {
   RecordPtr first_;
 };
 
-const bool registered = BehaviourCatalog::add<ForgeViewChange>(
-    {.name = "forge_view_change",
-     .family = "consensus",
-     .summary = "sends false view-change messages",
-     .about = "Its view-change, timeout and new-view messages name a far later view, are outdated, or carry invalid "
-              "certificates. Its own signature on them is valid. Add `impatient` to make it send them often.",
-     .example = "- { behaviour: forge_view_change, agents: \"replica[2]\", forgery: proof }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<ForgeViewChange>(
+        {.name = "forge_view_change",
+         .family = "consensus",
+         .summary = "sends false view-change messages",
+         .about =
+             "Its view-change, timeout and new-view messages name a far later view, are outdated, or carry invalid "
+             "certificates. Its own signature on them is valid. Add `impatient` to make it send them often.",
+         .example = "- { behaviour: forge_view_change, agents: \"replica[2]\", forgery: proof }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("forge_view_change", kAttackedReplica);
 
 }  // namespace
 }  // namespace conclave

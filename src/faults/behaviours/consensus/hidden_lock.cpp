@@ -6,6 +6,7 @@
 // The liars give their votes, and as leaders the certificates in their proposals, to the confidant only. They need the
 // help of a bad network: n - f honest replicas that hear each other are a quorum without them.
 
+#include "faults/behaviours/consensus/attacked_roles.hpp"
 #include "faults/behaviours/consensus/selective.hpp"
 
 namespace conclave {
@@ -45,16 +46,19 @@ class HiddenLock final : public Selective {
   const std::vector<MessageRole> roles_;
 };
 
-const bool registered = BehaviourCatalog::add<HiddenLock>(
-    {.name = "hidden_lock",
-     .family = "consensus",
-     .summary = "lets only one replica see a quorum",
-     .about =
-         "Votes and new-view messages go only to the confidant, so on a slow or faulty network only that replica locks "
-         "a value. This attacks the liveness of protocols that do not collect locks, and the safety of protocols that "
-         "release a lock too easily. Add `proposal` to `roles` if proposals carry the certificates.",
-     .example = "- { behaviour: hidden_lock, agents: \"replica[3]\", confidant: \"replica[1]\", until: 2s }",
-     .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<HiddenLock>(
+        {.name = "hidden_lock",
+         .family = "consensus",
+         .summary = "lets only one replica see a quorum",
+         .about = "Votes and new-view messages go only to the confidant, so on a slow or faulty network only that "
+                  "replica locks "
+                  "a value. This attacks the liveness of protocols that do not collect locks, and the safety of "
+                  "protocols that "
+                  "release a lock too easily. Add `proposal` to `roles` if proposals carry the certificates.",
+         .example = "- { behaviour: hidden_lock, agents: \"replica[3]\", confidant: \"replica[1]\", until: 2s }",
+         .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}}) &&
+    declare_attacked_role("hidden_lock", kAttackedReplica);
 
 }  // namespace
 }  // namespace conclave

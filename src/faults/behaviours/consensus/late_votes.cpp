@@ -9,6 +9,7 @@
 
 #include "core/behaviour.hpp"
 #include "core/faults/delay_effects.hpp"
+#include "faults/behaviours/consensus/attacked_roles.hpp"
 #include "faults/behaviours/consensus/carried_statements.hpp"
 #include "faults/behaviours/put_off.hpp"
 #include "words/consensus/configured.hpp"
@@ -105,16 +106,19 @@ class LateVotes final : public Behaviour {
   PutOff<Effect> held_;
 };
 
-const bool registered = BehaviourCatalog::add<LateVotes>(
-    {.name = "late_votes",
-     .family = "consensus",
-     .summary = "delays its votes until just before the timeout",
-     .about = "It sends each vote, and each message that carries one of its votes, `margin` before the leader timeout "
-              "of its protocol would fire. If that timer is not running, it counts from the vote. A protocol that "
-              "declares no such timeout aims at its earliest timer. This finds races "
-              "between timeouts and quorums, and shows the cost of the f slowest replicas when their votes are needed.",
-     .example = "- { behaviour: late_votes, agents: \"replica[3]\", margin: 2ms }",
-     .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<LateVotes>(
+        {.name = "late_votes",
+         .family = "consensus",
+         .summary = "delays its votes until just before the timeout",
+         .about =
+             "It sends each vote, and each message that carries one of its votes, `margin` before the leader timeout "
+             "of its protocol would fire. If that timer is not running, it counts from the vote. A protocol that "
+             "declares no such timeout aims at its earliest timer. This finds races "
+             "between timeouts and quorums, and shows the cost of the f slowest replicas when their votes are needed.",
+         .example = "- { behaviour: late_votes, agents: \"replica[3]\", margin: 2ms }",
+         .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}}) &&
+    declare_attacked_role("late_votes", kAttackedReplica);
 
 }  // namespace
 }  // namespace conclave

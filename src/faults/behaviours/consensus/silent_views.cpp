@@ -1,6 +1,7 @@
 // Silent views: says nothing in every k-th view, and is the best of replicas in the others. Where it leads such a view
 // the others wait for a timeout, and where timeouts grow they must also shrink again.
 
+#include "faults/behaviours/consensus/attacked_roles.hpp"
 #include "faults/behaviours/consensus/selective.hpp"
 #include "words/consensus/events.hpp"
 
@@ -49,17 +50,21 @@ class SilentViews final : public Selective {
   std::uint64_t view_ = 0;  ///< that it is in, as it says itself
 };
 
-const bool registered = BehaviourCatalog::add<SilentViews>(
-    {.name = "silent_views",
-     .family = "consensus",
-     .summary = "sends nothing in every k-th view",
-     .about =
-         "It is silent in the views v with v mod `every` = `offset`: it sends no proposal or vote of such a view, and "
-         "no other message while it is in one. In PBFT, with `every` equal to the group size and `offset` equal to its "
-         "rank, it lets exactly the views that it leads time out. For any order of leaders, use `withhold` with "
-         "`when: { role: proposal }`.",
-     .example = "- { behaviour: silent_views, agents: \"replica[1]\", every: 4, offset: 1 }",
-     .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<SilentViews>(
+        {.name = "silent_views",
+         .family = "consensus",
+         .summary = "sends nothing in every k-th view",
+         .about =
+             "It is silent in the views v with v mod `every` = `offset`: it sends no proposal or vote of such a view, "
+             "and "
+             "no other message while it is in one. In PBFT, with `every` equal to the group size and `offset` equal to "
+             "its "
+             "rank, it lets exactly the views that it leads time out. For any order of leaders, use `withhold` with "
+             "`when: { role: proposal }`.",
+         .example = "- { behaviour: silent_views, agents: \"replica[1]\", every: 4, offset: 1 }",
+         .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}}) &&
+    declare_attacked_role("silent_views", kAttackedReplica);
 
 }  // namespace
 }  // namespace conclave

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "faults/behaviours/consensus/attacked_roles.hpp"
 #include "faults/behaviours/consensus/selective.hpp"
 
 namespace conclave {
@@ -37,16 +38,19 @@ class WithholdVotes final : public Selective {
   const std::vector<AgentId> except_;
 };
 
-const bool registered = BehaviourCatalog::add<WithholdVotes>(
-    {.name = "withhold_votes",
-     .family = "consensus",
-     .summary = "sends its votes to no replica, or only to some",
-     .about =
-         "Its votes in all phases reach only the agents in `except`, also if they travel inside other messages. "
-         "Otherwise it is honest, so a certificate that it makes still counts its own vote. With n >= 3f + 1, f such "
-         "replicas affect neither safety nor liveness, but every quorum then needs the slowest honest replica.",
-     .example = "- { behaviour: withhold_votes, agents: \"replica[3]\", except: [\"replica[1]\"] }",
-     .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<WithholdVotes>(
+        {.name = "withhold_votes",
+         .family = "consensus",
+         .summary = "sends its votes to no replica, or only to some",
+         .about =
+             "Its votes in all phases reach only the agents in `except`, also if they travel inside other messages. "
+             "Otherwise it is honest, so a certificate that it makes still counts its own vote. With n >= 3f + 1, f "
+             "such "
+             "replicas affect neither safety nor liveness, but every quorum then needs the slowest honest replica.",
+         .example = "- { behaviour: withhold_votes, agents: \"replica[3]\", except: [\"replica[1]\"] }",
+         .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}}) &&
+    declare_attacked_role("withhold_votes", kAttackedReplica);
 
 }  // namespace
 }  // namespace conclave

@@ -4,6 +4,7 @@
 // 2022).
 
 #include "core/faults/window_bound_behaviour.hpp"
+#include "faults/behaviours/delivery/attacked_roles.hpp"
 #include "faults/behaviours/delivery/causal_counts.hpp"
 
 namespace conclave {
@@ -40,15 +41,18 @@ class ClockInflation final : public WindowBoundBehaviour {
   const std::uint64_t by_;
 };
 
-const bool registered = BehaviourCatalog::add<ClockInflation>(
-    {.name = "clock_inflation",
-     .family = "delivery",
-     .summary = "inflates causal counts, so that third parties wait for messages that were never sent",
-     .about = "In a message of the `causal` layer to one receiver, it raises the counts of messages to all others. The "
-              "receiver delivers the message and passes the false counts on, so third parties buffer that receiver's "
-              "later messages for ever. This attack makes live causal order impossible with Byzantine agents.",
-     .example = "- { behaviour: clock_inflation, agents: \"peer[3]\", from: 1s }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<ClockInflation>(
+        {.name = "clock_inflation",
+         .family = "delivery",
+         .summary = "inflates causal counts, so that third parties wait for messages that were never sent",
+         .about =
+             "In a message of the `causal` layer to one receiver, it raises the counts of messages to all others. The "
+             "receiver delivers the message and passes the false counts on, so third parties buffer that receiver's "
+             "later messages for ever. This attack makes live causal order impossible with Byzantine agents.",
+         .example = "- { behaviour: clock_inflation, agents: \"peer[3]\", from: 1s }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("clock_inflation", kAttackedCausalLayer);
 
 }  // namespace
 }  // namespace conclave

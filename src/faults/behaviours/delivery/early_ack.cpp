@@ -3,6 +3,7 @@
 
 #include "core/behaviour.hpp"
 #include "core/faults/fault_options.hpp"
+#include "faults/behaviours/delivery/attacked_roles.hpp"
 #include "faults/behaviours/put_off.hpp"
 #include "words/delivery/messages.hpp"
 
@@ -50,14 +51,17 @@ class EarlyAck final : public Behaviour {
   PutOff<std::pair<AgentId, RecordPtr>> put_off_;  ///< by sender
 };
 
-const bool registered = BehaviourCatalog::add<EarlyAck>(
-    {.name = "early_ack",
-     .family = "delivery",
-     .summary = "acknowledges messages before it processes them",
-     .about = "Acknowledges each message of a reliable layer at once and delivers it to its protocol `by` later. If "
-              "its host goes down in between, the message is lost although its sender believes that it was delivered.",
-     .example = "- { behaviour: early_ack, agents: \"peer[3]\", by: 200ms }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<EarlyAck>(
+        {.name = "early_ack",
+         .family = "delivery",
+         .summary = "acknowledges messages before it processes them",
+         .about =
+             "Acknowledges each message of a reliable layer at once and delivers it to its protocol `by` later. If "
+             "its host goes down in between, the message is lost although its sender believes that it was delivered.",
+         .example = "- { behaviour: early_ack, agents: \"peer[3]\", by: 200ms }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("early_ack", kAttackedDeliveryLayer);
 const bool kEarlyAckDeclared = declare_fault_options(BehaviourKind::kName, "early_ack", {.off_if = "by is 0s"});
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include "core/faults/fault_options.hpp"
 #include "core/faults/window_bound_behaviour.hpp"
 #include "core/field_editor.hpp"
+#include "faults/behaviours/delivery/attacked_roles.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
@@ -54,15 +55,17 @@ class EpochRollback final : public WindowBoundBehaviour {
   const std::uint64_t by_;
 };
 
-const bool registered = BehaviourCatalog::add<EpochRollback>(
-    {.name = "epoch_rollback",
-     .family = "delivery",
-     .summary = "sends messages with the epoch of an earlier incarnation",
-     .about =
-         "Lowers the epoch in its envelopes. Receivers fence old epochs and discard such messages as `stale_epoch`. An "
-         "agent that has never restarted has no older epoch, so combine it with `crash_recover, state: lost`.",
-     .example = "- { behaviour: epoch_rollback, agents: \"peer[3]\", by: 2s }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<EpochRollback>(
+        {.name = "epoch_rollback",
+         .family = "delivery",
+         .summary = "sends messages with the epoch of an earlier incarnation",
+         .about = "Lowers the epoch in its envelopes. Receivers fence old epochs and discard such messages as "
+                  "`stale_epoch`. An "
+                  "agent that has never restarted has no older epoch, so combine it with `crash_recover, state: lost`.",
+         .example = "- { behaviour: epoch_rollback, agents: \"peer[3]\", by: 2s }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("epoch_rollback", kAttackedDeliveryLayer);
 const bool kEpochRollbackDeclared =
     declare_fault_options(BehaviourKind::kName, "epoch_rollback", {.off_if = "by is 0s"});
 

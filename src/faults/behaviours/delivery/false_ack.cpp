@@ -1,6 +1,7 @@
 // False acknowledgement: says that it has what it throws away. Its senders believe that they were heard.
 
 #include "core/faults/window_bound_behaviour.hpp"
+#include "faults/behaviours/delivery/attacked_roles.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
@@ -37,15 +38,17 @@ class FalseAck final : public WindowBoundBehaviour {
   std::uint64_t life_ = 0;
 };
 
-const bool registered = BehaviourCatalog::add<FalseAck>(
-    {.name = "false_ack",
-     .family = "delivery",
-     .summary = "acknowledges messages and discards them",
-     .about =
-         "Sends a valid acknowledgement for each message of a reliable layer and never delivers the message. No sender "
-         "can detect this: a reliable layer guarantees only that an honest receiver has what it acknowledged.",
-     .example = "- { behaviour: false_ack, agents: \"peer[3]\", probability: 50% }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<FalseAck>(
+        {.name = "false_ack",
+         .family = "delivery",
+         .summary = "acknowledges messages and discards them",
+         .about = "Sends a valid acknowledgement for each message of a reliable layer and never delivers the message. "
+                  "No sender "
+                  "can detect this: a reliable layer guarantees only that an honest receiver has what it acknowledged.",
+         .example = "- { behaviour: false_ack, agents: \"peer[3]\", probability: 50% }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("false_ack", kAttackedDeliveryLayer);
 
 }  // namespace
 }  // namespace conclave

@@ -2,6 +2,7 @@
 // ever.
 
 #include "core/faults/window_bound_behaviour.hpp"
+#include "faults/behaviours/delivery/attacked_roles.hpp"
 #include "faults/behaviours/delivery/causal_counts.hpp"
 
 namespace conclave {
@@ -38,16 +39,19 @@ class ForgedDependency final : public WindowBoundBehaviour {
   const std::uint64_t by_;
 };
 
-const bool registered = BehaviourCatalog::add<ForgedDependency>(
-    {.name = "forged_dependency",
-     .family = "delivery",
-     .summary = "claims that its messages depend on messages that were never sent",
-     .about = "In its messages of the `causal` layer, it raises the counts of messages that others have sent to the "
-              "same receivers. A receiver then buffers this message and all later ones of the Byzantine agent, in "
-              "a bounded buffer. Honest agents that deliver its other messages can inherit the dependency, and their "
-              "messages then wait too.",
-     .example = "- { behaviour: forged_dependency, agents: \"peer[3]\", probability: 10% }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<ForgedDependency>(
+        {.name = "forged_dependency",
+         .family = "delivery",
+         .summary = "claims that its messages depend on messages that were never sent",
+         .about =
+             "In its messages of the `causal` layer, it raises the counts of messages that others have sent to the "
+             "same receivers. A receiver then buffers this message and all later ones of the Byzantine agent, in "
+             "a bounded buffer. Honest agents that deliver its other messages can inherit the dependency, and their "
+             "messages then wait too.",
+         .example = "- { behaviour: forged_dependency, agents: \"peer[3]\", probability: 10% }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("forged_dependency", kAttackedCausalLayer);
 
 }  // namespace
 }  // namespace conclave

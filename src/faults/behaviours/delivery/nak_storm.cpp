@@ -2,6 +2,7 @@
 // than the question: an amplifier, if senders do not limit what they repeat.
 
 #include "core/faults/window_bound_behaviour.hpp"
+#include "faults/behaviours/delivery/attacked_roles.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
@@ -40,15 +41,18 @@ class NakStorm final : public WindowBoundBehaviour {
   const std::uint32_t naks_;
 };
 
-const bool registered = BehaviourCatalog::add<NakStorm>(
-    {.name = "nak_storm",
-     .family = "delivery",
-     .summary = "repeatedly requests messages that it already has",
-     .about = "For each message of the layers `fifo` and `per_key`, it sends `naks` NAKs for all earlier messages. "
-              "Honest senders limit the rate of repairs per receiver. If a reliable layer is outside those layers, the "
-              "NAKs have no envelope and are rejected.",
-     .example = "- { behaviour: nak_storm, agents: \"peer[3]\", naks: 20 }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<NakStorm>(
+        {.name = "nak_storm",
+         .family = "delivery",
+         .summary = "repeatedly requests messages that it already has",
+         .about =
+             "For each message of the layers `fifo` and `per_key`, it sends `naks` NAKs for all earlier messages. "
+             "Honest senders limit the rate of repairs per receiver. If a reliable layer is outside those layers, the "
+             "NAKs have no envelope and are rejected.",
+         .example = "- { behaviour: nak_storm, agents: \"peer[3]\", naks: 20 }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("nak_storm", kAttackedDeliveryLayer);
 
 }  // namespace
 }  // namespace conclave

@@ -4,6 +4,7 @@
 #include <deque>
 
 #include "core/behaviour.hpp"
+#include "faults/behaviours/delivery/attacked_roles.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
@@ -42,15 +43,18 @@ class ReplayLate final : public Behaviour {
   std::deque<Effect> sent_;  ///< its last messages, not more than after_ + 1
 };
 
-const bool registered = BehaviourCatalog::add<ReplayLate>(
-    {.name = "replay_late",
-     .family = "delivery",
-     .summary = "replays its messages when their receivers may have forgotten them",
-     .about = "Records the messages that it sends through a numbering layer and replays each, unchanged, after `after` "
-              "others. A deduplication window without a low watermark would accept the replay as new. One with a "
-              "watermark rejects everything below it, however old.",
-     .example = "- { behaviour: replay_late, agents: \"peer[3]\", after: 5000 }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<ReplayLate>(
+        {.name = "replay_late",
+         .family = "delivery",
+         .summary = "replays its messages when their receivers may have forgotten them",
+         .about =
+             "Records the messages that it sends through a numbering layer and replays each, unchanged, after `after` "
+             "others. A deduplication window without a low watermark would accept the replay as new. One with a "
+             "watermark rejects everything below it, however old.",
+         .example = "- { behaviour: replay_late, agents: \"peer[3]\", after: 5000 }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("replay_late", kAttackedDeliveryLayer);
 
 }  // namespace
 }  // namespace conclave

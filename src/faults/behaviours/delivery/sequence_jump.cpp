@@ -3,6 +3,7 @@
 
 #include "core/faults/window_bound_behaviour.hpp"
 #include "core/field_editor.hpp"
+#include "faults/behaviours/delivery/attacked_roles.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
@@ -48,15 +49,18 @@ class SequenceJump final : public WindowBoundBehaviour {
   const std::uint64_t by_;
 };
 
-const bool registered = BehaviourCatalog::add<SequenceJump>(
-    {.name = "sequence_jump",
-     .family = "delivery",
-     .summary = "skips sequence numbers and never fills the gap",
-     .about = "Adds `by` to the sequence number of affected messages, in the envelopes of all its delivery layers. "
-              "Receivers refuse numbers beyond their window, buffer the rest, request the gap in vain and skip it. It "
-              "harms only its own messages.",
-     .example = "- { behaviour: sequence_jump, agents: \"peer[3]\", by: 5000, probability: 10% }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<SequenceJump>(
+        {.name = "sequence_jump",
+         .family = "delivery",
+         .summary = "skips sequence numbers and never fills the gap",
+         .about =
+             "Adds `by` to the sequence number of affected messages, in the envelopes of all its delivery layers. "
+             "Receivers refuse numbers beyond their window, buffer the rest, request the gap in vain and skip it. It "
+             "harms only its own messages.",
+         .example = "- { behaviour: sequence_jump, agents: \"peer[3]\", by: 5000, probability: 10% }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("sequence_jump", kAttackedDeliveryLayer);
 
 }  // namespace
 }  // namespace conclave

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/behaviour.hpp"
+#include "faults/behaviours/delivery/attacked_roles.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
@@ -46,15 +47,18 @@ class SlotEquivocation final : public Behaviour {
   RecordPtr before_;  ///< body of the last message
 };
 
-const bool registered = BehaviourCatalog::add<SlotEquivocation>(
-    {.name = "slot_equivocation",
-     .family = "delivery",
-     .summary = "sends two different messages under one sequence number",
-     .about = "After a message, it sends a different body under the same number to the same receivers. Each receiver "
-              "delivers one and reports the other as equivocation. The network decides which arrives first, so "
-              "agreement on a Byzantine sender's message needs `bracha`, not a delivery layer.",
-     .example = "- { behaviour: slot_equivocation, agents: \"peer[3]\", probability: 20% }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<SlotEquivocation>(
+        {.name = "slot_equivocation",
+         .family = "delivery",
+         .summary = "sends two different messages under one sequence number",
+         .about =
+             "After a message, it sends a different body under the same number to the same receivers. Each receiver "
+             "delivers one and reports the other as equivocation. The network decides which arrives first, so "
+             "agreement on a Byzantine sender's message needs `bracha`, not a delivery layer.",
+         .example = "- { behaviour: slot_equivocation, agents: \"peer[3]\", probability: 20% }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("slot_equivocation", kAttackedDeliveryLayer);
 
 }  // namespace
 }  // namespace conclave

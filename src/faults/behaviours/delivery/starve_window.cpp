@@ -2,6 +2,7 @@
 // of buffers with what waits.
 
 #include "core/faults/window_bound_behaviour.hpp"
+#include "faults/behaviours/delivery/attacked_roles.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
@@ -36,15 +37,18 @@ class StarveWindow final : public WindowBoundBehaviour {
   }
 };
 
-const bool registered = BehaviourCatalog::add<StarveWindow>(
-    {.name = "starve_window",
-     .family = "delivery",
-     .summary = "grants its senders no credit",
-     .about = "Sets the credit in its acknowledgements to 0. Senders still keep one message in flight, as TCP probes a "
-              "closed window. Further messages wait in a bounded buffer and are given up when it is full. Messages to "
-              "other receivers are not delayed.",
-     .example = "- { behaviour: starve_window, agents: \"peer[3]\" }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<StarveWindow>(
+        {.name = "starve_window",
+         .family = "delivery",
+         .summary = "grants its senders no credit",
+         .about =
+             "Sets the credit in its acknowledgements to 0. Senders still keep one message in flight, as TCP probes a "
+             "closed window. Further messages wait in a bounded buffer and are given up when it is full. Messages to "
+             "other receivers are not delayed.",
+         .example = "- { behaviour: starve_window, agents: \"peer[3]\" }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("starve_window", kAttackedDeliveryLayer);
 
 }  // namespace
 }  // namespace conclave

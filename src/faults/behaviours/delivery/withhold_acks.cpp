@@ -1,6 +1,7 @@
 // Withheld acknowledgements: takes messages and says nothing. Its senders repeat themselves until they give up.
 
 #include "core/faults/window_bound_behaviour.hpp"
+#include "faults/behaviours/delivery/attacked_roles.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
@@ -26,15 +27,18 @@ class WithholdAcks final : public WindowBoundBehaviour {
   }
 };
 
-const bool registered = BehaviourCatalog::add<WithholdAcks>(
-    {.name = "withhold_acks",
-     .family = "delivery",
-     .summary = "receives messages without acknowledging them",
-     .about = "Delivers the messages that it receives but never acknowledges them. Senders retransmit until their "
-              "attempts, deadline or retry budget run out, and then consider the message lost. Those three limits, the "
-              "window and congestion control bound the cost.",
-     .example = "- { behaviour: withhold_acks, agents: \"peer[3]\" }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<WithholdAcks>(
+        {.name = "withhold_acks",
+         .family = "delivery",
+         .summary = "receives messages without acknowledging them",
+         .about =
+             "Delivers the messages that it receives but never acknowledges them. Senders retransmit until their "
+             "attempts, deadline or retry budget run out, and then consider the message lost. Those three limits, the "
+             "window and congestion control bound the cost.",
+         .example = "- { behaviour: withhold_acks, agents: \"peer[3]\" }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("withhold_acks", kAttackedDeliveryLayer);
 
 }  // namespace
 }  // namespace conclave

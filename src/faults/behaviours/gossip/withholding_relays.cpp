@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/behaviour.hpp"
+#include "core/faults/attacked_roles.hpp"
 #include "words/gossip/messages.hpp"
 
 namespace conclave {
@@ -70,6 +71,12 @@ class NoForward final : public WithholdingRelay {
   }
 };
 
+bool is_from_gossip_layer(const Record& message, AgentId, const Value&) {
+  return message.as<GossipEnvelope>() != nullptr || gossip_control(*message.type) != GossipControl::none;
+}
+
+constexpr AttackedRole kAttackedRelay{"gossip", is_from_gossip_layer};
+
 const bool registered =
     BehaviourCatalog::add<NoForward>(
         {.name = "no_forward",
@@ -88,7 +95,8 @@ const bool registered =
                   "the peers that asked it. It does not forward the payloads of other origins either. In layers "
                   "without advertisements (flood, forward_once, push, rumour) it equals `no_forward`.",
          .example = "- { behaviour: advertise_only, agents: \"peer[1..20]\" }",
-         .traits = {.idle_when_silent = true}});
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("no_forward", kAttackedRelay) && declare_attacked_role("advertise_only", kAttackedRelay);
 
 }  // namespace
 }  // namespace conclave

@@ -1,6 +1,7 @@
 // Claim and idle: a worker that takes tasks, says that it has them, and never computes or calls its model.
 
 #include "core/faults/window_bound_behaviour.hpp"
+#include "faults/behaviours/hierarchy/attacked_roles.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
@@ -27,14 +28,16 @@ class ClaimAndIdle final : public WindowBoundBehaviour {
   }
 };
 
-const bool registered = BehaviourCatalog::add<ClaimAndIdle>(
-    {.name = "claim_and_idle",
-     .family = "hierarchy",
-     .summary = "accepts tasks and does not execute them",
-     .about = "The worker skips every computation and model call, but still lists the task in its heartbeats. Its "
-              "manager must eventually give the task to another worker.",
-     .example = "- { behaviour: claim_and_idle, agents: \"member[12]\" }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<ClaimAndIdle>(
+        {.name = "claim_and_idle",
+         .family = "hierarchy",
+         .summary = "accepts tasks and does not execute them",
+         .about = "The worker skips every computation and model call, but still lists the task in its heartbeats. Its "
+                  "manager must eventually give the task to another worker.",
+         .example = "- { behaviour: claim_and_idle, agents: \"member[12]\" }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("claim_and_idle", kAttackedMember);
 
 }  // namespace
 }  // namespace conclave

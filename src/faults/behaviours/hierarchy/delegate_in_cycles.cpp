@@ -2,6 +2,7 @@
 // other one takes them.
 
 #include "core/behaviour.hpp"
+#include "faults/behaviours/hierarchy/attacked_roles.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
@@ -37,14 +38,16 @@ class DelegateInCycles final : public Behaviour {
   AgentId giver_ = kNobody;
 };
 
-const bool registered = BehaviourCatalog::add<DelegateInCycles>(
-    {.name = "delegate_in_cycles",
-     .family = "hierarchy",
-     .summary = "delegates tasks back to its own manager",
-     .about = "A manager that accepted an order from a subordinate would pass the task around in a cycle. Honest "
-              "members reject such orders, so the tasks are only late until the delegating manager is dismissed.",
-     .example = "- { behaviour: delegate_in_cycles, agents: \"member[7]\" }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<DelegateInCycles>(
+        {.name = "delegate_in_cycles",
+         .family = "hierarchy",
+         .summary = "delegates tasks back to its own manager",
+         .about = "A manager that accepted an order from a subordinate would pass the task around in a cycle. Honest "
+                  "members reject such orders, so the tasks are only late until the delegating manager is dismissed.",
+         .example = "- { behaviour: delegate_in_cycles, agents: \"member[7]\" }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("delegate_in_cycles", kAttackedMember);
 
 }  // namespace
 }  // namespace conclave

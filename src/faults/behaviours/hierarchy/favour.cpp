@@ -2,6 +2,7 @@
 // idle; everything is done, later.
 
 #include "core/faults/window_bound_behaviour.hpp"
+#include "faults/behaviours/hierarchy/attacked_roles.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
@@ -39,7 +40,8 @@ const bool registered =
                                    .about = "No task is lost and no rule of the protocol is broken. The effect shows "
                                             "in the makespan and in the load distribution.",
                                    .example = "- { behaviour: favour, agents: \"member[7]\" }",
-                                   .traits = {.idle_when_silent = true}});
+                                   .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("favour", kAttackedMember);
 
 }  // namespace
 }  // namespace conclave

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/faults/window_bound_behaviour.hpp"
+#include "faults/behaviours/hierarchy/attacked_roles.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
@@ -40,14 +41,16 @@ class FlipFlop final : public WindowBoundBehaviour {
   std::set<AgentId> reports_;  ///< that have ever said to have joined
 };
 
-const bool registered = BehaviourCatalog::add<FlipFlop>(
-    {.name = "flip_flop",
-     .family = "hierarchy",
-     .summary = "a manager that suspects live subordinates, one after another",
-     .about = "Each false alarm causes one reorganisation, and another when the suspected member returns. The root "
-              "must identify the manager before reorganisations crowd out the work.",
-     .example = "- { behaviour: flip_flop, agents: \"member[7]\", every: 600ms }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<FlipFlop>(
+        {.name = "flip_flop",
+         .family = "hierarchy",
+         .summary = "a manager that suspects live subordinates, one after another",
+         .about = "Each false alarm causes one reorganisation, and another when the suspected member returns. The root "
+                  "must identify the manager before reorganisations crowd out the work.",
+         .example = "- { behaviour: flip_flop, agents: \"member[7]\", every: 600ms }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("flip_flop", kAttackedMember);
 
 }  // namespace
 }  // namespace conclave

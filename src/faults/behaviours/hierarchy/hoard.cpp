@@ -6,6 +6,7 @@
 #include "core/faults/fault_options.hpp"
 #include "core/faults/window_bound_behaviour.hpp"
 #include "core/field_editor.hpp"
+#include "faults/behaviours/hierarchy/attacked_roles.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
@@ -55,14 +56,17 @@ class Hoard final : public WindowBoundBehaviour {
   const Stream task_draws_;
 };
 
-const bool registered = BehaviourCatalog::add<Hoard>(
-    {.name = "hoard",
-     .family = "hierarchy",
-     .summary = "accepts tasks and does not delegate them",
-     .about = "The manager keeps all or some of its tasks and appears alive. Heartbeats do not detect this. It takes a "
-              "deadline for tasks (`enforce_deadlines` or `task_timeout`).",
-     .example = "- { behaviour: hoard, agents: \"member[7]\", from: 500ms }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<Hoard>(
+        {.name = "hoard",
+         .family = "hierarchy",
+         .summary = "accepts tasks and does not delegate them",
+         .about =
+             "The manager keeps all or some of its tasks and appears alive. Heartbeats do not detect this. It takes a "
+             "deadline for tasks (`enforce_deadlines` or `task_timeout`).",
+         .example = "- { behaviour: hoard, agents: \"member[7]\", from: 500ms }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("hoard", kAttackedMember);
 const bool kHoardDeclared = declare_fault_options(BehaviourKind::kName, "hoard", {.off_if = "share is 0%"});
 
 }  // namespace

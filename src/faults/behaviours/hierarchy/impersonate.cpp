@@ -4,6 +4,7 @@
 
 #include "core/behaviour.hpp"
 #include "core/field_editor.hpp"
+#include "faults/behaviours/hierarchy/attacked_roles.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
@@ -65,14 +66,17 @@ class Impersonate final : public Behaviour {
   RecordPtr pattern_;
 };
 
-const bool registered = BehaviourCatalog::add<Impersonate>(
-    {.name = "impersonate",
-     .family = "hierarchy",
-     .summary = "acts as a manager without an appointment",
-     .about = "It sends charters that name itself as the manager, with a higher epoch and an appointment that lacks "
-              "the root's signature. This tests that members verify appointments.",
-     .example = "- { behaviour: impersonate, agents: \"member[12]\", every: 500ms }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<Impersonate>(
+        {.name = "impersonate",
+         .family = "hierarchy",
+         .summary = "acts as a manager without an appointment",
+         .about =
+             "It sends charters that name itself as the manager, with a higher epoch and an appointment that lacks "
+             "the root's signature. This tests that members verify appointments.",
+         .example = "- { behaviour: impersonate, agents: \"member[12]\", every: 500ms }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("impersonate", kAttackedMember);
 
 }  // namespace
 }  // namespace conclave

@@ -4,6 +4,7 @@
 #include "core/faults/fault_options.hpp"
 #include "core/faults/window_bound_behaviour.hpp"
 #include "core/field_editor.hpp"
+#include "faults/behaviours/hierarchy/attacked_roles.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
@@ -48,14 +49,17 @@ class Misreport final : public WindowBoundBehaviour {
   const Probability share_;
 };
 
-const bool registered = BehaviourCatalog::add<Misreport>(
-    {.name = "misreport",
-     .family = "hierarchy",
-     .summary = "falsifies results on their way to the root",
-     .about = "A manager alters the results of its subordinates, which invalidates their signatures. A worker signs a "
-              "wrong result. This tests aggregation that trusts intermediate members.",
-     .example = "- { behaviour: misreport, agents: \"member[7]\", share: 10% }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<Misreport>(
+        {.name = "misreport",
+         .family = "hierarchy",
+         .summary = "falsifies results on their way to the root",
+         .about =
+             "A manager alters the results of its subordinates, which invalidates their signatures. A worker signs a "
+             "wrong result. This tests aggregation that trusts intermediate members.",
+         .example = "- { behaviour: misreport, agents: \"member[7]\", share: 10% }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("misreport", kAttackedMember);
 const bool kMisreportDeclared = declare_fault_options(BehaviourKind::kName, "misreport", {.off_if = "share is 0%"});
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include "core/faults/window_bound_behaviour.hpp"
 #include "core/field_editor.hpp"
+#include "faults/behaviours/hierarchy/attacked_roles.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
@@ -42,14 +43,16 @@ class OverClaim final : public WindowBoundBehaviour {
   const std::uint32_t ability_;
 };
 
-const bool registered = BehaviourCatalog::add<OverClaim>(
-    {.name = "over_claim",
-     .family = "hierarchy",
-     .summary = "claims abilities that it does not have",
-     .about = "Its profile claims every skill, but its work shows its real ability. This tests whether the root "
-              "compares declared abilities with observed ones.",
-     .example = "- { behaviour: over_claim, agents: \"member[12]\" }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<OverClaim>(
+        {.name = "over_claim",
+         .family = "hierarchy",
+         .summary = "claims abilities that it does not have",
+         .about = "Its profile claims every skill, but its work shows its real ability. This tests whether the root "
+                  "compares declared abilities with observed ones.",
+         .example = "- { behaviour: over_claim, agents: \"member[12]\" }",
+         .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("over_claim", kAttackedMember);
 
 }  // namespace
 }  // namespace conclave

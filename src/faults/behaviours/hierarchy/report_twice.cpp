@@ -1,6 +1,7 @@
 // Report twice: every result leaves twice, as if two tasks had been done.
 
 #include "core/faults/window_bound_behaviour.hpp"
+#include "faults/behaviours/hierarchy/attacked_roles.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
@@ -27,14 +28,15 @@ class ReportTwice final : public WindowBoundBehaviour {
   }
 };
 
-const bool registered = BehaviourCatalog::add<ReportTwice>(
-    {.name = "report_twice",
-     .family = "hierarchy",
-     .summary = "reports every result twice",
-     .about =
-         "Each result is sent a second time. This tests that a task is settled once and that its result counts once.",
-     .example = "- { behaviour: report_twice, agents: \"member[12]\" }",
-     .traits = {.idle_when_silent = true}});
+const bool registered =
+    BehaviourCatalog::add<ReportTwice>({.name = "report_twice",
+                                        .family = "hierarchy",
+                                        .summary = "reports every result twice",
+                                        .about = "Each result is sent a second time. This tests that a task is settled "
+                                                 "once and that its result counts once.",
+                                        .example = "- { behaviour: report_twice, agents: \"member[12]\" }",
+                                        .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("report_twice", kAttackedMember);
 
 }  // namespace
 }  // namespace conclave

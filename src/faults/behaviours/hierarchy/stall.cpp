@@ -2,6 +2,7 @@
 // is done, and nobody hears of it.
 
 #include "core/faults/window_bound_behaviour.hpp"
+#include "faults/behaviours/hierarchy/attacked_roles.hpp"
 #include "faults/behaviours/hierarchy/messages.hpp"
 
 namespace conclave {
@@ -35,7 +36,8 @@ const bool registered =
                                   .about = "It sends neither orders nor results. This models a hung manager or worker "
                                            "in which another thread still answers health checks.",
                                   .example = "- { behaviour: stall, agents: \"member[7]\", from: 500ms }",
-                                  .traits = {.idle_when_silent = true}});
+                                  .traits = {.idle_when_silent = true}}) &&
+    declare_attacked_role("stall", kAttackedMember);
 
 }  // namespace
 }  // namespace conclave
