@@ -1,4 +1,4 @@
-// The flat containers of bidders and auctioneers, compared with ordered maps under random operations.
+// The flat containers of bidders, compared with ordered maps under random operations.
 
 #include <doctest/doctest.h>
 
@@ -6,29 +6,13 @@
 #include <map>
 #include <set>
 
+#include "core/random.hpp"
 #include "protocols/auction/bidding/commitments.hpp"
 #include "protocols/auction/bidding/open_bids.hpp"
 #include "protocols/auction/bidding/reservation_ends.hpp"
 #include "protocols/auction/bidding/signed_auctions.hpp"
-#include "protocols/auction/selling/session.hpp"
 
 namespace conclave {
-
-TEST_CASE("auction containers: a map by bidder has the entries and the order of a std::map") {
-  const Stream draws(1, "bidder map");
-  BidderMap<std::uint64_t> flat;
-  std::map<AgentId, std::uint64_t> model;
-  for (std::uint64_t step = 0; step < 2000; step++) {
-    const AgentId bidder = agent(static_cast<std::uint32_t>(draws.at(step) % 100 + draws.at(step) % 3 * 5000));
-    REQUIRE(flat.contains(bidder) == model.contains(bidder));
-    if (step % 3 == 0) REQUIRE(flat.erase(bidder) == model.erase(bidder));
-    if (step % 3 == 1) flat[bidder] = model[bidder] = step;
-    if (step % 3 == 2) flat.emplace(bidder, step), model.emplace(bidder, step);
-    REQUIRE(flat.size() == model.size());
-  }
-  const auto same = [](const auto& a, const auto& b) { return a.first == b.first && a.second == b.second; };
-  CHECK(std::ranges::equal(flat, model, same));
-}
 
 TEST_CASE("auction containers: an offer is found by name and by number until it is erased") {
   const Stream draws(1, "open bids");

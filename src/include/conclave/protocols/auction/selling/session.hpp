@@ -4,36 +4,17 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <initializer_list>
-#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
-#include <stdexcept>
 #include <utility>
 #include <vector>
 
 #include "core/assert.hpp"
 #include "protocols/auction/assessment/evaluation.hpp"
-#include "protocols/auction/detail/bidder_set.hpp"
 #include "protocols/auction/selling/price_rounds.hpp"
 
 namespace conclave {
-
-/// A std::map by bidder.
-template <class Value>
-class BidderMap : public std::map<AgentId, Value> {
-  using Tree = std::map<AgentId, Value>;
-
- public:
-  using Tree::Tree;
-  BidderMap() = default;
-  BidderMap(Tree entries) : Tree(std::move(entries)) {}
-
-  using Tree::emplace;
-  /// Unlike the function of the base, this one accepts a value in braces.
-  auto emplace(AgentId bidder, Value value) { return this->try_emplace(bidder, std::move(value)); }
-};
 
 /// What has been agreed with a bidder about a task.
 struct AuctionContract {
@@ -72,14 +53,14 @@ struct Session {
   std::vector<TaskState> states;  ///< as tasks
   Time deadline;
   std::optional<Time> due;  ///< the latest of its tasks
-  BidderMap<BidPtr> bids;   ///< that count; in rounds the last to arrive of each bidder
+  std::map<AgentId, BidPtr> bids;  ///< that count; in rounds the last to arrive of each bidder
   PriceRounds rounds;       ///< where bidding goes on in rounds
   std::map<std::pair<AgentId, std::uint32_t>, BidPtr> said;  ///< then all bids, by bidder and round: one for each
   /// When bidding is over, those that are considered. Their `measured` and `parts` have moved to their events.
   std::vector<Evaluated> evaluated;
   std::string infeasible;           ///< who made the first that is not, and why it is not
-  BidderMap<std::string> declined;  ///< why they did not bid, as they say
-  BidderSet waiting;                ///< bidders who have not been told that they have lost, in ascending order
+  std::map<AgentId, std::string> declined;  ///< why they did not bid, as they say
+  std::vector<AgentId> waiting;             ///< bidders who have not been told that they have lost, in ascending order
   bool settled = false;
   std::set<AgentId> excluded;  ///< bidders that are not asked, because they failed at this task before
   bool overlapped = false;     ///< another auction of this auctioneer reserved capacity when this one was opened
