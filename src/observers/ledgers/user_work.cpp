@@ -22,7 +22,6 @@ UserWork::Kind::Kind(const UserWork& work, WorkKind about)
 
 UserWork::UserWork(const RunFacts& facts)
     : facts_(facts), roster_(facts.roster), faults_(facts), offers_(facts, faults_) {
-  for (const MakeWorkSource make : work_sources()) sources_.push_back(make(facts));
   for (const Group& group : roster_.groups())
     if (const std::string_view kind = served_by(group); is_marked_by_work_events(kind) && group.agents.count > 0)
       add_workload(kind_called(kind, WorkRole::workload), group);
@@ -33,13 +32,11 @@ void UserWork::add_workload(Kind& kind, const Group& group) {
 }
 
 EventKinds UserWork::interests() const {
-  EventKinds kinds = OfferLog::kInterests;
-  for (const auto& source : sources_) kinds = kinds | source->interests();
-  return kinds;
+  return OfferLog::kInterests;
 }
 
 bool UserWork::reads_record(const RecordType& kind) const {
-  return !sources_.empty() || !work_trackers().empty() || FaultTimeline::reads_record(kind) ||
+  return !work_trackers().empty() || FaultTimeline::reads_record(kind) ||
          is_kind_among<WorkUnitStarted, WorkUnitEnded>(kind);
 }
 
@@ -47,8 +44,6 @@ void UserWork::observe(const Event& event) {
   now_ = event;
   faults_.observe(event);
   offers_.observe(event);
-  for (const auto& source : sources_)
-    if (source->interests().contains(event.kind)) source->observe(event, *this);
 
   if (event.kind != EventKind::emitted) return;
   for (const WorkTracker track : work_trackers()) track(event, roster_, *this);

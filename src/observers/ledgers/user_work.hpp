@@ -1,17 +1,15 @@
-// The work that users' protocols define: by the events of core/work_events.hpp, by trackers (core/reporting.hpp) or by
-// sources (core/work_source.hpp).
+// The work that users' protocols define: by the events of core/work_events.hpp or by trackers (core/reporting.hpp).
 #pragma once
 
 #include <functional>
 #include <map>
-#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/reporting.hpp"
 #include "core/work_events.hpp"
-#include "core/work_source.hpp"
 #include "observers/ledgers/keyed_units.hpp"
 #include "observers/ledgers/offer_log.hpp"
 
@@ -59,7 +57,6 @@ class UserWork final : public Observer, private WorkLog {
   const Roster& roster_;
   FaultTimeline faults_;
   OfferLog offers_;
-  std::vector<std::unique_ptr<WorkSource>> sources_;
   std::map<std::string, Kind, std::less<>> kinds_;
   std::uint64_t ignored_ = 0;  ///< The number of units of kinds beyond kKindsMax.
   /// The number of units that name a request that their owner has not been given.

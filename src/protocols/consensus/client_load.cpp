@@ -600,12 +600,6 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
   batch_bytes = ByteCount{two_digits_down(std::clamp<std::uint64_t>(bytes, 1, kLargest))};
 }
 
-void derive_limited_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
-                                double share, const ClientLoad& load, Derivation& derivation) {
-  derive_carried_batch_bytes(batch_bytes, peers, time, share, std::numeric_limits<std::uint64_t>::max(), load,
-                             derivation);
-}
-
 void derive_carried_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                                 double share, std::uint64_t despite_loss, const ClientLoad& load,
                                 Derivation& derivation) {

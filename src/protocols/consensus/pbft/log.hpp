@@ -39,8 +39,6 @@ class Ballots {
   }
   /// The book, if somebody has voted; else nullptr.
   const VoteBook<Vote>* book() const { return ballots_.empty() ? nullptr : book_.get(); }
-  /// For voters whose votes stand in the book. Requires book(), and unanimous() for its digest.
-  VoteSet& unanimous_voters() { return ballots_[0].voters; }
   /// The voters for the book's digest, to add those whose votes stand in the book; nullptr if there is none yet.
   /// Requires book().
   VoteSet* book_voters() {

@@ -180,11 +180,8 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
 /// which the layer carries `concurrent` proposals in `time`.
 void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                         const std::optional<BulkEstimate>& bulk, std::uint64_t concurrent = 1);
-/// Sets an absent `batch_bytes` for links without such a layer, of whose bandwidth a leader has only `share`.
-void derive_limited_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
-                                double share, const ClientLoad& load, Derivation& derivation);
-/// Like derive_limited_batch_bytes(), if lossy connections also carry only `despite_loss` bytes in time. A note says
-/// if that size can limit `load`.
+/// Sets an absent `batch_bytes` for links without such a layer, of whose bandwidth a leader has only `share`, and whose
+/// lossy connections carry only `despite_loss` bytes in time. A note says if that size can limit `load`.
 void derive_carried_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                                 double share, std::uint64_t despite_loss, const ClientLoad& load,
                                 Derivation& derivation);
