@@ -5,7 +5,6 @@
 
 #include "core/component.hpp"
 #include "core/component_names.hpp"
-#include "core/variants.hpp"
 
 namespace conclave {
 
@@ -26,8 +25,6 @@ bool declare_timers(std::string_view component, std::vector<TimerName> timers) {
 const TimerName* find_timer_name(std::string_view component, std::uint32_t key_name) {
   const std::string_view kind = find_component(ProtocolKind::kName, component) ? ProtocolKind::kName : LayerKind::kName;
   const std::vector<TimerName>* timers = declared_timer_names().find(kind, component);
-  if (!timers && original_of(component) != component)
-    timers = declared_timer_names().find(kind, built_in_component_name(kind, original_of(component)));
   if (!timers) return nullptr;
 
   auto found = std::ranges::find(*timers, key_name, &TimerName::key_name);

@@ -26,7 +26,7 @@ struct TimerName {
 /// Replaces an earlier declaration. Call it before main(), or while no scenario is running. Returns true.
 bool declare_timers(std::string_view component, std::vector<TimerName> timers);
 
-/// Returns null for a timer without a name. A variant that declares no timers has those of its original.
+/// Returns null for a timer without a name.
 const TimerName* find_timer_name(std::string_view component, std::uint32_t key_name);
 
 }  // namespace conclave
