@@ -8,14 +8,11 @@
 
 #include "core/catalog.hpp"
 #include "core/estimate.hpp"
-#include "core/variants.hpp"
 #include "protocols/delivery/declarations.hpp"
 #include "words/delivery/named_messages.hpp"
 
 namespace conclave {
 namespace {
-
-constexpr std::string_view kCopiedOrder = "test_copy_of_per_key";
 
 /// A run in which each stack has one given layer.
 struct StackWithLayer final : NetworkEstimate {
@@ -27,13 +24,12 @@ struct StackWithLayer final : NetworkEstimate {
 };
 
 /// Sends a declaration to agent 1, and emits what the reliable layer says in return.
-class DeclaringOrder : public Layer {
+class DeclaringOrder final : public Layer {
   void on_input(const View&, const Input& input, Outbox& out) override {
     if (std::holds_alternative<Start>(input)) out.send(agent(1), share(SequencedSkip{.first = 1, .below = 2}));
     if (const auto* message = std::get_if<Message>(&input)) out.put(Emit{message->body});
   }
 };
-class RefusalReadingOrder final : public DeclaringOrder, public RefusalReader {};
 
 /// Agent 0 of a pair, which runs a stack that the test has built.
 struct RefusedSender {
@@ -72,13 +68,12 @@ class EmittingWriter final : public Protocol {
   }
 };
 
-/// What `Order` gets when its declaration is refused, in the stack [exactly_once, another layer, Order].
-template <class Order>
-RecordPtr report_of_refusal(std::string_view name_of_order) {
+/// What an ordering layer gets when its declaration is refused, in the stack [exactly_once, another layer, order].
+RecordPtr report_of_refusal() {
   RefusedSender sender;
-  sender.estimate.layer = name_of_order;
+  sender.estimate.layer = "dag";
   auto between = std::make_unique<Layer>();
-  between->wrap([](std::uint64_t) { return std::make_unique<Order>(); }, 2);
+  between->wrap([](std::uint64_t) { return std::make_unique<DeclaringOrder>(); }, 2);
   const std::unique_ptr<Layer> reliable = sender.make("exactly_once");
   reliable->wrap([&](std::uint64_t) { return std::move(between); }, 3);
   sender.step(*reliable, Start{});
@@ -88,17 +83,12 @@ RecordPtr report_of_refusal(std::string_view name_of_order) {
 
 }  // namespace
 
-TEST_CASE("refusal reports: only a copy of an ordering layer that does not read the record gets a notice") {
-  declare_variant(kCopiedOrder, "per_key");
-  CHECK(report_of_refusal<DeclaringOrder>("dag")->type->name == "declaration_refused");
-  CHECK(report_of_refusal<RefusalReadingOrder>(kCopiedOrder)->type->name == "declaration_refused");
-
-  const RecordPtr for_old_copy = report_of_refusal<DeclaringOrder>(kCopiedOrder);
-  const auto* notice = for_old_copy->as<DeliveryNotice>();
-  REQUIRE(notice != nullptr);
-  CHECK(notice->state == "in_flight");
-  CHECK(notice->to == agent(1));
-  CHECK(notice->body->type->name == "sequenced_skip");
+TEST_CASE("refusal reports: the ordering layer learns which declaration has been refused") {
+  const RecordPtr report = report_of_refusal();
+  const auto* refused = report->as<DeclarationRefused>();
+  REQUIRE(refused != nullptr);
+  CHECK(refused->to == agent(1));
+  CHECK(refused->body->type->name == "sequenced_skip");
 }
 
 TEST_CASE("refusal reports: a receiver without state that refuses a skip is told where the lane continues") {

@@ -94,7 +94,7 @@ void CausalLayer::declare_again(const View& view, Outbox& out) {
 // Notices from the outer layers.
 
 void CausalLayer::on_own(const View& view, const Message& message, Outbox& out) {
-  if (const auto refused = refusal_in(*message.body)) return on_refused(*refused, out);
+  if (const auto* refused = refusal_in(*message.body)) return on_refused(*refused, out);
   if (turns_.hear(*message.body)) return;
   if (const auto* notice = message.body->as<DeliveryNotice>()) return on_notice(view, *notice, out);
   if (const auto* forgotten = message.body->as<DeliveryForgotten>()) return on_forgotten(view, *forgotten, out);

@@ -71,7 +71,7 @@ class Ear final : public Protocol {
   std::vector<std::pair<AgentId, RecordPtr>> heard;
 };
 
-class Conversations final : public Layer, public RefusalReader, public LaneKeeper {
+class Conversations final : public Layer, public LaneKeeper {
  public:
   struct Options {
     std::vector<ConversationOrder> orders{ConversationOrder::strict};

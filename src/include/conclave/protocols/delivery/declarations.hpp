@@ -48,18 +48,10 @@ struct DeclarationRefused : RecordOf<DeclarationRefused> {
   }
 };
 
-/// The refusal that a message from the reliable layer reports, if it reports one. A copy of that layer which Conclave
-/// 0.10.0 has made uses a notice in the state `in_flight` for this.
-inline std::optional<DeclarationRefused> refusal_in(const Record& message) {
-  if (const auto* refused = message.as<DeclarationRefused>()) return *refused;
-  const auto* notice = message.as<DeliveryNotice>();
-  if (!notice || notice->state != "in_flight") return std::nullopt;
-  return DeclarationRefused{.to = notice->to, .body = notice->body};
+/// The refusal that a message from the reliable layer reports, or null if it reports none.
+inline const DeclarationRefused* refusal_in(const Record& message) {
+  return message.as<DeclarationRefused>();
 }
-
-/// A base of the layers that act on DeclarationRefused. It tells them from the copies of `fifo`, `per_key` and
-/// `conversations` that Conclave 0.10.0 has made, to which a reliable layer must report a refusal as a notice.
-class RefusalReader {};
 
 class Declarations {
  public:
@@ -119,7 +111,6 @@ class Declarations {
   }
   /// Handles a notice about a declaration, and schedules it again if it was given up. Returns false for other notices.
   bool hear(const DeliveryNotice& notice, TimerKey timer, Outbox& out) {
-    if (refusal_in(notice)) return true;  // Only a stack with a copy from Conclave 0.10.0 has such notices.
     if (const auto* dead = notice.body->as<SequencedDiscard>()) {
       if (notice.state != "delivered") discard({notice.to, dead->lane}, dead->first, dead->below, timer, out);
       return true;

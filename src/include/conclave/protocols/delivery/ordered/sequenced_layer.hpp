@@ -88,7 +88,7 @@ Params<Options> sequenced_params() {
       .add("after_dead_letter", &Options::after_dead_letter, kAfterDeadLetterMeaning);
 }
 
-class SequencedLayer : public Layer, public Prefetchable, public RefusalReader, public LaneKeeper {
+class SequencedLayer : public Layer, public Prefetchable, public LaneKeeper {
  public:
   static void check(const SequencedOptions& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics);

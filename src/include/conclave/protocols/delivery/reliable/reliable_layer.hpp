@@ -298,7 +298,6 @@ class ReliableLayer : public Layer, public Prefetchable {
   std::unique_ptr<DeliveryJournal> journal_;  ///< null unless the layer is durable
   std::unique_ptr<DeadLetters> dead_letters_;  ///< null if the ordering layer skips them, or if there is none
   bool gives_up_dependants_ = false;
-  bool has_copied_order_ = false;  ///< The stack has a user's copy of `fifo`, `per_key` or `conversations`.
   std::uint64_t epoch_ = 0;
   std::uint64_t life_ = 0;  ///< as a receiver; it changes whenever the layer may have forgotten acknowledged messages
   Time restarted_ = Time::min();
