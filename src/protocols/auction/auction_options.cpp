@@ -79,25 +79,6 @@ Factor default_most(const NameIn<CriterionCatalog>& measure) {
   return Factor{static_cast<std::uint64_t>(made ? made->default_most() : kOne)};
 }
 
-/// Recorded scenarios list every criterion with its `unit`, and with all of these keys.
-constexpr std::string_view kRecordedKeys[] = {"worth", "curve", "missing"};
-
-/// Up to release 0.8.0 a completion had to be listed with its `unit`, and its `most` was 1 by default.
-bool prefers_one_second(const CriterionOptions& options, const Value& listed) {
-  return options.of == Measure::completion && options.scaled_to_tasks && listed.find("unit") &&
-         options.least < options.most && options.ideal.value_or(options.least) <= options.most &&
-         !std::ranges::all_of(kRecordedKeys, [&](std::string_view key) { return listed.find(key) != nullptr; });
-}
-
-/// Removes those of kRecordedKeys that have their defaults, so that prefers_one_second() holds for the result.
-void shorten_recorded(Value& listed) {
-  const CriterionOptions plain;
-  const Value defaults = CriterionOptions::params().write(&plain);
-  std::erase_if(listed.entries, [&](const Value::Entry& entry) {
-    return std::ranges::count(kRecordedKeys, entry.key) > 0 && entry.value.text == defaults.find(entry.key)->text;
-  });
-}
-
 /// The criteria as the items of a list, in whichever form they were written.
 std::vector<Value> listed_criteria(const Value& written) {
   std::vector<Value> items = written.items;
@@ -235,7 +216,6 @@ std::optional<std::vector<CriterionOptions>> ParamType<std::vector<CriterionOpti
     CriterionOptions& options = criteria.emplace_back(criterion_defaults(measure.value_or(Measure::custom)));
     CriterionOptions::params().read(item, &options, diagnostics);
     options.scaled_to_tasks = options.scaled_to_tasks && !item.find("most");
-    options.prefers_one_second = value.is_list() && prefers_one_second(options, item);
     if (options.of == Measure::custom && of && !item.find("most")) options.most = default_most(options.of.custom);
   }
   return criteria;
@@ -247,7 +227,6 @@ Value ParamType<std::vector<CriterionOptions>>::write(const std::vector<Criterio
     Value& item = list.items.emplace_back(CriterionOptions::params().write(&each));
     if (each.scaled_to_tasks)
       std::erase_if(item.entries, [](const Value::Entry& entry) { return entry.key == "most"; });
-    if (each.prefers_one_second) shorten_recorded(item);
   }
   return list;
 }
@@ -698,8 +677,7 @@ AuctionTerms AuctioneerOptions::terms_of(const TaskOptions& task) const {
   return terms_with_criteria(*this, own_criteria(*this, task.criteria).value_or(criteria));
 }
 
-AuctionTerms AuctioneerOptions::terms_for(AuctionTerms general, const std::vector<AuctionTask>& sold,
-                                          bool bids_fit_one_second) const {
+AuctionTerms AuctioneerOptions::terms_for(AuctionTerms general, const std::vector<AuctionTask>& sold) const {
   // The tasks of a lot have equal weights.
   const auto own = sold.empty() ? std::nullopt : own_criteria(*this, plan_of(sold.front()).criteria);
   if (own) general = terms_with_criteria(*this, *own);
@@ -710,7 +688,7 @@ AuctionTerms AuctioneerOptions::terms_for(AuctionTerms general, const std::vecto
     if (!each.scaled_to_tasks || each.of != Measure::completion) continue;
     Millionths most = std::max(millionths(each.least) + 1, millionths(each.ideal.value_or(each.least)));
     for (const AuctionTask& task : sold) most = std::max<Millionths>(most, nanoseconds(task.within) / 1000);
-    set_derived_bound(each, each.prefers_one_second && bids_fit_one_second ? kOne : most, general.criteria[i]);
+    set_derived_bound(each, most, general.criteria[i]);
   }
   return general;
 }

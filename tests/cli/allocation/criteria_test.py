@@ -67,23 +67,19 @@ class Criteria(CliTest):
                               "--set", "agents.buyer.auctioneer.scoring.topsis.distance=manhattan")
         self.assertIn("there is `min_max`", self.expect(USAGE, other).stderr)
 
-    def test_a_listed_completion_with_its_unit_has_one_second_if_the_bids_fit(self):
+    def test_the_unit_of_a_completion_does_not_change_its_scale(self):
         listed = "criteria: [{ of: cost, unit: EUR, most: 100, weight: 1 }, { of: completion, %s weight: 1 }]"
-        bidder = "members: [{ cost: 20, speed: 100Mf }, { cost: 30, speed: 1Gf }, { cost: 90, speed: 1Gf }]"
-        for operations, same_as, price in (("50Mf", "most: 1,", 30), ("70Mf", "", 20)):
-            with self.subTest(operations):
-                keys = {"task": f"operations: {operations}", "bidder": bidder}
-                expected = self.market(listed % same_as, **keys)["fingerprint"]
-                self.assertEqual(price, self.price(listed % "unit: s,", **keys))
-                self.assertEqual(expected, self.run_json("out/scenario.yaml")["fingerprint"])
-        wide = self.market(listed % "", task="operations: 50Mf", bidder=bidder)
-        self.assertEqual(20, wide["outcome"]["auction"]["auctions"][0]["tasks"][0]["payment"])
-        self.assertEqual(wide["fingerprint"], self.run_json("out/scenario.yaml")["fingerprint"])
+        keys = {"task": "operations: 50Mf",
+                "bidder": "members: [{ cost: 20, speed: 100Mf }, { cost: 30, speed: 1Gf }, { cost: 90, speed: 1Gf }]"}
+        self.assertEqual(30, self.price(listed % "most: 1,", **keys))
+        expected = self.market(listed % "", **keys)["fingerprint"]
+        self.assertEqual(20, self.price(listed % "unit: s,", **keys))
+        self.assertEqual(expected, self.run_json("out/scenario.yaml")["fingerprint"])
 
     def test_a_queue_that_outgrows_one_second_loses_no_task(self):
         result = self.market("criteria: [{ of: completion, unit: s, weight: 1 }]", "--set", "agents.bidder.count=1", "--set",
                              "agents.buyer.workload={ requests: 6, every: 200ms }", task="operations: 500Mf", bidder="capacity: 8")
-        self.assertEqual((6, 1), (result["outcome"]["auction"]["done"], result["outcome"]["auction"]["waste"]["repeated_calls"]))
+        self.assertEqual((6, 0), (result["outcome"]["auction"]["done"], result["outcome"]["auction"]["waste"]["repeated_calls"]))
 
     def test_the_default_scale_of_experience_shuts_nobody_out(self):
         for criteria in ("{ cost: 0.6, experience: 0.4 }", "[{ of: { experience: { limit: 500 } }, weight: 1 }]"):

@@ -238,23 +238,23 @@ TEST_CASE_FIXTURE(PartsMarket, "auction retries: silence doubles the delay until
   for (const Duration delay : {1s, 2s, 4s}) {
     Session& session = settle(1);
     CHECK(retries.has_awards_left(session, 0));
-    REQUIRE(retries.schedule_retry(view, session, 0, false, out));
+    REQUIRE(retries.schedule_retry(view, session, 0, out));
     CHECK((take_timers() == CallDelays{{1, delay}}));
     end_unsold(session);
     view.now += delay;
   }
-  CHECK(!retries.schedule_retry(view, settle(1), 0, false, out));
+  CHECK(!retries.schedule_retry(view, settle(1), 0, out));
 }
 
 TEST_CASE_FIXTURE(PartsMarket,
                   "auction retries: a task that all bidders refuse is offered again only until it is due") {
   Session& without_due = settle(1);
   decline_all(without_due, kTooExpensiveReason);
-  CHECK(!retries.schedule_retry(view, without_due, 0, false, out));
+  CHECK(!retries.schedule_retry(view, without_due, 0, out));
   schedule.add(Time(), task(2), kDue, 0s, out);
   Session& with_due = settle(2);
   decline_all(with_due, kTooExpensiveReason);
-  CHECK(retries.schedule_retry(view, with_due, 0, false, out));
+  CHECK(retries.schedule_retry(view, with_due, 0, out));
   CHECK((take_timers() == CallDelays{{2, 1s}}));
   CHECK(!retries.cannot_meet_due(kDue - 2100ms, with_due, 0));
   CHECK(retries.cannot_meet_due(kDue - 2s, with_due, 0));
@@ -268,7 +268,7 @@ TEST_CASE_FIXTURE(PartsMarket, "auction retries: a recall starts at once, withou
   session.states[0].attempts = 1;
   session.states[0].tried = {agent(1)};
   CHECK(!retries.has_awards_left(session, 0));
-  REQUIRE(retries.schedule_retry(view, session, 0, false, out));
+  REQUIRE(retries.schedule_retry(view, session, 0, out));
   CHECK((take_timers() == CallDelays{{1, 0s}}));
   end_unsold(session);
   CHECK((settle(1).excluded == std::set{agent(1)}));

@@ -18,14 +18,13 @@ bool AuctionRetries::cannot_meet_due(Time now, const Session& session, std::size
 }
 
 std::optional<AuctionRetries::NextCall> AuctionRetries::schedule_retry(const View& view, const Session& session,
-                                                                       std::size_t at, bool has_new_scale,
-                                                                       Outbox& out) {
+                                                                       std::size_t at, Outbox& out) {
   const TaskState& state = session.states[at];
   CONCLAVE_ASSERT(!state.contract);
 
   if (state.due && state.attempts > 0) exclude_failed_bidders(session, at);
 
-  std::optional<Time> again = next_call_with_longer_limit(view.now, session, at, has_new_scale);
+  std::optional<Time> again = next_call_with_longer_limit(view.now, session, at);
   if (!again) again = wait_for_link(view.now, session, at);
   if (!again) again = next_call_without_slack(view.now, session, at);
   if (!again) again = next_call_with_all_bidders(view.now, session, at);
@@ -43,16 +42,10 @@ std::optional<AuctionRetries::NextCall> AuctionRetries::schedule_retry(const Vie
 }
 
 /// If every bid needs longer than a default `within`, the estimate of the bidders' speed was too high. A few slow
-/// bidders do not show that while more are busy. The scale of one second is such a limit too.
-std::optional<Time> AuctionRetries::next_call_with_longer_limit(Time now, const Session& session, std::size_t at,
-                                                                bool has_new_scale) {
+/// bidders do not show that while more are busy.
+std::optional<Time> AuctionRetries::next_call_with_longer_limit(Time now, const Session& session, std::size_t at) {
   const AuctionTask& task = session.tasks[at];
   const TaskOptions& plan = context_.options.plan_of(task);
-  if (has_new_scale && session.states[at].attempts == 0 && !session.infeasible.empty()) {
-    context_.schedule.keep(task);
-    return now + context_.options.answer_within;
-  }
-
   if (plan.given_within || session.states[at].attempts > 0 || session.busy_bidders() > session.bids.size())
     return std::nullopt;
   std::optional<Duration> shortest;

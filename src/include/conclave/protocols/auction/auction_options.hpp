@@ -53,8 +53,6 @@ struct CriterionOptions {
   Missing missing = Missing::refused;
   /// It has no `most`, which then follows `scales`, or `within` for a completion.
   bool scaled_to_tasks = false;
-  /// Such a completion that is listed with its `unit`. Its scale is 1 s while the bids fit into that.
-  bool prefers_one_second = false;
   static const ParamTable& params();
   Criterion criterion() const;
 };
@@ -166,8 +164,7 @@ struct AuctioneerOptions {
   AuctionTerms terms_of(const TaskOptions& task) const;
   /// The terms of one auction: `general`, which comes from terms(), with the weights of the sold tasks and with the
   /// bound of such a completion.
-  AuctionTerms terms_for(AuctionTerms general, const std::vector<AuctionTask>& sold,
-                         bool bids_fit_one_second = false) const;
+  AuctionTerms terms_for(AuctionTerms general, const std::vector<AuctionTask>& sold) const;
   Learning learning() const;
   /// The `number`-th task; `draws` are those of the run's tasks.
   AuctionTask task(std::uint64_t number, const Stream& draws) const;

@@ -80,8 +80,6 @@ class Auctioneer final : public Protocol, public Prefetchable {
   void call_or_queue(const View& view, std::uint64_t task, Outbox& out);
   void open_scheduled(const View& view, std::vector<AuctionTask> tasks, Outbox& out);
   void open(const View& view, std::vector<AuctionTask> tasks, Outbox& out);
-  /// Gives up the scale of one second for good, if an estimated or actual promise for the task exceeds it.
-  void note_promise(const AuctionTask& task, Duration promise);
   void call(const View& view, const Session& session, Outbox& out) const;
   /// When all contracts of the auction are over at the latest.
   Time latest_end(const View& view, const Session& session) const;
@@ -160,7 +158,6 @@ class Auctioneer final : public Protocol, public Prefetchable {
   const std::unique_ptr<AdaptiveWindow> window_;  ///< null unless the window adapts
   CallQueue queue_;
   AuctionRetries retries_;
-  bool scaled_to_one_second_;  ///< A criterion prefers that scale, and all promises have fitted into it.
 };
 
 }  // namespace conclave

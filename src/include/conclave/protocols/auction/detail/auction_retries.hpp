@@ -60,10 +60,8 @@ class AuctionRetries {
   bool cannot_meet_due(Time now, const Session& session, std::size_t at) const;
 
   /// Schedules another auction for a task that this one has not sold, or returns nothing if the task has failed.
-  /// `has_new_scale` says that the next auction will score completions on a longer scale. Requires that the task can
-  /// still meet its `due`.
-  std::optional<NextCall> schedule_retry(const View& view, const Session& session, std::size_t at, bool has_new_scale,
-                                         Outbox& out);
+  /// Requires that the task can still meet its `due`.
+  std::optional<NextCall> schedule_retry(const View& view, const Session& session, std::size_t at, Outbox& out);
   /// Drops the budget of a closed task.
   void forget(std::uint64_t task) { failures_.erase(task); }
 
@@ -76,7 +74,7 @@ class AuctionRetries {
   };
 
   // The reasons for another call, in the order in which they are tried. Each returns the latest time of that call.
-  std::optional<Time> next_call_with_longer_limit(Time now, const Session& session, std::size_t at, bool has_new_scale);
+  std::optional<Time> next_call_with_longer_limit(Time now, const Session& session, std::size_t at);
   std::optional<Time> wait_for_link(Time now, const Session& session, std::size_t at);
   std::optional<Time> next_call_without_slack(Time now, const Session& session, std::size_t at);
   std::optional<Time> next_call_with_all_bidders(Time now, const Session& session, std::size_t at);

@@ -73,7 +73,6 @@ struct Session {
   Time opened{};
   Duration slowest_answer{};  ///< from the call to the latest bid or refusal to bid
   bool closed_early = false;  ///< the bidding, or its first round, has ended before its time
-  bool scaled_to_one_second = false;  ///< Its terms have that scale for a completion that prefers it.
   std::set<AgentId> withdrawn{};      ///< No bid of these bidders counts, even if it arrives after the withdrawal.
 
   std::size_t position(std::uint64_t task) const { return task - tasks.front().number; }
