@@ -132,7 +132,6 @@ std::vector<ResultKeys> time_series_keys() {
       {"steps[]{begun_per_s done_per_s failed_per_s open}", "the rates of an interval, and its open units"},
       {"steps[]{latency_ns latency_max_ns}", "the mean and the maximum latency of an interval's completions"},
       {"definition$", "what a unit is"},
-      {"same_as$", "the kind for which this entry is another name; `offered_requests` stands for `requests`"},
   };
 }
 

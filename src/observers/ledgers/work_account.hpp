@@ -113,7 +113,6 @@ struct WorkKind {
   std::string name;        ///< The name is in the plural, and is a key in the results.
   std::string definition;  ///< One sentence for the results, which says what a unit is and when it ends.
   WorkRole role = WorkRole::workload;
-  std::string alias{};  ///< A second key in `over_time`.
   /// The period in which the scenario's workloads offer it (ledgers/served_work.hpp), if any declares one.
   std::optional<TimeWindow> declared{};
   /// If it is set, rates cover at least the time until its result, for a run that ends at its argument. The offers of a

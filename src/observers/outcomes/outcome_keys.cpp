@@ -31,7 +31,7 @@ std::vector<std::string> summed_hierarchy_keys() {
 }
 
 const bool registered = declare_outcome_keys({
-    {"consensus", {"requests", "transactions", "member_changes"}, &consensus_result_keys, {"offered_requests"}},
+    {"consensus", {"requests", "transactions", "member_changes"}, &consensus_result_keys},
     {"broadcast", {"broadcasts"}, &broadcast_result_keys},
     {"auction", {"auctioned_tasks"}, &auction_result_keys},
     {"bundles", {"bundle_tasks"}, &bundles_result_keys, {"bundles"}},

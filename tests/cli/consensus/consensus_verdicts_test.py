@@ -47,7 +47,7 @@ class Backlog(ConsensusTest):
         self.assertAlmostEqual(7.15e9, consensus["request_latency_ns"]["max"], delta=1e7)
         self.assertAlmostEqual(6.9e9, consensus["client_wait_ns"]["max"], delta=1e7)
         self.assertRegex(" ".join(result["causes"]), "52 of them were never issued .*`outstanding`")
-        self.assertEqual(100, result["over_time"]["offered_requests"]["begun"])
+        self.assertEqual(100, result["over_time"]["requests"]["begun"])
         self.assertEqual(100, result["over_time"]["requests"]["begun"])
 
     def test_enough_sessions_pass(self):

@@ -75,7 +75,7 @@ class Recomputed(CliTest):
         self.results = {part: json.loads((self.folder / f"out/{part}.json").read_text())
                         for part in ("verdict", "outcome", "over_time", "metrics")}
         self.outcome, self.trace = self.results["outcome"], recount.Trace(self.folder / "out/trace.jsonl", content)
-        self.assertEqual(set(kinds), set(self.results["over_time"]) - {"offered_requests"})
+        self.assertEqual(set(kinds), set(self.results["over_time"]))
         self.assertEqual(set(kinds) - AUXILIARY, set(self.results["verdict"]["work"]))
         self.assertEqual(self.trace.events["delivered"], self.results["metrics"]["messages_delivered"])
         self.assertEqual(self.trace.events["dropped"], self.results["metrics"]["messages_dropped"])
@@ -169,8 +169,6 @@ class Recomputed(CliTest):
         outcome = self.outcome["consensus"]
         self.assertEqual(recount.times(units), outcome["request_latency_ns"])
         self.assertEqual(recount.times(units, until="started"), outcome["client_wait_ns"])
-        self.assertEqual({**self.results["over_time"]["requests"], "same_as": "requests"},
-                         self.results["over_time"]["offered_requests"])
         last = max(unit.ended for unit in units if unit.state == "completed")
         self.assertEqual(recount.times(unit for unit in units if (unit.ended or 0) > last // 2),
                          outcome["requests_settled"]["latency_ns"])

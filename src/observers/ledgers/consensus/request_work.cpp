@@ -21,7 +21,6 @@ RequestWork::RequestWork(const RunFacts& facts)
       account_({.name = std::string(kRequestsWork),
                 .definition = "a request of an honest client, started when the client sends it and completed when the "
                               "client accepts the result; in a closed loop it is offered when it is sent",
-                .alias = "offered_requests",
                 .declared = declared_period(facts, kRequestsWork),
                 .loops_run_until = [this](Time end) { return loops_run_until(end); },
                 .parties = WorkParties::owner},

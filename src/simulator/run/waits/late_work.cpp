@@ -78,8 +78,7 @@ void add_missed_expectations(const RunEvidence& evidence, LatencyBounds& bounds)
       add("performance", measured.performance, measured.performance.value("kind", ""), warm_up_end);
     for (const auto& [kind, figures] : measured.work_timing.items())
       add("work_timing." + kind, figures, kind, kStartOfRun);
-    for (const auto& [kind, figures] : measured.over_time.items())
-      add("over_time." + kind, figures, figures.value("same_as", kind), warm_up_end);
+    for (const auto& [kind, figures] : measured.over_time.items()) add("over_time." + kind, figures, kind, warm_up_end);
   }
 }
 

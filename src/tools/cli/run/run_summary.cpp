@@ -514,8 +514,7 @@ class RunSummary {
       out += row(line.name, line.text);
     std::string series_lines;
     for (const auto& [work, series] : report_.measurements.over_time.items())
-      if (full_ && !series.contains("same_as"))
-        series_lines += fmt::format("{}: {}\n", kind_in_words(work), series_text(series));
+      if (full_) series_lines += fmt::format("{}: {}\n", kind_in_words(work), series_text(series));
     out += row("over time", series_lines);
     // The cause test of a failing run names the faults, but neither their leaders nor their messages.
     const auto has_messages = [](const nlohmann::ordered_json& fault) { return fault.at("messages") > 0; };

@@ -29,9 +29,7 @@ void WorkLedger::add(const WorkAccount& account, Scope scope) {
   if (!auxiliary && &owed != &account) count.excused = count.offered - owed.count(end_).offered;
   if (count.offered + count.not_counted == 0 && (auxiliary || !kind.declared || kind.declared->from >= end_)) return;
 
-  const auto taken = [&](const Entry& entry) {
-    return entry.name == count.kind || (!count.kind.empty() && entry.account->kind().alias == count.kind);
-  };
+  const auto taken = [&](const Entry& entry) { return entry.name == count.kind; };
   if (scope == Scope::undeclared && std::ranges::any_of(entries_, taken)) return;  // a protocol counts it already
   while (std::ranges::any_of(entries_, taken)) count.kind.insert(0, "user_");
 
@@ -92,10 +90,7 @@ nlohmann::ordered_json WorkLedger::series_value(const OverTimeSection& steps) co
     if (account->kind().role != WorkRole::auxiliary)
       series.update(service_gaps_value(account->owed(), end_, Time(steps.after)));
 
-    out[name] = series;
-    if (account->kind().alias.empty()) continue;
-    series["same_as"] = name;
-    out[account->kind().alias] = std::move(series);
+    out[name] = std::move(series);
   }
   return out;
 }
