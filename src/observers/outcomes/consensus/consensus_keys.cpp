@@ -20,7 +20,6 @@ std::vector<ResultKeys> consensus_request_keys() {
       {summary_keys("read_latency_ns"), "latency of reads alone"},
       {summary_keys("write_latency_ns"), "latency of writes alone"},
       {summary_keys("client_wait_ns"), "the part of a request's latency before the client sent it"},
-      {"client_waits_unmeasured", "always 0"},
       {"requests_settled{from_ns until_ns requests per_second " + summary_keys("latency_ns") + "}",
        "throughput and latency in the second half of the time from the first offer to the last completion. They "
        "describe the steady state without a declared warm-up"},

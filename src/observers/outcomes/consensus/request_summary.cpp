@@ -68,7 +68,6 @@ void RequestSummary::add_figures(OrderedJson& out, Time end) const {
   out["read_latency_ns"] = summary_or_null(reads);
   out["write_latency_ns"] = summary_or_null(latency_of(false));
   out["client_wait_ns"] = summary_or_null(account().summary(WorkSpan::wait, end));
-  out["client_waits_unmeasured"] = 0;  // The key has been released, so it stays.
   out["requests_settled"] = settled_json(end);
 }
 
