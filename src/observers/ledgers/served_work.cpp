@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/offers.hpp"
+#include "core/text/wording.hpp"
 #include "core/work/unpaced_workload.hpp"
 
 namespace conclave {
@@ -17,6 +18,13 @@ bool is_marked_by_work_events(std::string_view kind) {
                                           kAuctionedWork, kBundleWork,     kJobsWork,     kModelRequestsWork,
                                           kPollsWork,     kOperationsWork};
   return !kind.empty() && std::ranges::find(kOfFamilies, kind) == kOfFamilies.end();
+}
+
+std::string counted_work(std::uint64_t count, std::string_view kind) {
+  std::string plural(kind);
+  std::ranges::replace(plural, '_', ' ');
+  const bool is_known = !kind.empty() && !is_marked_by_work_events(kind);
+  return counted(count, is_known ? plural.substr(0, plural.size() - 1) : "unit of " + plural, plural);
 }
 
 bool bundles_its_work(const Group& group) {

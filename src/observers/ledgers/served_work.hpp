@@ -12,6 +12,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -37,6 +38,9 @@ inline constexpr std::string_view kOperationsWork = "operations";
 std::string_view served_by(const Group& group);
 /// True for a kind whose units are marked by the events of core/work_events.hpp, not by those of a family.
 bool is_marked_by_work_events(std::string_view kind);
+/// Returns a text such as "1 job" or "2 jobs". Only the families' kinds have a known singular, so any other gives
+/// "1 unit of orders".
+std::string counted_work(std::uint64_t count, std::string_view kind);
 /// True if the group's replicas serve such a kind themselves. Their consensus requests are then bundles of its units.
 bool bundles_its_work(const Group& group);
 

@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "core/text/wording.hpp"
 #include "observers/ledgers/served_work.hpp"
 
 namespace conclave {
@@ -126,16 +127,16 @@ std::vector<Advisory> UserWork::warnings() const {
   Advisories all;
   if (ignored_ > 0)
     all.warn("too_many_work_kinds",
-             fmt::format("{} units of work are not counted, because a run has at most {} kinds (`kind` of "
+             fmt::format("{} not counted, because a run has at most {} kinds (`kind` of "
                          "`work_unit_started`)",
-                         ignored_, kKindsMax),
+                         counted(ignored_, "unit of work is", "units of work are"), kKindsMax),
              {{"units", ignored_}, {"kinds_max", kKindsMax}});
   if (unknown_requests_ > 0)
-    all.warn("unknown_request",
-             fmt::format("{} units of work name a `request` that their agent had not been given, so their latency "
-                         "counts from their start",
-                         unknown_requests_),
-             {{"units", unknown_requests_}});
+    all.warn(
+        "unknown_request",
+        fmt::format("{} a `request` that the agent had not been given, so the latency counts from the unit's start",
+                    counted(unknown_requests_, "unit of work names", "units of work name")),
+        {{"units", unknown_requests_}});
   return all.warnings;
 }
 

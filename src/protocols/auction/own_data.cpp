@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/text/wording.hpp"
+
 namespace conclave {
 
 namespace {
@@ -102,11 +104,12 @@ void check_table_rows(const CostTable& table, std::string_view key, const Deploy
   const std::size_t rows = table.size() - first;
   const std::uint32_t agents = deployment.group.agents.count;
   if (rows <= agents) return check_one_each(rows, key, deployment, written, diagnostics);
-  diagnostics.error(place_of_key(written, key),
-                    fmt::format("`{}` is about {} agents, and `{}` has {}", key, rows, deployment.group.name, agents),
-                    fmt::format("expected one row for each agent; if each row of a file is one pair of an agent and a "
-                                "task, write `{{ file: FILE, columns: {{ agent: TITLE, task: TITLE, {}: TITLE }} }}`",
-                                key == "costs" ? "cost" : "quality"));
+  diagnostics.error(
+      place_of_key(written, key),
+      fmt::format("`{}` is about {}, and `{}` has {}", key, counted(rows, "agent"), deployment.group.name, agents),
+      fmt::format("expected one row for each agent; if each row of a file is one pair of an agent and a "
+                  "task, write `{{ file: FILE, columns: {{ agent: TITLE, task: TITLE, {}: TITLE }} }}`",
+                  key == "costs" ? "cost" : "quality"));
 }
 
 }  // namespace
@@ -199,7 +202,7 @@ void check_one_each(std::size_t entries, std::string_view key, const Deployment&
   if (entries != 0 && entries != agents)
     diagnostics.error(
         place_of_key(written, key),
-        fmt::format("`{}` is about {} agents, and `{}` has {}", key, entries, deployment.group.name, agents),
+        fmt::format("`{}` is about {}, and `{}` has {}", key, counted(entries, "agent"), deployment.group.name, agents),
         fmt::format("expected `count: {}`, or a row for each agent", entries));
 }
 

@@ -7,6 +7,7 @@
 
 #include "core/distribution.hpp"
 #include "core/overlay.hpp"
+#include "core/text/wording.hpp"
 #include "words/coded/messages.hpp"
 
 namespace conclave {
@@ -150,14 +151,14 @@ void CodingPlan::derive(CodedOptions& options, const Deployment& deployment, Der
 
   const std::uint32_t members = plan.members_.count, unweighted = default_needed(options, Stake(members));
   if (!options.needed && plan.needed_ < unweighted)
-    derivation.note("stake_raises_redundancy", "needed",
-                    fmt::format("is {} instead of {}, because {} of {} members together hold less than a third of the "
-                                "stake. Each link therefore carries {:.1f} times a broadcast instead of {:.1f} times. "
-                                "Set `relays: by_stake` to give members fragments in proportion to their stake, or set "
-                                "`needed`",
-                                plan.needed_, unweighted, most_faulty_members(plan.stake_), members,
-                                static_cast<double>(members) / plan.needed_, static_cast<double>(members) / unweighted),
-                    {{"needed", plan.needed_}, {"without_stake", unweighted}});
+    derivation.note(
+        "stake_raises_redundancy", "needed",
+        fmt::format("is {} instead of {}, because {} of {} together hold less than a third of the stake. Each link "
+                    "therefore carries {:.1f} times a broadcast instead of {:.1f} times. Set `relays: by_stake` to "
+                    "give members fragments in proportion to their stake, or set `needed`",
+                    plan.needed_, unweighted, most_faulty_members(plan.stake_), counted(members, "member"),
+                    static_cast<double>(members) / plan.needed_, static_cast<double>(members) / unweighted),
+        {{"needed", plan.needed_}, {"without_stake", unweighted}});
 
   options.needed = plan.needed_;
   if (options.repair) derivation.at_least("repair_after", options.repair_after, plan.hop_.round_trip());

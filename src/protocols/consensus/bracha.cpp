@@ -32,6 +32,7 @@
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
 #include "core/quorum.hpp"
+#include "core/text/wording.hpp"
 #include "protocols/consensus/bracha_messages.hpp"
 #include "words/consensus/broadcast_events.hpp"
 
@@ -69,7 +70,8 @@ class Bracha final : public Protocol {
     if (!options.f || *options.f <= most_faulty(n)) return;
     const Value* f = written.find("f");
     diagnostics.error(
-        f ? f->at : written.at, fmt::format("{} agents cannot tolerate f = {} Byzantine ones", n, *options.f),
+        f ? f->at : written.at,
+        fmt::format("{} cannot tolerate f = {} Byzantine ones", counted(n, "agent"), *options.f),
         fmt::format("n >= 3f + 1: use count {} or more, or f {} or less", least_replicas(*options.f), most_faulty(n)));
   }
 

@@ -9,6 +9,7 @@
 #include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
+#include "core/text/wording.hpp"
 #include "core/user_error.hpp"
 #include "core/variants.hpp"
 
@@ -59,7 +60,7 @@ void check_times(const TaskSection& task, const Value& written, std::size_t colu
   if (!task.times) return;
   const Location at = place_of_key(written, "times");
   if (task.times->size() != columns || columns == 0)
-    return diagnostics.error(at, fmt::format("{} times for {} workers", task.times->size(), columns),
+    return diagnostics.error(at, fmt::format("{} for {} workers", counted(task.times->size(), "time"), columns),
                              "expected one time for each member that the job lists in `workers`");
   for (const Duration time : *task.times)
     if (time <= Duration() || time > kTaskTimeMax)

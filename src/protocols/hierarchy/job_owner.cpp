@@ -24,6 +24,7 @@
 #include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
 #include "core/promises.hpp"
+#include "core/text/wording.hpp"
 #include "core/timer_names.hpp"
 #include "core/work/offered_tokens.hpp"
 #include "protocols/hierarchy/election_messages.hpp"
@@ -136,11 +137,12 @@ class JobOwner final : public Protocol {
     for (const TaskSection& task : options.job.graph)
       if (!task.takes.empty() && task.takes.size() != task.after.size())
         return diagnostics.error(job ? job->at : written.at,
-                                 fmt::format("a task takes something of {} results and comes after {}",
-                                             task.takes.size(), task.after.size()),
+                                 fmt::format("a task takes something of {} and comes after {}",
+                                             counted(task.takes.size(), "result"), task.after.size()),
                                  "`takes` has a size for each of `after`, or is left out");
     if (options.job.graph.size() > kTasksMax)
-      return diagnostics.error(job ? job->at : written.at, fmt::format("a job of {} tasks", options.job.graph.size()),
+      return diagnostics.error(job ? job->at : written.at,
+                               fmt::format("a job of {}", counted(options.job.graph.size(), "task")),
                                fmt::format("expected at most {}", kTasksMax));
     if (!well_formed(make_job(options.job, Stream(0, "job"))))
       diagnostics.error(job ? job->at : written.at, "a task comes before one that it needs",

@@ -22,9 +22,9 @@ static_assert(static_cast<double>(kTaskFlopsMax) == kRecordedFlopsMax);
 
 void check_replayed_limits(const ReplayedJobs& log, const RecordedJob& row) {
   if (log.tasks(row) <= kTasksMax) return;
-  throw UserError(
-      fmt::format("{}: line {}: the job would have {} tasks, and the limit is {}; give the members more cores",
-                  row.file ? *row.file : "the job log", row.line, log.tasks(row), kTasksMax));
+  throw UserError(fmt::format("{}: line {}: the job would have {}, and the limit is {}; give the members more cores",
+                              row.file ? *row.file : "the job log", row.line, counted(log.tasks(row), "task"),
+                              kTasksMax));
 }
 
 void note_extreme_jobs(const ReplayedJobs& log, Derivation& derivation) {

@@ -6,6 +6,7 @@
 #include <map>
 
 #include "core/units.hpp"
+#include "core/text/wording.hpp"
 
 namespace conclave {
 
@@ -101,10 +102,11 @@ Shape design(StructureKind kind, std::uint32_t members, std::uint32_t span, cons
   } else if (kind == StructureKind::tree) {
     const std::uint32_t best = span > 0 ? span : best_span(members, costs);
     shape = regular(kind, members, best);
-    shape.reason = span > 0 ? "the span is given"
-                            : fmt::format("span {} reaches {} members in {}, the least for latency {} and {} a message",
-                                          best, members, rounded_for_record(reach_time(members, best, costs)),
-                                          rounded_for_record(costs.latency), rounded_for_record(costs.message));
+    shape.reason = span > 0
+                       ? "the span is given"
+                       : fmt::format("span {} reaches {} in {}, the least for latency {} and {} a message", best,
+                                     counted(members, "member"), rounded_for_record(reach_time(members, best, costs)),
+                                     rounded_for_record(costs.latency), rounded_for_record(costs.message));
   } else if (kind == StructureKind::deep) {
     shape = regular(kind, members, span > 0 ? span : 2);
     shape.reason = "few reports for each manager, and many levels";

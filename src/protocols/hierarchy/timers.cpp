@@ -11,6 +11,7 @@
 #include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
 #include "core/roster.hpp"
+#include "core/text/wording.hpp"
 #include "protocols/hierarchy/job_replay.hpp"
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/structure.hpp"
@@ -376,8 +377,9 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
       return suitable_heartbeat(std::move(changed), path, shape.span, derivation);
     };
     options.heartbeat = heartbeat_for(options);
-    derivation.at_least("heartbeat", options.heartbeat, {}, repeated(cost_per_message(path), shape.span),
-                        fmt::format("a manager needs that long for the heartbeats of {} subordinates", shape.span));
+    derivation.at_least(
+        "heartbeat", options.heartbeat, {}, repeated(cost_per_message(path), shape.span),
+        fmt::format("a manager needs that long for the heartbeats of {}", counted(shape.span, "subordinate")));
 
     const Duration queue =
         critical_result_queue(result_queue_time(options, path.receivers, owners), options.heartbeat,

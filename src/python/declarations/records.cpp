@@ -6,6 +6,7 @@
 #include <map>
 
 #include "core/record_names.hpp"
+#include "core/text/wording.hpp"
 #include "core/user_error.hpp"
 #include "python/declarations/record_objects.hpp"
 
@@ -85,7 +86,7 @@ void read_items(Py object, DeclaredItems& value, int depth) {
   }
 
   if (form == Form::tuple && items.size() != value.type->parts.size())
-    throw WrongType(fmt::format("expected {} values, found {}", value.type->parts.size(), items.size()));
+    throw WrongType(fmt::format("expected {}, found {}", counted(value.type->parts.size(), "value"), items.size()));
   if (items.size() > std::size_t{kSequenceLengthMax} * (form == Form::map ? 2 : 1))
     throw WrongType(fmt::format("a field holds at most {} elements", kSequenceLengthMax));
 

@@ -16,7 +16,6 @@
 #include "simulator/process/interrupt.hpp"
 #include "simulator/process/shell_word.hpp"
 #include "simulator/run/results/report.hpp"
-#include "simulator/run/results/verdicts/shown_verdict.hpp"
 #include "simulator/run/trials/given_scenario.hpp"
 #include "simulator/scenario/document/yaml.hpp"
 #include "tools/cli/commands.hpp"
@@ -304,9 +303,9 @@ void print_first_violation(const FirstViolation& violation) {
 
 void print_seen_advisory(const SeenAdvisory& seen, const Style& style) {
   const std::string label = seen.example.level == AdvisoryLevel::warning ? style.red("!") + " warning" : "  note";
-  if (seen.executions == 0) return fmt::print("{}: {}\n", label, shown_finding(seen.example.text));
-  fmt::print("{} in {}: {}\n    reproduce: {}\n", label, counted(seen.executions, "execution"),
-             shown_finding(seen.example.text), seen.command);
+  if (seen.executions == 0) return fmt::print("{}: {}\n", label, seen.example.text);
+  fmt::print("{} in {}: {}\n    reproduce: {}\n", label, counted(seen.executions, "execution"), seen.example.text,
+             seen.command);
 }
 
 void print(const ExploreCommand& command, const ExplorationResult& result) {

@@ -7,7 +7,6 @@
 #include "core/text/wording.hpp"
 #include "simulator/process/shell_word.hpp"
 #include "simulator/run/judge/expectations.hpp"
-#include "simulator/run/results/verdicts/shown_verdict.hpp"
 #include "tools/cli/command.hpp"
 #include "tools/cli/style.hpp"
 
@@ -43,7 +42,7 @@ std::string counts_text(const VerdictTally& tally, std::string_view indent, std:
   const auto add = [&](const VerdictTally::Counts& counts, const std::string& label) {
     for (const VerdictTally::Count& count : by_first_seed(counts))
       lines += fmt::format("{}{} in {}{}{}, first with seed {}: {}\n", indent, label, counted(count.runs, "run"),
-                           file.empty() ? "" : " of ", file, count.first.seed, shown_finding(count.text));
+                           file.empty() ? "" : " of ", file, count.first.seed, count.text);
   };
 
   const std::string mark = Style(colour_allowed(stdout)).red("!");

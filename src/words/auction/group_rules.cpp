@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/text/wording.hpp"
 #include "core/variants.hpp"
 #include "words/auction/ability.hpp"
 #include "words/auction/joined_columns.hpp"
@@ -235,9 +236,10 @@ std::string unused_columns(const ConfiguredGroup& auctioneer, const ConfiguredGr
 
   const std::optional<std::string> skipped = key == "qualities" ? skipped_quality_title(bidders, used) : std::nullopt;
   return fmt::format(
-      "`{}` of `{}` has {} columns for {} tasks, so {} unused; if the first column "
-      "holds row labels, give it the title `id`, or write `columns: {{ agent: TITLE }}` beside its `file`",
-      key, bidders.name, columns, used, skipped ? fmt::format("`{}` is", *skipped) : "the last ones are");
+      "`{}` of `{}` has {} columns for {}, so {} unused; if the first column holds row labels, give it the title `id`, "
+      "or write `columns: {{ agent: TITLE }}` beside its `file`",
+      key, bidders.name, columns, counted(used, "task"),
+      skipped ? fmt::format("`{}` is", *skipped) : "the last ones are");
 }
 
 bool in_equilibrium(const ConfiguredGroup& bidders) {

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "core/text/wording.hpp"
 #include "core/user_error.hpp"
 #include "words/auction/bid_measure.hpp"
 #include "words/auction/bidding_strategy.hpp"
@@ -19,10 +20,9 @@ Scores checked_scores(const AuctionTerms& terms, const ScoringRule& rule, const 
   Scores scores = rule.score(terms.criteria, measured);
   if (scores.total.rows() < measured.rows() || scores.parts.rows() < measured.rows() ||
       scores.parts.cols() < measured.cols())
-    throw UserError(
-        fmt::format("the scoring rule `{}` returned {} scores and {} x {} parts for {} bids and {} criteria",
-                    plain_name(terms.scoring), scores.total.rows(), scores.parts.rows(), scores.parts.cols(),
-                    measured.rows(), measured.cols()));
+    throw UserError(fmt::format("the scoring rule `{}` returned {} scores and {} x {} parts for {} and {} criteria",
+                                plain_name(terms.scoring), scores.total.rows(), scores.parts.rows(),
+                                scores.parts.cols(), counted(measured.rows(), "bid"), measured.cols()));
   return scores;
 }
 
@@ -34,7 +34,8 @@ std::vector<Settled> checked_settlement(const AuctionTerms& terms, const Mechani
   for (const Settled& each : all) {
     std::string problem;
     if (each.task >= tasks.size() || each.bid >= bids.size())
-      problem = fmt::format("there are {} tasks and {} bids, counted from 0", tasks.size(), bids.size());
+      problem = fmt::format("the auction has {} and {}, counted from 0", counted(tasks.size(), "task"),
+                            counted(bids.size(), "bid"));
     else if (bids[each.bid].task != each.task)
       problem = fmt::format("that bid is for task {}", bids[each.bid].task);
     else if (awarded[each.task])

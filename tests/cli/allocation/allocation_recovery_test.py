@@ -215,7 +215,7 @@ class Auctions(CliTest):
     def test_unused_columns_of_costs_get_a_warning(self):
         scenario = auction(1, "mechanism: vcg", "").replace("stack: [bidder]", "stack: [bidder], bidder: { costs: [[1, 20]] }")
         report = self.run_json(self.write("costs.yaml", scenario), "--no-trace")
-        self.assertIn("has 2 columns for 1 tasks", "\n".join(report["warnings"]))
+        self.assertIn("has 2 columns for 1 task,", "\n".join(report["warnings"]))
 
 
 class Pipeline(CliTest):

@@ -83,7 +83,7 @@ class KnownAnswers(JobsTest):
         report = self.report(document)
         failed = report["work"]["job_tasks"]["failed"]
         self.assertAlmostEqual(250, failed, delta=4 * math.sqrt(1000 * 0.25 * 0.75))
-        self.assertIn(f"{failed} tasks failed in their last attempt (`fails`, `attempts`)", report["causes"])
+        self.assertIn(f"{failed} tasks failed in the last attempt (`fails`, `attempts`)", report["causes"])
 
     def test_variation_keeps_the_mean_and_has_the_right_median(self):
         cases = (({"distribution": "exponential"}, math.log(2), 1),
@@ -180,7 +180,7 @@ class Changes(JobsTest):
         report = self.report(scenario(3, {}, owner(job), checks=["completion"]))
         self.assertEqual(work_counts(offered=4, completed=2, failed=2), report["work"]["job_tasks"])
         self.assertEqual(3, report["outcome"]["hierarchy"]["changes"]["rejections"])
-        self.assertIn("1 tasks were rejected in their last attempt (`review`, `attempts`)", report["causes"])
+        self.assertIn("1 task failed the review of the last attempt (`review`, `attempts`)", report["causes"])
 
     def test_created_tasks_get_the_role_of_their_skill(self):
         job = {"types": [{"name": "t", "skill": "b", "work": "1Gf"}],
@@ -192,7 +192,7 @@ class Changes(JobsTest):
         job = {"tasks": 1, "work": "1Mf", "creates": [{"count": 2}], "created_most": 100}
         report = self.report(scenario(3, {}, owner(job)), CHECK_FAILED)
         self.assertEqual(work_counts(offered=101, completed=50, failed=51), report["work"]["job_tasks"])
-        self.assertIn("51 tasks failed because their job had reached its limit on created tasks (`created_most`)",
+        self.assertIn("51 tasks failed because the job had reached its limit on created tasks (`created_most`)",
                       report["causes"][0])
 
     def test_an_endless_chain_meets_the_default_limit(self):

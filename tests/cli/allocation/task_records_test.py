@@ -76,7 +76,7 @@ class Qualities(AllocationTest):
             self.expect(OK, self.conclave("validate", self.write("a.yaml", json.dumps(market({"tasks": tasks})))))
 
     def test_a_wrong_table_is_an_error(self):
-        for table, message in (([[0.9, 0.3]], "`qualities` is about 1 agents"), ([[0.9, 0.3], [0.3]], "1 qualities in a row"),
+        for table, message in (([[0.9, 0.3]], "`qualities` is about 1 agent,"), ([[0.9, 0.3], [0.3]], "1 qualities in a row"),
                                ([[0.9, "high"], [0.3, 0.9]], "among qualities"),
                                ([["draw", "wrote"], *SPECIALISTS], "`qualities` has no column for the task `write`")):
             finished = self.conclave("run", self.write("a.yaml", json.dumps(market(qualities=table))))

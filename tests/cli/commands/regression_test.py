@@ -232,7 +232,7 @@ class OwnExpectation(Regression):
         self.judge("""\
 expect:
   verdict: pass
-  checks: { agreement: pass, progress: { verdict: pass, says: 1 requests } }
+  checks: { agreement: pass, progress: { verdict: pass, says: 1 request } }
   values:
     outcome.consensus.rounds_decided: 1
     metrics.latency_ns.p50: 1ms..2ms
@@ -264,7 +264,7 @@ expect:
 
     def test_of_a_scenario_that_must_fail(self):
         expect = 'expect: { verdict: fail, because: a microsecond is short, checks: { progress: { verdict: fail, says: "%s" } } }\n'
-        self.judge(expect % "1 of 1 requests", OK, FAILING)
+        self.judge(expect % "1 of 1 request", OK, FAILING)
         self.assertIn("expected to say `2 of 2", self.judge(expect % "2 of 2", CHECK_FAILED, FAILING))
         self.assertIn("verdict: expected fail, found pass", self.judge(expect % "", CHECK_FAILED, TINY))
 

@@ -26,7 +26,7 @@ class Omissions(ConsensusTest):
         omit = {"behaviour": "omit", "agents": "replica[0]", "from": "1001500us", "sends": "100%", "kinds": ["append_entries"]}
         content = scenario("raft", 3, {"requests": 1, "start": "1s"}, options={"first_leader": 0}, faults=[omit], stop_at="1100ms")
         details = {check["name"]: check["detail"] for check in self.complete(content)["checks"]}
-        self.assertEqual("1 requests in one order, 1 executions", details["total_order"])
+        self.assertEqual("1 request in one order, 1 execution", details["total_order"])
 
     def test_replicas_of_raft_that_omit_can_violate_agreement(self):
         wipe = crash("replica", "2s", until="2100ms", state="lost")

@@ -101,7 +101,7 @@ VIOLATIONS = [
     ([event(3, "request_issued", request=2), event(3, "request_completed", request=2, result=OTHER)],
      {"belief": "no honest replica has executed"}),
     ([event(0, "certified", phase=phase, view=1, group_first=0, voters=[1]) for phase in ("finalize", "nullify")],
-     {"certificates": "took 1 votes", "nullification": "of the finalized view"}),
+     {"certificates": "took 1 vote ", "nullification": "of the finalized view"}),
     ([event(0, "accused", accused=1)], {"accountability": "which is honest"}),
     ([event(0, "message_admitted", message=ONE, **{"from": 1})], {"commitment": "no honest replica has on record"}),
     ([event(0, "broadcast_delivered", origin=2, number=1, digest=ONE),

@@ -268,7 +268,7 @@ class Checker(GossipTest):
         cut = {"link": "partition", "between": ["peer[0..28]", "peer[29]"]}
         content = scenario(peers(30, "push_pull", gossip_peer=ONE), faults=[cut], checks=[{"coverage": {"within": "250ms"}}])
         self.assertIn(" of 28 live", self.detail(content, CHECK_FAILED))
-        self.assertEqual("1 messages made 28 of 29 receipts within 10 s; 1 receipts excused because faults cut the peer off",
+        self.assertEqual("1 message made 28 of 29 receipts within 10 s; 1 receipt excused because faults cut the peer off",
                          self.detail(content | {"checks": COVERAGE}, OK))
 
     def test_a_cut_link_to_a_byzantine_peer_does_not_hide_an_eclipse(self):
@@ -302,7 +302,7 @@ class Checker(GossipTest):
         self.assertIn("had stopped spreading at 1.00", self.detail(content, CHECK_FAILED))
         self.assertIn("bound of 20 s ends after the run", str(self.simulate(content | {"stop_at": "2s"})["warnings"]))
         content["faults"] = [{"link": "slow", "by": "16s", "from": "500ms", "until": "1001ms"}]
-        self.assertIn("1 messages were published too late", self.detail(content, OK))
+        self.assertIn("1 message was published too late", self.detail(content, OK))
 
     def test_the_explorer_checks_messages_before_its_own_heal_at(self):
         for layer in ("flood", "push_pull"):

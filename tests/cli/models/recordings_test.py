@@ -193,7 +193,7 @@ class Formats(RecordingTest):
         self.assertEqual({(2500 * MS, 10, 0, 100)}, self.served(table, client))
         self.assertEqual({(2000 * MS, 10, 0, 100)}, self.served(table, client, first_token="500ms"))
         self.assertEqual({(1250 * MS, 10, 0, 100)}, self.served("duration_s\n1.25\n", client))
-        self.assert_noted("1 of 1 calls lack output tokens")
+        self.assert_noted("1 of 1 call lacks output tokens")
 
     def test_the_noise_of_a_short_reply_does_not_grow_with_the_output(self):
         rows = [(start + 20 * tokens, tokens) for start in (300, 400, 600, 1100) for tokens in (6, 8, 40, 300)]

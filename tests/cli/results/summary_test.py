@@ -67,16 +67,22 @@ class Summary(CliTest):
                 f"  - {{ group: bidder, count: {bidders}, stack: [bidder] }}\n", "--verbose")
             self.assertEqual(sampled, f"a sample of the {bidders - 1} losing bidders" in " ".join(printed.split()), printed)
 
-    def test_the_results_keep_their_texts_and_expect_matches_both(self):
-        lenient = JOB.replace("500ms", "5s")
-        printed = self.printed(lenient, "--verbose")
+    def test_the_results_and_the_console_have_the_same_singulars(self):
+        printed = self.printed(JOB.replace("500ms", "5s"), "--verbose")
         details = " ".join(check["detail"] for check in self.run_json("a.yaml")["checks"])
-        for shown, kept in (("1 root,", "1 roots,"), ("1 job,", "1 jobs,"), ("proven optimal", "proven optimal")):
-            self.assertIn(shown, printed)
-            self.assertIn(kept, details)
-        for says in ("1 job,", "1 jobs,"):
-            self.write("a.yaml", lenient + f'expect: {{ checks: {{ completion: {{ verdict: pass, says: "{says}" }} }} }}\n')
-            self.expect(OK, self.conclave("test", "--update", "a.yaml"))
+        for words in ("1 root,", "1 job,"):
+            self.assertIn(words, printed)
+            self.assertIn(words, details)
+
+    def test_a_file_name_that_looks_like_a_count_stays(self):
+        self.write("week 1 tasks.csv", "name,operations,prority\nweld,200Mf,1\n")
+        printed = " ".join(self.printed("""\
+agents:
+  - { group: auctioneer, stack: [auctioneer], auctioneer: { tasks: week 1 tasks.csv }, workload: { requests: 1 } }
+  - { group: bidder, count: 3, stack: [bidder] }
+""").split())
+        self.assertIn("week 1 tasks.csv", printed)
+        self.assertNotIn("week 1 task.csv", printed)
 
     def test_a_plain_run_says_nothing_that_is_usual(self):
         printed = self.conclave("run", self.write("a.yaml", SERVICE)).stdout

@@ -129,7 +129,7 @@ TEST_CASE("adapters: an OrderChecker keeps its messages when it is moved, and it
   run.hand_to(moved);
   for (const std::uint64_t number : {2, 1}) run.receive(number);
   run.hand_to(copy);
-  CHECK(moved.conclude({}).detail.starts_with("2 copies of messages received, none after"));
+  CHECK(moved.conclude({}).detail.starts_with("2 messages received, none after"));
   CHECK_FALSE(copy.conclude({}).holds);
 }
 

@@ -66,7 +66,7 @@ TEST_CASE("progress: a bound in delta counts from the healing of the network") {
   const Verdict holds = in_time.verdict();
   CHECK(holds.holds);
   CHECK(holds.detail ==
-        "1 requests within 50 ms = 10 Δ, the slowest after 10.0 Δ; the time before `heal_at` does not count");
+        "1 request within 50 ms = 10 Δ, the slowest after 10.0 Δ; the time before `heal_at` does not count");
 
   Stage late(kTenDeltas);
   late.request(kHeal + 51ms);

@@ -106,8 +106,7 @@ TEST_CASE("maelstrom: a counter is the sum of what was added, and perhaps of wha
 
 TEST_CASE("maelstrom: operations succeed at least once of each kind") {
   CHECK(History("operations").ok(0, "add", "1", "1").begin(0, "add").end(0, kFail).verdict() == "ok");
-  CHECK(
-      History("operations").ok(0, "add", "1", "1").begin(0, "read").end(0, kFail).says("none of 1 operations `read`"));
+  CHECK(History("operations").ok(0, "add", "1", "1").begin(0, "read").end(0, kFail).says("none of 1 operation `read`"));
   CHECK(History("operations").says("unknown"));
 }
 

@@ -304,6 +304,7 @@ TEST_CASE("phrases: each field that is named is one of the record") {
       std::string_view path = words.substr(open + 1, words.find('}') - open - 1);
       words.remove_prefix(words.find('}') + 1);
       path.remove_prefix(std::min(path.find_first_not_of("@~#"), path.size()));
+      path = path.substr(0, path.find('|'));
       CAPTURE(std::string(path));
       std::string_view value = record;
       for (; !path.empty(); path.remove_prefix(std::min(path.find('.'), path.size() - 1) + 1))

@@ -24,7 +24,7 @@ namespace conclave {
 
 /// How an emitted record reads after the name of its agent: `decides {digest} for slot {sequence}`. A field can be
 /// nested, `{epoch.term}`, an agent, `{@client}`, a duration, `{~elapsed}`, or an amount in millionths, `{#payment}`.
-/// Both strings must be literals.
+/// `{tasks|task}` is a count with its noun, which adds an s in the plural. Both strings must be literals.
 struct Phrase {
   std::string_view record;
   std::string_view words;

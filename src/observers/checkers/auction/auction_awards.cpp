@@ -21,6 +21,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/auction/award_rule.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
 #include "observers/checkers/auction/open_auctions.hpp"
@@ -71,8 +72,9 @@ class AuctionAwards final : public Checker {
     for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return no_case_.verdict("no award of a single task to judge");
-    std::string detail = fmt::format("{} awards of {} bids", judged_ - declined_, scores_);
-    if (declined_ > 0) detail += fmt::format(", {} tasks not bought at a loss", declined_);
+    std::string detail = fmt::format("{} of {}", counted(judged_ - declined_, "award"), counted(scores_, "bid"));
+    if (declined_ > 0)
+      detail += fmt::format(", {} at a loss", counted(declined_, "task not bought", "tasks not bought"));
     return {true, std::move(detail), judged_};
   }
 

@@ -16,6 +16,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/auction/auction_ends.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
 #include "observers/ledgers/agent_pages.hpp"
@@ -92,7 +93,8 @@ class AuctionBids final : public Checker {
     for (const Scored& each : doubtful_) judge(each);
     if (violation_) return violation_.verdict(scored_);
     if (scored_ == 0) return no_case_.verdict("no bid has been taken");
-    return {.detail = fmt::format("{} bids accepted, none after the deadline or in another bidder's name", scored_),
+    return {.detail = fmt::format("{} accepted, none after the deadline or in another bidder's name",
+                                  counted(scored_, "bid")),
             .judged = scored_};
   }
 

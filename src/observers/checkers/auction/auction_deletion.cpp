@@ -10,6 +10,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
 #include "observers/checkers/auction/open_auctions.hpp"
 #include "observers/checkers/auction_replay.hpp"
@@ -46,10 +47,11 @@ class AuctionDeletion final : public Checker {
     for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(deletions_);
     if (deletions_ == 0) return no_case_.verdict("no losing bid whose absence could be judged");
-    Verdict verdict{true, fmt::format("{} losing bids left out one by one, the winners stay", deletions_), deletions_};
+    Verdict verdict{true, fmt::format("{} left out one by one, the winners stay", counted(deletions_, "losing bid")),
+                    deletions_};
     if (deletions_ < losers_)
-      verdict.detail +=
-          fmt::format("; a sample of the {} losing bidders, with at most {} of each auction", losers_, kDeletionsMax);
+      verdict.detail += fmt::format("; a sample of the {}, with at most {} of each auction",
+                                    counted(losers_, "losing bidder"), kDeletionsMax);
     return verdict;
   }
 

@@ -17,6 +17,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
 #include "observers/checkers/auction/open_auctions.hpp"
 #include "observers/checkers/auction_replay.hpp"
@@ -66,8 +67,8 @@ class AuctionDominance final : public Checker {
     for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(probes_);
     if (probes_ == 0) return no_case_.verdict("no bid to probe under a mechanism that claims that honesty is best");
-    std::string detail =
-        fmt::format("{} other prices for {} bids, none earns more than the true cost", probes_, probed_);
+    std::string detail = fmt::format("{} for {}, none earns more than the true cost", counted(probes_, "other price"),
+                                     counted(probed_, "bid"));
     if (skipped_ > 0)
       detail += fmt::format("; {} more lie between equal results and were not tried (`exhaustive`)", skipped_);
     return {true, std::move(detail), probes_};

@@ -12,6 +12,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/auction/accepted_quality.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
 #include "observers/checkers/auction/rejected_offers.hpp"
@@ -47,8 +48,8 @@ class AuctionEpsilon final : public Checker {
     if (const auto* cut = event.record->as<PricesCutOff>()) {
       const Call* auction = find_call(event.agent, cut->auction);
       if (auction && stalls_.faults().was_down(event.agent, {auction->opened_in.time, event.time})) return;
-      fail(fmt::format("auction {} of {}: the deadline ended bidding after {} rounds, before prices were agreed",
-                       cut->auction, roster_.name(event.agent), cut->rounds),
+      fail(fmt::format("auction {} of {}: the deadline ended bidding after {}, before prices were agreed", cut->auction,
+                       roster_.name(event.agent), counted(cut->rounds, "round")),
            {{event.agent}, {{"auction", cut->auction}}, {auction ? auction->opened_in : EventPlace(event), event}});
     }
     if (event.record->as<PricesAgreed>())
@@ -61,7 +62,8 @@ class AuctionEpsilon final : public Checker {
       if (const Call* auction = find_call(said.agent, agreed->auction)) judge(said, *auction, *agreed);
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return no_case_.verdict("no prices were agreed on");
-    return {true, fmt::format("{} bidders within epsilon of their best at the final prices", judged_), judged_};
+    return {true, fmt::format("{} within epsilon of their best at the final prices", counted(judged_, "bidder")),
+            judged_};
   }
 
  private:

@@ -18,6 +18,7 @@
 #include "core/component.hpp"
 #include "core/containers/packed_table.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
 #include "observers/checkers/auction_book.hpp"
 #include "observers/ledgers/packed_place.hpp"
@@ -82,10 +83,11 @@ class AuctionHolders final : public Checker {
     if (violation_) return violation_.verdict(held_);
     if (held_ == 0 && byzantine_held_ > 0)
       return with_cases(
-          {true, fmt::format("{} times a task was held, only by Byzantine bidders", byzantine_held_), byzantine_held_},
+          {true, fmt::format("{} a task was held, only by Byzantine bidders", counted(byzantine_held_, "time")),
+           byzantine_held_},
           {.excused = byzantine_held_});
     if (held_ == 0) return no_case_.verdict("no bidder has ever held a task");
-    return {true, fmt::format("{} times a task was held, never by two at once", held_), held_};
+    return {true, fmt::format("{} a task was held, never by two at once", counted(held_, "time")), held_};
   }
 
  private:
@@ -110,8 +112,8 @@ class AuctionHolders final : public Checker {
     held_++;
     if (const auto load = loads_.find(event.agent);
         load != loads_.end() && ++load->second.tasks > load->second.capacity && task.first != kNobody)
-      fail(fmt::format("at {:.6f} s {} holds {} tasks, but its `capacity` is {}", seconds(event.time),
-                       roster_.name(event.agent), load->second.tasks, load->second.capacity),
+      fail(fmt::format("at {:.6f} s {} holds {}, but its `capacity` is {}", seconds(event.time),
+                       roster_.name(event.agent), counted(load->second.tasks, "task"), load->second.capacity),
            {{event.agent}, {{"task", task.second}}, {event}});
     std::vector<std::size_t>& open = open_[task];
     for (const std::size_t earlier : open) overlaps_.push_back({task, earlier, holdings_.size()});

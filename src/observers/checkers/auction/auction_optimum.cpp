@@ -15,6 +15,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/auction/accepted_quality.hpp"
 #include "observers/checkers/auction/award_rule.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
@@ -63,7 +64,8 @@ class AuctionOptimum final : public Checker {
     }
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return no_case_.verdict("no auction of several tasks to judge");
-    return {true, fmt::format("{} assignments, the worst {} below the optimum", judged_, units(worst_)), judged_};
+    return {true, fmt::format("{}, the worst {} below the optimum", counted(judged_, "assignment"), units(worst_)),
+            judged_};
   }
 
  private:

@@ -15,6 +15,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/containers/packed_table.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
 #include "observers/checkers/auction/open_auctions.hpp"
 #include "observers/ledgers/auction/auction_map.hpp"
@@ -61,7 +62,7 @@ class AuctionPayments final : public Checker {
     for (const auto& [name, auction] : open_.all()) judged += declined_in(auction);
     if (violation_) return violation_.verdict(judged);
     if (judged == 0) return no_case_.verdict("nobody has been paid");
-    return {.detail = fmt::format("{} payments, each as awarded, with a sum of {:.6g}", payments_,
+    return {.detail = fmt::format("{}, each as awarded, with a sum of {:.6g}", counted(payments_, "payment"),
                                   static_cast<double>(total_) / 1e6),
             .judged = judged};
   }

@@ -7,6 +7,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
 #include "observers/checkers/auction/open_auctions.hpp"
 #include "observers/checkers/auction_replay.hpp"
@@ -32,7 +33,7 @@ class AuctionPermutation final : public Checker {
     for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return no_case_.verdict("no award to judge");
-    return {true, fmt::format("{} first awards, the same in three orders of their bids", judged_), judged_};
+    return {true, fmt::format("{}, the same in three orders of their bids", counted(judged_, "first award")), judged_};
   }
 
  private:

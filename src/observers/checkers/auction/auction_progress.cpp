@@ -18,6 +18,7 @@
 #include "core/component.hpp"
 #include "core/faults/agent_excuses.hpp"
 #include "core/options/liveness_options.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
 #include "observers/checkers/auction_book.hpp"
 #include "observers/checkers/busy_workers.hpp"
@@ -148,14 +149,17 @@ class AuctionProgress final : public Checker, public EndDemand {
     if (judged == 0) return no_case_.verdict("no task has ended");
     if (static_cast<double>(done_) < options_.done.value() * static_cast<double>(judged))
       return {.holds = false,
-              .detail = fmt::format("only {} of {} tasks were done", done_, judged),
+              .detail = fmt::format("only {} of {} done", done_, counted(judged, "task was", "tasks were")),
               .judged = judged,
               .subject = first_not_done_,
               .kind = std::string(kFailedWork),
               .values = {{"work", kAuctionedWork}, {"count", judged - done_}}};
-    std::string detail = fmt::format("{} tasks done, {} reported failed", done_, failed_);
-    if (due_.size() > excused) detail += fmt::format("; {} others are not due before the end", due_.size() - excused);
-    if (excused > 0) detail += fmt::format("; {} others were lost with their auctioneer", excused);
+    std::string detail = fmt::format("{} done, {} reported failed", counted(done_, "task"), failed_);
+    if (due_.size() > excused)
+      detail += fmt::format("; {} not due before the end", counted(due_.size() - excused, "other is", "others are"));
+    if (excused > 0)
+      detail +=
+          fmt::format("; {} auctioneer", counted(excused, "other was lost with its", "others were lost with their"));
     return {true, std::move(detail), judged};
   }
 

@@ -295,7 +295,9 @@ class AuctionTrust final : public Checker, public EndDemand {
       return verdict;
     }
     if (judged_ == 0) return {false, "no sealed bid has arrived", 0};
-    return {true, fmt::format("{} sealed bids considered, {} awards paid by the rule", judged_, paid_), judged_};
+    return {true,
+            fmt::format("{} considered, {} paid by the rule", counted(judged_, "sealed bid"), counted(paid_, "award")),
+            judged_};
   }
 
  private:

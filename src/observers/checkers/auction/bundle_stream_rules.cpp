@@ -6,6 +6,7 @@
 #include <map>
 
 #include "core/faults/agent_excuses.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
 
 namespace conclave {
@@ -70,7 +71,7 @@ std::string judge_bundle_stream(const BundleStreamLog::GroupLog& group, const Ro
     }
   }
 
-  return fmt::format("{} of {} tasks done, {} allocated again", done, group.tasks.size(), reallocated);
+  return fmt::format("{} of {} done, {} allocated again", done, counted(group.tasks.size(), "task"), reallocated);
 }
 
 }  // namespace conclave

@@ -24,6 +24,7 @@
 #include "core/component.hpp"
 #include "core/faults/agent_excuses.hpp"
 #include "core/groups/geography.hpp"
+#include "core/text/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observers/checkers/auction/bundle_stream_rules.hpp"
 #include "observers/checkers/tcp_stalls.hpp"
@@ -128,12 +129,13 @@ class CbbaBundles final : public Checker, public TcpStalls {
     if (all_agreed) judge_unassigned(members, holders);
     const std::uint64_t tasks = agents.front()->worth.scores.size();
     if (!all_agreed || interrupted(members))
-      return fmt::format("{} of {} tasks taken although agents were down or cut off", holders.size(), tasks);
+      return fmt::format("{} of {} taken although agents were down or cut off", holders.size(), counted(tasks, "task"));
     const std::uint64_t bound = std::min(tasks, places) * agents.front()->diameter;
     if (rounds > bound)
-      fail(fmt::format("settled only after {} rounds, {} are allowed", rounds, bound), {{}, {}, agreements(members)});
-    return fmt::format("{} of {} tasks taken after {} of {} rounds, {}", holders.size(), tasks, rounds, bound,
-                       judge_worth(members, agents, value, room));
+      fail(fmt::format("settled only after {}, {} are allowed", counted(rounds, "round"), bound),
+           {{}, {}, agreements(members)});
+    return fmt::format("{} of {} taken after {} of {}, {}", holders.size(), counted(tasks, "task"), rounds,
+                       counted(bound, "round"), judge_worth(members, agents, value, room));
   }
 
   /// True if an agent of the group was down or cut off before all had agreed.

@@ -16,6 +16,7 @@
 #include "core/component.hpp"
 #include "core/dispatch_to.hpp"
 #include "core/quorum.hpp"
+#include "core/text/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/coded/events.hpp"
 
@@ -53,7 +54,9 @@ class CodedConsistency final : public Checker {
     const std::uint64_t judged = deliveries_ + rejections_;
     if (violation_) return violation_.verdict(judged);
     if (judged == 0) return {true, "nothing was judged: no honest member decoded a broadcast", 0};
-    return {true, fmt::format("{} roots, {} deliveries, {} rejections", roots_.size(), deliveries_, rejections_),
+    return {true,
+            fmt::format("{}, {}, {}", counted(roots_.size(), "root"), counted(deliveries_, "delivery", "deliveries"),
+                        counted(rejections_, "rejection")),
             judged};
   }
 

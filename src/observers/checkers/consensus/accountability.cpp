@@ -16,6 +16,7 @@
 #include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/stake.hpp"
+#include "core/text/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "words/consensus/events.hpp"
@@ -71,8 +72,8 @@ class Accountability final : public Checker {
       faulty += roster_.is_attacker(agent(i)) || caught_.contains(agent(i));
     }
     if (violation_) return violation_.verdict(judged);
-    std::string detail = fmt::format("{} of {} faulty agents caught in {} accusations, {} of them proven to others",
-                                     caught_.size(), faulty, accusations_, proven_);
+    std::string detail = fmt::format("{} of {} caught in {}, {} of them proven to others", caught_.size(),
+                                     counted(faulty, "faulty agent"), counted(accusations_, "accusation"), proven_);
     detail += stake_caught();
     if (caught_.size() < least_) return {false, detail + fmt::format("; at least {} were expected", least_), judged};
     detail = "no honest agent was accused" + (accusations_ > 0 ? "; " + detail : "");

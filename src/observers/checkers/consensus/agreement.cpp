@@ -6,6 +6,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/options/default_promise.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/consensus/safety_scope.hpp"
 #include "observers/checkers/consensus/slot_history.hpp"
 #include "observers/ledgers/agent_table.hpp"
@@ -34,8 +35,10 @@ class Agreement final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(decisions_);
     if (decisions_ == 0) return {true, "nothing was judged: no honest replica has decided anything", decisions_};
-    return with_cases({true, fmt::format("{} decisions on {} slots, none in conflict", decisions_, slots_), decisions_},
-                      {.held = decisions_ - slots_});
+    return with_cases(
+        {true, fmt::format("{} on {}, none in conflict", counted(decisions_, "decision"), counted(slots_, "slot")),
+         decisions_},
+        {.held = decisions_ - slots_});
   }
 
  private:

@@ -15,6 +15,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/consensus/replica_group.hpp"
 #include "observers/checkers/consensus/request_history.hpp"
 #include "observers/checkers/consensus/safety_scope.hpp"
@@ -57,7 +58,7 @@ class Belief final : public Checker {
     });
     if (wrong) return violation(*wrong, beliefs);
     if (beliefs == 0) return {true, "nothing was judged: no honest client has got an answer", beliefs};
-    return {.detail = fmt::format("{} results accepted by clients, {} from unordered reads", beliefs, reads),
+    return {.detail = fmt::format("{} accepted by clients, {} from unordered reads", counted(beliefs, "result"), reads),
             .judged = beliefs};
   }
 
@@ -172,8 +173,8 @@ class Belief final : public Checker {
       if (seen >= floor.position) return {};
       problem.missed = floor.request;
       problem.text = first_state ? "the state before all writes"
-                                 : fmt::format("the state after {} writes, though {} had been answered when it asked",
-                                               seen, floor.position);
+                                 : fmt::format("the state after {}, though {} had been answered when it asked",
+                                               counted(seen, "write"), floor.position);
     }
     return problem;
   }

@@ -254,8 +254,9 @@ class ReplicaCatchUp final : public Checker, public EndDemand {
       if (end.interrupted || !has_lagged_long(member, decision.agent, end.at)) return;
 
       cases.decided_at = std::max(cases.decided_at, due);
-      long_lag_ = fmt::format("{} has {} of {} slots and has been behind since {:.6f} s", roster_.name(member.id),
-                              lagging_.reached(member.id), slots.highest(), seconds(member.behind_since));
+      long_lag_ =
+          fmt::format("{} has {} of {} and has been behind since {:.6f} s", roster_.name(member.id),
+                      lagging_.reached(member.id), counted(slots.highest(), "slot"), seconds(member.behind_since));
       return;
     }
 

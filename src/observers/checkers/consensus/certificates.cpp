@@ -103,7 +103,8 @@ class Certificates final : public Checker {
     if (violation_) return violation_.verdict(certificates_ + votes_);
     if (certificates_ + votes_ == 0)
       return {true, "nothing was judged: no honest replica has voted", certificates_ + votes_};
-    return {true, fmt::format("{} certificates, {} votes of honest replicas", certificates_, votes_),
+    return {true,
+            fmt::format("{}, {} of honest replicas", counted(certificates_, "certificate"), counted(votes_, "vote")),
             certificates_ + votes_};
   }
 
@@ -144,7 +145,7 @@ class Certificates final : public Checker {
       check_planned_quorum(event, certified, group, place);
     else if (weight < quorum)
       fail(event, place,
-           fmt::format("took {} votes{} for a quorum of {} in phase {} of view {}, slot {}", count,
+           fmt::format("took {}{} for a quorum of {} in phase {} of view {}, slot {}", counted(count, "vote"),
                        group.stake ? fmt::format(" with a stake of {}", weight) : "", quorum, certified.phase,
                        certified.view, certified.sequence));
   }
@@ -162,8 +163,9 @@ class Certificates final : public Checker {
                                                                              : stake.quorum();
       if (weight < quorum)
         fail(event, place,
-             fmt::format("took {} of {} votes of configuration {} for a quorum of {} in phase {} of view {}, slot {}",
-                         weight, stake.total(), number, quorum, certified.phase, certified.view, certified.sequence));
+             fmt::format("took {} of {} of configuration {} for a quorum of {} in phase {} of view {}, slot {}", weight,
+                         counted(stake.total(), "vote"), number, quorum, certified.phase, certified.view,
+                         certified.sequence));
     }
   }
 

@@ -2,7 +2,6 @@
 // message go or in, an honest replica has executed a request about that very message: then all honest replicas have it
 // on record. So a sender that changes a message after the vote, or has none, deceives nobody.
 
-#include "observers/checkers/consensus/safety_scope.hpp"
 #include "words/consensus/commitment.hpp"
 
 #include <fmt/format.h>
@@ -13,6 +12,8 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
+#include "observers/checkers/consensus/safety_scope.hpp"
 
 namespace conclave {
 namespace {
@@ -44,9 +45,9 @@ class Commitment final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(admitted_);
     if (admitted_ == 0) return {false, fmt::format("no message has been let in, {} refused", refused_), 0};
-    return {
-        .detail = fmt::format("{} messages accepted, each as honest replicas agreed; {} refused", admitted_, refused_),
-        .judged = admitted_};
+    return {.detail = fmt::format("{} accepted, each as honest replicas agreed; {} refused",
+                                  counted(admitted_, "message"), refused_),
+            .judged = admitted_};
   }
 
  private:

@@ -139,7 +139,7 @@ class ExternalValidity final : public Checker {
     if (first) return with_cases(violation(invalid_.at(first->first), first->second, judged), cases);
     std::string detail =
         fmt::format("{}, {} of them invalid and not executed", counted(judged, "request"), invalid_.size());
-    if (cases.excused > 0) detail += fmt::format("; {} others could not be judged", cases.excused);
+    if (cases.excused > 0) detail += fmt::format("; {} could not be judged", counted(cases.excused, "other"));
     return with_cases({true, std::move(detail), judged + cases.excused}, cases);
   }
 

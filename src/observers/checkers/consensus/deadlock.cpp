@@ -18,6 +18,7 @@
 #include "core/component.hpp"
 #include "core/faults/agent_excuses.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/text/wording.hpp"
 #include "core/work/derived_end.hpp"
 #include "core/work/run_end.hpp"
 #include "observe/fault_timeline.hpp"
@@ -224,7 +225,8 @@ class Deadlock final : public Checker {
   }
   std::string open_text() const {
     const auto& [request, since] = *first_open();
-    return fmt::format("{} requests are open, first request {} of {}, issued at {:.6f} s", open_.size(), request.second,
+    return fmt::format("{}, first request {} of {}, issued at {:.6f} s",
+                       counted(open_.size(), "request is open", "requests are open"), request.second,
                        roster_.name(request.first), seconds(since.time));
   }
   Subject oldest() const {

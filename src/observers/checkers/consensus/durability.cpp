@@ -140,18 +140,19 @@ class Durability final : public Checker {
     if (judged == 0) return {true, "nothing was judged: no write was acknowledged to an honest client", judged};
     if (const std::uint64_t unjudged = unknown_ + unconfirmed_; unjudged > 0)
       return with_cases(
-          {true, fmt::format("{} acknowledged writes, of which {} could not be judged", judged, unjudged), judged},
+          {true, fmt::format("{}, of which {} could not be judged", counted(judged, "acknowledged write"), unjudged),
+           judged},
           {.held = judged - unjudged, .undecided = unjudged});
-    return {true, fmt::format("{} acknowledged writes, none lost", judged), judged};
+    return {true, fmt::format("{}, none lost", counted(judged, "acknowledged write")), judged};
   }
 
   Advisories advisories() const override {
     Advisories found;
     if (unknown_ > 0)
       found.warn("unjudged_cases",
-                 fmt::format("could not judge {} acknowledged writes: every replica that may hold them is down at the "
-                             "end; let the replicas restart before `stop_at`",
-                             unknown_),
+                 fmt::format("could not judge {}: every replica that may hold them is down at the end; let the "
+                             "replicas restart before `stop_at`",
+                             counted(unknown_, "acknowledged write")),
                  {{"cases", unknown_}});
     if (unconfirmed_ > 0)
       found.note("unjudged_cases",

@@ -25,6 +25,7 @@
 #include "core/faults/fault_traits.hpp"
 #include "core/quorum.hpp"
 #include "core/stake.hpp"
+#include "core/text/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observers/ledgers/consensus/member_changes.hpp"
 #include "observers/ledgers/work_recorder.hpp"
@@ -88,7 +89,8 @@ class Forensics final : public Checker {
     }
 
     if (decisions == 0) return {true, "nothing was judged: no honest replica has decided anything", decisions};
-    return {.detail = fmt::format("{} decisions agree, so there is nobody to convict", decisions),
+    return {.detail = fmt::format("{}, so there is nobody to convict",
+                                  counted(decisions, "decision agrees", "decisions agree")),
             .judged = decisions,
             .holds_without_cases = true,
             .cases = CaseCounts()};

@@ -13,6 +13,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/containers/packed_table.hpp"
+#include "core/text/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observers/checkers/consensus/safety_scope.hpp"
 #include "observers/checkers/consensus/slot_history.hpp"
@@ -74,7 +75,8 @@ class Integrity final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(executions_);
     if (executions_ == 0) return {true, "nothing was judged: no honest replica has executed anything", executions_};
-    return {true, fmt::format("{} executions, each of a decided slot, none repeated", executions_), executions_};
+    return {true, fmt::format("{}, each of a decided slot, none repeated", counted(executions_, "execution")),
+            executions_};
   }
 
  private:

@@ -18,6 +18,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/reporting.hpp"
+#include "core/text/wording.hpp"
 #include "observers/ledgers/number_set.hpp"
 #include "words/consensus/events.hpp"
 
@@ -45,7 +46,8 @@ class NullifiedViews final : public Checker {
     const std::uint64_t judged = finalized_ + nullified_;
     if (violation_) return violation_.verdict(judged);
     if (judged == 0) return {true, "nothing was judged: no view was finalized or nullified", judged};
-    return {true, fmt::format("{} views finalized, {} nullified, none both", finalized_, nullified_), judged};
+    return {true, fmt::format("{} finalized, {} nullified, none both", counted(finalized_, "view"), nullified_),
+            judged};
   }
 
  private:

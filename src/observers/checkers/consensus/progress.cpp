@@ -170,19 +170,21 @@ class Progress final : public Checker, public EndDemand {
                           roster_.name(slowest_to_), rounded(slowest_), rounded(delta_)),
               judged_,
               {{slowest_to_}, {}, {}}};
+    const std::string work = judged_ == 1 ? counted_work(1, kinds) : fmt::format("{} {}", judged_, kinds);
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
-      verdict.detail = fmt::format("{} of {} {} missed their deadline. The first: {}", tally_.cases().violated, judged_,
-                                   kinds, earliest_missed_.verdict(judged_).detail);
+      verdict.detail = fmt::format("{} of {} missed {} deadline. The first: {}", tally_.cases().violated, work,
+                                   judged_ == 1 ? "its" : "their", earliest_missed_.verdict(judged_).detail);
       verdict.values.emplace_back("count", tally_.cases().violated);
       return verdict;
     }
     if (judged_ == 0) return {false, "no request could be judged: none was issued early enough before the end", 0};
-    std::string detail = fmt::format("{} {} within {}", judged_, kinds, rounded(within_));
+    std::string detail = fmt::format("{} within {}", work, rounded(within_));
     if (delta_ > Duration::zero())
       detail += fmt::format(" = {} Δ, the slowest after {:.1f} Δ", within_ / delta_, seconds(worst_) / seconds(delta_));
     if (refused_ > 0) detail += fmt::format("; {} of them were refused", refused_);
-    if (unjudged_ > 0) detail += fmt::format("; {} others were issued too late to judge", unjudged_);
+    if (unjudged_ > 0)
+      detail += fmt::format("; {} issued too late to judge", counted(unjudged_, "other was", "others were"));
     return met_bound(std::move(detail), judged_, has_queued_, heal_at_);
   }
 
@@ -364,15 +366,14 @@ class Progress final : public Checker, public EndDemand {
   Subscription demand_;
 };
 
-const bool registered =
-    CheckerCatalog::add<Progress>({.name = "progress",
-                                   .family = "consensus",
-                                   .summary = "requests of honest clients complete within a bound",
-                                   .about = "A case is a request of an honest client, a unit of work that a protocol "
-                                            "marks, or a planned change of members.",
-                                   .traits = {.checker = {.property = PropertyKind::liveness,
-                                                          .judges_marked_work = true},
-                                              .idle_when_silent = true}});
+const bool registered = CheckerCatalog::add<Progress>(
+    {.name = "progress",
+     .family = "consensus",
+     .summary = "requests of honest clients complete within a bound",
+     .about = "A case is a request of an honest client, a unit of work that a protocol "
+              "marks, or a planned change of members.",
+     .traits = {.checker = {.property = PropertyKind::liveness, .judges_marked_work = true},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -25,6 +25,7 @@
 #include "core/options/liveness_options.hpp"
 #include "core/options/time_window.hpp"
 #include "core/quorum.hpp"
+#include "core/text/wording.hpp"
 #include "observers/ledgers/consensus/broadcast_offers.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/older_work.hpp"
@@ -108,8 +109,10 @@ class ReliableBroadcast final : public Checker, public EndDemand {
   Verdict worded_verdict() const {
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return {false, "no broadcast could be judged: none was begun early enough before the end", 0};
-    std::string detail = fmt::format("{} broadcasts, {} deliveries", judged_, deliveries_);
-    if (unjudged_ > 0) detail += fmt::format("; {} others were begun too late to judge", unjudged_);
+    std::string detail =
+        fmt::format("{}, {}", counted(judged_, "broadcast"), counted(deliveries_, "delivery", "deliveries"));
+    if (unjudged_ > 0)
+      detail += fmt::format("; {} begun too late to judge", counted(unjudged_, "other was", "others were"));
     return {true, std::move(detail), judged_};
   }
 

@@ -15,6 +15,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/containers/packed_table.hpp"
+#include "core/text/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observers/checkers/consensus/safety_scope.hpp"
 #include "observers/ledgers/agent_table.hpp"
@@ -41,8 +42,9 @@ class TotalOrder final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(executions_);
     if (executions_ == 0) return {true, "nothing was judged: no honest replica has executed anything", executions_};
-    std::string detail = fmt::format("{} requests in one order, {} executions", log_.entries.size(), executions_);
-    if (transfers_ > 0) detail += fmt::format("; {} times a replica took over a state", transfers_);
+    std::string detail =
+        fmt::format("{} in one order, {}", counted(log_.entries.size(), "request"), counted(executions_, "execution"));
+    if (transfers_ > 0) detail += fmt::format("; {} a replica took over a state", counted(transfers_, "time"));
     return {true, std::move(detail), executions_};
   }
 

@@ -12,6 +12,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/consensus/safety_scope.hpp"
 #include "observers/ledgers/agent_table.hpp"
 #include "observers/ledgers/consensus/short_digest.hpp"
@@ -81,8 +82,9 @@ class Validity final : public Checker {
               {{first.at.agent}, {{"slot", first.sequence}}, {first.at}}};
     }
     if (executions_ == 0) return {true, "nothing was judged: no honest replica has executed anything", executions_};
-    std::string detail = fmt::format("{} executions, {} distinct requests issued", executions_, issued_.size());
-    if (unknown > 0) detail += fmt::format("; {} values executed can only be a faulty client's", unknown);
+    std::string detail =
+        fmt::format("{}, {} issued", counted(executions_, "execution"), counted(issued_.size(), "distinct request"));
+    if (unknown > 0) detail += fmt::format("; {} executed can only be a faulty client's", counted(unknown, "value"));
     const std::uint64_t excused = has_doubt ? executions_ : of_byzantine_clients_;
     return with_cases({true, std::move(detail), executions_}, {.held = executions_ - excused, .excused = excused});
   }

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "checkers/delivery_checker.hpp"
+#include "core/text/wording.hpp"
 
 namespace conclave {
 namespace {
@@ -30,8 +31,8 @@ class BoundedBuffers final : public DeliveryChecker {
     highest = std::max(highest, level->level);
     const std::uint64_t bound = std::min(level->bound, most_.value_or(level->bound));
     if (level->level > bound)
-      fail(fmt::format("{} of {} held {} messages at {:.6f} s, {} at most are allowed", level->buffer,
-                       roster().name(event.agent), level->level, seconds(event.time), bound),
+      fail(fmt::format("{} of {} held {} at {:.6f} s, {} at most are allowed", level->buffer,
+                       roster().name(event.agent), counted(level->level, "message"), seconds(event.time), bound),
            {{event.agent}, {}, {event}}, "overflow",
            {{"buffer", level->buffer}, {"level", level->level}, {"bound", bound}});
   }

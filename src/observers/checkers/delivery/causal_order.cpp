@@ -16,6 +16,7 @@
 
 #include "checkers/delivery_checker.hpp"
 #include "checkers/delivery_scope.hpp"
+#include "core/text/wording.hpp"
 #include "observe/delivery/copy_book.hpp"
 #include "observers/checkers/delivery/vector_clock.hpp"
 
@@ -66,7 +67,7 @@ class CausalOrder final : public DeliveryChecker {
 
   Verdict conclude(const RunEnd&) override {
     const std::string detail =
-        fmt::format("{} copies of messages received, none overtaken by what depends on it", received_);
+        fmt::format("{} received, none overtaken by what depends on it", counted(received_, "message"));
     return with_comparisons(verdict(detail, received_), {.held = compared_});
   }
 
@@ -87,7 +88,7 @@ class CausalOrder final : public DeliveryChecker {
     Delivery raised_by{};  ///< the last delivery that raised this entry of the receiver's clock
   };
   struct Copy {
-    std::uint32_t stamp = 0;  ///< position in stamps_
+    std::uint32_t stamp = 0;     ///< position in stamps_
     std::uint32_t received = 0;  ///< or exempt from causal order
   };
 

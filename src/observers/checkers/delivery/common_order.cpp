@@ -12,6 +12,7 @@
 #include "checkers/delivery_checker.hpp"
 #include "core/containers/packed_table.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/text/wording.hpp"
 
 namespace conclave {
 namespace {
@@ -55,8 +56,8 @@ class CommonOrder final : public DeliveryChecker {
     if (receivers_.size() > kAllPairsMax && !failed()) compare_across_gaps();
     if (!failed() && common_ == 0)
       return {false, "no message was received by two agents, so nothing could be compared", 0};
-    const std::string detail =
-        fmt::format("{} receivers, {} messages in common, in one order", receivers_.size(), common_);
+    const std::string detail = fmt::format("{}, {} in common, in one order", counted(receivers_.size(), "receiver"),
+                                           counted(common_, "message"));
     return with_comparisons(verdict(detail, common_), {.held = pairs_});
   }
 

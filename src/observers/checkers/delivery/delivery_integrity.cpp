@@ -4,6 +4,7 @@
 #include "checkers/delivery_checker.hpp"
 #include "core/containers/packed_table.hpp"
 #include "core/faults/fault_events.hpp"
+#include "core/text/wording.hpp"
 #include "observe/delivery/author_lists.hpp"
 #include "observers/ledgers/agent_table.hpp"
 
@@ -32,7 +33,7 @@ class DeliveryIntegrity final : public DeliveryChecker {
   }
 
   Verdict conclude(const RunEnd&) override {
-    const std::string detail = fmt::format("{} copies of messages received, each as its author wrote it", received_);
+    const std::string detail = fmt::format("{} received, each as its author wrote it", counted(received_, "message"));
     return with_comparisons(verdict(detail, received_), {.held = received_});
   }
 

@@ -9,6 +9,7 @@
 #include "checkers/delivery/dead_letter_gaps.hpp"
 #include "checkers/delivery_checker.hpp"
 #include "checkers/delivery_scope.hpp"
+#include "core/text/wording.hpp"
 #include "observe/delivery/copy_book.hpp"
 
 namespace conclave {
@@ -49,8 +50,8 @@ class DependencyOrder final : public DeliveryChecker {
   }
 
   Verdict conclude(const RunEnd&) override {
-    const std::string detail =
-        fmt::format("{} copies of messages received, {} requirements met{}", received_, met_, rule_.clauses());
+    const std::string detail = fmt::format("{} received, {} met{}", counted(received_, "message"),
+                                           counted(met_, "requirement"), rule_.clauses());
     return with_comparisons(verdict(detail, received_ + rule_.judged()), {.held = met_ + unmet_ + rule_.judged()});
   }
 

@@ -43,7 +43,7 @@ class NoDuplication final : public DeliveryChecker {
   }
 
   Verdict conclude(const RunEnd&) override {
-    std::string detail = fmt::format("{} copies of messages received, none twice", received_);
+    std::string detail = fmt::format("{} received, none twice", counted(received_, "message"));
     if (excused_ > 0) detail += " in one incarnation of a receiver; " + excused_text();
     Verdict result = with_comparisons(verdict(std::move(detail), received_), {.held = received_, .excused = excused_});
     result.detail += guarantees_;

@@ -1,6 +1,7 @@
 #include "checkers/order_checker.hpp"
 
 #include "core/containers/prefetch.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/delivery/lane_set.hpp"
 #include "observers/ledgers/delivery/message_ledger.hpp"
 #include "observers/ledgers/work_recorder.hpp"
@@ -164,8 +165,8 @@ void OrderChecker::observe(const Event& event) {
 }
 
 Verdict OrderChecker::conclude(const RunEnd&) {
-  const std::string detail = fmt::format("{} copies of messages received, none after a later one of its {}{}",
-                                         received_, what_, rule_.clauses());
+  const std::string detail = fmt::format("{} received, none after a later one of its {}{}",
+                                         counted(received_, "message"), what_, rule_.clauses());
   return with_comparisons(verdict(detail, received_ + rule_.judged()), {.held = compared_ + rule_.judged()});
 }
 

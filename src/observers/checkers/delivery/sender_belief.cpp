@@ -95,8 +95,8 @@ class SenderBelief final : public DeliveryChecker, public EndDemand {
     });
     const std::string arrived = undecided_ == 0 ? "all" : std::to_string(delivered_ - undecided_);
     return with_comparisons(
-        verdict(fmt::format("{} messages confirmed, {} delivered; {} given up, of which {} had been delivered",
-                            delivered_, arrived, given_up_, in_vain),
+        verdict(fmt::format("{} confirmed, {} delivered; {} given up, of which {} had been delivered",
+                            counted(delivered_, "message"), arrived, given_up_, in_vain),
                 delivered_ + given_up_),
         {.held = delivered_ + given_up_ - undecided_, .undecided = undecided_});
   }

@@ -24,6 +24,7 @@
 #include "core/faults/agent_excuses.hpp"
 #include "core/options/liveness_options.hpp"
 #include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observers/checkers/gossip/activity.hpp"
 #include "observers/checkers/gossip/excuses.hpp"
@@ -148,19 +149,24 @@ class CoverageChecker final : public Checker, public TcpStalls {
     if (violation_) {
       const std::uint64_t failed = tally_.cases().violated;
       Verdict verdict = violation_.verdict(judged_);
-      verdict.detail = fmt::format("{} of {} messages: {}", failed, judged_, verdict.detail);
+      verdict.detail = fmt::format("{} of {}: {}", failed, counted(judged_, "message"), verdict.detail);
       verdict.values.emplace_back("count", failed);
       return verdict;
     }
 
     std::string detail;
-    if (down_ > 0) detail += fmt::format("; {} receipts excused because the peer was down", down_);
+    if (down_ > 0) detail += fmt::format("; {} excused because the peer was down", counted(down_, "receipt"));
     if (cut_off_ > 0)
-      detail += fmt::format("; {} receipts excused because {} cut the peer off", cut_off_,
+      detail += fmt::format("; {} excused because {} cut the peer off", counted(cut_off_, "receipt"),
                             cuts_->limits_range() ? "the range or faults" : "faults");
-    if (before_healing_ > 0) detail += fmt::format("; {} messages were published before `heal_at`", before_healing_);
-    if (too_late_ > 0) detail += fmt::format("; {} messages were published too late to judge", too_late_);
-    if (lost_with_origin_ > 0) detail += fmt::format("; {} messages were lost with their origin", lost_with_origin_);
+    if (before_healing_ > 0)
+      detail +=
+          fmt::format("; {} published before `heal_at`", counted(before_healing_, "message was", "messages were"));
+    if (too_late_ > 0)
+      detail += fmt::format("; {} published too late to judge", counted(too_late_, "message was", "messages were"));
+    if (lost_with_origin_ > 0)
+      detail += fmt::format("; {} origin",
+                            counted(lost_with_origin_, "message was lost with its", "messages were lost with their"));
 
     if (judged_ == 0) return {false, "no message could be judged" + detail, 0};
     if (older_ && has_queued_) detail += kQueuedWorkText;
@@ -186,12 +192,12 @@ class CoverageChecker final : public Checker, public TcpStalls {
 
   std::string passed() const {
     const bool whole = options_.share == Probability::of(1);
-    const std::string messages =
-        fmt::format("{}{} messages", judged_, too_late_ + lost_with_origin_ > 0 ? " judged" : "");
+    const std::string messages = counted(judged_, too_late_ + lost_with_origin_ > 0 ? "judged message" : "message");
     if (down_ + cut_off_ == 0)
       return fmt::format("{} reached {} live honest peers within {}", messages,
                          whole ? "all" : text(options_.share) + " of the", rounded(options_.within));
-    return fmt::format("{} made {} of {} receipts within {}", messages, reached_, receivers_, rounded(options_.within));
+    return fmt::format("{} made {} of {} within {}", messages, reached_, counted(receivers_, "receipt"),
+                       rounded(options_.within));
   }
 
   Spreading spreading_of(const Entry& entry, Time start) {
@@ -373,7 +379,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
                          late->hops);
 
     const std::size_t lost = count_within(lost_at_, id, bound);
-    const std::string loss = lost > 0 ? fmt::format("; loss dropped {} messages to it", lost) : "";
+    const std::string loss = lost > 0 ? fmt::format("; loss dropped {} to it", counted(lost, "message")) : "";
     if (!overlay_of(roster_, id)) return "never received it" + loss;
 
     const Component component = first_component(entry, bound, missed);
@@ -401,10 +407,9 @@ class CoverageChecker final : public Checker, public TcpStalls {
     const std::string why = reason(entry, bound, missed, values);
 
     std::string told = fmt::format(
-        "the message that {} published at {:.6f} s reached {} of {} live honest peers within "
-        "{}, and needed {}. It missed {}. {} {}{}",
-        roster_.name(published.agent), seconds(published.time), reached, live, rounded(options_.within), required(live),
-        names(missed), roster_.name(missed.front()), why, note);
+        "the message that {} published at {:.6f} s reached {} of {} within {}, and needed {}. It missed {}. {} {}{}",
+        roster_.name(published.agent), seconds(published.time), reached, counted(live, "live honest peer"),
+        rounded(options_.within), required(live), names(missed), roster_.name(missed.front()), why, note);
     violation_.note(std::move(told),
                     {{missed.front(), published.agent}, {{"reached", reached}, {"live", live}}, {published}},
                     kUnfinishedWork, std::move(values));

@@ -13,6 +13,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
@@ -50,7 +51,8 @@ class AssignmentCertificate final : public Checker {
     if (judged_ == 0) return {false, "nobody has assigned anything", 0};
     const std::string bound =
         gap_ == 0 ? "optimal" : fmt::format("to be within {:g}% of the optimum", static_cast<double>(gap_) / 10);
-    return {.detail = fmt::format("{} assignments, {} proven {}", judged_, proven_, bound), .judged = judged_};
+    return {.detail = fmt::format("{}, {} proven {}", counted(judged_, "assignment"), proven_, bound),
+            .judged = judged_};
   }
 
  private:

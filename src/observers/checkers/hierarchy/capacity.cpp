@@ -15,6 +15,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/hierarchy/role_change_audit.hpp"
 #include "observers/ledgers/hierarchy/pool_ledger.hpp"
 #include "words/hierarchy/events.hpp"
@@ -68,7 +69,7 @@ class Capacity final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(given_);
     if (given_ == 0) return {false, "no role has been given to anybody", 0};
-    return {true, fmt::format("{} roles given, {} to agents that hold several", given_, several_), given_};
+    return {true, fmt::format("{} given, {} to agents that hold several", counted(given_, "role"), several_), given_};
   }
 
   /// A role that stayed empty need not appear in any event, so only a name close to another is a warning.
@@ -121,10 +122,11 @@ class Capacity final : public Checker {
       const std::size_t holders = certified.holders[role].size();
       const std::string& name = certified.roles[role];
       if (holders > certified.counts[role])
-        fail(event, fmt::format("gives `{}` to {} agents, where {} are wanted", name, holders, certified.counts[role]));
+        fail(event, fmt::format("gives `{}` to {}, where {} are wanted", name, counted(holders, "agent"),
+                                certified.counts[role]));
       if (holders < certified.leasts[role] && !hierarchy_.left_empty.contains({certified.epoch, name}))
-        fail(event, fmt::format("gives `{}` to {} agents, says nothing of it, and {} are the least", name, holders,
-                                certified.leasts[role]));
+        fail(event, fmt::format("gives `{}` to {}, says nothing of it, and {} are the least", name,
+                                counted(holders, "agent"), certified.leasts[role]));
     }
   }
 
@@ -178,7 +180,8 @@ class Capacity final : public Checker {
     load.manages = manages;
     several_ += load.roles.size() > 1;
     if (load.roles.size() > limits.roles_max)
-      return fmt::format("gives {} {} roles, where {} are the most", holder, load.roles.size(), limits.roles_max);
+      return fmt::format("gives {} {}, where {} are the most", holder, counted(load.roles.size(), "role"),
+                         limits.roles_max);
     load.demand.resize(std::max(load.demand.size(), given.demand.size()));
     for (std::size_t k = 0; k < given.demand.size(); k++) {
       load.demand[k] += given.demand[k];

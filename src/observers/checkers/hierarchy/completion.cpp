@@ -329,8 +329,8 @@ class Completion final : public Checker, public EndDemand {
       WorkUnit unit = work_->job(id);
       unit.state = WorkState::open;  // also if it was stopped too late
       if (tally_.add(unit, due, end.at) != Timeliness::overdue) continue;
-      violation_.note(fmt::format("{}, of {} tasks, submitted at {:.6f} s, has not ended by {:.6f} s",
-                                  job_name(roster_, id), job.tasks, seconds(job.since.time), seconds(due)),
+      violation_.note(fmt::format("{}, of {}, submitted at {:.6f} s, has not ended by {:.6f} s", job_name(roster_, id),
+                                  counted(job.tasks, "task"), seconds(job.since.time), seconds(due)),
                       {{job.since.agent}, {{"job", id}}, {job.since}}, kUnfinishedWork, values(due));
     }
     check_backlog(end.at);
@@ -373,14 +373,17 @@ class Completion final : public Checker, public EndDemand {
     if (violation_) return violation_.verdict(accepted_ + stopped_);
     if (accepted_ + stopped_ == 0) return {false, "no job has ended", 0};
     Verdict verdict{true,
-                    fmt::format("{} jobs, {} tasks completed, {} reported as failed", accepted_, completed_, failed_),
+                    fmt::format("{}, {} completed, {} reported as failed", counted(accepted_, "job"),
+                                counted(completed_, "task"), failed_),
                     accepted_ + stopped_};
-    if (stopped_ > 0) verdict.detail += fmt::format("; {} more jobs were cancelled, expired or refused", stopped_);
+    if (stopped_ > 0)
+      verdict.detail +=
+          fmt::format("; {} cancelled, expired or refused", counted(stopped_, "more job was", "more jobs were"));
     if (abandoned_.without_service() > 0)
       verdict.detail += fmt::format("; the tasks of {} that stopped at a failure do not count as completed work",
                                     counted(abandoned_.without_service(), "job"));
     if (const std::uint64_t open = tally_.cases().undecided; open > 0)
-      verdict.detail += fmt::format("; {} others are not due before the end", open);
+      verdict.detail += fmt::format("; {} not due before the end", counted(open, "other is", "others are"));
     if (reviewed_) verdict.detail += "; the reviews of a task count as one more task";
     return verdict;
   }
@@ -582,8 +585,8 @@ class Completion final : public Checker, public EndDemand {
                               *growth.open.begin()));
     if (finished.completed + finished.failed != job->second.tasks + growth.tasks)
       fail(event, finished.job,
-           fmt::format("ends {} with {} of {} tasks", job_name(roster_, finished.job),
-                       finished.completed + finished.failed, job->second.tasks + growth.tasks));
+           fmt::format("ends {} with {} of {}", job_name(roster_, finished.job), finished.completed + finished.failed,
+                       counted(job->second.tasks + growth.tasks, "task")));
   }
 
   /// A job that was overdue before it was stopped is still a violation, and so is one that expires at a stated bound.
@@ -611,11 +614,11 @@ class Completion final : public Checker, public EndDemand {
       return fail(event, accepted.job,
                   fmt::format("accepts {} with results that do not add up", job_name(roster_, accepted.job)));
     if (failed_most_ && accepted.failed > *failed_most_)
-      return violation_.note(
-          roster_, event,
-          fmt::format("is told that {} tasks of {} failed", accepted.failed, job_name(roster_, accepted.job)),
-          {{}, {{"job", accepted.job}}, {job->second.since}}, kFailedWork,
-          {{"work", kJobsWork}, {"count", accepted.failed}});
+      return violation_.note(roster_, event,
+                             fmt::format("is told that {} of {} failed", counted(accepted.failed, "task"),
+                                         job_name(roster_, accepted.job)),
+                             {{}, {{"job", accepted.job}}, {job->second.since}}, kFailedWork,
+                             {{"work", kJobsWork}, {"count", accepted.failed}});
     const Time due = deadline(job->first, job->second, event.time);
     note_end(job->second, event.time);
     WorkUnit unit = work_->job(accepted.job);

@@ -18,6 +18,7 @@
 #include "core/dispatch_to.hpp"
 #include "core/faults/delay_effects.hpp"
 #include "core/field_editor.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/job_name.hpp"
 #include "words/hierarchy/events.hpp"
 
@@ -79,8 +80,8 @@ class JobFinality final : public Checker {
     if (violation_) return violation_.verdict(accepted_.size());
     if (accepted_.empty()) return {false, "no job has been accepted", 0};
     return {true,
-            fmt::format("{} accepted jobs stayed finished; {} copies of their tasks ran afterwards", accepted_.size(),
-                        copies_.size()),
+            fmt::format("{} stayed finished; {} ran afterwards", counted(accepted_.size(), "accepted job"),
+                        counted(copies_.size(), "copy of their tasks", "copies of their tasks")),
             accepted_.size()};
   }
 

@@ -106,7 +106,8 @@ class JobStop final : public Checker {
     if (stops_.empty()) return {false, "no job was cancelled, expired or refused", 0};
     if (judged == 0) return {false, undecided_text(), 0};
     return {true,
-            fmt::format("{} jobs were stopped, and their tasks ran for at most {} longer", judged, rounded(longest_)),
+            fmt::format("{} tasks ran for at most {} longer",
+                        counted(judged, "job was stopped, and its", "jobs were stopped, and their"), rounded(longest_)),
             judged};
   }
 

@@ -18,6 +18,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/faults/agent_excuses.hpp"
+#include "core/text/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observers/checkers/busy_workers.hpp"
 #include "observers/checkers/hierarchy/call_time.hpp"
@@ -115,7 +116,8 @@ class Prediction final : public Checker {
   Verdict conclude(const RunEnd& end) override {
     if (violation_) return violation_.verdict(finished_);
     if (finished_ == 0) return {false, "no job has ended, so nothing has been measured", 0};
-    return {.detail = fmt::format("{} jobs predicted before they began; makespan off by {:.1f} % at most", finished_,
+    return {.detail = fmt::format("{} began; makespan off by {:.1f} % at most",
+                                  counted(finished_, "job predicted before it", "jobs predicted before they"),
                                   static_cast<double>(worst_) / 10),
             .judged = finished_,
             .cases = cases(end.at)};

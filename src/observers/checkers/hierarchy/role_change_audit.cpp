@@ -8,6 +8,7 @@
 #include "core/estimate.hpp"
 #include "core/faults/fault_events.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/text/wording.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/stop_events.hpp"
 #include "words/hierarchy/task_events.hpp"
@@ -63,7 +64,7 @@ std::string RoleChangeAudit::check_limits(AgentId agent, const RoleChanged& chan
 
   const ProfileDeclared& profile = *profiles_.at(agent)->as<ProfileDeclared>();
   if (change.kept.size() >= profile.roles_max)
-    return fmt::format("holds {} roles, where {} are the most", change.kept.size() + 1, profile.roles_max);
+    return fmt::format("holds {}, where {} are the most", counted(change.kept.size() + 1, "role"), profile.roles_max);
 
   const auto holds = [&](const std::string& role) {
     return role == change.role || std::ranges::count(change.kept, role) > 0;

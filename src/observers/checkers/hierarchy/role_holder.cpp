@@ -62,8 +62,8 @@ class RoleHolder final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(holders_.size());
     if (holders_.empty()) return {false, "no member joined the tree", 0};
-    return {.detail = fmt::format("{} filled, {} roots, {} tasks begun under a current epoch",
-                                  counted(holders_.size(), "position"), roots_.size(), begun_),
+    return {.detail = fmt::format("{} filled, {}, {} begun under a current epoch", counted(holders_.size(), "position"),
+                                  counted(roots_.size(), "root"), counted(begun_, "task")),
             .judged = holders_.size()};
   }
 

@@ -12,6 +12,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/hierarchy/events.hpp"
@@ -63,10 +64,10 @@ class SupervisionJudge final : public Checker {
     if (incidents_ == 0 && members_)
       return {.detail = "no manager has lost a subordinate", .judged = 0, .holds_without_cases = true};
     if (incidents_ == 0) return {false, "no manager has lost a report", 0};
-    return {
-        true,
-        fmt::format("{} incidents, {} given up; at most {} restarts within the period", incidents_, given_up_, most_),
-        incidents_};
+    return {true,
+            fmt::format("{}, {} given up; at most {} within the period", counted(incidents_, "incident"), given_up_,
+                        counted(most_, "restart")),
+            incidents_};
   }
 
  private:
@@ -132,10 +133,10 @@ class SupervisionJudge final : public Checker {
     own.restarts.push_back(own.begun.time);
     most_ = std::max(most_, own.restarts.size());
     if (own.restarts.size() > own.borne)
-      violation_.note(
-          fmt::format("{} begins again after {} incidents within {}, the last at {:.6f} s, where {} are the most",
-                      roster_.name(manager), own.restarts.size(), rounded(period), seconds(own.begun.time), own.borne),
-          {{manager}, {{"incident", own.incident}}, {own.begun}});
+      violation_.note(fmt::format("{} begins again after {} within {}, the last at {:.6f} s, where {} are the most",
+                                  roster_.name(manager), counted(own.restarts.size(), "incident"), rounded(period),
+                                  seconds(own.begun.time), own.borne),
+                      {{manager}, {{"incident", own.incident}}, {own.begun}});
   }
 
   const Roster& roster_;

@@ -27,6 +27,7 @@
 #include "core/estimate.hpp"
 #include "core/faults/agent_excuses.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/text/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observers/checkers/tcp_stalls.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
@@ -137,7 +138,8 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
     for (const auto& [agent, outside] : outside_)
       if (const std::string problem = judge_outside(agent, outside, end.at); !problem.empty())
         return {false, problem, places_.size(), {{agent}, {}, {outside.left}}};
-    return {.detail = fmt::format("{} members in one tree, at most {} subordinates each", inside, most_reports_),
+    return {.detail = fmt::format("{} in one tree, at most {} each", counted(inside, "member"),
+                                  counted(most_reports_, "subordinate")),
             .judged = places_.size()};
   }
 

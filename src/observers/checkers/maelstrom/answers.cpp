@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "core/text/wording.hpp"
 #include "observers/checkers/maelstrom/history.hpp"
 
 namespace conclave {
@@ -28,7 +29,7 @@ class Echoes final : public HistoryChecker {
           {&operation});
     }
 
-    return with_cases({true, fmt::format("{} echoes, each as it was said", echoes), echoes},
+    return with_cases({true, counted(echoes, "echo", "echoes") + ", each as it was said", echoes},
                       {.held = echoes, .excused = excused});
   }
 };
@@ -50,7 +51,7 @@ class UniqueIds final : public HistoryChecker {
                         {first->second, &operation});
     }
 
-    return with_cases({true, fmt::format("{} ids, none twice", seen.size()), seen.size()},
+    return with_cases({true, counted(seen.size(), "id") + ", none twice", seen.size()},
                       {.held = seen.empty() ? 0 : seen.size() - 1});
   }
 };

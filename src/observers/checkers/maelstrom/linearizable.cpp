@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/maelstrom/history.hpp"
 #include "observers/checkers/maelstrom/register_search.hpp"
 
@@ -84,8 +85,10 @@ class Linearizable final : public HistoryChecker {
 
     if (undecided)
       return unknown_verdict(fmt::format("too many operations on key {} have no end that anybody knows", *undecided));
-    return with_cases({true, fmt::format("{} operations on {} keys, linearizable", judged, keys.size()), judged},
-                      cases);
+    return with_cases(
+        {true, fmt::format("{} on {}, linearizable", counted(judged, "operation"), counted(keys.size(), "key")),
+         judged},
+        cases);
   }
 
  private:

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "checkers/violation.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/maelstrom/history.hpp"
 
 namespace conclave {
@@ -55,7 +56,8 @@ class Logs final : public HistoryChecker {
 
     if (wrong_) return wrong_.verdict(std::nullopt);
     if (sent == 0 || polls == 0) return unknown_verdict("nothing was sent, or nothing read");
-    return {true, fmt::format("{} messages in {} logs, all read in order", sent, logs_.size()), sent};
+    return {true, fmt::format("{} in {}, all read in order", counted(sent, "message"), counted(logs_.size(), "log")),
+            sent};
   }
 
  private:

@@ -1,6 +1,7 @@
 // Checks that the programs did their work at all: each kind of operation succeeded at least once, and optionally a
 // given share of all operations. An operation whose node was down or Byzantine does not count against that share.
 
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observers/checkers/maelstrom/history.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
@@ -58,12 +59,12 @@ class Operations final : public HistoryChecker {
 
     for (const auto& [function, count] : counts)
       if (count.ok == 0)
-        return violated(
-            fmt::format("none of {} operations `{}` succeeded; {}", count.all, function, text(*count.failed)),
-            {count.failed});
+        return violated(fmt::format("none of {} `{}` succeeded; {}", counted(count.all, "operation"), function,
+                                    text(*count.failed)),
+                        {count.failed});
 
     const double share = static_cast<double>(owed.ok) / static_cast<double>(owed.all);
-    std::string story = fmt::format("{} of {} operations succeeded", total.ok, total.all);
+    std::string story = fmt::format("{} of {} succeeded", total.ok, counted(total.all, "operation"));
     if (owed.all < total.all)
       story += fmt::format(" (a fault of the node or client excuses {} of the others)", total.all - owed.all);
     if (owed.failed && share + kRounding < available_.value())

@@ -113,13 +113,12 @@ class SetFull final : public Checker {
       if (element.lost_in()) lost.push_back(&element);
     if (!lost.empty()) {
       const SetHistory::Operation &known = *lost.front()->known_by, &read = *lost.front()->lost_in();
-      return {
-          .holds = false,
-          .detail = fmt::format("{} of {} elements lost, the first is {}: known at {:.6f} s, missing in the read of "
-                                "process {} at {:.6f} s",
-                                lost.size(), history_.elements().size(), lost.front()->name, seconds(known.ended.time),
-                                read.process, seconds(read.begun.time)),
-          .subject = {.agents = {}, .things = {}, .events = {known.begun, known.ended, read.begun, read.ended}}};
+      return {.holds = false,
+              .detail = fmt::format(
+                  "{} of {} lost, the first is {}: known at {:.6f} s, missing in the read of process {} at {:.6f} s",
+                  lost.size(), counted(history_.elements().size(), "element"), lost.front()->name,
+                  seconds(known.ended.time), read.process, seconds(read.begun.time)),
+              .subject = {.agents = {}, .things = {}, .events = {known.begun, known.ended, read.begun, read.ended}}};
     }
 
     if (const AgentId node = nodes_.first_unreadable(); node != kNobody)
@@ -129,16 +128,16 @@ class SetFull final : public Checker {
     if (latencies.empty()) return unknown_verdict("no element was read by all in the end");
     const CaseCounts cases{.held = latencies.size(), .undecided = history_.elements().size() - latencies.size()};
     if (final_reads_.all_failed())  // Maelstrom accepts this history too
-      return with_cases({true, fmt::format("{} elements, none lost in the earlier reads, but no final read succeeded",
-                                           latencies.size())},
+      return with_cases({true, fmt::format("{}, none lost in the earlier reads, but no final read succeeded",
+                                           counted(latencies.size(), "element"))},
                         cases);
 
     const auto at = [&](std::size_t percent) { return rounded(SetHistory::percentile(latencies, percent)); };
     const bool lacks_final_read = final_reads_.succeeded() < final_reads_.begun();
     const std::size_t never_read = nodes_.never_read();
     const std::string_view readers = lacks_final_read || never_read > 0 ? "the nodes that answered" : "all";
-    std::string detail = fmt::format("{} elements, none lost; readable by {} after {} median, {} p95, {} p99, {} worst",
-                                     latencies.size(), readers, at(50), at(95), at(99), at(100));
+    std::string detail = fmt::format("{}, none lost; readable by {} after {} median, {} p95, {} p99, {} worst",
+                                     counted(latencies.size(), "element"), readers, at(50), at(95), at(99), at(100));
     if (never_read > 0) detail += fmt::format("; {} never read", counted(never_read, "node"));
     if (lacks_final_read)
       detail += fmt::format("; only {} of {} final reads succeeded", final_reads_.succeeded(), final_reads_.begun());

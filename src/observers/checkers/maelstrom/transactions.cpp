@@ -8,6 +8,7 @@
 
 #include "checkers/violation.hpp"
 #include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/maelstrom/dependencies.hpp"
 #include "observers/checkers/maelstrom/history.hpp"
 
@@ -95,7 +96,7 @@ class Transactions final : public HistoryChecker {
     const DependencyCycle found = find_cycle(nodes, edges_, isolation_);
     if (!found.edges.empty()) return verdict(found);
     if (lost_update_ && rules_.forbids_lost_update) return lost_update_.verdict(std::nullopt);
-    return with_cases({true, fmt::format("{} transactions, {}", succeeded, name(isolation_)), succeeded},
+    return with_cases({true, fmt::format("{}, {}", counted(succeeded, "transaction"), name(isolation_)), succeeded},
                       {.held = reading, .undecided = unknown});
   }
 

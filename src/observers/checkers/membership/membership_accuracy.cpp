@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/faults/agent_excuses.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/membership/membership_checker.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
 
@@ -55,7 +56,7 @@ class MembershipAccuracy final : public MembershipChecker {
     if (violation_) return violation_.verdict(members);
     for (const auto& [member, declared] : declarations_) pending += wrongly_listed(member);
 
-    std::string detail = fmt::format("{} members, {}none listed as dead while up", members,
+    std::string detail = fmt::format("{}, {}none listed as dead while up", counted(members, "member"),
                                      options_.mode == AccuracyMode::strict ? "none falsely declared dead, " : "");
     if (longest_ > Duration::zero())
       detail += fmt::format(" for more than {} (bound {})", rounded(longest_), rounded(longest_bound(true)));

@@ -11,6 +11,7 @@
 
 #include "checkers/violation.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "observers/ledgers/models/providers.hpp"
 #include "words/models/events.hpp"
 
@@ -66,8 +67,7 @@ class ModelLimitsHold final : public Checker {
     if (violation_) return violation_.verdict(judged_);
     if (!any_conversation_) return {true, "no conversation began", 0};
     if (judged_ == 0) return {true, "no call was admitted under a limit", 0};
-    return {true,
-            fmt::format("{} admitted within the limits", judged_ == 1 ? "1 call" : fmt::format("{} calls", judged_)),
+    return {true, fmt::format("{} admitted within the limits", counted(judged_, "call")),
             judged_};
   }
 

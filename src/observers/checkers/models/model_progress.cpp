@@ -9,6 +9,7 @@
 #include "checkers/violation.hpp"
 #include "core/component.hpp"
 #include "core/options/liveness_options.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observers/checkers/met_bound.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
@@ -67,17 +68,19 @@ class ModelProgress final : public Checker {
     const CaseCounts& cases = tally_.cases();
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
-      verdict.detail = fmt::format("{} of {} requests {}missed their deadline. The first: {}", cases.violated, judged_,
-                                   options_.complete ? "failed or " : "", verdict.detail);
+      verdict.detail = fmt::format("{} of {} {}missed their deadline. The first: {}", cases.violated,
+                                   counted(judged_, "request"), options_.complete ? "failed or " : "", verdict.detail);
       verdict.values.emplace_back("count", cases.violated);
       return verdict;
     }
 
     if (judged_ == 0) return {true, "no request of a model client ended or was due before the end", 0};
-    std::string detail = fmt::format("{} requests ended within {}", judged_, rounded(options_.within));
+    std::string detail = fmt::format("{} ended within {}", counted(judged_, "request"), rounded(options_.within));
     if (failed_ > 0) detail += fmt::format(", {} of them with a failure", failed_);
-    if (cases.undecided > 0) detail += fmt::format("; {} others are not due before the end", cases.undecided);
-    if (lost_ > 0) detail += fmt::format("; {} others were lost with their client", lost_);
+    if (cases.undecided > 0)
+      detail += fmt::format("; {} not due before the end", counted(cases.undecided, "other is", "others are"));
+    if (lost_ > 0)
+      detail += fmt::format("; {} client", counted(lost_, "other was lost with its", "others were lost with their"));
     return met_bound(std::move(detail), judged_, older_ && older_->has_excused(), heal_at_);
   }
 

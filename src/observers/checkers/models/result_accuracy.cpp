@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "observers/ledgers/models/result_count.hpp"
 
 namespace conclave {
@@ -76,7 +77,7 @@ class ResultAccuracy final : public Checker {
   }
   std::string describe(std::uint64_t count, std::string_view what) const {
     const double exact = static_cast<double>(count) / static_cast<double>(results_.total());
-    return fmt::format("{} of {} results ({:.1f}%) are {}", count, results_.total(), 100 * exact, what);
+    return fmt::format("{} of {} ({:.1f}%) are {}", count, counted(results_.total(), "result"), 100 * exact, what);
   }
 
   const Probability least_;

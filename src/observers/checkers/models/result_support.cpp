@@ -18,6 +18,7 @@
 #include "checkers/violation.hpp"
 #include "core/component.hpp"
 #include "core/dispatch_to.hpp"
+#include "core/text/wording.hpp"
 #include "observers/checkers/consensus/safety_scope.hpp"
 #include "words/models/vote_rule.hpp"
 #include "words/models/votes.hpp"
@@ -101,19 +102,19 @@ class ResultSupport final : public Checker {
     if (violation_) return violation_.verdict(judged);
     if (judged == 0) return {true, "no poll has ended, and no reviewed result was checked", 0};
     return with_cases({true,
-                       fmt::format("{} tallies follow their rule; {} results have their votes, and {} their reviews",
-                                   tallies_, voted_, reviewed_),
+                       fmt::format("{} rule; {} votes, and {} their reviews",
+                                   counted(tallies_, "tally follows its", "tallies follow their"),
+                                   counted(voted_, "result has its", "results have their"), reviewed_),
                        judged},
                       {.held = judged, .excused = unchecked_});
   }
 
   Advisories advisories() const override {
     if (unchecked_ == 0) return {};
-    return {
-        .notes = {{"unjudged_cases",
-                   fmt::format("the reviews of {} results were not checked, because a Byzantine agent can fake them",
-                               unchecked_),
-                   {{"cases", unchecked_}}}}};
+    return {.notes = {{"unjudged_cases",
+                       fmt::format("the reviews of {} not checked, because a Byzantine agent can fake them",
+                                   counted(unchecked_, "result was", "results were")),
+                       {{"cases", unchecked_}}}}};
   }
 
  private:
@@ -157,8 +158,8 @@ class ResultSupport final : public Checker {
 
     if (winner_of(closed.votes, rule.options()) != closed.answer) {
       if (closed.answer == kNoAnswer) return "without a result, although an answer has won";
-      return fmt::format("with an answer that has {} of {} votes and has not won",
-                         std::ranges::count(closed.votes, closed.answer), rule.samples());
+      return fmt::format("with an answer that has {} of {} and has not won",
+                         std::ranges::count(closed.votes, closed.answer), counted(rule.samples(), "vote"));
     }
     if (closed.absent > 0 && !closed.at_deadline && could_change(closed, rule.options()))
       return fmt::format("while {} absent votes could change its result", closed.absent);

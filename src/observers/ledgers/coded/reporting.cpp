@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/text/wording.hpp"
 #include "words/coded/messages.hpp"
 
 namespace conclave {
@@ -24,11 +25,10 @@ class MergedLosses final : public WarningSource {
 
   Advisories advisories(const RunFacts&) const override {
     if (!merged_ || lost_ == 0) return {};
-    return {.notes = {
-                {"merged_losses",
-                 fmt::format("`coded` lost {} messages with all their fragments; `merge: false` loses each separately",
-                             lost_),
-                 {{"messages", lost_}}}}};
+    return {.notes = {{"merged_losses",
+                       fmt::format("`coded` lost {} fragments; `merge: false` loses each separately",
+                                   counted(lost_, "message with all its", "messages with all their")),
+                       {{"messages", lost_}}}}};
   }
 
  private:

@@ -8,7 +8,7 @@ namespace conclave {
 namespace {
 
 const bool registered = add_phrases({
-    {"buffer_level", "holds {level} messages in {buffer}"},
+    {"buffer_level", "holds {level|message} in {buffer}"},
     {"dead_lettered", "dead-letters a {message} for {@to}: {reason}"},
     {"gap_skipped", "skips messages {first} to {last} of {@from}: {reason}"},
     {"handler_returned", "finishes a handler that has waited"},
@@ -19,7 +19,7 @@ const bool registered = add_phrases({
     {"message_selected", "sends a {message} under rule {rule} of `messages`"},
     {"message_settled", "learns that its message {number} to {@to} is {state}"},
     {"message_submitted", "submits message {number}"},
-    {"messages_discarded", "discards {count} waiting messages that {@from} has given up"},
+    {"messages_discarded", "discards {count|waiting message} that {@from} has given up"},
     {"retransmitted", "retransmits to {@to}, attempt {attempt}"},
     {"sequence_violation", "sees a {kind} from {@from}: {received} where {expected} was due"},
 });

@@ -12,7 +12,7 @@ const bool registered = add_phrases({
     {"member_alive", "lists {@member} as alive again (incarnation {incarnation})"},
     {"member_dead", "lists {@member} as dead (incarnation {incarnation}, reported by {@accuser})"},
     {"member_suspected", "suspects {@member} for up to {~timeout} (incarnation {incarnation}, raised by {@accuser})"},
-    {"membership_started", "begins with a list of {members} live members"},
+    {"membership_started", "begins with a list of {members|live member}"},
     {"probe_failed", "gets no answer to its probe of {@member}"},
     {"suspicion_confirmed", "cuts its timeout for {@member} to {~timeout} (confirmed by {@accuser})"},
 });

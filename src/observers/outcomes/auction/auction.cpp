@@ -536,8 +536,8 @@ class AuctionOutcome final : public StreamedOutcome,
   std::string why(const Name& auction, const auto& said) const {
     const std::uint64_t late = ledger_.late_bids(auction.first, auction.second);
     if (late == 0 || said.setback.silent == 0) return said.reason;
-    return fmt::format("{}{} ({} bids arrived after `bid_window`)", said.reason,
-                       said.setback.too_expensive == 0 ? " in time" : "", late);
+    return fmt::format("{}{} ({} arrived after `bid_window`)", said.reason,
+                       said.setback.too_expensive == 0 ? " in time" : "", counted(late, "bid"));
   }
 
   /// What speaks against the winner, by experience: its chance of failing, and how far it stays behind its promises.

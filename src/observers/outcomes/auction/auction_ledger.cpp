@@ -150,8 +150,8 @@ RunCause AuctionLedger::cause_of_failure(const WorkUnit& task, const Setback& se
   if (setback.silent > 0) return {"got no answer in time" + retries, RunCause::symptom, {"bid_window"}};
   if (setback.too_expensive == 0) return {"had no bidder that is able to do the work"};
   if (setback.too_expensive == setback.asked) return {"cost every bidder more than the `reserve`"};
-  return {fmt::format("cost {} of {} bidders more than the `reserve`, and the rest cannot do the work",
-                      setback.too_expensive, setback.asked)};
+  return {fmt::format("cost {} of {} more than the `reserve`, and the rest cannot do the work", setback.too_expensive,
+                      counted(setback.asked, "bidder"))};
 }
 
 RunCause AuctionLedger::cause_of(const WorkUnit& task, Time end) const {
@@ -167,10 +167,10 @@ RunCause AuctionLedger::cause_of(const WorkUnit& task, Time end) const {
 RunCauses AuctionLedger::causes(const RunEnd& end) const {
   RunCauses all;
   if (late_ > 0)
-    all.push_back({fmt::format("{} of {} bids arrived too late", late_, late_ + timely_), RunCause::symptom,
+    all.push_back({fmt::format("{} of {} arrived too late", late_, counted(late_ + timely_, "bid")), RunCause::symptom,
                    shortened_ ? CauseOptions{"bid_window", "shortest_window"} : CauseOptions{"bid_window"}});
   if (cut_off_ > 0)
-    all.push_back({fmt::format("{} of {} auctions ended while prices still fell", cut_off_, auctions()),
+    all.push_back({fmt::format("{} of {} ended while prices still fell", cut_off_, counted(auctions(), "auction")),
                    RunCause::symptom,
                    {"bid_window"}});
 
@@ -187,7 +187,7 @@ RunCauses AuctionLedger::causes(const RunEnd& end) const {
 
   for (const auto& [how, count] : ends_)
     if (const RunCause cause = contract_cause(how, withdrawals_ > 0); !cause.text.empty())
-      all.push_back(cause.completing(fmt::format("{} of {} contracts ", count, contracts_ended_)));
+      all.push_back(cause.completing(fmt::format("{} of {} ", count, counted(contracts_ended_, "contract"))));
   return all;
 }
 

@@ -96,20 +96,22 @@ class BroadcastOutcome final : public Outcome {
     const WorkCount all = account_.count(end.at);
     if (all.failed > 0)
       causes.push_back(
-          {fmt::format("{} of {} broadcasts were lost because their origin was down", all.failed, all.offered)});
+          {fmt::format("{} of {} origin was down", all.failed,
+                       counted(all.offered, "broadcast was lost because its", "broadcasts were lost because their"))});
     if (refused_ > 0)
       causes.push_back(
-          {fmt::format("agents rejected {} messages of broadcasts", refused_), RunCause::reason, {"open"}});
+          {fmt::format("agents rejected {} of broadcasts", counted(refused_, "message")), RunCause::reason, {"open"}});
     std::set<AgentId> absent;
     for (const auto& [name, broadcast] : broadcasts_)
       for (const AgentId id : roster_.group_of(name.first).agents)
         if (lacks(id, broadcast) && crashed_during(id, {broadcast.begun(), kNever})) absent.insert(id);
     if (!absent.empty())
-      causes.push_back({fmt::format("{}{} missed messages while down, and only a delivery layer retransmits them",
-                                    roster_.name(*absent.begin()),
-                                    absent.size() > 1 ? fmt::format(" and {} others", absent.size() - 1) : ""),
-                        RunCause::reason,
-                        {"stack"}});
+      causes.push_back(
+          {fmt::format("{}{} missed messages while down, and only a delivery layer retransmits them",
+                       roster_.name(*absent.begin()),
+                       absent.size() > 1 ? fmt::format(" and {}", counted(absent.size() - 1, "other")) : ""),
+           RunCause::reason,
+           {"stack"}});
     for (const auto& [first, origins] : offers_->origins()) {
       const Group& group = roster_.group_of(first);
       const auto faulty = std::count_if(group.agents.begin(), group.agents.end(),

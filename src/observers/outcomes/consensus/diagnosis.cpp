@@ -307,7 +307,9 @@ void ConsensusDiagnosis::add_laggards(const Group& group, const Replicas& replic
   if (behind == 0) return;
   causes.push_back({fmt::format("{} is up but has executed only up to slot {} of {}{}", roster_.name(last),
                                 reached_[last], replicas.highest_executed,
-                                behind > 1 ? fmt::format(", and {} more replicas are behind", behind - 1) : ""),
+                                behind > 1 ? fmt::format(", and {} behind",
+                                                         counted(behind - 1, "more replica is", "more replicas are"))
+                                           : ""),
                     RunCause::symptom});
 }
 

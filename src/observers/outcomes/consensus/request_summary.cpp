@@ -104,10 +104,11 @@ RunCauses RequestSummary::causes(Time end) const {
   });
   if (all.failed > bundles)
     causes.push_back(
-        {fmt::format("{} of {} requests were lost because their client was down", all.failed - bundles, all.offered)});
+        {fmt::format("{} of {} client was down", all.failed - bundles,
+                     counted(all.offered, "request was lost because its", "requests were lost because their"))});
   if (bundles > 0)
-    causes.push_back({fmt::format("{} of {} requests were lost because the replica that had bundled them went down",
-                                  bundles, all.offered)});
+    causes.push_back({fmt::format("{} of {} lost because the replica that had bundled them went down", bundles,
+                                  counted(all.offered, "request was", "requests were"))});
 
   std::uint64_t waited = 0, waiting = 0;
   Duration longest{};
@@ -123,8 +124,9 @@ RunCauses RequestSummary::causes(Time end) const {
   });
   if (waited + waiting > 0)
     causes.push_back(
-        {fmt::format("{} of {} requests queued in their client for up to {}{}", waited + waiting, all.offered,
-                     rounded(longest), waiting > 0 ? fmt::format(", and {} of them were never issued", waiting) : ""),
+        {fmt::format("{} of {} client for up to {}{}", waited + waiting,
+                     counted(all.offered, "request queued in its", "requests queued in their"), rounded(longest),
+                     waiting > 0 ? fmt::format(", and {} of them were never issued", waiting) : ""),
          RunCause::limit,
          {"outstanding", "every"}});
   return causes;

@@ -258,14 +258,22 @@ RunCauses DeliveryCauses::clauses(Time end) const {
   if (held_ > drained_ && missing.sender_failed > 0) add_missing_predecessor(end, clauses);
 
   const auto add = [&](std::uint64_t count, const RunCause& rest, std::string_view unit = "message") {
-    if (count > 0) clauses.push_back(rest.completing(fmt::format("{} {}s ", count, unit)));
+    if (count > 0) clauses.push_back(rest.completing(counted(count, unit) + " "));
+  };
+  const auto agreeing = [](std::uint64_t count, const char* singular, const char* plural) {
+    return std::pair(count, RunCause{count == 1 ? singular : plural});
   };
   std::multimap<std::uint64_t, RunCause, std::greater<>> by_count{
-      {missing.receiver_down, {"are addressed to agents that were down at the end"}},
-      {missing.cut_off, {"are addressed to agents that were cut off from their sender at the end"}},
-      {missing.sender_failed, {"were still undelivered when their sender went down or lost its state"}},
-      {missing.offered_while_down, {"were lost because the workload offered them while their sender was down"}},
-      {missing.not_submitted, {"were offered by the workload, but their sender never submitted them"}}};
+      agreeing(missing.receiver_down, "is addressed to an agent that was down at the end",
+               "are addressed to agents that were down at the end"),
+      agreeing(missing.cut_off, "is addressed to an agent that was cut off from its sender at the end",
+               "are addressed to agents that were cut off from their sender at the end"),
+      agreeing(missing.sender_failed, "was still undelivered when its sender went down or lost its state",
+               "were still undelivered when their sender went down or lost its state"),
+      agreeing(missing.offered_while_down, "was lost because the workload offered it while its sender was down",
+               "were lost because the workload offered them while their sender was down"),
+      agreeing(missing.not_submitted, "was offered by the workload, but its sender never submitted it",
+               "were offered by the workload, but their sender never submitted them")};
   for (const auto& [reason, count] : missing.given_up)
     by_count.emplace(count, explained(reason).completing("never arrived: "));
   for (const auto& [count, rest] : by_count) add(count, rest);
@@ -278,7 +286,10 @@ RunCauses DeliveryCauses::clauses(Time end) const {
   add_by_reason(refused_, "rejected", clauses);
 
   add(too_old_,
-      {"were discarded because they arrived after their number had been skipped", RunCause::reason, {"window", "naks"}},
+      {too_old_ == 1 ? "was discarded because it arrived after its number had been skipped"
+                     : "were discarded because they arrived after their number had been skipped",
+       RunCause::reason,
+       {"window", "naks"}},
       "transmission");
   add(no_room_, {"found no room at their receiver", RunCause::reason, {"buffer", "window"}}, "transmission");
   add(held_ - std::min(held_, drained_), {"arrived, but an ordering layer buffered them and never released them"},

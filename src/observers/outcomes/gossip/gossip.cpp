@@ -178,18 +178,23 @@ class GossipOutcome final : public Outcome, public EndDemand {
     const GossipSpread& all = spread(end);
     RunCauses found;
     if (const std::uint64_t skipped = work_.lost_unpublished(end.at); skipped > 0)
-      found.push_back({fmt::format("{} gossip messages were not published, because their origin was down", skipped)});
+      found.push_back(
+          {fmt::format("{} origin was down", counted(skipped, "gossip message was not published, because its",
+                                                     "gossip messages were not published, because their"))});
     if (const std::uint64_t lost = lost_with_origin(all); lost > 0)
-      found.push_back({fmt::format("{} gossip messages reached nobody before their origin went down", lost)});
+      found.push_back({fmt::format("{} origin went down", counted(lost, "gossip message reached nobody before its",
+                                                                  "gossip messages reached nobody before their"))});
 
     if (all.first_missed != kNobody)
-      found.push_back({fmt::format("{} of {} receipts by live peers are missing, the first at {}",
-                                   all.live - all.latencies.size(), all.live, roster_.name(all.first_missed)),
-                       RunCause::symptom, settings});
+      found.push_back(
+          {fmt::format("{} of {} by live peers are missing, the first at {}", all.live - all.latencies.size(),
+                       counted(all.live, "receipt"), roster_.name(all.first_missed)),
+           RunCause::symptom, settings});
 
     if (evicted_ > 0)
-      found.push_back(
-          {fmt::format("peers evicted {} messages from full buffers", evicted_), RunCause::reason, {"buffer"}});
+      found.push_back({fmt::format("peers evicted {} from full buffers", counted(evicted_, "message")),
+                       RunCause::reason,
+                       {"buffer"}});
     if (rejected_ > 0) found.push_back({fmt::format("peers rejected {} malformed or forged transmissions", rejected_)});
     if (!limits_.empty()) found.push_back({limits_text()});
     return found;

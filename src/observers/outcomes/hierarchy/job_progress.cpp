@@ -302,13 +302,12 @@ std::vector<Advisory> JobProgress::notes(Time end) const {
   constexpr std::uint64_t kJobsLeast = 3;
   Advisories found;
   if (passed_over_ >= kJobsLeast)
-    found.note(
-        "passed_over_jobs",
-        fmt::format("{} jobs expired with tasks that had not even started when a later job completed. Unless that "
-                    "job was shorter or had precedence, a member that hangs or is down may have held them "
-                    "(`enforce_deadlines`, `task_timeout`, `timeout`)",
-                    passed_over_),
-        {{"jobs", passed_over_}});
+    found.note("passed_over_jobs",
+               fmt::format("{} with tasks that had not even started when a later job completed. Unless that job was "
+                           "shorter or had precedence, a member that hangs or is down may have held them "
+                           "(`enforce_deadlines`, `task_timeout`, `timeout`)",
+                           counted(passed_over_, "job expired", "jobs expired")),
+               {{"jobs", passed_over_}});
 
   if (const std::uint64_t late = deadlines(end).late_beside_spares; late > 0)
     found.note("late_despite_spares",
@@ -335,8 +334,10 @@ void JobProgress::note_false_suspicions(Advisories& advisories) const {
 
     const std::string path = fmt::format("agents.{}.{}.timeout", group.name, group.protocol);
     advisories.note("false_suspicions",
-                    fmt::format("{} suspicions concerned members that were up, but were not heard within `{}` ({})",
-                                count, path, rounded(*timeout)),
+                    fmt::format("{} not heard within `{}` ({})",
+                                counted(count, "suspicion concerned a member that was up, but was",
+                                        "suspicions concerned members that were up, but were"),
+                                path, rounded(*timeout)),
                     {{"option", path}, {"group", group.name}, {"value_ns", *timeout}, {"suspicions", count}});
   }
 }
@@ -352,16 +353,16 @@ void JobProgress::explain_failures(RunCauses& causes) const {
       {kRoleVacant,
        failure("failed because no member could take the role " + join_text(roles, " or "), {"roles", "fallback"})},
       {kRetriesExhausted, failure("failed in every attempt", {"retries"})},
-      {kFailedEveryAttempt, failure("failed in their last attempt", {"fails", "attempts"})},
+      {kFailedEveryAttempt, failure("failed in the last attempt", {"fails", "attempts"})},
       {kCallsFailedEveryAttempt,
-       failure("failed because a model call of their last attempt failed", {"caller", "attempts"})},
+       failure("failed because a model call of the last attempt failed", {"caller", "attempts"})},
       {kBudgetExhausted,
-       failure("failed because a budget did not cover their next model call", {"budget", "spending_limit"})},
-      {kRejectedEveryAttempt, failure("were rejected in their last attempt", {"review", "attempts"})},
+       failure("failed because a budget did not cover the next model call", {"budget", "spending_limit"})},
+      {kRejectedEveryAttempt, failure("failed the review of the last attempt", {"review", "attempts"})},
       {kCreationLimitReached,
-       {"failed because their job had reached its limit on created tasks (`created_most`); a job whose tasks create 1 "
+       {"failed because the job had reached its limit on created tasks (`created_most`); a job whose tasks create 1 "
         "or more tasks on average may never end"}},
-      {kJobAbandoned, failure("were stopped because another task of the same job had failed", {"on_failure"})},
+      {kJobAbandoned, failure("stopped because another task of the same job had failed", {"on_failure"})},
       {kWorkerLossLimitReached,
        failure(fmt::format("failed after losing too many workers; {}", policies_.lost_workers_text()),
                {"worker_loss_limit", "timeout"})},
@@ -370,17 +371,18 @@ void JobProgress::explain_failures(RunCauses& causes) const {
   for (const auto& [reason, tasks] : failures_) {
     const auto known = explanations.find(reason);
     const RunCause cause = known == explanations.end() ? RunCause{"failed: " + reason} : known->second;
-    causes.push_back(cause.completing(fmt::format("{} tasks ", tasks)));
+    causes.push_back(cause.completing(counted(tasks, "task") + " "));
   }
 }
 
 void JobProgress::explain_unplaceable(RunCauses& causes) const {
   if (unplaceable_.empty()) return;
   const TaskUnplaceable& first = unplaceable_.begin()->second;
-  causes.push_back({fmt::format("{} tasks fitted no worker, such as task {} with `cores: {}` and `memory: {}`",
-                                unplaceable_.size(), first.task, first.cores, text(ByteCount{first.memory})),
-                    RunCause::reason,
-                    {{"all_cores", " and `memory` of the members"}, {"workers", " of the job"}}});
+  causes.push_back(
+      {fmt::format("{} fitted no worker, such as task {} with `cores: {}` and `memory: {}`",
+                   counted(unplaceable_.size(), "task"), first.task, first.cores, text(ByteCount{first.memory})),
+       RunCause::reason,
+       {{"all_cores", " and `memory` of the members"}, {"workers", " of the job"}}});
 }
 
 void JobProgress::explain_open_jobs(const RunEnd& end, RunCauses& causes) const {
@@ -421,15 +423,17 @@ void JobProgress::explain_open_jobs(const RunEnd& end, RunCauses& causes) const 
     return option_in<bool>(estimate_.options(group.name, group.protocol), "enforce_deadlines") == true;
   });
   if (overdue > 0 && end.at - last_result_ > std::chrono::seconds(1))
-    causes.push_back({fmt::format("{} tasks were overdue, {} of them started, and no result had arrived since {}",
-                                  overdue, started, rounded(last_result_ - kStartOfRun)),
-                      is_enforced ? RunCause::limit : RunCause::symptom,
-                      is_enforced ? CauseOptions{{"within", " of `completion`"}, "stop_at"}
-                                  : CauseOptions{"enforce_deadlines", "task_timeout"}});
+    causes.push_back(
+        {fmt::format("{} overdue, {} of them started, and no result had arrived since {}",
+                     counted(overdue, "task was", "tasks were"), started, rounded(last_result_ - kStartOfRun)),
+         is_enforced ? RunCause::limit : RunCause::symptom,
+         is_enforced ? CauseOptions{{"within", " of `completion`"}, "stop_at"}
+                     : CauseOptions{"enforce_deadlines", "task_timeout"}});
   if (open_jobs_most_ > 2)
-    causes.push_back({fmt::format("up to {} jobs were open at once and shared the workers", open_jobs_most_),
-                      RunCause::symptom,
-                      {CauseOption("every", " of the workload")}});
+    causes.push_back(
+        {fmt::format("up to {} open at once and shared the workers", counted(open_jobs_most_, "job was", "jobs were")),
+         RunCause::symptom,
+         {CauseOption("every", " of the workload")}});
 }
 
 void JobProgress::explain_organisation(const RunEnd& end, RunCauses& causes) const {
@@ -465,10 +469,12 @@ void JobProgress::explain_organisation(const RunEnd& end, RunCauses& causes) con
     return !member.second && !policies_.is_spare(member.first) && timeline().live(member.first, end.at);
   });
   if (designed_ && outside > 0)
-    causes.push_back({fmt::format("{} of {} members were up but outside the tree at the end", outside, placed_.size()),
+    causes.push_back({fmt::format("{} of {} up but outside the tree at the end", outside,
+                                  counted(placed_.size(), "member was", "members were")),
                       RunCause::symptom});
   if (results_lost_ > 0)
-    causes.push_back({fmt::format("{} results were lost with their workers and computed again", results_lost_),
+    causes.push_back({fmt::format("{} and computed again", counted(results_lost_, "result was lost with its worker",
+                                                                   "results were lost with their workers")),
                       RunCause::reason,
                       {"data"}});
 }

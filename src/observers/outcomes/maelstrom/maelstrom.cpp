@@ -89,7 +89,8 @@ class MaelstromOutcome final : public Outcome {
     std::vector<std::string> all;
     for (const auto& [reason, failures] : sorted)
       if (all.size() < kCausesMax)
-        all.push_back(fmt::format("{} of {} operations {}{}", failures.count, begun_, reason, failures.example));
+        all.push_back(
+            fmt::format("{} of {} {}{}", failures.count, counted(begun_, "operation"), reason, failures.example));
 
     if (const std::uint64_t unknown = ended_ - ok_ - failed_; unknown > 0)
       all.push_back(fmt::format(

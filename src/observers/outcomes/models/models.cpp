@@ -131,9 +131,9 @@ class ModelsOutcome final : public Outcome {
     for (std::size_t i = 0; i < kCallResults; i++) {
       const std::uint64_t failed = conversations_.results()[static_cast<CallResult>(i)];
       if (failed > 0 && !kFailureCauses[i].empty())
-        found.push_back(
-            {fmt::format("{} of {} conversations failed because {}", failed, conversations_.begun(), kFailureCauses[i]),
-             RunCause::reason, options_against(static_cast<CallResult>(i))});
+        found.push_back({fmt::format("{} of {} failed because {}", failed,
+                                     counted(conversations_.begun(), "conversation"), kFailureCauses[i]),
+                         RunCause::reason, options_against(static_cast<CallResult>(i))});
     }
     add_open_causes(end, found);
     return found;
@@ -231,7 +231,7 @@ class ModelsOutcome final : public Outcome {
 
     const auto add = [&](std::uint64_t count, std::string_view state, const CauseOptions& options) {
       if (count > 0)
-        found.push_back({fmt::format("{} of {} conversations {}", count, conversations_.begun(), state),
+        found.push_back({fmt::format("{} of {} {}", count, counted(conversations_.begun(), "conversation"), state),
                          RunCause::reason, options});
     };
     add(in_progress, "had a call in progress at the end", {"stop_at"});

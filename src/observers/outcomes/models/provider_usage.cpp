@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/text/wording.hpp"
 #include "observers/outcomes/values.hpp"
 #include "words/models/placeholder_counted.hpp"
 
@@ -132,9 +133,9 @@ std::vector<std::string> ProviderUsage::model_lines() const {
   for (const Model& model : models_) {
     if (!model.options || model.totals.sent == 0) continue;
     const CallTotals& totals = model.totals;
-    lines.push_back(fmt::format("{} at {}: {} of {} calls replied, {} refused{}", model.options->name,
-                                model.provider->group->name, totals.ended[CallResult::replied], totals.sent,
-                                totals.refusals.refusals(),
+    lines.push_back(fmt::format("{} at {}: {} of {} replied, {} refused{}", model.options->name,
+                                model.provider->group->name, totals.ended[CallResult::replied],
+                                counted(totals.sent, "call"), totals.refusals.refusals(),
                                 has_cost(*model.options) ? " · cost " + cost_text(totals.cost.value()) : ""));
   }
   if (lines.size() == 1) lines.clear();

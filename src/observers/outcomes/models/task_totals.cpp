@@ -92,16 +92,15 @@ RunCauses model_task_causes(const ConversationWork& work, Time end) {
   constexpr std::size_t kReasonLengthMax = 80;
   RunCauses found;
   for (const auto& [reason, count] : tasks.own_reasons())
-    found.push_back(
-        {fmt::format("{} of {} tasks were abandoned by their agents {}", count, all,
-                     reason.empty() ? "for other reasons"
-                                    : fmt::format("with the reason `{}`", cut_off(reason, kReasonLengthMax)))});
+    found.push_back({fmt::format(
+        "{} of {} {}", count, counted(all, "task was abandoned by its agent", "tasks were abandoned by their agents"),
+        reason.empty() ? "for other reasons"
+                       : fmt::format("with the reason `{}`", cut_off(reason, kReasonLengthMax)))});
   if (idle > 0)
-    found.push_back(
-        {fmt::format("{} of {} tasks had no conversation at the end, and were neither accepted nor abandoned", idle,
-                     all),
-         RunCause::reason,
-         {"stop_at"}});
+    found.push_back({fmt::format("{} of {} had no conversation at the end, and were neither accepted nor abandoned",
+                                 idle, counted(all, "task")),
+                     RunCause::reason,
+                     {"stop_at"}});
   return found;
 }
 

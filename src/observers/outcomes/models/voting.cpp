@@ -111,18 +111,17 @@ class VotingOutcome final : public Outcome {
   RunCauses find_causes(const RunEnd& end, const CauseOptions&) const override {
     RunCauses causes;
     if (abstained_ > 0)
-      causes.push_back(
-          {fmt::format("{} votes were abstentions, because a conversation failed or was truncated", abstained_),
-           RunCause::reason,
-           {"caller"}});
-    if (late_ > 0) causes.push_back({fmt::format("{} votes had not arrived at the `deadline`", late_)});
+      causes.push_back({fmt::format("{}, because a conversation failed or was truncated",
+                                    counted(abstained_, "vote was an abstention", "votes were abstentions")),
+                        RunCause::reason,
+                        {"caller"}});
+    if (late_ > 0) causes.push_back({fmt::format("{} had not arrived at the `deadline`", counted(late_, "vote"))});
     if (ended(kNoTally) > 0)
       causes.push_back(
-          {fmt::format("too few replicas reported {} polls; a replica that skips log entries drops its "
-                       "open polls",
-                       ended(kNoTally))});
+          {fmt::format("too few replicas reported {}; a replica that skips log entries drops its open polls",
+                       counted(ended(kNoTally), "poll"))});
     if (const std::uint64_t open = polls_.empty() ? 0 : account_.count(end.at).open(); open > 0)
-      causes.push_back({fmt::format("{} polls still waited for votes or replicas", open),
+      causes.push_back({fmt::format("{} still waited for votes or replicas", counted(open, "poll")),
                         RunCause::symptom,
                         {"deadline", "early", "stop_at"}});
     return causes;

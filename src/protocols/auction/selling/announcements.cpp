@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "core/text/wording.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/missed.hpp"
 
@@ -22,10 +23,10 @@ std::string reason_of(const Roster& roster, const AuctionTerms& terms, const Ses
   const std::string price = money(terms, chosen.offer.price);
   if (!next) return fmt::format("the only bid that can be considered, for {}", price);
   if (by_score)
-    return fmt::format("a score of {:.4f} for {} before {:.4f} of {}, the best of {} others", units(chosen.score),
-                       price, units(next->score), roster.name(next->bidder), others);
-  return fmt::format("{} before {} of {}, the best of {} others", price, money(terms, next->offer.price),
-                     roster.name(next->bidder), others);
+    return fmt::format("a score of {:.4f} for {} before {:.4f} of {}, the best of {}", units(chosen.score), price,
+                       units(next->score), roster.name(next->bidder), counted(others, "other"));
+  return fmt::format("{} before {} of {}, the best of {}", price, money(terms, next->offer.price),
+                     roster.name(next->bidder), counted(others, "other"));
 }
 
 CapabilityAssessed assessed_event(std::uint64_t auction, AgentId bidder, const Assessment& assessment) {

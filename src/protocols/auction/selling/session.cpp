@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/containers/prefetch.hpp"
+#include "core/text/wording.hpp"
 #include "words/auction/follow_up.hpp"
 
 namespace conclave {
@@ -29,7 +30,7 @@ std::string Session::why_no_bids(std::size_t asked) const {
   std::string text;
   for (const auto& [reason, count] : reasons)
     text += fmt::format("{}{} {}", text.empty() ? "" : ", ", count == asked ? "all" : std::to_string(count), reason);
-  return fmt::format("no bids of {} bidders: {}", asked, text);
+  return fmt::format("no bids of {}: {}", counted(asked, "bidder"), text);
 }
 
 std::size_t Session::busy_bidders() const {

@@ -9,6 +9,7 @@
 #include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
 #include "core/roster.hpp"
+#include "core/text/wording.hpp"
 #include "core/variants.hpp"
 #include "protocols/auction/timing/task_limits.hpp"
 #include "words/auction/messages.hpp"
@@ -133,7 +134,8 @@ Duration awards_time(const AuctioneerOptions& options, const PathEstimate& path)
 
 void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Duration queue, Duration thinking,
                     Derivation& derivation) {
-  const std::string reason = fmt::format("the bids of {} bidders take that long to arrive", path.receivers.count);
+  const std::string reason =
+      fmt::format("the bids of {} take that long to arrive", counted(path.receivers.count, "bidder"));
   const bool in_rounds = options.make_mechanism()->in_rounds();
   const Duration first = first_bids_time(options, path);
   if (in_rounds) {

@@ -6,6 +6,7 @@
 
 #include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/text/wording.hpp"
 #include "protocols/consensus/client_session.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -176,7 +177,7 @@ void check_client_options(const ClientOptions& options, const Deployment& deploy
   } else if (options.f && *options.f > most_faulty(group->agents.count)) {
     const Value* f = written.find("f");
     diagnostics.error(f ? f->at : written.at,
-                      fmt::format("{} replicas cannot tolerate f = {}", group->agents.count, *options.f),
+                      fmt::format("{} cannot tolerate f = {}", counted(group->agents.count, "replica"), *options.f),
                       fmt::format("n >= 3f + 1: at least {} replicas are needed", least_replicas(*options.f)));
   }
 }

@@ -405,9 +405,9 @@ const bool registered =
                                         resolved_options<MysticetiOptions>(written), group);
                                   }) &&
     add_phrases({{"leader_skipped", "does not wait for {@leader}, the absent leader of view {view}"},
-                 {"dag_block_made", "makes block {digest} of round {round} with {requests} requests"},
+                 {"dag_block_made", "makes block {digest} of round {round} with {requests|request}"},
                  {"dag_equivocation_seen", "has two blocks of {@author} for round {round}"},
-                 {"dag_leader_decided", "outputs slot {sequence} of {@leader} (round {round}, {blocks} blocks)"}}) &&
+                 {"dag_leader_decided", "outputs slot {sequence} of {@leader} (round {round}, {blocks|block})"}}) &&
     declare_timers("mysticeti", {{Mysticeti::kLeader, "timeout"},
                                  {Mysticeti::kRoundDelay, "round_delay"},
                                  {Mysticeti::kFetch, "fetch_delay"},

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/estimates/protocol_growth.hpp"
+#include "core/text/wording.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -52,9 +53,9 @@ void derive_gc_depth(MysticetiOptions& options, const Deployment& deployment, Du
 
   if (rounds <= options.gc_depth) return;
   derivation.note("shallow_garbage_collection", "gc_depth",
-                  fmt::format("is {}, but a quorum can be {} rounds ahead of the slowest validator, whose blocks are "
-                              "then never ordered. Set a larger `gc_depth`, or a `round_delay`",
-                              options.gc_depth, rounds),
+                  fmt::format("is {}, but a quorum can be {} ahead of the slowest validator, whose blocks are then "
+                              "never ordered. Set a larger `gc_depth`, or a `round_delay`",
+                              options.gc_depth, counted(rounds, "round")),
                   {{"value", options.gc_depth}, {"rounds", rounds}});
 }
 

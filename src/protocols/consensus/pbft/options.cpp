@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/estimates/protocol_growth.hpp"
+#include "core/text/wording.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -88,8 +89,8 @@ void Pbft::check(const Options& options, const Deployment& deployment, const Val
   };
   if (options.window < options.checkpoint)
     diagnostics.error(where("window"),
-                      fmt::format("a window of {} slots never reaches the next checkpoint, every {}", options.window,
-                                  options.checkpoint),
+                      fmt::format("a window of {} never reaches the next checkpoint, every {}",
+                                  counted(options.window, "slot"), options.checkpoint),
                       "expected a window of at least `checkpoint`, better twice that");
   if (is_given(written, "view_timeout") && options.batch_delay >= options.view_timeout)
     diagnostics.error(where("batch_delay"), "a primary would be given up while it waits for its batch to fill",
@@ -140,12 +141,12 @@ bool warn_of_slow_view_change(const Pbft::Options& options, const Deployment& de
   const Duration needed = cost.new_view(peers, quorum, options.new_view == NewViewForm::digests) / 2;
   if (options.view_timeout >= needed || ordering >= needed) return false;
 
-  derivation.warn("timer_too_short", "view_timeout",
-                  fmt::format("is {}, but a view change with {} slots in the log needs at least {}. Set "
-                              "`extend_view_timeout: true`, or shorten the messages with `certificates: combined` and "
-                              "`new_view: digests`",
-                              text(options.view_timeout), cost.slots, text(rounded_up(needed))),
-                  {{"value_ns", options.view_timeout}, {"needed_ns", rounded_up(needed)}});
+  derivation.warn(
+      "timer_too_short", "view_timeout",
+      fmt::format("is {}, but a view change with {} in the log needs at least {}. Set `extend_view_timeout: true`, or "
+                  "shorten the messages with `certificates: combined` and `new_view: digests`",
+                  text(options.view_timeout), counted(cost.slots, "slot"), text(rounded_up(needed))),
+      {{"value_ns", options.view_timeout}, {"needed_ns", rounded_up(needed)}});
   return true;
 }
 

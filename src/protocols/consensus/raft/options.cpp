@@ -10,6 +10,7 @@
 #include "core/estimates/tcp.hpp"
 #include "core/groups/agent_options.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/text/wording.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -218,17 +219,17 @@ void Raft::check(const Options& options, const Deployment& deployment, const Val
   };
 
   if (options.f && *options.f > most_crashed(n)) {
-    diagnostics.error(where("f"), fmt::format("{} replicas cannot tolerate f = {} crashed ones", n, *options.f),
+    diagnostics.error(where("f"),
+                      fmt::format("{} cannot tolerate f = {} crashed ones", counted(n, "replica"), *options.f),
                       fmt::format("n >= 2f + 1: use count {} or more, or f {} or less",
                                   least_crash_replicas(*options.f), most_crashed(n)));
   }
   if (options.f && *options.f < most_crashed(n))
-    diagnostics.note(
-        kNoEffect,
-        fmt::format("`agents.{}.{}.f` has no effect on a run: a quorum is always a majority, so {} replicas "
-                    "tolerate {}",
-                    deployment.group.name, deployment.group.protocol, n, most_crashed(n)),
-        {{"option", fmt::format("agents.{}.{}.f", deployment.group.name, deployment.group.protocol)}});
+    diagnostics.note(kNoEffect,
+                     fmt::format("`agents.{}.{}.f` has no effect on a run: a quorum is always a majority, so {} {}",
+                                 deployment.group.name, deployment.group.protocol,
+                                 counted(n, "replica tolerates", "replicas tolerate"), most_crashed(n)),
+                     {{"option", fmt::format("agents.{}.{}.f", deployment.group.name, deployment.group.protocol)}});
 
   check_first_leader(options.first_leader, deployment, written, diagnostics);
 

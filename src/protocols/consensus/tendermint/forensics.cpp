@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "core/dispatch_to.hpp"
+#include "core/text/wording.hpp"
 #include "protocols/consensus/tendermint/messages.hpp"
 
 namespace conclave {
@@ -64,9 +65,9 @@ class TendermintInvestigation final : public Investigation {
 
     if (forgetful == 0) return {};
     return fmt::format(
-        "{} replicas precommitted one value and in a later round another: amnesia, or a polka has released "
-        "them, which nobody can tell",
-        forgetful);
+        "{} precommitted one value and in a later round another: amnesia, or a polka has released them, which nobody "
+        "can tell",
+        counted(forgetful, "replica"));
   }
 
  private:

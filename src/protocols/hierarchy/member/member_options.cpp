@@ -6,6 +6,7 @@
 
 #include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/text/wording.hpp"
 #include "words/hierarchy/default_scheduler.hpp"
 
 namespace conclave {
@@ -408,7 +409,8 @@ void check_elastic(const MemberOptions& options, std::uint32_t members, const Va
     diagnostics.error(at("staffing"), "`staffing: fewest` and `elastic` both decide how many members work",
                       "expected one of them");
   if (options.roles.size() > 1)
-    diagnostics.error(at("roles"), fmt::format("`elastic` has one pool, and there are {} roles", options.roles.size()),
+    diagnostics.error(at("roles"),
+                      fmt::format("`elastic` has one pool, and there are {}", counted(options.roles.size(), "role")),
                       "expected at most one role");
   if (members > 1 && options.elastic->least >= members)
     diagnostics.error(
@@ -501,8 +503,8 @@ void check_member(const MemberOptions& stated, const Deployment& deployment, con
   const std::size_t skills = roles_of(options).size() + 1;
   for (const ProfileSection& profile : options.profiles) {
     if (profile.first >= members)
-      no_effect("profiles",
-                fmt::format("with `first: {}` has no effect: the group has {} members", profile.first, members));
+      no_effect("profiles", fmt::format("with `first: {}` has no effect: the group has {}", profile.first,
+                                        counted(members, "member")));
     if (!profile.abilities.empty() && profile.abilities.size() != skills)
       complain("profiles", fmt::format("{} abilities where there are {} skills", profile.abilities.size(), skills),
                "expected the ability to lead, then one for each of `roles`");

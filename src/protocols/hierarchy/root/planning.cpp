@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 
+#include "core/text/wording.hpp"
 #include "protocols/hierarchy/root/chart.hpp"
 #include "protocols/hierarchy/root/role_balance.hpp"
 #include "protocols/hierarchy/root/role_rules.hpp"
@@ -512,8 +513,9 @@ class Planner {
     left.role = role.name;
     left.count = static_cast<std::uint32_t>(role.count - held);
     left.criticality = static_cast<std::uint32_t>(role.criticality);
-    left.reason = able == 0 ? "nobody has the least ability and the capacity for it"
-                            : fmt::format("{} agents could, and have no room left beside more critical roles", able);
+    left.reason =
+        able == 0 ? "nobody has the least ability and the capacity for it"
+                  : fmt::format("{} could, and have no room left beside more critical roles", counted(able, "agent"));
     const bool root_may = passes(role, root_) && (kinds_refused_by_root(profiles_.at(root_), rules_) & role.mask) == 0;
     left.fallback = role.mask == 0 ? "best leader left"
                     : held > 0     ? "shared by its holders"

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/clock.hpp"
+#include "core/text/wording.hpp"
 #include "core/user_error.hpp"
 #include "protocols/hierarchy/forecast/forecaster.hpp"
 #include "protocols/hierarchy/heft.hpp"
@@ -18,8 +19,8 @@ namespace {
 void check_schedule(const JobSchedule& schedule, const SchedulingProblem& problem, const Roster& roster) {
   const auto check_length = [&](std::size_t length, std::string_view what) {
     if (length != 0 && length != problem.tasks.size())
-      throw UserError(fmt::format("the scheduler returned {} {} for a job of {} tasks; expected one per task, or none",
-                                  length, what, problem.tasks.size()));
+      throw UserError(fmt::format("the scheduler returned {} {} for a job of {}; expected one per task, or none",
+                                  length, what, counted(problem.tasks.size(), "task")));
   };
   check_length(schedule.priorities.size(), "priorities");
   check_length(schedule.workers.size(), "workers");

@@ -6,6 +6,7 @@
 
 #include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/text/wording.hpp"
 #include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "protocols/models/caller/workload_calls.hpp"
@@ -101,7 +102,7 @@ void RequesterOptions::check(const Deployment& deployment, const Value& written,
                       fmt::format("set `samples` to {} or less", kSamplesMax));
   else if (min_votes > asked)
     diagnostics.error(place_of_option(written, "min_votes"),
-                      fmt::format("no answer can get {} votes from {} samples", min_votes, asked),
+                      fmt::format("no answer can get {} from {} samples", counted(min_votes, "vote"), asked),
                       fmt::format("expected {} or less", asked));
 }
 

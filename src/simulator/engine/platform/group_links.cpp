@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <simgrid/s4u.hpp>
 
+#include "core/text/wording.hpp"
 #include "simulator/scenario/groups/access_link.hpp"
 
 namespace conclave {
@@ -40,10 +41,10 @@ void set_group_links(const Scenario& scenario, const std::vector<simgrid::s4u::H
       const std::string& name = hosts[host]->get_name();
       if (const GroupSection* earlier = occupants[host]) {
         if (have_equal_links(*earlier, group)) continue;
-        throw PlatformError(fmt::format(
-            "the groups `{}` and `{}` differ in `access_link`, but share the host `{}`; expected a host for each of "
-            "the {} agents (the platform has {}), or separate `hosts` for these groups",
-            earlier->name, group.name, name, placed.size(), hosts.size()));
+        throw PlatformError(
+            fmt::format("the groups `{}` and `{}` differ in `access_link`, but share the host `{}`; expected a host "
+                        "for each of the {} (the platform has {}), or separate `hosts` for these groups",
+                        earlier->name, group.name, name, counted(placed.size(), "agent"), hosts.size()));
       }
 
       occupants[host] = &group;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <variant>
 
+#include "core/text/wording.hpp"
 #include "simulator/engine/platform/placement.hpp"
 #include "simulator/scenario/groups/host_speed.hpp"
 #include "simulator/scenario/platform_graph.hpp"
@@ -32,11 +33,11 @@ HostSpeeds::HostSpeeds(const Scenario& scenario) {
       if (earlier == own) continue;
 
       const AgentId first = agent(static_cast<std::size_t>(std::ranges::find(placed, host) - placed.begin()));
-      throw PlatformError(fmt::format(
-          "{} and {} differ in `host_speed` ({} and {}), but share the host `{}`; expected a host for each of the {} "
-          "agents (the platform has {}), or separate `hosts` for these agents",
-          roster.name(first), roster.name(id), text(earlier), text(own), placement.hosts[host], placed.size(),
-          placement.hosts.size()));
+      throw PlatformError(
+          fmt::format("{} and {} differ in `host_speed` ({} and {}), but share the host `{}`; expected a host for each "
+                      "of the {} (the platform has {}), or separate `hosts` for these agents",
+                      roster.name(first), roster.name(id), text(earlier), text(own), placement.hosts[host],
+                      counted(placed.size(), "agent"), placement.hosts.size()));
     }
   }
 }

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "core/diagnostics.hpp"
+#include "core/text/wording.hpp"
 #include "simulator/import/tables/sheet_cell.hpp"
 
 namespace conclave {
@@ -64,10 +65,11 @@ class EdgeListBuilder {
       throw TableError(
           fmt::format("line {}, column {}: {}", unknown->line, unknown->column, problem_with(unknown->label)));
     if (graph_.nodes.size() != members_.size())
-      throw TableError(fmt::format(
-          "the graph has {} nodes, from `{}` to `{}`, but the overlay has {} members; omit the group's `count` to take "
-          "it from the file",
-          graph_.nodes.size(), graph_.nodes.front().label, graph_.nodes.back().label, members_.size()));
+      throw TableError(
+          fmt::format("the graph has {} nodes, from `{}` to `{}`, but the overlay has {}; omit the group's `count` to "
+                      "take it from the file",
+                      graph_.nodes.size(), graph_.nodes.front().label, graph_.nodes.back().label,
+                      counted(members_.size(), "member")));
     std::iota(out_.ranks.begin(), out_.ranks.end(), 0);
     out_.renumbered = true;
   }

@@ -6,6 +6,8 @@
 #include <set>
 #include <utility>
 
+#include "core/text/wording.hpp"
+
 namespace conclave {
 
 namespace {
@@ -67,9 +69,9 @@ void CallSelection::keep_answered(std::string_view advice) {
   const std::size_t others = std::erase_if(file_.calls, [](const MeasuredCall& call) { return !is_answered(call); });
   report_.drop(others, "refused or failed");
   if (others > 0)
-    report_.notes.push_back(
-        fmt::format("{} refused and {} failed of {} calls are left out (the file's first error is `{}`){}", refused,
-                    others - refused, all, file_.first_failure, advice));
+    report_.notes.push_back(fmt::format("{} refused and {} failed of {} left out (the file's first error is `{}`){}",
+                                        refused, others - refused, counted(all, "call is", "calls are"),
+                                        file_.first_failure, advice));
 }
 
 void CallSelection::keep_counted() {
@@ -82,9 +84,9 @@ void CallSelection::keep_counted() {
   const Location at = table_.place(first->row);
   const std::size_t all = file_.calls.size(), uncounted = std::erase_if(file_.calls, lacks_token_counts);
   report_.drop(uncounted, "no token counts");
-  report_.notes.push_back(
-      fmt::format("{} of {} calls lack token counts and are left out, the first in line {}, column {}", uncounted, all,
-                  at.line, at.column));
+  report_.notes.push_back(fmt::format("{} of {} left out, the first in line {}, column {}", uncounted,
+                                      counted(all, "call lacks token counts and is", "calls lack token counts and are"),
+                                      at.line, at.column));
 }
 
 void CallSelection::count_all_as_answered() {

@@ -7,6 +7,7 @@
 
 #include "core/estimates/duration_fit.hpp"
 #include "core/text/utf8.hpp"
+#include "core/text/wording.hpp"
 #include "simulator/import/parse_cache.hpp"
 #include "simulator/import/recordings/call_selection.hpp"
 
@@ -53,19 +54,18 @@ void note_lacking_times(const std::vector<MeasuredCall>& calls, const CallRecord
     notes.emplace_back("`first_token` has no effect, because all calls have their own");
   if (!option.scale) return;
   if (without_output > 0)
-    notes.push_back(fmt::format("{} of {} calls lack output tokens, so their durations do not follow a call's length",
-                                without_output, answered));
+    notes.push_back(fmt::format("{} of {} output tokens, so their durations do not follow a call's length",
+                                without_output, counted(answered, "call lacks", "calls lack")));
   if (fit && without_first_token > 0)
     notes.push_back(fmt::format(
-        "{} of {} calls lack the time to the first token; the durations are fitted as {:.3f} s + {:.2f} ms per output "
-        "token{}",
-        without_first_token, answered, fit->intercept_ns() / 1e9, fit->slope_ns() / 1e6,
-        option.first_token ? ", which `first_token` does not change" : ""));
+        "{} of {} the time to the first token; the durations are fitted as {:.3f} s + {:.2f} ms per output token{}",
+        without_first_token, counted(answered, "call lacks", "calls lack"), fit->intercept_ns() / 1e9,
+        fit->slope_ns() / 1e6, option.first_token ? ", which `first_token` does not change" : ""));
   if (!fit && !option.first_token && without_first_token > 0 && without_output < answered)
     notes.push_back(
-        fmt::format("{} of {} calls lack the time to the first token, and a fit finds none, so their whole duration "
-                    "grows with the output tokens; set `first_token`, or `scale: false`",
-                    without_first_token, answered));
+        fmt::format("{} of {} the time to the first token, and a fit finds none, so their whole duration grows with "
+                    "the output tokens; set `first_token`, or `scale: false`",
+                    without_first_token, counted(answered, "call lacks", "calls lack")));
 }
 
 RecordedCalls timings_of(CallSelection& selection, const CallRecording& option, std::vector<std::string>& notes) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/groups/group_stack.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "simulator/run/causes/broken_assumptions.hpp"
@@ -31,8 +32,8 @@ std::optional<Advisory> lossy_auction_note(const RunEvidence& evidence, const Ne
   if (latency.mean < kSlowdownLeast * latency.min) return std::nullopt;
   return Advisory(
       "lossy_auction",
-      fmt::format("tasks took {} on average and {} at best, while the network lost {} of {} messages; {}",
-                  rounded(latency.mean), rounded(latency.min), lost, metrics.messages_sent, reliable_layer_remedy()),
+      fmt::format("tasks took {} on average and {} at best, while the network lost {} of {}; {}", rounded(latency.mean),
+                  rounded(latency.min), lost, counted(metrics.messages_sent, "message"), reliable_layer_remedy()),
       {{"lost", lost}, {"mean_ns", latency.mean}, {"fastest_ns", latency.min}});
 }
 

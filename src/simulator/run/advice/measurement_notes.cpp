@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/units.hpp"
+#include "observers/ledgers/served_work.hpp"
 #include "simulator/run/causes/fault_list.hpp"
 #include "simulator/run/results/work/work_summary.hpp"
 
@@ -80,8 +81,9 @@ std::optional<Advisory> dropped_work_note(const WorkCount& work) {
   const std::uint64_t dropped = work.expired + work.refused;
   if (dropped == 0) return {};
   return Advisory("dropped_work",
-                  fmt::format("{} of {} {} expired or were refused, so the latency omits them", dropped, work.offered,
-                              kind_in_words(work.kind)),
+                  fmt::format("{} of {} expired or {}", dropped, counted_work(work.offered, work.kind),
+                              work.offered == 1 ? "was refused, so the latency omits it"
+                                                : "were refused, so the latency omits them"),
                   {{"work", work.kind}, {"dropped", dropped}, {"offered", work.offered}});
 }
 

@@ -10,6 +10,7 @@
 #include "core/groups/group_stack.hpp"
 #include "core/results/result_units.hpp"
 #include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "observers/ledgers/fault_recorder.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "simulator/run/advice/oversized_batches.hpp"
@@ -103,8 +104,9 @@ std::vector<std::string> losses_in_downtime(const WorkLedger& ledger) {
       if (unit.state == WorkState::failed) lost -= unit.count;
     });
     if (lost > 0)
-      causes.push_back(fmt::format("{} of {} {} were lost because their agent was down or lost its state", lost,
-                                   entry.count.offered, kind_in_words(entry.name)));
+      causes.push_back(fmt::format("{} of {} {} agent was down or lost its state", lost,
+                                   counted_work(entry.count.offered, entry.name),
+                                   entry.count.offered == 1 ? "was lost because its" : "were lost because their"));
   }
   return causes;
 }
@@ -120,10 +122,11 @@ void add_drops(const Metrics& metrics, RunCauses& causes) {
                                                  : fmt::format("{} {}", count, kReasons[reason]));
 
   if (!parts.empty())
-    causes.push_back({fmt::format("{} of {} messages were dropped{} {}", metrics.dropped(),
-                                  metrics.messages_sent + metrics.messages_duplicated, parts.size() > 1 ? ":" : "",
-                                  join_text(parts, ", ")),
-                      RunCause::circumstance});
+    causes.push_back(
+        {fmt::format("{} of {} dropped{} {}", metrics.dropped(),
+                     counted(metrics.messages_sent + metrics.messages_duplicated, "message was", "messages were"),
+                     parts.size() > 1 ? ":" : "", join_text(parts, ", ")),
+         RunCause::circumstance});
 }
 
 /// The defaults of a dissemination layer are derived to reach every peer. So missed peers point to the options that the

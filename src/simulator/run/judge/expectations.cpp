@@ -10,7 +10,6 @@
 #include "core/results/result_units.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/json.hpp"
-#include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "simulator/run/judge/shown_check.hpp"
 #include "simulator/run/results/verdicts/shown_verdict.hpp"
@@ -46,7 +45,7 @@ void judge_check(const ExpectedCheck& expected, const Report& report, std::vecto
       break;
     }
     verdict_met = verdict_met || met;
-    for (const std::string& form : {last, with_singulars(last), shown_verdict(expected.name, last)})
+    for (const std::string& form : {last, shown_verdict(expected.name, last)})
       words_met = words_met || (met && with_hours(form).find(with_hours(expected.says)) != std::string::npos);
   }
   if (!found) {

@@ -9,6 +9,7 @@
 #include <tuple>
 
 #include "core/faults/fault_traits.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "simulator/scenario/scenario.hpp"
 
@@ -73,7 +74,7 @@ std::vector<std::string> FaultLog::causes(Time end, std::span<const BehaviourFau
     const auto& [from, until, what] = period;
     const std::string others = agents.size() == 1   ? "was"
                                : agents.size() == 2 ? fmt::format("and {} were", roster_->name(*agents.rbegin()))
-                                                    : fmt::format("and {} others were", agents.size() - 1);
+                                                    : fmt::format("and {} were", counted(agents.size() - 1, "other"));
     causes.push_back(fmt::format("{} {} {} from {} until {}", roster_->name(*agents.begin()), others, what,
                                  from == kStartOfRun ? "the start" : rounded(from - kStartOfRun),
                                  until >= end ? "the end" : rounded(until - kStartOfRun)));

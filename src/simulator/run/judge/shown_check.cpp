@@ -9,8 +9,8 @@
 #include "core/component.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
+#include "observers/ledgers/served_work.hpp"
 #include "simulator/run/judge/case_counts.hpp"
-#include "simulator/run/results/work/work_summary.hpp"
 
 namespace conclave {
 
@@ -61,9 +61,10 @@ ShownCheck describe_open_work(const OpenWork& work, const CheckResult& check, co
   ShownCheck shown{.judged = 0, .cases = cases, .kind = "vacuous", .values = check.reported().values};
   shown.values.emplace_back("unjudged", cases.undecided);
 
-  shown.detail = work.kind.empty() ? work.starved_owner + " waited in vain until the end, while others were served"
-                                   : fmt::format("{} of {} {} were still open at the end", work.open, work.offered,
-                                                 kind_in_words(work.kind));
+  shown.detail = work.kind.empty()
+                     ? work.starved_owner + " waited in vain until the end, while others were served"
+                     : fmt::format("{} of {} {} still open at the end", work.open,
+                                   counted_work(work.offered, work.kind), work.offered == 1 ? "was" : "were");
   if (cases.decided_at > check.facts().end) shown.detail += "; " + deciding_end_text(cases.decided_at, check.facts());
   return shown;
 }

@@ -7,6 +7,7 @@
 
 #include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observers/ledgers/fault_recorder.hpp"
 #include "simulator/run/results/work/work_summary.hpp"
@@ -88,12 +89,12 @@ std::vector<TimerStalls> TimerStallCounter::conclude(const KindPaths& kind) {
 std::optional<Advisory> costly_timer_note(const std::vector<TimerStalls>& timers, const NetworkEstimate& estimate) {
   for (const TimerStalls& found : timers) {
     if (!is_cost_of_absent_leaders(found, estimate)) continue;
-    return Advisory("costly_timer",
-                    fmt::format("{} waited {} times for `{}` ({}). With `skip_absent_leaders: true`, a silent leader "
-                                "costs it only once",
-                                kind_in_words(found.kind->name), found.stalls, found.timer.option,
-                                rounded(found.timer.value.value_or(Duration()))),
-                    {{"option", found.timer.option}, {"stalls", found.stalls}});
+    return Advisory(
+        "costly_timer",
+        fmt::format("{} waited {} for `{}` ({}). With `skip_absent_leaders: true`, a silent leader costs it only once",
+                    kind_in_words(found.kind->name), counted(found.stalls, "time"), found.timer.option,
+                    rounded(found.timer.value.value_or(Duration()))),
+        {{"option", found.timer.option}, {"stalls", found.stalls}});
   }
   return std::nullopt;
 }

@@ -230,9 +230,9 @@ std::string path_table(RunPaths& paths, const KindPaths& kind, const EndedUnit& 
   for (std::span<const PathSegment> rest = segments; !rest.empty();) {
     const Fold fold = longest_fold(paths, rest);
     if (fold.rounds > 1)
-      rows.push_back(
-          {fmt::format("the next {} {} times; the times are their sums:",
-                       fold.segments == 1 ? "line comes" : counted(fold.segments, "line") + " come", fold.rounds)});
+      rows.push_back({fmt::format("the next {} {}; the times are their sums:",
+                                  fold.segments == 1 ? "line comes" : counted(fold.segments, "line") + " come",
+                                  counted(fold.rounds, "time"))});
 
     for (std::size_t i = 0; i < fold.segments; i++) {
       Duration takes{};

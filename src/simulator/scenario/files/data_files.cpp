@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/text/wording.hpp"
 #include "simulator/scenario/files/named_file.hpp"
 #include "simulator/scenario/scenario.hpp"
 
@@ -22,7 +23,8 @@ std::vector<std::string> file_texts(const std::string& file, const std::vector<s
   for (std::size_t i = 0; i < std::min(found.size(), kFileTextsMax); i++)
     texts.push_back(fmt::format("{}: {}", file, found[i]));
   if (found.size() > kFileTextsMax)
-    texts.push_back(fmt::format("{}: {} more messages are not shown", file, found.size() - kFileTextsMax));
+    texts.push_back(fmt::format("{}: {} not shown", file,
+                                counted(found.size() - kFileTextsMax, "more message is", "more messages are")));
   return texts;
 }
 

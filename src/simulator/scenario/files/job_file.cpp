@@ -13,6 +13,7 @@
 #include "core/text/join_text.hpp"
 #include "core/text/text_forms.hpp"
 #include "core/text/utf8.hpp"
+#include "core/text/wording.hpp"
 #include "core/work/offered_jobs.hpp"
 #include "simulator/import/parse_cache.hpp"
 #include "simulator/import/workflows/workflow.hpp"
@@ -179,9 +180,10 @@ void warn_of_missing_run_times(Workflow& workflow, const Value& job) {
   const auto lacks_time = [](const WorkflowTask& task) { return !task.flops; };
   const auto first = std::ranges::find_if(workflow.tasks, lacks_time);
   if (first == workflow.tasks.end() || job.find("work")) return;
-  workflow.report.warnings.push_back(fmt::format(
-      "{} of {} tasks, such as `{}`, have no run time and take the default `work`; set `work` beside `file`",
-      std::ranges::count_if(workflow.tasks, lacks_time), workflow.tasks.size(), cut_off(first->name, 60)));
+  workflow.report.warnings.push_back(
+      fmt::format("{} of {}, such as `{}`, have no run time and take the default `work`; set `work` beside `file`",
+                  std::ranges::count_if(workflow.tasks, lacks_time), counted(workflow.tasks.size(), "task"),
+                  cut_off(first->name, 60)));
 }
 
 /// Converts a task's operations to the type of the option `work`. Throws TableError if they are too many.

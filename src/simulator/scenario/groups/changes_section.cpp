@@ -9,6 +9,7 @@
 #include "core/groups/group_stake.hpp"
 #include "core/member_plan.hpp"
 #include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "simulator/import/datasets/stake_table.hpp"
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/groups/selection.hpp"
@@ -230,7 +231,7 @@ void complete_plan(const Value& entry, GroupSection& group, Draft& draft) {
   if (changes.entries.size() > kPlannedWeightsMax / group.count)
     return draft.diagnostics.error(
         place_of(entry, "changes"),
-        fmt::format("{} changes are too many for {} replicas", changes.entries.size(), group.count),
+        fmt::format("{} changes are too many for {}", changes.entries.size(), counted(group.count, "replica")),
         fmt::format("expected at most {}", kPlannedWeightsMax / group.count));
 
   auto plan = PlanBuilder(group, draft).build(entry, changes.entries);

@@ -6,6 +6,7 @@
 
 #include "core/containers/plane_grid.hpp"
 #include "core/groups/geography.hpp"
+#include "core/text/wording.hpp"
 #include "simulator/import/graphs/edge_list.hpp"
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/overlay_generators.hpp"
@@ -241,12 +242,12 @@ void warn_if_disconnected(const Overlay& overlay, Scenario& scenario) {
   const auto outside = std::find_if(components.begin(), components.end(), [&](auto each) { return each != inside; });
   scenario.advisories.warnings.push_back(
       {"disconnected_overlay",
-       fmt::format(
-           "the overlay of `{}` is disconnected: it has {} components, and the largest holds {} of {} members; for "
-           "example, there is no path from {} to {}",
-           overlay.name(), std::count_if(sizes.begin(), sizes.end(), [](std::uint32_t size) { return size > 0; }),
-           *largest, overlay.size(), scenario.roster.name(overlay.member(inside)),
-           scenario.roster.name(overlay.member(*outside))),
+       fmt::format("the overlay of `{}` is disconnected: it has {} components, and the largest holds {} of {}; for "
+                   "example, there is no path from {} to {}",
+                   overlay.name(),
+                   std::count_if(sizes.begin(), sizes.end(), [](std::uint32_t size) { return size > 0; }), *largest,
+                   counted(overlay.size(), "member"), scenario.roster.name(overlay.member(inside)),
+                   scenario.roster.name(overlay.member(*outside))),
        {{"overlay", overlay.name()}, {"largest", *largest}, {"members", overlay.size()}}});
 }
 

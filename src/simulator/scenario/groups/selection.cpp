@@ -6,6 +6,8 @@
 #include <charconv>
 #include <optional>
 
+#include "core/text/wording.hpp"
+
 namespace conclave {
 
 namespace {
@@ -108,7 +110,7 @@ std::optional<std::string> summary_of_names(const Value& written) {
   constexpr std::size_t kListedNamesMax = 6;
   if (written.items.size() <= kListedNamesMax || !std::ranges::all_of(written.items, &Value::is_scalar))
     return std::nullopt;
-  return fmt::format("{} and {} others", written.items.front().text, written.items.size() - 1);
+  return fmt::format("{} and {}", written.items.front().text, counted(written.items.size() - 1, "other"));
 }
 
 }  // namespace conclave

@@ -11,6 +11,7 @@
 #include "core/hash.hpp"
 #include "core/stake.hpp"
 #include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "simulator/import/datasets/stake_table.hpp"
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/faults/fault_count.hpp"
@@ -142,8 +143,8 @@ std::vector<std::uint64_t> written_weights(StakeSection& stake, GroupSection& gr
 
   if (amounts.size() != group.count) {
     draft.diagnostics.error(stake.written.at,
-                            fmt::format("{} has {} amounts, but the group has {} members",
-                                        stake.file.value_or("`stake`"), amounts.size(), group.count),
+                            fmt::format("{} has {} amounts, but the group has {}", stake.file.value_or("`stake`"),
+                                        amounts.size(), counted(group.count, "member")),
                             stake.file && amounts.size() > group.count
                                 ? "change `count`, or choose rows with `where`, `rows: largest` or `rows: first`"
                                 : "expected one amount per member");

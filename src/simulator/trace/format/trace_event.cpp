@@ -7,6 +7,7 @@
 #include <stdexcept>
 
 #include "core/text/json.hpp"
+#include "core/text/wording.hpp"
 
 namespace conclave {
 
@@ -37,7 +38,8 @@ std::string text_of(const json& object, const char* key) {
 AgentId agent_of(const json& object, const char* key, const Roster& roster) {
   const std::uint64_t number = number_of(object, key);
   if (number >= roster.size())
-    throw std::runtime_error(fmt::format("`{}` is {}, but there are {} agents", key, number, roster.size()));
+    throw std::runtime_error(
+        fmt::format("`{}` is {}, but the trace has {}", key, number, counted(roster.size(), "agent")));
   return agent(number);
 }
 

@@ -26,7 +26,6 @@
 #include "simulator/run/results/usage/tcp_summary.hpp"
 #include "simulator/run/results/verdicts/inapplicable_checks.hpp"
 #include "simulator/run/results/verdicts/requirement.hpp"
-#include "simulator/run/results/verdicts/shown_verdict.hpp"
 #include "simulator/run/results/work/work_summary.hpp"
 #include "simulator/scenario/assumed_values.hpp"
 #include "simulator/scenario/expectations/promised_checks.hpp"
@@ -258,8 +257,7 @@ std::string cause_test_text(const CauseTest& test, const Verdicts& verdicts, con
   for (const CauseTestLine& line : cause_summary(test.findings)) {
     const auto shows_it = [&](const CheckResult& check) { return verdict_of(check).text() == line.verdict; };
     const bool is_new = line.verdict && std::ranges::none_of(verdicts.checks, shows_it);
-    out += lines.prose("    " + line.label + ": ",
-                       shown_finding(is_new ? line.clause + ": " + *line.verdict : line.clause));
+    out += lines.prose("    " + line.label + ": ", is_new ? line.clause + ": " + *line.verdict : line.clause);
   }
   return out;
 }
@@ -270,8 +268,8 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
   std::string out;
   const std::size_t indent = std::string_view("  ! warning: ").size();
   for (const Advisory& warning : report.all_warnings())
-    out += lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, shown_finding(warning.text),
-                         LineBreaks::between_words);
+    out +=
+        lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, warning.text, LineBreaks::between_words);
 
   const std::optional<CauseTest>& test = report.explanation.cause_test;
   if (test) out += cause_test_text(*test, report.verdicts, lines);
@@ -283,14 +281,14 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
     causes[causes_most - 1] += fmt::format(" · {} more with --verbose", causes.size() - causes_most);
     causes.resize(causes_most);
   }
-  for (const std::string& cause : causes) out += lines.prose("    cause: ", shown_finding(cause));
+  for (const std::string& cause : causes) out += lines.prose("    cause: ", cause);
   return out;
 }
 
 std::string notes_text(const Report& report, const SummaryLines& lines) {
   std::string out;
   for (const Advisory& note : report.notes())
-    if (note.kind != kAssumedValues) out += lines.prose("    note: ", shown_finding(note.text));
+    if (note.kind != kAssumedValues) out += lines.prose("    note: ", note.text);
   return out;
 }
 

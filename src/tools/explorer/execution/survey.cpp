@@ -9,6 +9,7 @@
 #include "core/hosting/file_changes.hpp"
 #include "core/member_plan.hpp"
 #include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "simulator/process/interrupt.hpp"
 #include "simulator/run/judge/checker_set.hpp"
@@ -240,8 +241,8 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
       warnings.push_back(fmt::format("a stake of up to {} of `{}` is faulty, and its protocol tolerates only {}",
                                      stake->faulty + stake->byzantine, target.group.name, stake->tolerated));
     if (!target.stake && target.f && target.faulty + (byzantine ? target.byzantine : 0) > *target.f)
-      warnings.push_back(fmt::format("up to {} agents of `{}` are faulty, and its protocol tolerates only f = {}",
-                                     target.faulty + target.byzantine, target.group.name, *target.f));
+      warnings.push_back(fmt::format("up to {} of `{}` are faulty, and its protocol tolerates only f = {}",
+                                     counted(target.faulty + target.byzantine, "agent"), target.group.name, *target.f));
   }
 
   const std::vector<CrashBudget> tolerated = adversary_of(scenario, {}, survey.hosts_down).crashes;
@@ -270,9 +271,9 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
         "{} schedules gave one distinct execution, so their faults had no effect on the protocol{}",
         result.state.schedules, adversary.links == LinkAssumption::lossy ? "" : "; --lossy allows stronger ones"));
   if (result.cut > 0)
-    warnings.push_back(fmt::format(
-        "{} executions were stopped after {} events, and checked only that far; the protocol may send without end",
-        result.cut, kExecutionEventsMax));
+    warnings.push_back(
+        fmt::format("{} stopped after {} events, and checked only that far; the protocol may send without end",
+                    counted(result.cut, "execution was", "executions were"), kExecutionEventsMax));
 
   for (const std::uint32_t check : survey.vacuous)
     if (!result.examined.contains(check))

@@ -12,6 +12,7 @@
 #include "core/faults/fault_events.hpp"
 #include "core/hosting/disk_events.hpp"
 #include "core/hosting/file_changes.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "simulator/trace/format/line_fields.hpp"
 #include "tools/report/explanations/phrases.hpp"
@@ -156,7 +157,7 @@ ExplanationStep step_of(const CausalTrace& trace, const AnomalyKind& kind, const
   const std::string who = agents_in_sentence(found.agents, trace.roster());
   const bool is_one = found.agents.size() == 1;
   const std::string_view ending = is_one ? "s" : "";
-  const std::string times = found.count > found.agents.size() ? fmt::format(" ({} times)", found.count) : "";
+  const std::string times = found.count > found.agents.size() ? fmt::format(" ({})", counted(found.count, "time")) : "";
   const std::size_t row = found.first;
 
   switch (kind.anomaly) {

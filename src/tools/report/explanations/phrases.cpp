@@ -11,7 +11,6 @@
 #include "core/text/utf8.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "simulator/run/results/verdicts/shown_verdict.hpp"
 #include "simulator/trace/format/line_fields.hpp"
 #include "tools/report/causality/member_start.hpp"
 #include "tools/report/explanations/job_result.hpp"
@@ -27,8 +26,8 @@ const bool registered = add_phrases({
     {"disk_sync_started", "starts to sync its disk up to write {through}"},
     {"disk_synced", "has synced its disk up to write {through}, after a wait of {~waited}"},
     {"disk_blocked", "waits for its stalled disk"},
-    {"disk_interrupted", "stops, and loses {lost} of {unsynced} unsynced writes"},
-    {"disk_recovered", "restarts from {records} stored records"},
+    {"disk_interrupted", "stops, and loses {lost} of {unsynced|unsynced write}"},
+    {"disk_recovered", "restarts from {records|stored record}"},
     {"blocks_queued", "gives its executor the blocks up to slot {sequence}"},
     {"executor_awaited", "waits {~lasts} for its executor"},
     {"block_executed", "has executed the block of slot {sequence} in {~took}, after a wait of {~waited}"},
@@ -74,7 +73,9 @@ std::string fill_phrase(std::string_view words, std::string_view json, const Ros
     std::string_view path = words.substr(open + 1, close - open - 1);
     const char as = path.front();
     if (as == '@' || as == '~' || as == '#') path.remove_prefix(1);
-    out += show(as, value_at(json, path), roster, short_names);
+    const std::size_t bar = path.find('|');
+    const std::string_view value = value_at(json, path.substr(0, bar));
+    out += bar == path.npos ? show(as, value, roster, short_names) : counted(whole(value), path.substr(bar + 1));
     words.remove_prefix(close + 1);
   }
   out += words;
@@ -136,8 +137,8 @@ std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const 
       if (const std::string_view phrase = trace.phrase(row); !phrase.empty())
         return who + " " + fill_phrase(phrase, trace.text(row), trace.roster(), short_names);
       return who + " " +
-             shown_finding(event_words(trace.subject(row), trace.text(row), trace.roster(),
-                                       trace.protocol_of(agent(row.agent)), short_names));
+             event_words(trace.subject(row), trace.text(row), trace.roster(), trace.protocol_of(agent(row.agent)),
+                         short_names);
   }
   return who;
 }

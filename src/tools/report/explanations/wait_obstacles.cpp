@@ -9,6 +9,7 @@
 #include <string>
 
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "simulator/trace/format/line_fields.hpp"
 #include "tools/report/explanations/down_periods.hpp"
@@ -124,7 +125,8 @@ std::vector<ExplanationStep> WaitObstacles::unsettled_task() const {
           ? fmt::format("task {}, which {} has begun,", LineFields::find(trace_.text(rows_[row]), "task"),
                         trace_.roster().name(agent(rows_[row].agent)))
           : in_words(trace_, rows_[row]) + "; that task";
-  const std::string others = started.size() > 1 ? fmt::format(" ({} tasks stay open in all)", started.size()) : "";
+  const std::string others =
+      started.size() > 1 ? fmt::format(" ({} open in all)", counted(started.size(), "task stays", "tasks stay")) : "";
   return {{row, fmt::format("{} is never settled{}", task, others), {}}};
 }
 

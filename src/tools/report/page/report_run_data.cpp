@@ -430,10 +430,6 @@ void add_console_texts(Json& verdict, const Value& resolved) {
     else
       checks[i]["applies"] = is_applicable_check(checks[i], resolved);
   }
-
-  for (const char* key : {"warnings", "notes", "causes"})
-    if (verdict.contains(key) && resolved.is_map() && !resolved.find("python"))
-      for (Json& text : verdict[key]) text = shown_finding(text.get<std::string>());
 }
 
 /// The agents that proposed a value, were elected or were a hierarchy's root, in that order. The page may have only a
@@ -609,9 +605,8 @@ std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>
   if (frame) story = tell_of_time(trace, frame->from.count(), frame->until.count());
   if (frame && story.arrows.size() > kPictureArrowsMax)
     throw UserError(
-        fmt::format("{} messages were sent in that interval, and at most {} can be drawn\n      = narrow it with "
-                    "--from and --until",
-                    story.arrows.size(), kPictureArrowsMax));
+        fmt::format("{} sent in that interval, and at most {} can be drawn\n      = narrow it with --from and --until",
+                    counted(story.arrows.size(), "message was", "messages were"), kPictureArrowsMax));
 
   Diagnostics none;  // it has been read before
   const std::vector<std::string> causes = fault_effects(parse_yaml(scenario, none).value_or(Value()));

@@ -70,8 +70,8 @@ class SweepSubmitter {
     const std::exception_ptr no_answer = ask_slurm();
     check_queue();
     if (campaign_.sweep.until && campaign_.sweep.points.size() < next_.parts)
-      note_(fmt::format("a sweep with a stop rule is divided by points, so at most {} of the {} jobs have work",
-                        campaign_.sweep.points.size(), next_.parts));
+      note_(fmt::format("a sweep with a stop rule is divided by points, so at most {} of the {} have work",
+                        campaign_.sweep.points.size(), counted(next_.parts, "job")));
 
     if (!options_.dry_run) keep_earlier_runs();
     if (options_.force) supersede_everything();

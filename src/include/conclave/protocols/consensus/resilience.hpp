@@ -8,6 +8,7 @@
 
 #include "core/catalog.hpp"
 #include "core/quorum.hpp"
+#include "core/text/wording.hpp"
 
 namespace conclave {
 
@@ -32,7 +33,7 @@ inline void check_resilience(const std::optional<std::uint32_t>& f, const Deploy
   if (reject_f_with_stake(f, deployment.group, written, diagnostics) || !f || *f <= most_faulty(n)) return;
   const Value* key = written.find("f");
   diagnostics.error(
-      key ? key->at : written.at, fmt::format("{} replicas cannot tolerate f = {} Byzantine ones", n, *f),
+      key ? key->at : written.at, fmt::format("{} cannot tolerate f = {} Byzantine ones", counted(n, "replica"), *f),
       fmt::format("n >= 3f + 1: use count {} or more, or f {} or less", least_replicas(*f), most_faulty(n)));
 }
 

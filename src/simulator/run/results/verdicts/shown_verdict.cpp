@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "core/component.hpp"
-#include "core/text/wording.hpp"
 #include "core/units.hpp"
 
 namespace conclave {
@@ -61,24 +60,11 @@ std::string with_short_times(std::string text) {
   return text;
 }
 
-/// The texts in the results cannot change, because users match them. Everywhere else, a copy is counted as a message.
-std::string without_copies(std::string text) {
-  constexpr std::string_view kStored = "copies of messages";
-  for (std::size_t at = text.find(kStored); at != text.npos; at = text.find(kStored, at))
-    text.replace(at, kStored.size(), "messages");
-  return text;
-}
-
 }  // namespace
 
 std::string shown_verdict(std::string_view check, std::string_view text) {
   const ComponentInfo* checker = find_component(CheckerKind::kName, check);
-  return checker && checker->built_in ? with_short_times(with_singulars(without_copies(std::string(text))))
-                                      : std::string(text);
-}
-
-std::string shown_finding(std::string_view text) {
-  return std::ranges::all_of(all_components(), &ComponentInfo::built_in) ? with_singulars(text) : std::string(text);
+  return checker && checker->built_in ? with_short_times(std::string(text)) : std::string(text);
 }
 
 }  // namespace conclave

@@ -1,4 +1,4 @@
-// Verdicts as people see them. The texts in the results cannot change, because users match them.
+// Verdicts as people see them. The results keep all decimals of their times.
 #pragma once
 
 #include <string>
@@ -6,9 +6,7 @@
 
 namespace conclave {
 
-/// The text of a check's verdict. Only a built-in checker's is corrected: its plurals, and needless decimals.
+/// Returns the text of a check's verdict. The times in that of a built-in checker lose their needless decimals.
 std::string shown_verdict(std::string_view check, std::string_view text);
-/// A warning, note, cause or phrase. Its plurals are corrected only if no component of a user can have written it.
-std::string shown_finding(std::string_view text);
 
 }  // namespace conclave

@@ -30,8 +30,8 @@ Advisory incomplete_warning(const WorkCount& work, const std::optional<ServiceSt
 
   Advisory warning(
       "incomplete_work",
-      fmt::format("{} of {} {} completed: {}", work.completed == 0 ? "none" : fmt::format("only {}", work.completed),
-                  work.offered, kind_in_words(work.kind), join_text(parts, ", ")),
+      fmt::format("{} of {} completed: {}", work.completed == 0 ? "none" : fmt::format("only {}", work.completed),
+                  counted_work(work.offered, work.kind), join_text(parts, ", ")),
       {{"work", work.kind},
        {"offered", work.offered},
        {"completed", work.completed},

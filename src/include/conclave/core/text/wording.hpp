@@ -10,8 +10,4 @@ namespace conclave {
 /// Returns a text such as "1 job" or "2 jobs". `plural` is for nouns that do not just add an s.
 std::string counted(std::uint64_t count, std::string_view singular, std::string_view plural = {});
 
-/// Corrects a text of the results for display: "1 jobs were lost" becomes "1 job was lost". The stored text cannot
-/// change, because users match it. Only the nouns of the built-in components are known, and others stay in the plural.
-std::string with_singulars(std::string_view text);
-
 }  // namespace conclave
