@@ -119,12 +119,12 @@ agents:
         self.assertEqual("tendermint.timeout_propose", timer["name"])
         self.assertAlmostEqual(3, timer["slowest_ns"] / 1e9, delta=0.01)
 
-    def test_long_times_are_hours_and_says_matches_their_former_form(self):
+    def test_long_times_are_hours(self):
         bounded = LONG_JOB + "checks: [{ completion: { within: 4h } }]\n"
         printed = self.printed(bounded, "--verbose")
         self.assertRegex(printed, r"jobs +1 of 1 +0\.2859/h +3\.5 h")
         self.assertNotRegex(printed, r"\de[+-]\d")
-        for says, code in (("within 1.44e+04 s", OK), ("within 4 h", OK), ("within 1.8e+04 s", CHECK_FAILED)):
+        for says, code in (("within 4 h", OK), ("within 5 h", CHECK_FAILED)):
             self.write("a.yaml", SERVICE + "checks: [{ progress: { within: 4h } }]\n"
                        f'expect: {{ checks: {{ progress: {{ verdict: pass, says: "{says}" }} }} }}\n')
             self.expect(code, self.conclave("test", "--update", "a.yaml"))

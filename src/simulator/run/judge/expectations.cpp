@@ -21,16 +21,6 @@ namespace conclave {
 
 namespace {
 
-/// Up to version 0.8.0, verdicts had `1.259e+04 s` for `3.5 h`, and a user's `says` may quote that.
-std::string with_hours(std::string says) {
-  constexpr std::size_t kExponentAndUnit = std::string_view("e+04 s").size();
-  for (std::size_t at = says.find("e+0", 1); at != says.npos; at = says.find("e+0", at + 1)) {
-    const std::size_t begin = says.find_last_not_of("0123456789.", at - 1) + 1, size = at + kExponentAndUnit - begin;
-    if (Duration time{}; !parse(says.substr(begin, size), time)) says.replace(begin, size, rounded(time));
-  }
-  return says;
-}
-
 void judge_check(const ExpectedCheck& expected, const Report& report, std::vector<std::string>& problems) {
   const std::string wanted = expected.holds ? "pass" : "fail";
   bool found = false, verdict_met = false, words_met = false;
@@ -46,7 +36,7 @@ void judge_check(const ExpectedCheck& expected, const Report& report, std::vecto
     }
     verdict_met = verdict_met || met;
     for (const std::string& form : {last, shown_verdict(expected.name, last)})
-      words_met = words_met || (met && with_hours(form).find(with_hours(expected.says)) != std::string::npos);
+      words_met = words_met || (met && form.find(expected.says) != std::string::npos);
   }
   if (!found) {
     problems.push_back(fmt::format("check {}: expected {}, and it is not there", expected.name, wanted));
@@ -57,7 +47,7 @@ void judge_check(const ExpectedCheck& expected, const Report& report, std::vecto
   }
 }
 
-/// Up to version 0.10.0, a bottleneck had the name of its host, as in "host-0's uplink". `found` names its agents.
+/// `expect` can name a bottleneck by its host, as in "host-0's uplink". `found` names its agents.
 bool names_bottleneck_by_host(const ExpectedValue& expected, const std::string& found, const nlohmann::json& results) {
   if (!expected.path.ends_with(".bottleneck")) return false;
   const std::optional<nlohmann::json> host = find_result(results, expected.path + "_host");
